@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Cli;
 

@@ -1,42 +1,30 @@
 using SkiaSharp;
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Timeline;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Slides;
 
 /// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
-    private const int _answerCaptionLines = 3, _lettersInThreeLines = 440;
-
-    /// <summary>The decision is its title, if there is one. As the first slide, it says what the variants are, if there is room.</summary>
+    /// <summary>If there is a design to build, the title names it, with its condition. The caption has two short sentences.</summary>
     internal static Slide? Answer(SweepReport report)
     {
+        const int MostSentences = 2;
         var (findings, answer) = (report.Findings(), report.Answer());
         if (answer.Table is not { } table)
         {
             return null;
         }
 
-        var title = answer.IsDecision ? answer.Headline : answer.Sentences[0];
-        var choices = ChoicesColumn.For(findings, table);
-        var variants = findings.Versions.OfType<Variant>().Select(VariantText.Definition).ToList();
-        var showsRecommended = choices is not null || findings.Versions.Contains(ProtocolVersion.V2Recommended);
-        string[] recommended = showsRecommended ? [FourChoices.Definition, FourChoices.Condition] : [];
-        string[] sentences =
-            [.. answer.Sentences.Except([title]), .. answer.Warnings, .. recommended, .. variants.Count > 2 ? [] : variants];
-        var caption = "";
-        foreach (var sentence in sentences.Distinct())
-        {
-            caption += caption.Length + sentence.Length < _lettersInThreeLines ? $"{sentence} " : "";
-        }
+        List<string> sentences = [.. answer.ToBuild?.OnSlide ?? [], .. answer.Opening];
+        var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
 
+        var choices = answer.ToBuild is { IsOfFourChoices: true } ? ChoicesColumn.For(findings, table) : null;
         string?[] origin = [$"{MapFigures.Subtitle(findings)}.", choices?.Origin, ControlPlaneShare.Assumption(findings)];
-        return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
-        { Caption = caption.TrimEnd(), CaptionLines = _answerCaptionLines };
+        return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
+        { Caption = string.Join(' ', caption) };
     }
 
     internal static Slide? Steps(SweepReport report)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;

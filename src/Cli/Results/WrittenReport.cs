@@ -86,12 +86,11 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
 
     private List<string> AnswerLines(Streams streams)
     {
-        var lines = Answer?.Lines(streams.Width, streams.OutputIsTerminal) ?? [];
-
         // The new folder is named after this one, which "." and ".." do not allow.
         var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
-        var command = Answer?.LimitAnswer?.Command(root.EndsWith('.') ? Path.GetFullPath(root) : root) ?? [];
-        return command.Length == 0 ? lines : [.. lines, $"To try the advice: {string.Join(' ', command.Select(ShellText.Quote))}"];
+        var folder = root.EndsWith('.') ? Path.GetFullPath(root) : root;
+        string CommandOf(Recommendation advice) => string.Join(' ', advice.CommandFor(folder).Select(ShellText.Quote));
+        return Answer?.Lines(streams.Width, streams.OutputIsTerminal, CommandOf) ?? [];
     }
 
     /// <summary>Prints the answer as the command's output.</summary>

@@ -10,7 +10,7 @@ public sealed class LeadTests
     [Heavy]
     [InlineData(
         """ "rebuild_tail": "rolling" """, """ "outage": "1min" """,
-        "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's reservations, and V1.5 can close it by")]
+        "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's reservations.")]
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
         "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's faster restarts")]
@@ -22,7 +22,7 @@ public sealed class LeadTests
         "V2 catches up in every scenario, and V1.5 in none. The gap comes from V1.5's 5 min limit on keeping WAL.")]
     [InlineData(
         """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
-        "V1.5 recovers its replicas in every scenario, and V2 in none. The gap comes from V2's reservations, and V2 can close it by",
+        "V1.5 recovers its replicas in every scenario, and V2 in none. The gap comes from V2's reservations.",
         "streaming WAL", "Is the outcome explicit? 0 % 100 %")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,

@@ -25,18 +25,18 @@ public sealed partial class OpeningTests
         ]);
         var opening = SweepAnswer.For(Findings(["v2", "v2_no_explicit_reassignment", "v2_no_promotion_hold"], rows, hasFailover));
         Assert.Equal(worst, opening.Headline);
-        MessageAssert.InOrder(TextOf(opening.SmallTables[0]), "new addresses 30 % 2.0 %");
+        MessageAssert.InOrder(TextOf(opening.Table!), "new addresses 30 % 2.0 %");
         Assert.Equal("ablations", opening.OwnSection);
     }
 
-    /// <summary>Under V2 half catch up with the default and all with the largest retention; under V1 none does.</summary>
+    /// <summary>Under V2 half catch up with the default and all with the largest retention.</summary>
     [Fact]
     public void A_sweep_of_the_retention_opens_with_how_many_catch_up()
     {
         var config =
             Configs.Parse(
                 """
-                { "name": "wal", "count": 8000, "protocols": ["v1", "v2"],
+                { "name": "wal", "count": 8000, "protocols": ["v2"],
                   "parameters": { "retention_bytes": { "log_uniform": ["16MiB", "4GiB"] } }, "weather": { "outage": "10s" } }
                 """);
         var counts = SweepTally.CountsOf(config);
@@ -44,12 +44,11 @@ public sealed partial class OpeningTests
         {
             var bytes = (16 << 20) * Math.Pow(256, (index + 0.5) / 8_000);
             counts.Add([bytes], 10, Durability.SyncQuorum,
-                [_byAccident.Outcome, (bytes < 1 << 30 && index % 2 == 0 ? _byRule : _caughtUp).Outcome]);
+                [(bytes < 1 << 30 && index % 2 == 0 ? _byRule : _caughtUp).Outcome]);
         }
 
         var opening = SweepAnswer.For(SimulatedFindings.In(counts, config, 8_000, hasFailover: false));
-        MessageAssert.InOrder(opening.Headline, "V2 is safer than V1");
-        MessageAssert.InOrder(TextOf(opening.SmallTables[0]), "16 MiB – 32 MiB 100 % 50 %", "2 GiB – 4 GiB 100 % 100 %");
+        MessageAssert.InOrder(TextOf(opening.Table!), "16 MiB – 32 MiB 100 % 50 %", "2 GiB – 4 GiB 100 % 100 %");
     }
 
     [Fact]
@@ -84,7 +83,7 @@ public sealed partial class OpeningTests
             Enumerable.Range(0, 200).SelectMany(index => (RegionRow[])[_caughtUp, _caughtUp with { LostEntries = index < 10 ? 1 : 0 }]);
         var opening = SweepAnswer.For(Findings(["v2", "v2_no_lineage_promotion"], rows, hasFailover: true));
         MessageAssert.InOrder(opening.Headline, "V2 needs", "lineage", "safety");
-        MessageAssert.InOrder(TextOf(opening.SmallTables[0]), "0 % 0 % 5.0 %");
+        MessageAssert.InOrder(TextOf(opening.Table!), "0 % 0 % 5.0 %");
     }
 
     [Fact]

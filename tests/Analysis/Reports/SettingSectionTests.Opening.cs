@@ -24,7 +24,7 @@ public sealed partial class SettingSectionTests
         var table = section.Tables.Single(table => table.Name == "knobs-defaults");
         var (inFile, shown) = RowsOf(table.Name, section).Zip(table.Rows).Single();
         Assert.Equal((efficient, efficient == "no" ? "false" : "true"), (shown.Cells[2].Text, inFile["efficient"]));
-        Assert.DoesNotContain(opening.SmallTables[0].Rows, row => row.Cells[^1].Text == "best");
+        Assert.DoesNotContain(opening.Table!.Rows, row => row.Cells[^1].Text == "best");
     }
 
     private const string _tooFew = """

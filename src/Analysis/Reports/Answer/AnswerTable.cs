@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -54,12 +53,12 @@ internal static class AnswerTable
     private static TableColumns<ProtocolVersion> Questions(SweepFindings findings, Measure lost)
     {
         var corner = findings.Config.Durability.Modes is [var onlyMode] ? $"Under {Spelling.Of(onlyMode)}" : "All modes together";
-        var lostHeading = findings.Summary.TellsSafety ? "· lost in this sweep" : "· lost in random failovers";
+        var lostHeading = findings.Summary.TellsSafety ? "· lost in this sweep" : "· lost if the primary fails too";
 
         // If primaries fail, the time without one counts too.
         var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
         var hasStranding = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
-        var hasLaterRebuilds = Harms.HasLaterRebuilds(findings);
+        var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
 
         ReportCell Share(long count) => TableCells.Share(count, findings.Scenarios);
         long Count(ProtocolVersion version, Fate fate) => findings.TotalsOf(version).CountOf(fate);
@@ -74,10 +73,10 @@ internal static class AnswerTable
             { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", version => Share(Count(version, Fate.CaughtUp)) },
             {
                 "no_rebuild", hasLaterRebuilds ? "· and no later rebuild" : null,
-                version => Percent(1 - Harms.ShareOf(findings, StepMeasures.NoRebuild, version))
+                version => Percent(1 - Harm.Rebuilds(findings, countsLater: true).ShareOf(version))
             },
-            { "explicit", "Is the outcome explicit?", version => Share(ExplicitCount(findings, version)) },
-            { "blocked_long", blockedHeading, version => Percent(Harms.ShareOf(findings, StepMeasures.LongStop, version)) },
+            { "explicit", "Is the outcome explicit?", version => Share(findings.TotalsOf(version).ExplicitCount) },
+            { "blocked_long", blockedHeading, version => Percent(Harm.LongStops(findings).ShareOf(version)) },
         };
     }
 
@@ -102,22 +101,6 @@ internal static class AnswerTable
             _ => null,
         },
     };
-
-    /// <summary>
-    /// Rows do not call a refused copy explicit, although a rule refused it. So this adds the refused copies, as the first scenarios
-    /// estimate them.
-    /// </summary>
-    private static long ExplicitCount(SweepFindings findings, ProtocolVersion version)
-    {
-        var explicitInRows = findings.TotalsOf(version).ExplicitCount;
-        var notExplicitInRows = findings.Scenarios - explicitInRows;
-        var sample = findings.FirstTrials.AsSwept(version);
-        var refusedPart = sample[StepMeasures.Refused] / sample[StepMeasures.NotExplicit];
-
-        // The part is NaN if all of the sample is explicit.
-        var refused = refusedPart > 0 ? (long)Math.Round(refusedPart * notExplicitInRows) : 0;
-        return explicitInRows + refused;
-    }
 
     private static ReportCell Percent(double share) => double.IsNaN(share) ? new("–", "") : TableCells.Percent(share);
 

@@ -1,8 +1,6 @@
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pairs;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -12,9 +10,6 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What a reader must know besides the headline and the table, a line each.</summary>
 internal static class AnswerWarnings
 {
-    /// <summary>The first slide has no room for the advice on limits, unless it saves the replicas in this share of scenarios.</summary>
-    private const double _manySavedShare = 0.05;
-
     private const int _mostNamedVersions = 2;
 
     /// <summary>All warnings that apply, the most important first.</summary>
@@ -25,7 +20,6 @@ internal static class AnswerWarnings
         var cutOffWarning = WarnOfCutOffInSweep(cutInSweep);
         var isCutOffUrgent = !claim.IsCheckedAgainstCutOff || cutInSweep.Exists(version => version.Share >= CutOffTrials.ManyShare);
         var lucky = findings.Versions.FindLast(version => IsLucky(findings, version));
-        var study = findings.Scenarios < Sample.Least ? null : findings.LimitStudy;
         var writeStops = findings.Extra.WriteStops.Value;
         var testObstacle = findings.SafetyTest?.Obstacle;
         string?[] warnings =
@@ -36,7 +30,6 @@ internal static class AnswerWarnings
             isCutOffUrgent ? cutOffWarning : null,
             cutInTest.Count == 0 ? null : $"With a failing primary, {DescribeCutOff(cutInTest).Fact}.",
             testObstacle is null ? null : $"Safety is not tested: {testObstacle}.",
-            study is null ? null : UrgentAdvice(study, claim.Subject),
             .. claim.OtherFlaws,
             isCutOffUrgent ? null : cutOffWarning,
             lucky is null ? null : $"{lucky.Label} lost no write in this sample, but the report shows faults after which it does.",
@@ -70,14 +63,15 @@ internal static class AnswerWarnings
         var test = findings.SafetyTest;
         if (test is { Obstacle: null })
         {
-            yield return $"To count lost writes, {NumberText.Counted(test.Config.Count, "scenario")} ran again with a failing primary.";
+            var scenarios = NumberText.Counted(test.Config.Count, "scenario");
+            yield return $"To count lost writes, {scenarios} ran again with a primary that fails during the outage.";
         }
 
-        yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step, or refused the copy.";
+        yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step.";
         var sampled = findings.Versions.Max(version => findings.FirstTrials.AsSwept(version).Scenarios);
         if (sampled > 0 && sampled < findings.Scenarios)
         {
-            yield return $"Later rebuilds and refused copies come from the first {NumberText.Counted(sampled, "scenario")}.";
+            yield return $"Later rebuilds come from the first {NumberText.Counted(sampled, "scenario")}.";
         }
 
         var controlPlane = ControlPlaneShare.Assumption(findings);
@@ -120,25 +114,6 @@ internal static class AnswerWarnings
 
         var (keys, fact) = DescribeCutOff(cutOff);
         return $"{DisplayText.Capital(fact)}: raise {keys}.";
-    }
-
-    /// <summary>The advice on limits if it saves many replicas. Null if the headline is about another version than the advice.</summary>
-    private static string? UrgentAdvice(LimitStudy study, ProtocolVersion? subject)
-    {
-        var isAboutAnotherVersion = subject is not null && !subject.Equals(study.Version);
-        if (isAboutAnotherVersion || study.Confirmed is not [var now, var advised, _])
-        {
-            return null;
-        }
-
-        var savedShare = now[Measure.NotRecovered] - advised[Measure.NotRecovered];
-        if (savedShare >= _manySavedShare)
-        {
-            var recovered = NumberText.Percent(1 - advised[Measure.NotRecovered]);
-            return $"{DisplayText.Capital(LimitText.Instruction(study.Moves))}: {study.Version.Label} then recovers in {recovered}.";
-        }
-
-        return null;
     }
 
     private static List<(string Label, double Share, string Key)> FindCutOffInSweep(SweepFindings findings)

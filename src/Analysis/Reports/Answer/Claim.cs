@@ -17,9 +17,6 @@ internal sealed record Claim(string Headline)
     /// <summary>A headline that would be longer leaves its flaw to a warning, because it may be the title of the first slide.</summary>
     private const int _mostWords = 14;
 
-    /// <summary>The version that the headline is about; null if there is none.</summary>
-    internal ProtocolVersion? Subject { get; private init; }
-
     /// <summary>What belongs to the headline but does not fit it, as a sentence; null if all fits.</summary>
     internal string? Overflow { get; private init; }
 
@@ -29,18 +26,21 @@ internal sealed record Claim(string Headline)
     /// <summary>The differences that the headline names, which the table must show.</summary>
     internal IReadOnlyList<(ProtocolVersion Better, Measure Measure)> NamedDifferences { get; private init; } = [];
 
-    /// <summary>Whether the headline says what to build.</summary>
-    internal bool IsDecision { get; private init; }
+    /// <summary>The version that the headline says to build; null if it only compares.</summary>
+    internal ProtocolVersion? ToBuild { get; private init; }
 
     /// <summary>Whether the headline is known to hold even if the trials that the simulator cut off had recovered.</summary>
     internal bool IsCheckedAgainstCutOff { get; private init; }
+
+    /// <summary>Whether the sweep is too small, or its trials too short, to recommend anything.</summary>
+    internal bool LacksEvidence { get; private init; }
 
     /// <summary>Null unless the sweep is too small, too calm or too hard to tell anything apart.</summary>
     internal static Claim? IfNothingToChoose(SweepFindings findings)
     {
         if (findings.Scenarios < Sample.Least)
         {
-            return new($"Too few scenarios to tell: run at least {Sample.Least}.");
+            return new($"Too few scenarios to tell: run at least {Sample.Least}.") { LacksEvidence = true };
         }
 
         var testMayHideLosses = findings.Versions.Exists(
@@ -97,7 +97,6 @@ internal sealed record Claim(string Headline)
         return claim with
         {
             IsCheckedAgainstCutOff = true,
-            IsDecision = pair.Stance == Stance.Build,
             NamedDifferences = DifferencesNamedIn(pair),
         };
     }
@@ -187,20 +186,22 @@ internal sealed record Claim(string Headline)
 
     private static Claim SayBuild(SweepFindings findings, HeadToHead pair)
     {
-        // V2's flaws may come from choices that its design leaves open, and that we made for it. Other choices can make it safe too.
-        var openChoices = findings.Choices;
-        var hasLost = findings.Versions.Contains(ProtocolVersion.V2Recommended) && pair.Choice != ProtocolVersion.V2Recommended;
-        if (pair.IsSafer && !hasLost && openChoices is { IsSound: true } && openChoices.Version == pair.Rival)
+        // V2 amended is only the fallback for V2 recommended, unless it beat that in this sweep.
+        var recommended = findings.Choices?.Recommended;
+        var isFallback = VariantText.IsAmended(pair.Choice) && !findings.Versions.Contains(ProtocolVersion.V2Recommended);
+        var isChosen = pair.Choice.Equals(recommended);
+        if (isChosen || (isFallback && findings.Choices is { IsSound: true }))
         {
-            var build = $"Build {openChoices.Recommended.Label}";
-            var isOurs = pair.Choice.Equals(openChoices.Recommended) || VariantText.IsAmended(pair.Choice);
-            var mainClause = isOurs
-                ? $"{build}: four choices make {pair.Rival.Label} safe"
-                : $"{build}, or {pair.Choice.Label}: both are safe";
-            return Compose(pair.Choice, mainClause, worst: null, pair.Flaws).WithCondition();
+            var flaws = isChosen ? pair.Flaws.Where(flaw => flaw.IsUrgent) : [];
+            return new(Recommendation.SayBuildFourChoices(recommended!))
+            {
+                ToBuild = recommended,
+                Overflow = FourChoices.Condition,
+                OtherFlaws = [.. flaws.Select(flaw => SentenceOn(pair.Choice, flaw))],
+            };
         }
 
-        return SayHowTheyCompare(findings, pair, opening: $"Build {pair.Choice.Label}: it");
+        return SayHowTheyCompare(findings, pair, opening: $"Build {pair.Choice.Label}: it") with { ToBuild = pair.Choice };
     }
 
     private static Claim SayHowTheyCompare(SweepFindings findings, HeadToHead pair, string opening)
@@ -242,7 +243,7 @@ internal sealed record Claim(string Headline)
     }
 
     private static Claim AskForLongerTrials(SweepFindings findings) =>
-        new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.");
+        new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.") { LacksEvidence = true };
 
     /// <summary>For a headline that names no flaw: each then gets a warning.</summary>
     private static List<VersionFlaw> AllUrgent(List<VersionFlaw> flaws) => flaws.ConvertAll(flaw => flaw with { IsUrgent = true });
@@ -256,7 +257,6 @@ internal sealed record Claim(string Headline)
         var urgent = others.Where(flaw => flaw.IsUrgent).OrderBy(flaw => flaw.Price is null);
         var claim = new Claim($"{mainClause}.")
         {
-            Subject = subject,
             OtherFlaws = [.. urgent.Select(flaw => SentenceOn(subject, flaw))],
         };
         if (worst is null)

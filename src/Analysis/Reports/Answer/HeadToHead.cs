@@ -172,7 +172,7 @@ internal sealed class HeadToHead
             return false;
         }
 
-        // If the retention varies, the WAL kept is a mean over retentions that nobody would all choose. The small table has it for each.
+        // If the retention varies, the WAL kept is a mean over retentions that nobody would all choose.
         var variesRetention = _findings.Settings?.Varied.Any(setting => setting.Knob.IsRetention) == true;
         if (variesRetention && price.Measure == Measure.WalKept)
         {

@@ -9,7 +9,7 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>For a sweep that varies settings: which values recover best under one version, and a small table with their price.</summary>
+/// <summary>For a sweep that varies settings: which values recover best under one version, and a table with their price.</summary>
 /// <remarks>
 /// There are three ways to choose. If the study of V2's limits has a value for a setting, the choice follows it. Otherwise the defaults
 /// stay until other values are shown to beat them. If only the retention varies, or too few scenarios have the defaults, the choice is the
@@ -185,14 +185,14 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
 
     private static string SayAdvice(LimitStudy study, ProtocolVersion version, List<Move> advice)
     {
-        if (study.Pick is not null && advice.Contains(study.Pick))
+        var changes = study.Remedies.Settings;
+        if (changes.Exists(change => advice.Exists(value => value.Setting == change.Setting)))
         {
-            return $"Of these retentions, take {LimitText.ValueOf(study.Pick)} for {version.Label}";
+            return $"For {version.Label}, {LimitText.Instruction(changes)}";
         }
 
-        var changes = advice.FindAll(study.Moves.Contains);
-        return changes.Count > 0
-            ? $"For {version.Label}, {LimitText.Instruction(changes)}"
+        return study.Pick is not null && advice.Contains(study.Pick)
+            ? $"Of these retentions, take {LimitText.ValueOf(study.Pick)} for {version.Label}"
             : $"No {SettingNames.Of(advice[0].Setting)} is clearly best for {version.Label}";
     }
 

@@ -7,7 +7,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The small table of a <see cref="SettingChoice"/>: what a few values of a setting gain and cost under one version.</summary>
+/// <summary>The table of a <see cref="SettingChoice"/>: what a few values of a setting gain and cost under one version.</summary>
 internal static class SettingChoiceTable
 {
     /// <summary>The verdict's choice is marked "best" if <paramref name="marksBest"/>.</summary>
@@ -16,7 +16,7 @@ internal static class SettingChoiceTable
     {
         var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
         var sums = SimulateByRow(findings, version, rows);
-        var hasLaterRebuilds = Harms.HasLaterRebuilds(findings);
+        var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
         var tailDecides = verdict.Gains.Count > 0 && verdict.Gains[0].Measure == Measure.Tail;
         bool IsMarkedBest(SettingRanges row) => marksBest && row.Name == verdict.Choice;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
@@ -11,16 +11,16 @@ namespace WalSweep.Analysis.Reports;
 /// <item>the <see cref="Reports.Lead"/>, which gives the worst clear gap between two versions, and its cause;</item>
 /// <item>the headline of a <see cref="Claim"/>, which says how the best version compares with the runner-up;</item>
 /// <item>a warning on stopped writes if that applies, and at most two other <see cref="AnswerWarnings"/>;</item>
-/// <item>the <see cref="AnswerTable"/> of five questions;</item>
-/// <item>small tables for a varied setting (<see cref="SettingChoice"/>) and for V2's limits (<see cref="LimitAnswer"/>).</item>
+/// <item>one table: the <see cref="AnswerTable"/>, or the rules or values that the sweep compares under one version;</item>
+/// <item>a <see cref="Recommendation"/> on what to build, and one on what to set.</item>
 /// </list>
 /// </summary>
 internal sealed record SweepAnswer(string Question, string Headline)
 {
     private const int _mostWarnings = 2;
 
-    /// <summary>The limit for up to five versions. A screen of 30 lines then has room for the advised command and two paths.</summary>
-    private const int _mostLines = 27, _mostVersionsOnScreen = 5;
+    /// <summary>A screen of 24 lines then has room for the paths of the slides and the page.</summary>
+    private const int _mostLines = 22;
 
     /// <summary>A sweep that crosses this many of V2's boundaries is about the versions, not about one setting.</summary>
     private const int _manyBoundaries = 3;
@@ -30,18 +30,21 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     internal List<string> Sentences => Lead is null ? [Headline] : [Lead.Text, Headline];
 
-    /// <inheritdoc cref="Claim.IsDecision"/>
-    internal bool IsDecision { get; private init; }
-
     internal IReadOnlyList<string> Warnings { get; private init; } = [];
 
     /// <summary>Null without results.</summary>
     internal ReportTable? Table { get; private init; }
 
-    internal IReadOnlyList<ReportTable> SmallTables { get; private init; } = [];
+    /// <inheritdoc cref="Recommendation.ToBuild"/>
+    internal Recommendation? ToBuild { get; private init; }
 
-    /// <summary>The advice on V2's limits, whose table is the last small one; null if the sweep reaches none.</summary>
-    internal LimitAnswer? LimitAnswer { get; private init; }
+    /// <inheritdoc cref="Recommendation.ToSet"/>
+    internal Recommendation? ToSet { get; private init; }
+
+    internal List<Recommendation> Recommendations => [.. new[] { ToBuild, ToSet }.OfType<Recommendation>()];
+
+    /// <summary>What stands above the table: the sentences and warnings that the recommendation on what to build does not repeat.</summary>
+    internal List<string> Opening => [.. Sentences.Concat(Warnings).Except(IsDecision ? [Headline, FourChoices.Condition] : [])];
 
     /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
@@ -51,6 +54,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
     internal VersionVerdict? Versions { get; private init; }
+
+    /// <summary>Whether the headline says what to build.</summary>
+    private bool IsDecision { get; init; }
 
     private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
 
@@ -68,7 +74,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var nothingToChoose = Claim.IfNothingToChoose(findings);
         if (nothingToChoose is not null)
         {
-            return Assemble(findings, "How do replicas recover?", nothingToChoose, smallTable: null);
+            return Assemble(findings, "How do replicas recover?", nothingToChoose);
         }
 
         var rules = RuleWorth.For(findings);
@@ -82,20 +88,33 @@ internal sealed record SweepAnswer(string Question, string Headline)
         return verdict is null ? ForOneVersion(findings, findings.Versions[0]) : ForSeveralVersions(findings, verdict);
     }
 
-    /// <summary>The form for a terminal. If it is too long, it loses the lesser of two small tables, and then its blank lines.</summary>
-    internal List<string> Lines(int width, bool isTerminal)
+    /// <summary>The form for a terminal. If it is too long, it loses its blank lines.</summary>
+    /// <param name="width">The terminal's columns.</param>
+    /// <param name="isTerminal">Whether to wrap sentences.</param>
+    /// <param name="commandOf">A recommendation's command, as the user would type it.</param>
+    internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
     {
-        var whole = LinesWith(SmallTables, width, isTerminal);
-        var hasManyVersions = Table?.Rows.Count > _mostVersionsOnScreen;
-        if (whole.Count <= _mostLines || hasManyVersions)
+        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
+        List<string> lines = [.. Opening.SelectMany(Wrap)];
+        if (Table is not null)
         {
-            return whole;
+            var (headings, rows, _) = TableText.Shown(Table);
+            headings[0] = Table.Columns[0].Heading!;
+            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
         }
 
-        // The table of rules matters more than that of V2's limits, which matters more than that of a setting.
-        var mainSmallTable = OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1);
-        var shorter = LinesWith(mainSmallTable, width, isTerminal);
-        return shorter.Count <= _mostLines ? shorter : shorter.FindAll(line => line.Length > 0);
+        foreach (var recommendation in Recommendations)
+        {
+            string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
+            lines.AddRange(["", .. isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""])]);
+            if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
+            {
+                lines.Add($"  {command}");
+            }
+        }
+
+        return lines.Count <= _mostLines ? lines : lines.FindAll(line => line.Length > 0);
     }
 
     /// <summary>The content of verdict.json.</summary>
@@ -111,68 +130,66 @@ internal sealed record SweepAnswer(string Question, string Headline)
             ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
             ["verdict"] = SettingVerdict?.DeepClone() ?? Versions?.Json(),
             ["versions"] = SettingVerdict is null ? null : Versions?.Json(),
+            ["recommendations"] = new JsonArray([.. Recommendations.Select(recommendation => Plain(recommendation.Text))]),
         };
     }
 
     private static SweepAnswer ForOneVersion(SweepFindings findings, ProtocolVersion version)
     {
         var setting = SettingChoice.For(findings, version);
-        var claim = Claim.ForOneVersion(findings, version, advice: setting?.Sentence);
-        return Assemble(findings, $"How does {version.Label} do?", claim, setting?.Table) with
+
+        // A sweep of failovers that varies several settings is about safety, not about those settings.
+        var isAboutSetting = !findings.Summary.TellsSafety || findings.Settings?.Varied.Count == 1;
+        var compared = isAboutSetting ? setting : null;
+        var claim = Claim.ForOneVersion(findings, version, advice: compared?.Sentence);
+        return Assemble(findings, $"How does {version.Label} do?", claim, compared?.Table.Rows.Count > 1 ? compared.Table : null) with
         {
-            OwnSection = findings.Settings is null ? null : SettingSection.Id,
-            SettingVerdict = SettingVerdictFor(findings, setting),
+            OwnSection = findings.Settings is not null && isAboutSetting ? SettingSection.Id : null,
+            SettingVerdict = setting?.Json,
         };
     }
 
     private static SweepAnswer ForSeveralVersions(SweepFindings findings, VersionVerdict verdict)
     {
-        var setting = SettingChoice.For(findings, verdict.Choice);
         var claim = Claim.ForSeveralVersions(findings, verdict);
         var lead = claim.IsCheckedAgainstCutOff ? Lead.Find(findings, verdict) : null;
-        return Assemble(findings, "Which version should we build?", claim, setting?.Table) with
+        return Assemble(findings, "Which version should we build?", claim) with
         {
             Lead = lead,
             Versions = verdict,
-            SettingVerdict = SettingVerdictFor(findings, setting),
+
+            // In a sweep about versions, scripts find the chosen version under "verdict", even if a setting varies.
+            SettingVerdict = IsAboutVersions(findings) ? null : SettingChoice.For(findings, verdict.Choice)?.Json,
         };
     }
 
-    /// <summary>Adds to a claim what every answer has: the warnings, the table, and the advice on V2's limits.</summary>
-    private static SweepAnswer Assemble(SweepFindings findings, string question, Claim claim, ReportTable? smallTable)
+    /// <summary>
+    /// Adds the warnings, the table and the recommendations to a claim. A sweep with its <paramref name="ownTable"/> of rules or values
+    /// does not ask what to build.
+    /// </summary>
+    private static SweepAnswer Assemble(SweepFindings findings, string question, Claim claim, ReportTable? ownTable = null)
     {
         var warnings = AnswerWarnings.For(findings, claim);
 
         // Stopped writes come first, but must not push a warning on safety off the screen.
         var shownWarnings = _mostWarnings + (findings.Extra.WriteStops.Value is null ? 0 : 1);
-        var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.LimitStudy);
+        var toBuild = claim.LacksEvidence || ownTable is not null ? null : Recommendation.ToBuild(findings, claim);
+        var replacesStudied = toBuild is not null && claim.ToBuild != findings.LimitStudy?.Version;
         return new(question, claim.Headline)
         {
-            IsDecision = claim.IsDecision,
-            LimitAnswer = limits,
             Warnings = [.. warnings.Take(shownWarnings)],
-            Table = AnswerTable.Build(findings, claim.NamedDifferences),
-            SmallTables = [.. new[] { smallTable, limits?.Table() }.OfType<ReportTable>()],
+            Table = ownTable ?? AnswerTable.Build(findings, claim.NamedDifferences),
+            IsDecision = claim.ToBuild is not null,
+            ToBuild = toBuild,
+            ToSet = claim.LacksEvidence ? null : Recommendation.ToSet(findings, isAlternative: replacesStudied),
             Notes = [.. warnings.Skip(shownWarnings), .. AnswerWarnings.Assumptions(findings)],
             SettingsToRaise = claim.IsCheckedAgainstCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
         };
     }
 
-    /// <summary>Null in a sweep about versions. There, scripts find the chosen version under "verdict", even if a setting varies.</summary>
-    private static JsonObject? SettingVerdictFor(SweepFindings findings, SettingChoice? setting)
-    {
-        var isAboutVersions = IsAboutVersions(findings);
-        return isAboutVersions ? null : setting?.Json;
-    }
-
     private static bool IsAboutVersions(SweepFindings findings)
     {
         var versions = findings.Config.Protocols;
-        if (versions.Count < 2)
-        {
-            return false;
-        }
-
         if (versions.Any(version => version.IsVariant))
         {
             return true;
@@ -182,26 +199,5 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var hasOutageMap = findings.MapOf(Maps.MapPlan.OutageByWriteRate) is not null;
         var hasRivalOfV2 = versions.Any(version => version.ComparedWith == ProtocolVersion.V2);
         return crossedBoundaries >= _manyBoundaries || (hasOutageMap && hasRivalOfV2);
-    }
-
-    private List<string> LinesWith(IEnumerable<ReportTable> smallTables, int width, bool isTerminal)
-    {
-        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        List<string> lines = [.. Sentences.Concat(Warnings).SelectMany(Wrap)];
-        foreach (var table in smallTables.Prepend(Table).OfType<ReportTable>())
-        {
-            var (headings, rows, _) = TableText.Shown(table);
-            headings[0] = table.Columns[0].Heading!;
-            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
-            lines.Add("");
-            lines.AddRange(layout.Lines(width, isTerminal));
-        }
-
-        if (LimitAnswer is not null)
-        {
-            lines.AddRange(LimitAnswer.Sentences().SelectMany(Wrap));
-        }
-
-        return lines;
     }
 }

@@ -32,14 +32,14 @@ internal sealed class VersionVerdict
 
     internal ProtocolVersion Choice => VersionOf(Verdict.Choice);
 
-    /// <summary>The other versions. V1 and the diagnostic ones count only if there is no other.</summary>
+    /// <summary>The other versions. V1, the diagnostic ones and the choice with other settings count only if there is no other.</summary>
     internal List<ProtocolVersion> Rivals
     {
         get
         {
             List<ProtocolVersion> others = [.. _versions.Except([Choice])];
-            var serious = others.FindAll(version => version != ProtocolVersion.V1 && !IsDiagnostic(version));
-            return serious.Count > 0 ? serious : others;
+            var serious = others.Preferring(version => version != ProtocolVersion.V1 && !IsDiagnostic(version));
+            return serious.Preferring(version => version.Base != Choice.Base);
         }
     }
 
@@ -64,6 +64,13 @@ internal sealed class VersionVerdict
         }
 
         return versions.Count > 1 ? new(findings, versions, assumesRecovery: false) : null;
+    }
+
+    /// <summary>The best of a version and the config's own variants of it; null if the verdict has none of them.</summary>
+    internal ProtocolVersion? BestVariantOf(ProtocolVersion origin)
+    {
+        var family = _versions.FindAll(version => FamilyOf(version) == origin);
+        return family.Count > 1 ? VersionOf(DecideAmong(family).Choice) : family.FirstOrDefault();
     }
 
     internal bool Covers(ProtocolVersion version) => _versions.Contains(version);
@@ -108,6 +115,10 @@ internal sealed class VersionVerdict
         json["v2_against_v1_5"] = V2AgainstV15Json();
         return json;
     }
+
+    /// <summary>The variants that we ship are designs of their own.</summary>
+    private static ProtocolVersion FamilyOf(ProtocolVersion version) =>
+        version.Equals(Variant.V2Amended) || version.Equals(Variant.V15AsBuilt) ? version : version.Origin;
 
     /// <summary>A diagnostic version only shows what one of V2's rules is worth.</summary>
     private static bool IsDiagnostic(ProtocolVersion version) => version == ControlPlaneShare.Shared || RuleWorth.IsAblation(version);

@@ -40,7 +40,7 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
         "stays_out" => PromiseCell(Promise.CameBack, Measure.Leaked),
         "losses" or "test_losses" => TableCells.Harm(_inFailovers.CountOf(StepMeasures.Lost)),
         "recovered" => TableCells.Percent(1 - _asSwept[Measure.NotRecovered]),
-        "explicit" => TableCells.Percent(1 - _asSwept[StepMeasures.NotExplicit] + _asSwept[StepMeasures.Refused]),
+        "explicit" => TableCells.Percent(1 - _asSwept[StepMeasures.NotExplicit]),
         "blocked_long" => TableCells.Percent(_asSwept[StepMeasures.LongStop]),
         _ => row.StartsWith(_ofTest, StringComparison.Ordinal) ? CellOf(row[_ofTest.Length..], _inFailovers) : CellOf(row, _asSwept),
     };

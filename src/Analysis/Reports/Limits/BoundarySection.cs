@@ -65,7 +65,6 @@ internal static class BoundarySection
         {
             Remarks = study is null ? [] : [.. Remarks(study, rows)],
             OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
-            Commands = [.. FollowingAdvice(findings), .. section.Commands],
             Tables =
             [
                 .. study is null ? [] : new[] { LimitTable.Of(study) },
@@ -101,11 +100,6 @@ internal static class BoundarySection
         ];
         return [.. rows.OfType<BoundaryRow>().Take(_mostInReview)];
     }
-
-    private static IEnumerable<ReportCommand> FollowingAdvice(SweepFindings findings) =>
-        LimitAnswer.For(findings.LimitStudy)?.Command(findings.UsualFolder) is [_, ..] words
-            ? [new("Run the sweep with this advice", string.Join(' ', words))]
-            : [];
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>
     private static string TitleOf(SweepFindings findings, BoundaryVerdict verdict) =>

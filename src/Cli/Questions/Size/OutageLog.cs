@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Text;
 using WalSweep.Readers;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;

@@ -45,8 +45,11 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
         var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .numbers tr").AllInnerTextsAsync());
         var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
-        MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Concat(rows).Select(ReviewTests.Packed)]);
-        MessageAssert.Names(slide, [.. sentences.Select(ReviewTests.Packed)]);
+        string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
+        var inTerminal = sentences.Except([FourChoices.Condition]).Concat(rows).Concat(advice);
+        MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
+        MessageAssert.InOrder(await page.InnerTextAsync(".opening"), advice);
+        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.InOrder(text, "BuildV2recommended", "roomforlivewrites"));
 
         // The slide has one more column after V2's.
         Assert.All(rows, row => MessageAssert.Has(ReviewTests.Packed(row.Replace('\t', '…')), slide));
@@ -54,8 +57,8 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
 
         // Only a terminal wraps the headline and the advice. The command is never wrapped, so that it can be pasted.
-        var tables = lines[1..Array.FindLastIndex(lines, line => line.StartsWith("without limits", StringComparison.Ordinal))];
-        Assert.True(lines.Length <= 28 && tables.All(line => line.Length <= 100), printed);
+        var tables = lines[1..Array.FindLastIndex(lines, line => line.StartsWith("Build", StringComparison.Ordinal))];
+        Assert.True(lines.Length <= 22 && tables.All(line => line.Length <= 100), printed);
         MessageAssert.InOrder(lines[^1], "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
         MessageAssert.InOrder(await page.Locator(".recommendation").Last.InnerTextAsync(), "retention", "walsweep run");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);

@@ -27,7 +27,7 @@ internal sealed class JudgedSweep : IDisposable
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
         Opening = SweepAnswer.For(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
-        Table = Opening.Table!;
+        Table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings, []);
     }
 
     public SweepFindings Findings { get; }
@@ -37,7 +37,7 @@ internal sealed class JudgedSweep : IDisposable
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
 
-    /// <summary>The opening's table. A test can plant a fault in it.</summary>
+    /// <summary>The table of versions. A test can plant a fault in it.</summary>
     public ReportTable Table { get; set; }
 
     /// <summary>The last sentence of the headline, which is about safety.</summary>
@@ -71,8 +71,8 @@ internal sealed class JudgedSweep : IDisposable
 
     /// <summary>The WAL beside the advised retention is that of its own scenarios. The report looks at the first ones only.</summary>
     private IEnumerable<string> WalFaults(ILookup<string, Row> rows) =>
-        from best in Opening.SmallTables.SelectMany(table => table.Rows)
-        where best.Cells[^1].Text == "best" && Json["versions"] is not null
+        from best in Opening.Table!.Rows
+        where best.Cells[^1].Text == "best"
         let bytes = rows[(string)Json["verdict"]!["version"]!].Take(WorkBudget.Scenarios)
             .Where(row => VerdictChecker.IsIn((string)Json["verdict"]!["choice"]!, row)).Average(row => row.Number("wal_peak_bytes"))
         where !VerdictChecker.Reads(Recount.Wal, best.Cells[^2].Text.Replace('\u00a0', ' '), bytes)
@@ -81,13 +81,14 @@ internal sealed class JudgedSweep : IDisposable
     private IEnumerable<string> ScreenFaults()
     {
         var (lines, listed) = (Opening.Lines(100, isTerminal: true), Findings.Config.Shown);
-        if (listed.Count <= 4 && (lines.Count > 28 || lines.Exists(line => line.Length > 100)))
+        if (listed.Count <= 4 && (lines.Count > 24 || lines.Exists(line => line.Length > 100)))
         {
             yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";
         }
 
         var rest = listed.OrderBy(one => -one.Label.Length)
-            .Aggregate(Text, (text, one) => Regex.Replace(text, $@"{Regex.Escape(one.Label)}(?!\.\d)", ""));
+            .Aggregate(Text.Replace("Build V2 recommended", "", StringComparison.Ordinal),
+                (text, one) => Regex.Replace(text, $@"{Regex.Escape(one.Label)}(?!\.\d)", ""));
         if (rest.Contains("V1", StringComparison.Ordinal) || rest.Contains("V2", StringComparison.Ordinal))
         {
             yield return $"a version that is not listed is named: {Text}";

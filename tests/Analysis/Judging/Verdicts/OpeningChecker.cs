@@ -88,14 +88,14 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
         var (allLose, stranded) = (versions.Values.All(one => one.CanLose), choice.Measures["not_recovered"].Value);
         yield return (allLose || !choice.CanLose, "the choice can lose writes, and another version cannot");
-        yield return (Says(allLose ? "every version can lose" : $"^(Build (.*, or )?)?{Regex.Escape(choice.Label)}[: ]"),
+        yield return (Says(allLose ? "every version can lose" : $"^(Build )?{Regex.Escape(choice.Label)}[: ]"),
             "the subject is wrong");
         yield return (!Says("^Build") || (choice.Flaws.Count == 0 && !choice.LacksLease), "an unsafe version is to be built");
         var least = Says("(all|most) replicas") ? 0.5 : Says("many replicas") ? 0.2 : Says("some replicas") ? 0.01 : 0;
         yield return (stranded >= least, "fewer replicas are unrecovered");
         if (versions.Values.FirstOrDefault(one => Says($@"(than|as safe as) {Regex.Escape(one.Label)}(, but| and |\.$)")) is not { } rival)
         {
-            yield return (allLose || Says("not safe either|both are safe"), "the headline names no rival");
+            yield return (allLose || Says("not safe either|^Build V2 recommended"), "the headline names no rival");
             yield break;
         }
 
@@ -113,8 +113,7 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     {
         "safe" or "stays_out" => recount.Allows(name == "safe" ? "losses" : "leaks", text),
         "recovered" => VerdictChecker.Reads(name, text, 1 - recount.Measures["not_recovered"].Value),
-        "explicit" =>
-            Enumerable.Range(0, 1001).Any(part => VerdictChecker.Reads(name, text, recount.Explicit + (recount.Stalled * part / 1000))),
+        "explicit" => VerdictChecker.Reads(name, text, recount.Explicit),
         "no_rebuild" => VerdictChecker.Reads(name, text, recount.WithoutRebuild),
         "blocked_long" => VerdictChecker.Reads(name, text, recount.BlockedLong),
         "otherwise" => text switch

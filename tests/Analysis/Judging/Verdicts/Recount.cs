@@ -49,9 +49,6 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 
     public double Explicit => rows.Average(row => row["explicit"] == "true" ? 1 : 0);
 
-    /// <summary>Rows do not say in which of these a rule refused the copy.</summary>
-    public double Stalled => rows.Average(row => row["ended"] == "stalled" ? 1 : 0);
-
     public double WithoutRebuild => rows.Average(row => !Fails(row) && row["rebuilds"] == "0" ? 1 : 0);
 
     public double BlockedLong => rows.Average(row => row.Number("blocked_s") + row.Number("unavailable_s") >= 60.5 ? 1 : 0);

@@ -35,7 +35,7 @@ public sealed class ReviewedConfigTests
     public void Lost_writes_come_before_the_retention_whose_reason_speaks_against_the_next_smaller_one()
     {
         using var sweep = new JudgedSweep(_restarts);
-        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "V2 by retention", "16 GiB 100 % 100 %", "set the retention to");
+        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "set the retention to");
         Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
         Assert.Empty(sweep.Faults());
 
@@ -45,16 +45,16 @@ public sealed class ReviewedConfigTests
     }
 
     [Theory]
-    [InlineData("v1_5,v2", "V2 is safer than V1.5")]
-    [NightlyData("v1_5", "V1.5 can lose acknowledged writes")]
+    [InlineData("v1_5,v2", "V2 is safer than V1.5", "Are acknowledged writes safe?")]
+    [NightlyData("v1_5", "V1.5 can lose acknowledged writes", "by promotion hold")]
     [Sampled]
-    public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start)
+    public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start, string table)
     {
         using var sweep = new JudgedSweep(
             _restarts, "--protocols", versions, "--set", "parameters.retention_bytes=1GiB",
             "--set", "parameters.promotion_hold={'choice':['1s','1min']}");
         Assert.StartsWith(start, sweep.Answer, StringComparison.Ordinal);
-        MessageAssert.InOrder(sweep.Text, "Are acknowledged writes safe?", "by promotion hold");
+        MessageAssert.InOrder(sweep.Text, start, table);
     }
 
     [Theory]

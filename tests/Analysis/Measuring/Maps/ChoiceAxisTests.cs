@@ -97,7 +97,7 @@ public sealed class ChoiceAxisTests
         var opening = SweepAnswer.For(findings);
         MessageAssert.InOrder(opening.Headline, "set the retention to 800 MiB");
         Assert.Equal(
-            ["0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.SmallTables[0].Rows.Select(row => row.Cells[2].Text));
+            ["0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.Table!.Rows.Select(row => row.Cells[2].Text));
         var table = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs");
         Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));
         Assert.Equal(table.Rows.Select(row => row.Cells[2].Value), table.Rows.Select(row => row.Cells[3].Value));

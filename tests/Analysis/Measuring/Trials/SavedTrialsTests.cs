@@ -80,11 +80,12 @@ public sealed class SavedTrialsTests : IDisposable
     {
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
         List<Move> moves = [.. numbers.Select(number => new Move(RecoveryParameters.MaxRounds, number))];
-        var study = new LimitStudy.SavedStudy(1, [], moves, [], Measure.Tail, Pick: null, Cure: null, []);
+        var effect = new ConfirmedEffect(new(0, 1, []), new(0, 1, []), Gains: [Measure.Tail], Prices: []);
+        var study = new LimitStudy.SavedStudy(1, [], moves, [], new([], effect), Pick: null, Cure: null, []);
         Assert.Same(study, GetAndSave(study));
 
-        var loaded = GetAndSave(study with { Moves = [], Objection = null });
-        Assert.Same(Measure.Tail, loaded.Objection);
+        var loaded = GetAndSave(study with { Moves = [], Remedies = new([]) });
+        Assert.Same(Measure.Tail, loaded.Remedies.OfSettings!.Gains[0]);
         Assert.Equal(moves, loaded.Moves);
         Assert.True(double.IsNegative(loaded.Moves[3].Value));
     }

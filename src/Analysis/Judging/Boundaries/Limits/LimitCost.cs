@@ -9,7 +9,7 @@ internal static class LimitCost
     /// <summary>No advice may do this much worse than the config as it is.</summary>
     internal const double ClearHarm = Clearly.InAdvice.Margin;
 
-    /// <summary>The most important first. WAL is not among them, because the advice already takes the smallest value that passes.</summary>
+    /// <summary>The most important first. WAL is not among them, because the advice already raises no value further than needed.</summary>
     public static List<Measure> Measures { get; } =
         [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail];
 
@@ -19,6 +19,10 @@ internal static class LimitCost
 
     /// <summary>Whether a sample is clearly worse, in any measure, than the config as it is <paramref name="now"/>.</summary>
     public static bool DoesClearHarm(TrialSample sample, TrialSample now) => FindFlaw(sample, now, ClearHarm) is not null;
+
+    /// <summary>Whether a change does no clear harm, and has a clear gain.</summary>
+    public static bool IsWorthChanging(TrialSample now, TrialSample changed) =>
+        !DoesClearHarm(changed, now) && ConfirmedEffect.Of(now, changed).Gains.Count > 0;
 
     /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
     public static bool IsBetter(TrialSample sample, TrialSample rival)

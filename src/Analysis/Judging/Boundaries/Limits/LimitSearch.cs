@@ -42,7 +42,7 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
     }
 
     /// <summary>
-    /// Tightens one limit after another, the retention first. Each keeps the config's value if that passes, and otherwise gets the smallest
+    /// Tightens one limit after another, the retention first. Each keeps the config's value if that passes, and otherwise gets the nearest
     /// value that does. A value is compared with the result of the step before.
     /// </summary>
     public List<Move> Tighten(List<Move> bestCase)
@@ -80,7 +80,7 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
     private List<Move> TightenOther(ParameterDefinition setting, List<Move> moves)
     {
         var configured = trials.Specs.Support(setting).Min;
-        var higherValues = ValuesByPreference(setting).Where(value => value > configured);
+        var higherValues = trials.ValuesOf(setting).Where(value => value > configured);
         List<List<Move>> choices = [WithConfigValue(moves, setting), .. higherValues.Select(value => WithValue(moves, setting, value))];
         return FirstThatPasses(choices, moves, OtherAllowance);
     }
@@ -89,38 +89,34 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
     {
         List<Move> WithSize(double size) => WithValue(moves, RetentionBytes, size);
 
-        List<List<Move>> choices = [WithConfigValue(moves, RetentionBytes), .. ValuesByPreference(RetentionBytes).Select(WithSize)];
-        var chosen = FirstThatPasses(choices, moves, RetentionAllowance);
-        var retention = chosen.Find(move => move.Setting == RetentionBytes);
-        if (retention is null || retention.Value <= DefaultOf(RetentionBytes))
+        var (least, most) = trials.Specs.Support(RetentionBytes);
+        double FactorFromOwn(double size) => Math.Max(1, Math.Max(least / size, size / most));
+        var nearestFirst = trials.ValuesOf(RetentionBytes).OrderBy(FactorFromOwn).Select(WithSize);
+        var chosen = FirstThatPasses([WithConfigValue(moves, RetentionBytes), .. nearestFirst], moves, RetentionAllowance);
+        if (chosen.Find(move => move.Setting == RetentionBytes) is not { Value: var bytes } || bytes == least)
         {
             return chosen;
         }
 
-        // Round sizes are four times apart, so the power of two below the chosen one may do as well.
-        var exponentBelow = Math.ILogB(Math.BitDecrement(retention.Value));
-        var powerOfTwoBelow = Math.ScaleB(1, exponentBelow);
-        return FirstThatPasses([WithSize(powerOfTwoBelow), chosen], moves, RetentionAllowance);
-    }
-
-    /// <summary>Ascending from the default. Less than the default gains next to nothing, so those values come last.</summary>
-    private List<double> ValuesByPreference(ParameterDefinition setting)
-    {
-        var defaultValue = DefaultOf(setting);
-        var ascending = trials.ValuesOf(setting);
-        return [.. ascending.Where(value => value >= defaultValue), .. ascending.Where(value => value < defaultValue)];
-    }
-
-    /// <summary>0 if the default is no fixed value. A default of "none" counts only if the config has it.</summary>
-    private double DefaultOf(ParameterDefinition setting)
-    {
-        if (setting.Default is not ConstantSpec constant)
+        // Less retention means more copies. So the advice stays among the config's own values if their mean time is about as good.
+        var isLowered = bytes < least;
+        if (isLowered && least < most && IsAsGoodOnAverage(WithSize(least), moves))
         {
-            return 0;
+            return WithSize(least);
         }
 
-        var counts = double.IsFinite(constant.Value) || constant.Value == trials.Specs.Support(setting).Max;
-        return counts ? constant.Value : 0;
+        // Round sizes are four times apart, so the next power of two towards the config's value may do as well.
+        var exponent = isLowered ? Math.ILogB(bytes) + 1 : Math.ILogB(Math.BitDecrement(bytes));
+        var nearer = Math.ScaleB(1, exponent);
+        var overshoots = isLowered ? nearer >= least : nearer <= least;
+        return overshoots ? chosen : FirstThatPasses([WithSize(nearer), chosen], moves, RetentionAllowance);
+    }
+
+    /// <summary>Whether a choice passes in every measure but the p99, which comes last.</summary>
+    private bool IsAsGoodOnAverage(List<Move> choice, List<Move> reference)
+    {
+        var flaw = LimitCost.FindFlaw(trials.Simulate(choice), trials.Simulate(reference), RetentionAllowance);
+        return flaw is null || flaw == Measure.Tail;
     }
 
     /// <summary>

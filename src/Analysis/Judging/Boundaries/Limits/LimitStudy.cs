@@ -43,6 +43,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>About how many trials the study and its charts take for each of the <see cref="Scenarios"/>.</summary>
     private const int _trialsPerScenario = 30;
 
+    private const double _manyStrandedShare = 0.05;
+
     /// <summary>A number gets a curve if it decides this many scenarios.</summary>
     internal const int LeastDecided = 5;
 
@@ -55,8 +57,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>Now, as advised and in the best case, on scenarios that had no part in the search. Empty if there was no search.</summary>
     public List<StudyPoint> Confirmed { get; private init; } = [];
 
-    /// <summary>What the search's changes made clearly worse when they were confirmed. Unless it is null, no change is advised.</summary>
-    public Measure? Objection { get; private init; }
+    /// <summary>What the answer can recommend.</summary>
+    public Remedies Remedies { get; private init; } = new([]);
 
     /// <summary>The best of the retentions that the config compares. Null if the advice is already one of them.</summary>
     public Move? Pick { get; private init; }
@@ -99,7 +101,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
             var study = Begin(sweep, version, affordable).Run(saved, stop);
-            return new(affordable, study.Findings, study.Moves, study.Confirmed, study.Objection, study.Pick, study.Cure,
+            return new(affordable, study.Findings, study.Moves, study.Confirmed, study.Remedies, study.Pick, study.Cure,
                 study.DecisiveDefaults);
         }
 
@@ -110,7 +112,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             Findings = found.Findings,
             Moves = found.Moves,
             Confirmed = found.Confirmed,
-            Objection = found.Objection,
+            Remedies = found.Remedies,
             Pick = found.Pick,
             Cure = found.Cure,
             DecisiveDefaults = found.DecisiveDefaults,
@@ -203,15 +205,13 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
         // The search may have fitted its own scenarios, so other ones decide whether the changes are advised: all of them, or none.
         var confirming = trials.OnOtherScenarios();
-        var asProposed = confirming.Simulate(proposed);
         var asConfigured = confirming.Simulate([]);
-        var objection = LimitCost.FindFlaw(asProposed, asConfigured, LimitCost.ClearHarm);
-        var moves = objection is null ? proposed : [];
+        var moves = LimitCost.IsWorthChanging(asConfigured, confirming.Simulate(proposed)) ? proposed : [];
 
         var now = StudyPoint.FromSample(asConfigured);
         var advised = StudyPoint.FromSample(confirming.Simulate(moves));
         var best = StudyPoint.FromSample(confirming.Simulate(bestCase));
-        var study = this with { Moves = moves, Confirmed = [now, advised, best], Objection = objection };
+        var study = this with { Moves = moves, Confirmed = [now, advised, best] };
         if (best[Measure.NotRecovered] > StrandingCure.AcceptedShare)
         {
             study = study with { Cure = StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) };
@@ -225,7 +225,31 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             study = study with { Pick = search.PickRetention(listedSizes) };
         }
 
-        return study;
+        return study with { Remedies = study.ConfirmRemedies(confirming) };
+    }
+
+    private Remedies ConfirmRemedies(LimitTrials confirming)
+    {
+        var now = confirming.Simulate([]);
+        double StrandedWith(List<Move> moves) => confirming.Simulate(moves)[Measure.NotRecovered].Value;
+        ConfirmedEffect EffectOf(List<Move> moves) => ConfirmedEffect.Of(now, confirming.Simulate(moves));
+
+        // Hardware costs money, so the cure is advised only if the limits alone gain nothing, or leave many replicas stranded.
+        var settings = Moves;
+        if (Cure is { Moves.Count: > 0 } && (Moves.Count == 0 || StrandedWith(Moves) >= _manyStrandedShare))
+        {
+            List<Move> withCure = [.. Cure.Moves.UnionBy(Moves, move => move.Setting)];
+            settings = LimitCost.IsWorthChanging(now, confirming.Simulate(withCure)) ? withCure : Moves;
+        }
+
+        List<Move> streaming = [FourChoices.Streaming];
+        var streamingHelps = Cure is not null && StrandingCure.Helps(StrandedWith([]), StrandedWith(streaming));
+        return new(settings)
+        {
+            OfSettings = settings.Count > 0 ? EffectOf(settings) : null,
+            OfStreaming = streamingHelps ? EffectOf(streaming) : null,
+            OfFourChoices = Version.Base == ProtocolVersion.V2 ? ConfirmedEffect.Of(now, confirming.SimulateFourChoices()) : null,
+        };
     }
 
     /// <summary>A version other than V2 gets advice only to save its stranded replicas.</summary>
@@ -318,6 +342,6 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
     /// <summary>A study without its config and version.</summary>
     internal sealed record SavedStudy(
-        int Scenarios, List<LimitFinding> Findings, List<Move> Moves, List<StudyPoint> Confirmed, Measure? Objection, Move? Pick,
+        int Scenarios, List<LimitFinding> Findings, List<Move> Moves, List<StudyPoint> Confirmed, Remedies Remedies, Move? Pick,
         StrandingCure? Cure, List<Move> DecisiveDefaults);
 }

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>What helps the replicas that no limit saves.</summary>
 /// <param name="Moves">A larger device or a faster replay, and the limits that must rise with it. Empty if neither helps.</param>
 /// <param name="WithMoves">The share that is still stranded with the advice and these moves.</param>
-/// <param name="WithStreaming">The same with the advice and <c>rebuild_tail: streamed</c>.</param>
-internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double WithStreaming)
+internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
 {
     /// <summary>A report looks for a cure if even the best case strands more than this share.</summary>
     internal const double AcceptedShare = 0.01;
@@ -47,8 +46,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
 
         var withAdviceAlone = SimulateStranded([]);
         var withMoves = SimulateStranded(moves);
-        var withStreaming = SimulateStranded([FourChoices.Streaming]);
-        return new(Helps(withAdviceAlone, withMoves) ? moves : [], withMoves, withStreaming);
+        return new(Helps(withAdviceAlone, withMoves) ? moves : [], withMoves);
     }
 
     public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= _mostPartLeft * strandedBefore;

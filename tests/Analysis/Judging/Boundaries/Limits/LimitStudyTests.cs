@@ -80,12 +80,12 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void A_time_limit_that_no_rebuild_can_meet_is_raised() => Assert.Equal(
         "rebuild_reservation_ttl=1h", Advice(StudyOf(""" "volume_bytes": "300GiB", "rebuild_reservation_ttl": "10min" """, "\"3h\"")));
 
-    /// <summary>A replay takes 4 min, and a copy a second.</summary>
+    /// <summary>A replay of the missed 3.7 GiB takes 4 min, and a copy a second.</summary>
     [Fact]
-    public void A_retention_that_causes_slow_replays_is_lowered()
+    public void A_retention_that_causes_slow_replays_is_lowered_no_further_than_needed()
     {
         var study = StudyOf(""" "retention_bytes": "8GiB", "volume_bytes": "200MiB" """, "\"16min\"");
-        MessageAssert.InOrder(LimitText.Advice(Of(study, V2Limit.Retention)), "lower to 64 MiB");
+        MessageAssert.InOrder(LimitText.Advice(Of(study, V2Limit.Retention)), "lower to 2 GiB");
         MessageAssert.Fits(
             "Use a retention of …: V2 then recovers on average in …, against …", LimitText.Title(study, Of(study, V2Limit.Retention)));
     }
@@ -102,7 +102,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
         const string Range = """{ "log_uniform": ["10s", "30min"] }""";
         var findings = new Reports.SimulatedFindings(ConfigOf(""" "replicas": 2 """, Range), 100).Findings;
-        MessageAssert.Names(LimitAnswer.For(findings.LimitStudy)!.Sentences().Last(), "catchup_rate");
+        MessageAssert.Names(SweepAnswer.For(findings).ToSet!.Effect[^1], "catchup_rate");
         Assert.DoesNotContain(StudyOf(""" "catchup_rate": "5k/s" """, Range).DecisiveDefaults, one => one.Setting.Key == "catchup_rate");
     }
 
@@ -113,7 +113,9 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     {
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
         Assert.Equal("wal_capacity_bytes=48GiB max_rounds=128", string.Join(' ', study.Cure!.Moves));
-        Assert.Equal((1, 0, 0), (study.Confirmed[2][Measure.NotRecovered], study.Cure.WithMoves, study.Cure.WithStreaming));
+        Assert.Equal(study.Cure.Moves, study.Remedies.Settings);
+        StudyPoint[] results = [study.Confirmed[2], study.Remedies.OfSettings!.After, study.Remedies.OfStreaming!.After];
+        Assert.Equal([1, 0, 0], results.Select(result => result[Measure.NotRecovered]));
     }
 
     /// <summary>A burst outruns the replay for 20 min. Each of three limits would end that replay, and a copy takes hours.</summary>
@@ -151,16 +153,6 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void The_retention_can_grow_to_seven_eighths_of_the_device() => Assert.Equal(
         "retention_bytes=84GiB",
         Advice(StudyOf(""" "wal_capacity_bytes": "96GiB", "volume_bytes": "1TiB", "catchup_rate": "100k/s" """, "\"5h\"")));
-
-    /// <summary>The outages miss 0.23 or 6.9 GiB.</summary>
-    [Fact]
-    public void A_config_with_three_retentions_is_first_told_which_of_those_to_take()
-    {
-        var study = StudyOf(
-            """ "retention_bytes": { "choice": ["100MiB", "1GiB", "2GiB"] }, "volume_bytes": "300GiB", "catchup_rate": "100k/s" """,
-            """{ "choice": ["1min", "30min"] }""");
-        MessageAssert.InOrder(string.Join(' ', LimitAnswer.For(study)!.Sentences()), "take 1 GiB", "set the retention to 8 GiB");
-    }
 
     /// <summary>Half of the replays are slower than the writes, so no retention saves those replicas.</summary>
     [Fact]

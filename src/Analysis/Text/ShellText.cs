@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace WalSweep.Cli;
+namespace WalSweep.Analysis.Text;
 
 /// <summary>Shell-quotes the words of a printed command.</summary>
 internal static partial class ShellText

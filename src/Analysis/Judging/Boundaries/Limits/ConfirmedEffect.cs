@@ -1,0 +1,52 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Boundaries;
+
+/// <summary>What a change does, on scenarios that had no part in choosing it.</summary>
+/// <param name="Before">The config as it is.</param>
+/// <param name="After">The same scenarios with the change.</param>
+/// <param name="Gains">The measures that clearly improve, the most important first.</param>
+/// <param name="Prices">Those that get noticeably worse.</param>
+internal sealed record ConfirmedEffect(StudyPoint Before, StudyPoint After, List<Measure> Gains, List<Measure> Prices)
+{
+    /// <summary>Saving the replicas in this share of the scenarios is a clear gain, however many others stay stranded.</summary>
+    private const double _clearlySavedShare = 0.01;
+
+    public static ConfirmedEffect Of(TrialSample before, TrialSample after)
+    {
+        var gains = LimitCost.Measures.FindAll(measure => IsClearGain(before, after, measure));
+        List<Measure> costs = [.. LimitCost.Measures, Measure.Sent, Measure.WalKept];
+        var prices = costs.FindAll(measure => IsPrice(before, after, measure));
+        return new(StudyPoint.FromSample(before), StudyPoint.FromSample(after), gains, prices);
+    }
+
+    private static bool IsClearGain(TrialSample before, TrialSample after, Measure measure)
+    {
+        var saved = before[measure].Value - after[measure].Value;
+        var savesMany = measure == Measure.NotRecovered && saved >= _clearlySavedShare;
+        var isLarge = measure.Topic == Topic.Safety
+            ? saved > Clearly.InAdvice.Margin * after[measure].Value
+            : LimitCost.IsWorse(before, after, measure, Clearly.InAdvice.Margin);
+        return (savesMany || isLarge) && saved > before.ErrorAgainst(after, measure);
+    }
+
+    private static bool IsPrice(TrialSample before, TrialSample after, Measure measure)
+    {
+        var (valueBefore, valueAfter) = (before[measure].Value, after[measure].Value);
+        if (measure == Measure.Sent)
+        {
+            return Clearly.InAdvice.IsWorse(valueAfter, valueBefore, floor: 0, Clearly.InAdvice.OtherAllowance);
+        }
+
+        return valueAfter > valueBefore && LimitCost.IsWorse(after, before, measure, Clearly.InAdvice.OtherAllowance);
+    }
+}
+
+/// <summary>What a <see cref="LimitStudy"/> can recommend. An effect is null if that change is not worth recommending.</summary>
+/// <param name="Settings">The values to set on the version as it is.</param>
+/// <param name="OfSettings">Their effect.</param>
+/// <param name="OfStreaming">The effect of only streaming WAL during a copy.</param>
+/// <param name="OfFourChoices">The effect of making V2 into V2 recommended; null for any other version.</param>
+internal sealed record Remedies(
+    List<Move> Settings, ConfirmedEffect? OfSettings = null, ConfirmedEffect? OfStreaming = null, ConfirmedEffect? OfFourChoices = null);

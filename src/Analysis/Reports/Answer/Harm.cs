@@ -1,0 +1,109 @@
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>
+/// What a <see cref="Lead"/> can be about: lost writes, unrecovered replicas, long write stops or rebuilds. Each is the share of scenarios
+/// that have the harm. Unlike a mean time, none grows with the horizon.
+/// </summary>
+/// <param name="Measure">Counts it in a sample of trials.</param>
+/// <param name="Verb">What a version does, such as "loses writes".</param>
+/// <param name="ShareOf">The share of the sweep's scenarios that have it under a version; NaN if that is unknown.</param>
+internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, double> ShareOf)
+{
+    /// <summary>If first recoveries hide this share of rebuilds, the answer counts later ones too.</summary>
+    private const double _notableLaterShare = 0.01;
+
+    /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
+    internal required Func<ProtocolVersion, ProtocolVersion, bool> IsClearGap { get; init; }
+
+    /// <summary>Whether the verb describes the scenarios that do not have the harm.</summary>
+    internal bool NamesSuccess { get; private init; }
+
+    internal Func<double, string> Percent { get; private init; } = NumberText.Percent;
+
+    /// <summary>How a sentence begins if the harm covers only some scenarios.</summary>
+    internal string Scope { get; private init; } = "";
+
+    /// <summary>The worst first.</summary>
+    internal static Harm[] In(SweepFindings findings) =>
+        [LostWrites(findings), Stranding(findings), LongStops(findings), Rebuilds(findings, countsLater: HasLaterRebuilds(findings))];
+
+    internal static Harm LongStops(SweepFindings findings)
+    {
+        // Stored counts have the time without a primary apart from blocked writes, so they cannot give the sum.
+        double Share(ProtocolVersion version) => findings.Summary.TellsSafety
+            ? findings.FirstTrials.AsSwept(version)[StepMeasures.LongStop]
+            : BlockedLongShare(findings, version);
+
+        // Stops may differ by only a few seconds around the minute. The gap counts only if the longer stops do not contradict it.
+        double Longer(ProtocolVersion version) => findings.FirstTrials.AsSwept(version)[StepMeasures.LongerStop];
+        return new(StepMeasures.LongStop, "blocks writes for over a minute", Share)
+        {
+            IsClearGap = (better, worse) => !(Longer(worse) <= Longer(better)) && IsClear(findings, Share(better), Share(worse)),
+        };
+    }
+
+    internal static Harm Rebuilds(SweepFindings findings, bool countsLater)
+    {
+        double Share(ProtocolVersion version) =>
+            VersionMeasure.Of(findings, Measure.CaughtUp, version).Value + (countsLater ? RebuiltLaterShare(findings, version) : 0);
+        var (measure, verb) = countsLater ? (StepMeasures.NoRebuild, "avoids a rebuild") : (Measure.CaughtUp, "catches up");
+        return new(measure, verb, Share)
+        {
+            NamesSuccess = true,
+            IsClearGap = (better, worse) => IsClear(findings, Share(better), Share(worse), Clearly.InLead.WideGap),
+        };
+    }
+
+    internal static bool HasLaterRebuilds(SweepFindings findings) =>
+        findings.Versions.Exists(version => RebuiltLaterShare(findings, version) >= _notableLaterShare);
+
+    /// <summary>In the sweep itself, not in its safety test. A rare loss matters too, so losses are weighed as in a verdict.</summary>
+    private static Harm LostWrites(SweepFindings findings) =>
+        new(StepMeasures.Lost, "loses writes", version => VersionMeasure.Of(findings, Measure.Lost, version).Value)
+        {
+            IsClearGap = (better, worse) => VersionMeasure.Compare(findings, Measure.Lost, better, worse).Weight > Weight.None,
+            Percent = NumberText.RarePercent,
+            Scope = VersionMeasure.LeavesOutBestEffort(findings) ? $"Under {VersionMeasure.ModesText(findings)}, " : "",
+        };
+
+    private static Harm Stranding(SweepFindings findings)
+    {
+        double Share(ProtocolVersion version) => VersionMeasure.Of(findings, Measure.NotRecovered, version).Value;
+        return new(Measure.NotRecovered, "recovers its replicas", Share)
+        {
+            NamesSuccess = true,
+
+            // Trials that the simulator cut off might have recovered.
+            IsClearGap = (better, worse) => IsClear(findings, Share(better), Share(worse) - findings.ShareCutOff(worse)),
+        };
+    }
+
+    private static bool IsClear(SweepFindings findings, double low, double high, double? leastGap = null)
+    {
+        var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
+        var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
+        return high - low >= Math.Max(Clearly.InLead.LeastStandardErrors * standardError, leastGap ?? Clearly.InLead.LeastGap(low, high));
+    }
+
+    private static double BlockedLongShare(SweepFindings findings, ProtocolVersion version)
+    {
+        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= StepMeasures.LongStopS);
+        return (double)longSlots.Sum(slot => slot.Count) / findings.Scenarios;
+    }
+
+    /// <summary>The share of scenarios that catch up at first, and have a rebuild later. The first scenarios stand for all.</summary>
+    private static double RebuiltLaterShare(SweepFindings findings, ProtocolVersion version)
+    {
+        var sample = findings.FirstTrials.AsSwept(version);
+        var (notCaughtUpInSample, sampled) = sample.CountOf(Measure.CaughtUp);
+        var caughtUpInSample = sampled - notCaughtUpInSample;
+        var rebuiltLaterInSample = sample.CountOf(StepMeasures.NoRebuild).Count - notCaughtUpInSample;
+        var caughtUpShare = (double)findings.TotalsOf(version).CountOf(Fate.CaughtUp) / findings.Scenarios;
+        return caughtUpShare * rebuiltLaterInSample / Math.Max(1, caughtUpInSample);
+    }
+}

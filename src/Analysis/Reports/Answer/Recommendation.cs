@@ -1,0 +1,166 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>What to build, or what to set on the version as it is. An answer has at most one of each.</summary>
+/// <param name="Action">What to do, and on what condition.</param>
+/// <param name="Effect">Sentences on its gain and its price.</param>
+/// <param name="CommandFor">The words of a command that tries it, given the results folder. Empty if no command can.</param>
+internal sealed record Recommendation(string Action, List<string> Effect, Func<string, string[]> CommandFor)
+{
+    /// <summary>Trying a recommendation must not take another night.</summary>
+    private const long _mostScenariosToTry = 1_000_000;
+
+    private const int _mostGains = 2;
+
+    private const string _condition = "The link and the replica must have room for live writes beside a copy.";
+
+    /// <summary>Whether it says to build V2 recommended, or a variant of V2 with its four choices.</summary>
+    internal bool IsOfFourChoices { get; private init; }
+
+    /// <summary>The first slide's title, and the start of its caption. Empty if the headline should be that title.</summary>
+    internal List<string> OnSlide { get; private init; } = [];
+
+    internal string Text => string.Join(' ', Effect.Prepend(Action));
+
+    /// <summary>The page is the same on every system, so its command is always quoted for a POSIX shell.</summary>
+    internal ReportCommand OnPage(string folder) => new(Text, string.Join(' ', CommandFor(folder).Select(ShellText.QuoteForPosix)));
+
+    /// <summary>Null if no design is shown to be better than the sweep's own.</summary>
+    internal static Recommendation? ToBuild(SweepFindings findings, Claim claim)
+    {
+        var choices = findings.Choices;
+        if (claim.ToBuild is { } chosen)
+        {
+            return chosen.Equals(choices?.Recommended) ? MakeFourChoices(findings, choices!) : BuildVersion(chosen, claim);
+        }
+
+        // If the sweep has V2 recommended, the claim has already judged it on all scenarios.
+        if (findings.Versions.Contains(ProtocolVersion.V2Recommended))
+        {
+            return null;
+        }
+
+        return choices is { IsSound: true } ? MakeFourChoices(findings, choices) : Stream(findings);
+    }
+
+    /// <summary>Null unless other values show a clear gain.</summary>
+    internal static Recommendation? ToSet(SweepFindings findings, bool isAlternative)
+    {
+        if (findings.LimitStudy is not { Remedies: { OfSettings: { } effect, Settings: var moves } } study)
+        {
+            return null;
+        }
+
+        var opening = isAlternative ? $"Or keep {study.Version.Label}, and" : $"For {study.Version.Label},";
+        List<string> sentences = [.. Describe(effect, "Gain")];
+        if (study.DecisiveDefaults.Count > 0 && moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes))
+        {
+            sentences.Add($"This depends on the default {DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key))}.");
+        }
+
+        return new($"{opening} {LimitText.Instruction(moves)}.", sentences, RunWith(findings, moves, "advised"));
+    }
+
+    internal static string SayBuildFourChoices(ProtocolVersion design) =>
+        $"Build {design.Label}: it replays missed WAL unless a copy is faster.";
+
+    private static Recommendation MakeFourChoices(SweepFindings findings, OpenChoices choices)
+    {
+        var (today, design) = (choices.Version, choices.Recommended);
+        List<string> sentences = [];
+        if (findings.Keeps(today, Promise.Lost) == Kept.UnlessDiskDies)
+        {
+            sentences.Add("It loses no write if a disk dies.");
+        }
+
+        sentences.AddRange(Describe(findings.LimitStudy!.Remedies.OfFourChoices!, $"Gain over {today.Label}"));
+        var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, today, design, "recommended");
+        return new($"{SayBuildFourChoices(design)} {_condition}", sentences, command)
+        { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design) };
+    }
+
+    /// <summary>The table has the effect of a version that is in the sweep.</summary>
+    private static Recommendation BuildVersion(ProtocolVersion version, Claim claim) => version.Origin == ProtocolVersion.V2Recommended
+        ? new($"{claim.Headline} {_condition}", [], Check(version)) { OnSlide = SlideOfFourChoices(version) }
+        : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
+
+    private static List<string> SlideOfFourChoices(ProtocolVersion design) =>
+    [
+        $"Build {design.Label}, if the link and the replica have room for live writes beside a copy",
+        "It replays missed WAL unless a copy of the volume is faster.",
+        "During a copy, it streams new writes and keeps the replica's old data.",
+    ];
+
+    private static Recommendation? Stream(SweepFindings findings)
+    {
+        if (findings.LimitStudy is not { Remedies.OfStreaming: { } effect } study)
+        {
+            return null;
+        }
+
+        var action = $"Let {study.Version.Label} stream new writes to the replica during a copy.";
+        return new($"{action} {_condition}", [.. Describe(effect, "Gain")], RunWith(findings, [FourChoices.Streaming], "streamed"));
+    }
+
+    private static IEnumerable<string> Describe(ConfirmedEffect effect, string gainHeading)
+    {
+        // The p99 adds little once the mean is named.
+        string Changes(List<Measure> measures, int most)
+        {
+            var named = measures.Contains(Measure.Mean) ? measures.Except([Measure.Tail]) : measures;
+            return LimitText.Changes(effect.Before, effect.After, named.Take(most));
+        }
+
+        if (effect.Gains.Count > 0)
+        {
+            yield return $"{gainHeading}: {Changes(effect.Gains, _mostGains)}.";
+        }
+
+        if (effect.Prices.Count > 0)
+        {
+            yield return $"Price: {Changes(effect.Prices, effect.Prices.Count)}.";
+        }
+    }
+
+    /// <summary>A longer search for a flaw than the report's. Only its own program can check another program's protocol.</summary>
+    private static Func<string, string[]> Check(ProtocolVersion version) => folder =>
+        version.IsBuiltIn ? ["walsweep", "check", LockIn(folder), "--protocols", version.Name, "--random", "400k"] : [];
+
+    private static Func<string, string[]> RunWith(SweepFindings findings, List<Move> moves, string suffix)
+    {
+        var version = findings.LimitStudy!.Version;
+        var isOverruled = version is Variant variant && moves.Exists(move => variant.Settings.ContainsKey(move.Setting));
+        if (isOverruled)
+        {
+            var changed = Design.Of(version).With(moves.Select(move => move.Change));
+            return RunInstead(findings, version, changed.AsVariant(suffix, suffix, version.Origin), suffix);
+        }
+
+        return Run(findings, moves.SelectMany(move => new[] { "--set", $"{move.Setting.SectionKey}.{move}" }), suffix);
+    }
+
+    /// <summary>The config does not know a new variant, so the command spells it out.</summary>
+    private static Func<string, string[]> RunInstead(SweepFindings findings, ProtocolVersion today, ProtocolVersion design, string suffix)
+    {
+        string[] versions = design is Variant variant
+            ? ["--set", $"{ConfigKeys.Protocols}=[{ConfigLock.ToJson(variant, withLabel: false).ToJsonString()}]"]
+            : ["--protocols", $"{today.Name},{design.Name}"];
+        return Run(findings, versions, suffix);
+    }
+
+    private static Func<string, string[]> Run(SweepFindings findings, IEnumerable<string> changes, string suffix)
+    {
+        string[] fewer = findings.Config.Count > _mostScenariosToTry ? ["--count", $"{_mostScenariosToTry}"] : [];
+        return folder => ["walsweep", "run", LockIn(folder), .. changes, .. fewer, "--out", $"{folder}-{suffix}"];
+    }
+
+    private static string LockIn(string folder) => $"{folder}/config.lock.json";
+}

@@ -1,0 +1,101 @@
+using WalSweep.Tests.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>An answer recommends at most one design and one set of values.</summary>
+public sealed class RecommendationTests
+{
+    /// <summary>The outages miss 0.23 or 6.9 GiB, and a copy takes 26 min.</summary>
+    private const string _slowCopy = """
+        "parameters": { "write_rate": "1k/s", "retention_bytes": { "choice": ["100MiB", "1GiB", "2GiB"] }, "volume_bytes": "300GiB",
+          "catchup_rate": "100k/s" },
+        "weather": { "outage": { "choice": ["1min", "30min"] } }
+        """;
+
+    public static TheoryData<string> ShippedSweeps =>
+    [
+        .. Directory.GetFiles(Golden.PathOf("configs"), "*.json").Select(path => Path.GetFileNameWithoutExtension(path))
+            .Except(["walsweep.schema"]),
+    ];
+
+    [Fact]
+    public void Values_compared_under_one_version_are_the_table_and_only_one_is_advised()
+    {
+        var answer = AnswerOf($""" "protocols": ["v2"], {_slowCopy}""", scenarios: 600);
+        Assert.Equal("V2 by retention", answer.Table!.Columns[0].Heading);
+        MessageAssert.Fits("For V2, set the retention to 8 GiB.", answer.Headline);
+        Assert.Equal(answer.Headline, Assert.Single(answer.Recommendations).Action);
+    }
+
+    /// <summary>A copy takes 40 s, and so does a replay of about 1 GiB.</summary>
+    [Fact]
+    public void A_lower_retention_stays_among_the_listed_ones_and_says_how_much_more_it_sends()
+    {
+        var answer = AnswerOf("""
+            "protocols": ["v2"], "weather": { "outage": { "uniform": ["30s", "15min"] } },
+            "parameters": { "write_rate": { "uniform": ["200/s", "2k/s"] }, "catchup_rate": "8k/s", "volume_bytes": "40GiB",
+              "rebuild_rate": "1GiB/s", "retention_bytes": { "choice": ["1.5GiB", "5GiB", "10GiB"] } }
+            """);
+        MessageAssert.Has("set the retention to 1.5 GiB. Gain: mean recovery time … Price: data sent … GiB → … GiB", answer.ToSet!.Text);
+    }
+
+    /// <summary>Less retention lets slightly fewer discarded writes return, but recovery gets slower.</summary>
+    [Fact]
+    [Heavy]
+    public void A_gain_that_is_real_but_tiny_is_no_reason_for_a_change()
+    {
+        var config = ConfigReader.Load(Golden.PathOf("configs/failover.json")).With([ProtocolVersion.V15]).EndingAt(20_000);
+        var study = LimitStudy.For(config, new(), default)!;
+        Assert.Equal(["catchup_rate"], study.Remedies.Settings.Select(move => move.Setting.Key));
+    }
+
+    [Fact]
+    public void The_headline_compares_the_best_variant_of_each_version()
+    {
+        var answer = AnswerOf($$"""
+            "protocols": ["v1_5", "v2", { "name": "roomy", "of": "v2", "parameters": { "retention_bytes": "8GiB" } },
+              { "name": "patient", "of": "v1_5", "parameters": { "retention_bytes": "8GiB", "retention_time": "none" } }],
+            {{_slowCopy}}
+            """);
+        MessageAssert.InOrder(string.Join(' ', answer.Sentences), "patient and roomy hardly differ", "roomy is safer than patient");
+    }
+
+    /// <summary>A variant's own retention would overrule a plain <c>--set</c>.</summary>
+    [Theory]
+    [Heavy]
+    [InlineData("\"v2\"")]
+    [InlineData("""{ "name": "ours", "of": "v2", "parameters": { "retention_bytes": "1GiB" } }""")]
+    public void Each_command_runs_what_is_recommended(string version)
+    {
+        using var folder = new TemporaryFolder();
+        var config = $$"""{ "name": "x", "count": 200, "protocols": ["v1_5", {{version}}], {{_slowCopy}} }""";
+        using var sweep = new JudgedSweep(config);
+        Directory.CreateDirectory(folder["x"]);
+        File.WriteAllBytes(folder["x/config.lock.json"], ConfigLock.Write(sweep.Findings.Config));
+
+        Assert.Equal(2, sweep.Opening.Recommendations.Count);
+        foreach (var command in sweep.Opening.Recommendations.Select(advice => advice.CommandFor(folder["x"])))
+        {
+            TestCli.Expect(ExitCode.Done, [.. command[1..], "--no-report"]);
+            var versions = StoredRows.Of(command[^1], ["protocol", "path"]).GroupBy(row => row["protocol"]);
+            Assert.Contains(versions, rows => rows.All(row => row["path"] == "catchup"));
+        }
+    }
+
+    /// <summary>Two more lines name the slides and the page.</summary>
+    [Theory]
+    [Nightly]
+    [MemberData(nameof(ShippedSweeps))]
+    public void A_shipped_sweep_answers_in_24_lines(string name)
+    {
+        using var sweep = new JudgedSweep(name, "--count", "5000");
+        var lines = sweep.Opening.Lines(120, isTerminal: true, advice => advice.OnPage($"results/{name}").Line);
+        Assert.True(lines.Count <= 22, string.Join('\n', lines));
+    }
+
+    private static SweepAnswer AnswerOf(string members, int scenarios = 200) =>
+        SweepAnswer.For(new SimulatedFindings(Configs.With(members), scenarios).Findings);
+}
