@@ -40,7 +40,7 @@ internal static class StorySlides
 
     internal static Slide? Loss(SweepReport report) => report.Safety()?.Loss is { } loss
         ? new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
-        { Caption = loss.Remedy }
+        { Caption = loss.Caption }
         : null;
 
     internal static Slide? Changes(SweepReport report) => ChangeSection.Of(report.Findings()) is { } section

@@ -32,7 +32,7 @@ internal sealed class LossFigure : Figure
     public LossFigure(LossStory story, FigureShape shape)
         : this(
             story, shape == FigureShape.Wide ? (FileName, 740) : ($"{FileName}-narrow", 420), story.Title,
-            $"{story.Setting} {story.Remedy}")
+            $"{story.Setting} {story.Caption}")
     {
     }
 

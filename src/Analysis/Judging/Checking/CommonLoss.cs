@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -41,7 +42,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
             return null;
         }
 
-        return SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts };
+        var isOfSafetyTest = SafetyTest.Weather.All(injected => ReferenceEquals(sweep.Specs[injected.Key], injected.Value));
+        return SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts, IsOfSafetyTest = isOfSafetyTest };
     }
 
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>
@@ -73,7 +75,9 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         var byPattern = sorted.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
         var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
 
-        var shrunk = commonest.Take(_mostShrunk).Select(scenario => (Scenario: scenario, Loss: AsCounterexample(scenario).Shrunk()));
+        // A dead disk in the picture would take the blame for a loss that a crash causes too.
+        var candidates = commonest.OrderBy(scenario => AsCounterexample(scenario).LosesDisk).Take(_mostShrunk);
+        var shrunk = candidates.Select(scenario => (Scenario: scenario, Loss: AsCounterexample(scenario).Shrunk(keepsKinds: true)));
         var drawable = shrunk.Where(candidate => CanBeDrawn(candidate.Loss));
         var (chosen, simplest) = drawable.OrderBy(candidate => candidate.Loss.Steps.Length).FirstOrDefault();
         if (simplest is null)

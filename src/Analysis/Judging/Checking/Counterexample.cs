@@ -16,9 +16,9 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     public bool IsRandom => Cluster.Draw is not null;
 
     /// <summary>The same flaw on the same cluster, with fewer steps and rounder times.</summary>
-    public Counterexample Shrunk()
+    public Counterexample Shrunk(bool keepsKinds = false)
     {
-        var steps = NewShrinker().Shrink(keepsParameters: true).Timeline;
+        var steps = NewShrinker(keepsKinds).Shrink(keepsParameters: true).Timeline;
 
         // The final repairs end a fault anyway, so its own end may not be needed.
         for (var index = steps.Length - 1; index > 0; index--)
@@ -41,7 +41,7 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     }
 
     /// <summary>Only the faults that the flaw needs. This is far quicker than <see cref="Shrunk"/>.</summary>
-    public Example WithFewestFaults() => NewShrinker().DropFaults();
+    public Example WithFewestFaults() => NewShrinker(keepsKinds: true).DropFaults();
 
     /// <summary>The same steps at the same times, under another version; null if they do no such harm there.</summary>
     public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space)
@@ -93,10 +93,10 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         return scenario.ToJson(title, new() { [Version.Name] = expected }, timeline, note);
     }
 
-    private Shrinker NewShrinker()
+    private Shrinker NewShrinker(bool keepsKinds)
     {
         var start = Cluster.Scenario with { Episodes = Episode.Pair(Timeline, Space.Parameters.WriteRatePerS) };
-        return new(start, example => IsBrokenBy(example.Timeline));
+        return new(start, example => IsBrokenBy(example.Timeline)) { KeepsKinds = keepsKinds };
     }
 
     /// <summary>Simulates other steps, if they are valid and allowed, and says whether they break the promise.</summary>

@@ -11,6 +11,17 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     /// <summary>How typical the loss is in a sample. Null if it is the shortest that a search found.</summary>
     public LossCounts? Counts { get; init; }
 
+    /// <summary>Whether the primary's failure was added to a sweep that has none.</summary>
+    public bool IsOfSafetyTest { get; init; }
+
+    /// <summary>Says so if the faults are not the sweep's own, and then names the remedy.</summary>
+    public string Caption => this switch
+    {
+        { Counts: null } => "These faults come from a search for losses, not from the sweep's scenarios.",
+        { IsOfSafetyTest: true } => $"Here the primary fails during an outage, which never happens in the sweep itself. {Remedy}".TrimEnd(),
+        _ => Remedy,
+    };
+
     public IEnumerable<SequenceStory> Stories => Rival is null ? [Loser] : [Loser, Rival];
 
     /// <summary>The claim of the picture.</summary>
@@ -62,7 +73,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         {
             var parameters = Sequence.Space.Parameters;
             var typical = Counts is { } counts
-                ? $"A simplified scenario. Of the first {counts.Sorted} losses, {counts.Alike} need these kinds of fault."
+                ? $"A simplified scenario. Of the first {counts.Sorted} losses, {counts.Alike} are like it."
                 : "It is the shortest such sequence of faults.";
             var rate = NumberText.Rate(parameters.WriteRatePerS);
             return $"Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {typical}";

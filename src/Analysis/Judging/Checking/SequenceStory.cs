@@ -159,7 +159,7 @@ internal sealed class SequenceStory
         return surviving;
     }
 
-    /// <summary>Says how the primary's restart between two moments harms or protects the writes. Empty if it does neither.</summary>
+    /// <summary>Says how the primary's restart between two moments harms the writes. Empty if it does not.</summary>
     private string RestartSentence(Moment before, Moment after)
     {
         var node = after.Primary;
@@ -175,12 +175,6 @@ internal sealed class SequenceStory
                 + "The replicas acknowledge the new writes, but keep their older entries.";
         }
 
-        var waitsAfterRestart = before.Roles[node] == NodeRole.Down && after.Roles[node] == NodeRole.WaitingPrimary;
-        if (waitsAfterRestart && Version.Rules?[Rule.EpochOnRestart] == Behaviour.V2)
-        {
-            return $"Node {node} takes no write until it gets a new epoch, so no old entry can pass for a new one.";
-        }
-
         return "";
     }
 
@@ -189,6 +183,11 @@ internal sealed class SequenceStory
     {
         var last = _moments[^1];
         var losesWrites = LostWrites > 0;
+        if (!last.IsServing && Changes.Any(ErasesLostWrites))
+        {
+            return "A rebuild erases the replica's old data first, and no node is left with a valid copy.";
+        }
+
         if (!last.IsServing)
         {
             return losesWrites ? "No node is left with a valid copy." : "No node is promoted, so writes stop.";
@@ -204,6 +203,9 @@ internal sealed class SequenceStory
         var hasPaused = _moments.Exists(moment => !moment.IsServing);
         return hasPaused && !losesWrites ? $"No replica is promoted, so writes wait for node {last.Primary}." : "";
     }
+
+    private bool ErasesLostWrites(Transition change) => Enumerable.Range(0, Nodes)
+        .Any(node => At(change.Before, node).HoldsLost && At(change.After, node) is { Role: NodeRole.Rebuilt, HoldsLost: false });
 
     private NodeInPhase At(Moment moment, int node)
     {

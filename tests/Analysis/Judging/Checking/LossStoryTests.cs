@@ -100,9 +100,31 @@ public sealed class LossStoryTests
         var test = SafetyTest.ConfigOf(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")));
         var story = new CommonLoss(test, _v15, [_v1, _v15, _v2], default).Find([Durability.SyncQuorum], new())!;
         Assert.Equal("V2's promotion rule alone cuts V1.5's sampled losses from 691 to 64.", story.Remedy);
-        Assert.Equal([1, 2, 0], story.Sequence.Steps.Where(step => step.Kind == FaultKind.LinkDown).Select(step => step.Node));
+        Assert.Equal([1, 2, 0], story.Sequence.Steps.Where(step => step.Kind is FaultKind.LinkDown or FaultKind.Crash)
+            .Select(step => step.Node));
+        MessageAssert.Names(story.Caption, "never happens in the sweep itself");
         Assert.Equal((true, 0), (story.Loser.LostWrites > 0, story.Rival!.LostWrites));
         Assert.Equal("No replica is promoted, so writes wait for node 0.", story.Rival.Reason());
+    }
+
+    [Fact]
+    public void A_sweep_whose_primaries_only_crash_gets_a_picture_of_a_crash()
+    {
+        var config = Configs.With("""
+            "durability": "best_effort", "parameters": { "replicas": 1, "latency": "10ms" },
+            "weather": { "outage": "1s", "primary_losses": 1, "primary_loss_delay": "5min", "primary_loss": "5min" }
+            """);
+        var story = new CommonLoss(config, _v15, [_v15], default).Find([Durability.BestEffort], new())!;
+        Assert.Equal(FaultKind.Crash, story.Sequence.Steps[0].Kind);
+        Assert.Empty(story.Caption);
+    }
+
+    [Fact]
+    public void A_loss_from_the_search_says_so_and_is_not_explained_with_a_protection()
+    {
+        var story = LossStory.FindShortest(Check("overnight", Durability.SyncQuorum, [_v2]))!;
+        MessageAssert.Names(story.Caption, "not from the sweep");
+        MessageAssert.Fits("A rebuild erases…", story.Loser.Reason());
     }
 
     [Fact]

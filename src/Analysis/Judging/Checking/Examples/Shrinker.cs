@@ -17,6 +17,9 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 
     private Example _example = example;
 
+    /// <summary>Whether each fault stays what it is. Otherwise a crash may become a cut link, for example.</summary>
+    public bool KeepsKinds { get; init; }
+
     public Example Shrink(bool keepsParameters)
     {
         for (var pass = 0; pass < _passes; pass++)
@@ -29,7 +32,11 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 
             for (var index = 0; index < _example.Episodes.Count; index++)
             {
-                SimplifyKind(index);
+                if (!KeepsKinds)
+                {
+                    SimplifyKind(index);
+                }
+
                 SimplifyLength(index);
                 SimplifyStart(index);
                 SimplifyValue(index);
