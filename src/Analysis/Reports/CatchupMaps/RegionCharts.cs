@@ -28,7 +28,10 @@ internal sealed class RegionCharts
     private const int _leastScenariosByRetention = 2000;
 
     private const int _leastCliffPoints = 3;
-    private const int _mostPanelsOnSlide = 6;
+    private const int _mostPanelsOnSlide = 6, _mostSentencesOnSlide = 2;
+
+    /// <summary>The cliff may add a fourth line, for the replicas that do not recover.</summary>
+    private const int _mostCurvesOnSlide = 3;
 
     private readonly SweepFindings _findings;
     private readonly ProtocolVersion _main;
@@ -58,18 +61,15 @@ internal sealed class RegionCharts
     internal RegionChart? Map => _map is null ? null : MapOf(_map, _drawn);
 
     /// <summary>Null without a sample, or if missed WAL ÷ retention hardly varies.</summary>
-    internal RegionChart? Cliff => _sample is null || _byVersion.Max(curve => curve.Points.Count) < _leastCliffPoints
-        ? null
-        : new(
-            RegionText.ForCliff(_findings.NameAndProgress, _sample, _map is null ? Summary(_drawn) : null),
-            (text, frame) => new CliffFigure(_byRetention, _byVersion, text, frame));
+    internal RegionChart? Cliff => CliffOf(_byRetention, _byVersion);
 
     /// <summary>The page's first picture, with no more versions than fit on a slide.</summary>
     internal RegionChart? ForSlide()
     {
         if (_map is null)
         {
-            return Cliff;
+            var mainFirst = _byVersion.OrderBy(curve => curve.Source != _sample!.Main);
+            return CliffOf([.. _byRetention.Take(_mostCurvesOnSlide)], [.. mainFirst.Take(_mostCurvesOnSlide)], _mostSentencesOnSlide);
         }
 
         var newest = OverviewMaps.NewestOf(_drawn);
@@ -79,7 +79,7 @@ internal sealed class RegionCharts
             chosen.RemoveAt(chosen.Count - 1);
         }
 
-        return MapOf(_map, [.. _drawn.Intersect(chosen)]);
+        return MapOf(_map, [.. _drawn.Intersect(chosen)], _mostSentencesOnSlide);
     }
 
     /// <summary>One version at every retention that was counted. Null unless outage, write rate and retention vary.</summary>
@@ -120,10 +120,21 @@ internal sealed class RegionCharts
         return version == ProtocolVersion.V1 && outcomes.CaughtUp + outcomes.NotRecovered < _leastV1Share * outcomes.Total;
     }
 
-    private string Summary(List<ProtocolVersion> drawn) =>
-        RegionText.Summarise(_sample, drawn.ConvertAll(TotalsOf), [.. _versions.Except(drawn).Select(TotalsOf)]);
+    private string Summary(List<ProtocolVersion> drawn, int mostSentences) => string.Join(
+        ' ', RegionText.Summarise(_sample, drawn.ConvertAll(TotalsOf), [.. _versions.Except(drawn).Select(TotalsOf)]).Take(mostSentences));
 
-    private RegionChart MapOf(FirstMap first, List<ProtocolVersion> versions)
+    private RegionChart? CliffOf(List<CliffCurve> byRetention, List<CliffCurve> byVersion, int mostSentences = int.MaxValue)
+    {
+        if (_sample is null || byVersion.Max(curve => curve.Points.Count) < _leastCliffPoints)
+        {
+            return null;
+        }
+
+        var words = RegionText.ForCliff(_findings.NameAndProgress, _sample, _map is null ? Summary(_drawn, mostSentences) : null);
+        return new(words, (text, frame) => new CliffFigure(byRetention, byVersion, text, frame));
+    }
+
+    private RegionChart MapOf(FirstMap first, List<ProtocolVersion> versions, int mostSentences = int.MaxValue)
     {
         var map = first.Arrange(versions, HoverTexts);
         var withLine = _sample?.Versions.FindAll(one => map.Panels.Exists(panel => panel.Version == one.Version && panel.Edge is not null));
@@ -135,7 +146,7 @@ internal sealed class RegionCharts
             : RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, map.Panels.Preferring(first.Panels.Contains));
         var sampled = DisplayText.Listed(first.StandIns.Select(panel => panel.Version).Intersect(versions).Select(one => one.Label));
         footer += sampled.Length == 0 ? "" : $" Only the first {NumberText.Count(_sample!.Scenarios)} for {sampled}.";
-        var text = new RegionText(title, Summary(versions), footer);
+        var text = new RegionText(title, Summary(versions, mostSentences), footer);
         return RegionChart.Of(map, withLine is [_, ..] ? text.WithFormula(_sample!, withLine) : text);
     }
 

@@ -122,7 +122,7 @@ public sealed class RegionChartTests
     public void Where_writes_stop_both_charts_say_so_and_neither_states_the_rule() => Assert.All(FiguresOf("\"replicas\": 1"), figure =>
     {
         Assert.DoesNotMatch("(fits|exceeds) the retention", figure.Title);
-        MessageAssert.Names(TextOf(figure), "Writes stop in");
+        MessageAssert.Names(TextOf(figure), "Writes are blocked during");
     });
 
     [Fact]

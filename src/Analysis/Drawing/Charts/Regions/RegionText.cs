@@ -48,9 +48,9 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
             + $"and in {Share(most)} with {PanelText.Of(most.Retention!)}";
     }
 
-    /// <summary>Its shares of outcomes are those of the whole sweep, so that they equal the tables'.</summary>
-    internal static string Summarise(RegionSample? sample, List<ProtocolSummary> drawn, List<ProtocolSummary> notDrawn) => string.Join(
-        ' ', [.. WithoutOutage(sample), .. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(notDrawn)]);
+    /// <summary>Sentences, the most important first. The shares are those of the whole sweep, so that they equal the tables'.</summary>
+    internal static List<string> Summarise(RegionSample? sample, List<ProtocolSummary> drawn, List<ProtocolSummary> notDrawn) =>
+        [.. WithoutOutage(sample), .. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(notDrawn)];
 
     /// <summary>The footer of panels that come from the stored counts.</summary>
     internal static string AllScenarios(string sweep, long scenarios, List<RegionPanel> panels)
@@ -93,18 +93,14 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     private static IEnumerable<string> StoppedWrites(RegionSample? sample)
     {
         var share = sample?.Main.ShareThat(trial => trial.WritesStopped) ?? 0;
-        return share < NotableShare ? [] : [$"Writes stop in {NumberText.Percent(share)} of outages, so little WAL is missed."];
+        return share < NotableShare
+            ? []
+            : [$"Writes are blocked during {NumberText.Percent(share)} of outages, so even a long outage can end in a catch-up."];
     }
 
     private static IEnumerable<string> NotDrawn(List<ProtocolSummary> versions)
     {
-        var others = versions.ToLookup(version => version.Protocol == ProtocolVersion.V1);
-        if (others.Contains(false))
-        {
-            yield return $"The page has {NumberText.Counted(others[false].Count(), "more version")}.";
-        }
-
-        foreach (var version in others[true])
+        foreach (var version in versions.Where(version => version.Protocol == ProtocolVersion.V1))
         {
             var (label, outcomes) = (version.Protocol.Label, version.Fates);
             var stranded = outcomes.ShareOf(Fate.NotRecovered) < NotableShare
