@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Charts;
 /// Places each version's name where its curve is farthest from the others. A curve that overlaps another, or has no room, is left to
 /// the legend.
 /// </summary>
-internal sealed class CurveLabels(BoxPx plot, List<PointPx>[] curves)
+internal sealed class CurveLabels(BoxPx plot, List<PointPx>[] curves, IEnumerable<double> uprightLinesPx)
 {
     private const double _gapPx = 6;
     private const double _heightPx = 13;
@@ -23,7 +23,7 @@ internal sealed class CurveLabels(BoxPx plot, List<PointPx>[] curves)
     /// <summary>The room between a name and any curve.</summary>
     private const double _clearPx = 1.5;
 
-    private readonly List<BoxPx> _taken = [];
+    private readonly List<BoxPx> _taken = [.. uprightLinesPx.Select(x => plot with { X = x, Width = 1 })];
     private readonly PointPx[][] _dense = [.. curves.Select(line => line.Count == 0 ? [] : Polyline.Spaced(line, _stepPx).ToArray())];
 
     /// <summary>Reserves room for a name and returns the start of its baseline; null if there is no room.</summary>

@@ -34,10 +34,12 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
             return places;
         }
 
-        var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(new(box, X.Axis, Y.Axis)))]);
+        var area = new PlotArea(box, X.Axis, Y.Axis);
+        var uprightLinesPx = VerticalLines.Select(line => area.XOf(line.X));
+        var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(area))], uprightLinesPx);
         for (var index = 0; index < places.Length; index++)
         {
-            places[index] = labels.Place(index, Series[index].Label);
+            places[index] = Series[index].IsArea ? null : labels.Place(index, Series[index].Label);
         }
 
         return places;

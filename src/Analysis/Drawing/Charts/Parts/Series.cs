@@ -29,7 +29,10 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
     /// <summary>Whether each point has its interval as a vertical line, in place of a band.</summary>
     internal bool HasErrorBars { get; init; }
 
-    internal string LineStyle => $"{VersionTheme.StyleOf(Style)} {Emphasis}".TrimEnd();
+    /// <summary>Whether only its band is drawn.</summary>
+    internal bool IsArea { get; init; }
+
+    internal string LineStyle => IsArea ? VersionTheme.BandOf(Style) : $"{VersionTheme.StyleOf(Style)} {Emphasis}".TrimEnd();
 
     internal static string StyleRules(bool isDark) =>
         $"{VersionTheme.Rules(isDark)}.ws path.{Main}{{stroke-dasharray:none;stroke-width:4.5px}}\n";
@@ -50,7 +53,10 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
                 canvas.Area([.. lows, .. highs], VersionTheme.BandOf(Style));
             }
 
-            canvas.Line(Polyline.Thinned(line, _finestPx), LineStyle);
+            if (!IsArea)
+            {
+                canvas.Line(Polyline.Thinned(line, _finestPx), LineStyle);
+            }
         }
 
         foreach (var point in Points.Where(point => point.Tooltip is not null))
