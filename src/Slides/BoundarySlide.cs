@@ -23,7 +23,7 @@ internal static class BoundarySlide
     /// <summary>Scripts expect a file for each ratio and limit that a sweep reaches. Without a chart, it has a table.</summary>
     internal static IEnumerable<(string File, Slide Slide)> WithoutCharts(SweepFindings findings)
     {
-        var (limits, rows) = (findings.LimitStudy?.Findings ?? [], findings.BoundaryRows);
+        var (limits, rows) = (LimitRows.Judged(findings), findings.BoundaryRows);
         var isEachRatioInPlay =
             findings.Config.BoundaryCharts is not null || findings.LimitStudy?.Confirmed.FirstOrDefault()?.Strands == true;
         var ofRatios = from found in limits
@@ -43,14 +43,17 @@ internal static class BoundarySlide
     {
         void NameCurves(PlotRow plots, PlotStyles styles)
         {
-            var (chart, box) = (row.Charts[0], plots.PageBox);
-            var places = chart.PlaceNames(box);
-            foreach (var (index, curve) in chart.Series.Index())
+            var box = plots.PageBox;
+            HashSet<string> named = [];
+            foreach (var (plot, chart) in plots.Plots.Zip(row.Charts))
             {
-                if (places[index] is { } at)
+                foreach (var (curve, place) in chart.Series.Zip(chart.PlaceNames(box)))
                 {
-                    var font = styles.Text(VersionTheme.LabelOf(curve.Style));
-                    plots.Plots[0].Add.Plottable(new PlotLabel(curve.Label, new(at.X / box.Width, 1 - (at.Y / box.Height)), font));
+                    if (place is { } at && named.Add(curve.Label))
+                    {
+                        var font = styles.Text(VersionTheme.LabelOf(curve.Style));
+                        plot.Add.Plottable(new PlotLabel(curve.Label, new(at.X / box.Width, 1 - (at.Y / box.Height)), font));
+                    }
                 }
             }
         }
@@ -64,7 +67,7 @@ internal static class BoundarySlide
         var note = row.Name switch
         {
             ExampleRow.Name => ControlPlaneShare.Assumption(findings),
-            ChoiceRow.Name or BreakEvenRow.Name => "",
+            ChoiceRow.Name or BreakEvenRow.Name or AdviceRow.Name => "",
             _ => "Shaded: 95 % interval.",
         };
         return new(row.Title, $"{origin.TrimEnd('.')}. {note}", charts.Draw) { Caption = row.Text };
@@ -80,7 +83,8 @@ internal static class BoundarySlide
             { "without", "without it", one => ReportCell.Of(one.Text(found.Without[one])) },
         };
         var title = LimitText.Title(findings.LimitStudy!, found);
-        return TableSlide.Of(title, MapFigures.Subtitle(findings), columns.Of("limit", "", measures));
+        return TableSlide.Of(title, MapFigures.Subtitle(findings), columns.Of("limit", "", measures)) with
+        { Caption = found.Stalls?.Text ?? "" };
     }
 
     private static string FileOf(string name) => $"slide-boundary-{name.Replace('_', '-')}.png";

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
@@ -8,6 +9,8 @@ namespace WalSweep.Slides;
 internal static class ReportSlides
 {
     internal const string ReviewFile = "review.pdf";
+
+    private const int _mostInReview = 10;
 
     private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
     private const string _knobs = "slide-knobs.png", _steps = "slide-steps.png";
@@ -64,22 +67,26 @@ internal static class ReportSlides
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
-    /// <summary>At most eleven slides, in the order of the story. What the sweep does not reach is left out.</summary>
+    /// <summary>At most ten slides, in the order of the story. What the sweep does not reach is left out.</summary>
     internal static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
     {
         var (findings, named) = (report.Findings(), slides.ToDictionary());
         Slide? First(params string[] names) =>
             names.Select(name => named.GetValueOrDefault(name)).FirstOrDefault(one => one is { IsBlank: false });
-        var limits = BoundarySection.RowsInReview(findings)
-            .ToLookup(row => row.Name == ExampleRow.Name, row => BoundarySlide.Of(findings, row));
-        var (examples, otherLimits) = (limits[true], limits[false]);
+        IEnumerable<Slide> Drawn(IEnumerable<BoundaryRow> some) => some.Select(row => BoundarySlide.Of(findings, row));
+        var rows = BoundarySection.RowsInReview(findings);
+        var examples = rows.FindAll(row => row.Name == ExampleRow.Name);
+        var values = rows.FindAll(row => row.Name == AdviceRow.Name || row.Name == V2Limit.Retention.Name);
+        var boundaries = rows.Except(examples).Except(values);
+
+        // A sweep about settings ends with them, if there is room.
         var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
         Slide?[] story =
         [
-            First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), First(_steps), .. examples, First(_loss),
-            .. otherLimits, First(_changes), First(_rare), ofSettings,
+            First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), First(_steps), .. Drawn(examples), First(_loss),
+            .. Drawn(boundaries), First(_changes), .. Drawn(values), First(_rare), ofSettings,
         ];
-        return [.. story.OfType<Slide>()];
+        return [.. story.OfType<Slide>().Take(_mostInReview)];
     }
 
     /// <summary>A slide's name, and how to make it. That gives null if the sweep has no such slide.</summary>

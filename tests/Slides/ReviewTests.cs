@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Reports;
 
 namespace WalSweep.Tests.Slides;
@@ -8,23 +10,39 @@ public sealed class ReviewTests
 {
     [Fact]
     [Heavy]
-    public void The_eleven_slides_have_short_titles_and_no_config_keys()
+    public void The_ten_slides_have_short_titles_and_no_config_keys()
     {
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Build V2 recommended…\nV2 catches up while…\nLineage cuts…\n…only V2 gives up\nV1.5 promotes…\n…a replay would beat…\n"
-                + "Rebuild at the break-even…\nUse a retention…\n…writes outrun…\nFour choices…\nV2 was left without a primary…",
+            "Build V2 recommended…\nV2 catches up while…\nLineage cuts…\nV1.5 fails on a stale address, and V2 recommended ends…\n"
+                + "V1.5 promotes…\nRebuild only if a copy is faster…\n…writes outrun…\nFour choices…\n"
+                + "If V2 keeps fixed limits, set the retention to … and the round limit to …\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         MessageAssert.Names(pages[0], Packed(FourChoices.Definition));
-        Assert.All([pages[0], pages[6], pages[9]], page => MessageAssert.Names(page, Packed(FourChoices.Condition)));
-        MessageAssert.Names(pages[5], Packed("had no WAL left to replay, so the remedy is retention"));
+        Assert.All([pages[0], pages[7]], page => MessageAssert.Names(page, Packed(FourChoices.Condition)));
+        MessageAssert.Names(pages[5], Packed(FourChoices.Formula), Packed("room for live writes beside a copy"));
+        MessageAssert.Names(pages[8], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);
+        var choice = report.Findings().BoundaryRows.Single(row => row.Name == ChoiceRow.Name);
+        MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
+        Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
         Assert.Equal(pdf, ReviewOf(report));
+        CheckBrevity(report);
+
+        static string CaughtUp(StudyPoint point) => Packed(Measure.CaughtUp.Text(point[Measure.CaughtUp]));
     }
+
+    [Theory]
+    [Nightly]
+    [InlineData("failover")]
+    [InlineData("overnight")]
+    [InlineData("quickstart")]
+    [InlineData("ablations")]
+    public void Other_sweeps_have_brief_slides_too(string name) => CheckBrevity(ReportOf(name, 2000));
 
     [Fact]
     [Nightly]
@@ -41,19 +59,42 @@ public sealed class ReviewTests
     [Heavy]
     public void Boundaries_that_the_sweep_does_not_reach_are_left_out()
     {
-        var text = string.Concat(PagesOf(ReviewOf(ReportOf("regions", 3000))));
-        MessageAssert.Names(text, Packed("a retention of"));
+        var report = ReportOf("regions", 3000);
+        var text = string.Concat(PagesOf(ReviewOf(report)));
+        MessageAssert.Names(text, Packed("set the retention to"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
+        CheckBrevity(report);
     }
 
     [Fact]
     [Heavy]
     public void A_sweep_about_settings_ends_with_its_own_advice_and_claims_nothing_about_rules()
     {
-        var pages = PagesOf(ReviewOf(ReportOf("knobs", 2000)));
+        var report = ReportOf("knobs", 2000);
+        var pages = PagesOf(ReviewOf(report));
         Assert.InRange(pages.Count, 3, 10);
         Assert.DoesNotContain(pages, page => page.Contains(Packed("three rules"), StringComparison.Ordinal));
         Assert.Contains(Packed("caught up"), pages[^1], StringComparison.Ordinal);
+        CheckBrevity(report);
+    }
+
+    /// <summary>At most ten slides, four lines or rows of bars in a chart, and two short sentences below it.</summary>
+    private static void CheckBrevity(SweepReport report)
+    {
+        const int MostWords = 25;
+        var (findings, all) = (report.Findings(), ReportSlides.Of(report));
+        var review = ReportSlides.InReview(report, all);
+        Assert.InRange(review.Count, 1, 10);
+        var charts = findings.BoundaryRows.Union(BoundarySection.RowsInReview(findings)).SelectMany(row => row.Charts);
+        Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
+        static bool IsTooLong(string caption)
+        {
+            var sentences = Regex.Split(caption.Trim(), @"(?<=[.?]) ");
+            return sentences.Length > 2 || sentences.Any(sentence => sentence.Split(' ').Length > MostWords);
+        }
+
+        var tooLong = review.Concat(all.Select(one => one.Slide)).Select(slide => slide.Caption).Distinct().Where(IsTooLong).ToList();
+        Assert.True(tooLong.Count == 0, string.Join('\n', tooLong));
     }
 
     private static SweepReport ReportOf(string name, int count, params ConfigChange[] changes)

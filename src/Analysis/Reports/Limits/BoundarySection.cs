@@ -15,21 +15,12 @@ internal static class BoundarySection
 {
     internal const string Id = "v2-boundaries";
 
-    /// <summary>A review has at most eleven slides, and six are about other things.</summary>
-    private const int _mostInReview = 5;
+    /// <summary>A review has at most ten slides, and without a study of limits, seven may be about other things.</summary>
+    private const int _mostCountedInReview = 3;
 
     private static readonly string[] _guideToLimits =
     [
         "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
-        "The advice starts from the best case, \"without limits\". It lifts each numeric limit and the progress check unless that does "
-            + "harm, and takes the best retention up to 7/8 of the largest device.",
-        "It then tightens one limit at a time, the retention first. Your value stays if it passes. Otherwise the advice is the smallest "
-            + "that does, but below the default only if need be. The table at the top confirms the whole set on other scenarios.",
-        $"A retention passes if no measure gets over {NumberText.ExactPercent(Clearly.InAdvice.RetentionAllowance)} worse than in the step "
-            + $"before. Other limits get {NumberText.ExactPercent(Clearly.InAdvice.OtherAllowance)}. No value may be measurably less safe "
-            + $"than your config, or do over {NumberText.ExactPercent(LimitCost.ClearHarm)} worse.",
-        "The measures are replicas not recovered, blocked writes, and the mean and p99 of the recovery time. Another 0.1 percentage "
-            + "points or 2 s are allowed on top.",
         FourChoices.Definition,
     ];
 
@@ -48,18 +39,15 @@ internal static class BoundarySection
 
         static ReportFigure Draw(string name, string heading, string origin, List<BoundaryRow> drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, shape));
-        var inReview = RowsInReview(findings);
-        ReportVerdict VerdictOf(BoundaryRow row)
-        {
-            var chart = Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]);
-            return new(chart with { IsFolded = !inReview.Contains(row) }, row.Text);
-        }
+        static ReportVerdict VerdictOf(BoundaryRow row) =>
+            new(Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]), row.Text);
 
         // The file has every ratio that was counted, even one that shows no boundary.
         var notDrawn = verdicts.Select(BoundaryRow.Of).Where(counted => !rows.Exists(row => row.Kind == counted.Kind));
         List<BoundaryRow> all = [.. rows, .. notDrawn];
         ReportFigure[] file = all.Count == 0 ? []
             : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFileOnly = true, IsFolded = true }];
+        var limits = LimitRows.Judged(findings);
         section = WithOwnScenarios(section, findings);
         return section with
         {
@@ -67,14 +55,14 @@ internal static class BoundarySection
             OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
             Tables =
             [
-                .. study is null ? [] : new[] { LimitTable.Of(study) },
+                .. study is null ? [] : new[] { LimitTable.Of(study, limits) },
                 .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
                 .. all.Count == 0 ? [] : new[] { LimitTable.Points(all) },
-                .. study is null ? [] : LimitTable.Reasons(study),
+                .. LimitTable.Reasons(limits),
             ],
             Figures = rows.Count > 0 ? file : [],
             OffPage = file,
-            Verdicts = [.. inReview.UnionBy(rows, row => row.Name).Select(VerdictOf)],
+            Verdicts = [.. RowsInReview(findings).Select(VerdictOf)],
             Guide =
             [
                 "An upright line marks a ratio of 1, or the advised value. Shading around a curve is its 95 % interval.",
@@ -84,21 +72,22 @@ internal static class BoundarySection
         };
     }
 
-    /// <summary>The charts of review.pdf. The page folds the others.</summary>
+    /// <summary>The charts of review.pdf. The others are only in files.</summary>
     internal static List<BoundaryRow> RowsInReview(SweepFindings findings)
     {
         if (findings.LimitStudy is not { Findings.Count: > 0 } study)
         {
-            return findings.BoundaryRows;
+            return [.. findings.BoundaryRows.Take(_mostCountedInReview)];
         }
 
         BoundaryRow? Row(params string[] names) => findings.BoundaryRows.Find(row => names.Contains(row.Name));
         BoundaryRow?[] rows =
         [
-            Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(BreakEvenRow.Name), Row(V2Limit.Retention.Name),
-            Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name), ValueRow.OfBudgets(study), Row(V2Limit.Grant.Name),
+            Row(ExampleRow.Name), Row(BreakEvenRow.Name) ?? Row(ChoiceRow.Name),
+            Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name, V2Limit.Grant.Name),
+            AdviceRow.Of(study) ?? Row(V2Limit.Retention.Name),
         ];
-        return [.. rows.OfType<BoundaryRow>().Take(_mostInReview)];
+        return [.. rows.OfType<BoundaryRow>()];
     }
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>

@@ -24,6 +24,11 @@ internal static class LimitRows
     {
         var (saved, stop, origin) = (findings.Extra.Saved, findings.Extra.Stop, MapFigures.Subtitle(findings));
         var rows = findings.LimitStudy is { } study ? Of(study, saved, stop) : [];
+        if (Judged(findings).Find(found => found.Limit == V2Limit.Grant)?.Stalls is { } stalls)
+        {
+            rows = rows.ConvertAll(row => row.Name == V2Limit.Grant.Name ? row with { Text = stalls.Text } : row);
+        }
+
         if (findings is { Scenarios: > 0, Charted: { ChangedKeys: not null, Config: var own } })
         {
             origin = MapFigures.Subtitle(own, own.Count);
@@ -36,6 +41,10 @@ internal static class LimitRows
             .Select(verdict => BoundaryRow.Of(verdict) with { Origin = origin });
         return [.. rows.OrderBy(row => _order.IndexOf(row.Name)), .. counted];
     }
+
+    internal static List<LimitFinding> Judged(SweepFindings findings) => findings.LimitStudy is { } study
+        ? RefusedCopies.AddTo(study, () => findings.SafetyTest, findings.Extra.Saved, findings.Extra.Stop)
+        : [];
 
     /// <summary>The experiments alone. A flat curve gets a chart only at one of the four ratios, where readers expect one.</summary>
     internal static List<BoundaryRow> Of(LimitStudy study, SavedTrials saved, CancellationToken stop)
@@ -52,11 +61,11 @@ internal static class LimitRows
             : null;
         List<ProtocolVersion> generations = [.. config.Shown.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), study.Version];
         var examples = generations.Contains(ProtocolVersion.V15)
-            ? ProposalExample.Find(study.Config.EndingAt(study.Scenarios), generations, stop)
+            ? ProposalExample.Find(study.Config.EndingAt(study.Scenarios), generations, FourChoices.MadeBy(study.Version, sweep: []), stop)
             : [];
         return
         [
-            .. new[] { ExampleRow.Of(examples) }.OfType<BoundaryRow>(),
+            .. new[] { ExampleRow.Of(examples, study.Version) }.OfType<BoundaryRow>(),
             .. choice is null ? [] : new[] { choice with { Origin = $"The first {NumberText.Counted(config.Count, "scenario")}" } },
             .. OfBreakEven(study, saved, stop),
             .. from found in study.Findings

@@ -16,9 +16,9 @@ internal static class LimitTable
     internal static string Question(LimitStudy study) => $"Where do {study.Version.Label}'s limits belong?";
 
     /// <summary>A line for each limit that the sweep reaches, with the reason for its value.</summary>
-    internal static IEnumerable<ReportTable> Reasons(LimitStudy study)
+    internal static IEnumerable<ReportTable> Reasons(List<LimitFinding> limits)
     {
-        var reached = study.Findings.FindAll(found => found.Advice != LimitAdvice.NotReached);
+        var reached = limits.FindAll(found => found.Advice != LimitAdvice.NotReached);
         var columns = new TableColumns<LimitFinding>
         {
             { Words("limit", "limit"), found => ReportCell.Of(found.Limit.Label) },
@@ -29,7 +29,7 @@ internal static class LimitTable
         return reached.Count == 0 ? [] : [table with { IsOfPageOnly = true, IsFolded = true }];
     }
 
-    internal static ReportTable Of(LimitStudy study)
+    internal static ReportTable Of(LimitStudy study, List<LimitFinding> limits)
     {
         var columns = new TableColumns<LimitFinding>
         {
@@ -65,7 +65,7 @@ internal static class LimitTable
         columns.Add("confirmed_after", null, found => Confirmed(found, 1));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(CsvText.Prose(LimitText.Title(study, found))));
         Add(StudyPoint.OfSafety.Except([Measure.Lost]));
-        return columns.Of("v2-limits", "The verdict on each limit", study.Findings) with { IsFolded = true };
+        return columns.Of("v2-limits", "The verdict on each limit", limits) with { IsFolded = true };
     }
 
     internal static ReportTable Points(List<BoundaryRow> rows)

@@ -13,7 +13,7 @@ public sealed class BreakEvenTests
     {
         var row = RowOf(StudyOf("\"10000MiB\""));
         MessageAssert.Fits("A retention of 10 GiB ties with the break-even gap…", Plain(row.Title));
-        MessageAssert.InOrder(Plain(row.Text), "that is 10 GiB", FourChoices.Condition);
+        MessageAssert.InOrder(Plain(row.Text), FourChoices.Formula, "gap is 10 GiB");
     }
 
     /// <summary>The live writes leave 90 MiB/s for the copy, so it takes 100 s again.</summary>
@@ -34,7 +34,7 @@ public sealed class BreakEvenTests
     }
 
     [Theory]
-    [InlineData(20, 5, 0, "Rebuild at the break-even gap: the best fixed retention takes 20 % longer")]
+    [InlineData(20, 5, 0, "Rebuild only if a copy is faster than the replay: the best fixed retention takes 20 % longer")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than the break-even gap here")]
     [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, which needs 75 % less WAL")]
     [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]

@@ -3,16 +3,22 @@ namespace WalSweep.Tests.Analysis.Trials;
 public sealed class ProposalExampleTests
 {
     [Fact]
-    public void Each_timeline_ends_as_its_scenario_does_in_the_sweep()
+    public void The_examples_end_as_the_proposal_says_and_as_their_scenarios_do_in_a_sweep()
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).EndingAt(20_000);
-        var examples = ProposalExample.Find(config, [.. ProtocolVersion.Generations], default);
+        var path = Golden.PathOf("configs/boundaries.json");
+        var config = ConfigReader.Load(path).EndingAt(20_000);
+        var unnoticed = ConfigReader.LoadChanged(path, [new("--set", "parameters.restart_notice", "2min")]);
+        var examples = ProposalExample.Find(config, [.. ProtocolVersion.Generations], ProtocolVersion.V2Recommended, default);
         Assert.Equal(Enum.GetValues<ExampleKind>(), examples.Select(example => example.Kind));
         Assert.All(examples, example => Assert.All(example.Courses, course =>
         {
-            var row = new VersionTrials(config, course.Version, default).Run(example.Scenario).Result;
+            var sweep = example.Kind == ExampleKind.NewAddress && !course.IsNoticed ? unnoticed : config;
+            var row = new VersionTrials(sweep, course.Version, default).Run(example.Scenario).Result;
             Assert.Equal((row.Ended, row.Rebuilds), (course.Outcome.Ended, course.Segments.Count(one => one.Phase == Phase.Copying)));
-            Assert.Equal(row.RecoveryS, example.Kind == ExampleKind.Outrun ? double.NaN : course.EndS, precision: 6);
+            Assert.Equal(row.RecoveryS, course.Recovers ? course.EndS : double.NaN, precision: 6);
         }));
+        Assert.Equal([true, false, true, true], examples[1].Courses.Select(course => course.Recovers));
+        Assert.Equal(Cause.StaleAddress, examples[1].Under(ProtocolVersion.V15).Outcome.Reason);
+        Assert.Equal(ProtocolVersion.V2Recommended, Assert.Single(examples[2].Courses, course => course.Recovers).Version);
     }
 }

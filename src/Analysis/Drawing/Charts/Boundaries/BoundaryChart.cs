@@ -33,10 +33,12 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
 
         var unit = measure.Statistic is null ? AxisUnit.None : measure.Topic == Topic.Wal ? AxisUnit.Bytes : AxisUnit.Seconds;
         Series[] curves = [.. lines.Select(line => line.Look with { Points = line.Points.ConvertAll(PointOf) })];
-        var omitsReplicas = measure == Verdicts.Measure.Mean && lines.Any(line => line.Points.Exists(point => point.Strands));
-        var heading = omitsReplicas ? "Mean time, if recovered" : DisplayText.Capital(measure.Heading);
+        var heading = HeadingOf(measure, strands: lines.Any(line => line.Points.Exists(point => point.Strands)));
         return new(measure.Name, heading, unit, curves) { IsLogarithmic = measure == Verdicts.Measure.Tail };
     }
+
+    internal static string HeadingOf(Measure measure, bool strands) =>
+        strands && measure == Verdicts.Measure.Mean ? "Mean time, if recovered" : DisplayText.Capital(measure.Heading);
 
     /// <summary>The line of V2 recommended; none if it would hardly differ from V2's own.</summary>
     internal static IEnumerable<(Series Look, List<StudyPoint> Points)> Recommended(

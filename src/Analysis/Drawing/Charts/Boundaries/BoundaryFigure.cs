@@ -30,7 +30,7 @@ internal sealed class BoundaryFigure : Figure
             {
                 GapPx = 72,
                 AbovePx = finding.Length == 0 ? 22 : 32,
-                PlotHeightPx = 150,
+                PlotHeightPx = row.PlotHeightPx,
                 RightPx = 22,
             };
             parts.AddRange(row.Charts.Select((chart, index) => (Action<ICanvas>)PanelOf(chart, place[index]).Draw));
@@ -40,7 +40,9 @@ internal sealed class BoundaryFigure : Figure
         LegendItem[] legend =
         [
             .. from curve in rows.SelectMany(row => row.Named).DistinctBy(curve => curve.Label)
-               select LegendItem.OfVersion(curve.Label, curve.Version, curve.Style, curve.LineStyle),
+               select curve.IsArea
+                   ? LegendItem.OfArea(curve.Label, curve.LineStyle)
+                   : LegendItem.OfVersion(curve.Label, curve.Version, curve.Style, curve.LineStyle),
             .. rows.SelectMany(row => row.Legend).Select(one => LegendItem.OfArea(one.Label, one.Style)),
         ];
 

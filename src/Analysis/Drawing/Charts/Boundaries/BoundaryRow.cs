@@ -12,6 +12,9 @@ namespace WalSweep.Analysis.Charts;
 /// <param name="Charts">What is drawn.</param>
 internal sealed record BoundaryRow(string Name, string Title, string Text, List<BoundaryChart> Plotted, List<Chart> Charts)
 {
+    /// <summary>An audience cannot follow more lines in one chart.</summary>
+    internal const int MostLines = 4;
+
     /// <summary>Which of the four ratios it is about; null for none.</summary>
     internal BoundaryKind? Kind { get; init; }
 
@@ -23,6 +26,9 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
 
     /// <summary>What the colours of its bars mean.</summary>
     internal IReadOnlyList<(string Label, string Style)> Legend { get; init; } = [];
+
+    /// <summary>The height of its charts on the page.</summary>
+    internal double PlotHeightPx { get; init; } = 150;
 
     /// <summary>Whether it only shows the sweep's counts, and is no experiment.</summary>
     internal bool IsCounted { get; private init; }

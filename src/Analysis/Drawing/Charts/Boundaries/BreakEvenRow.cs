@@ -83,7 +83,8 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
         if (IsSlower(best))
         {
-            return $"Rebuild at the break-even gap: the best fixed retention takes {NumberText.Percent(Excess(best))} longer";
+            var excess = NumberText.Percent(Excess(best));
+            return $"Rebuild only if a copy is faster than the replay: the best fixed retention takes {excess} longer";
         }
 
         if (IsFaster(best))
@@ -98,18 +99,20 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private string Caption()
     {
+        var subject = study.IsOneGap ? "That break-even gap" : "The median of that break-even gap";
+        var peak = $"the p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}";
         var size = double.IsFinite(study.GapBytes)
-            ? $"For a full copy, {(study.IsOneGap ? "that" : "its median")} is {NumberText.Bytes(study.GapBytes)} here."
+            ? $"{subject} is {NumberText.Bytes(study.GapBytes)} here, and {peak}."
             : "On this shared link, most copies never end.";
-        return $"Break-even gap = {FourChoices.Formula}. {size} "
-            + $"The p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}. {FourChoices.Condition}";
+        return $"A full copy is faster once the missed WAL exceeds {FourChoices.Formula}. {size}";
     }
 
     private string Origin()
     {
         var leftOut = study.Scenarios - study.Compared;
-        var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} that some design does not recover";
-        return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. Both designs make the other three choices";
+        var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} unrecovered";
+        return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. "
+            + "Both designs make the other three choices, so they need room for live writes beside a copy";
     }
 
     private BoundaryChart Numbers(string measure, string heading, AxisUnit unit, Func<TriedBoundary, Measured> valueOf)
@@ -125,7 +128,8 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     {
         var (first, last) = (study.Factors[0], study.Factors[^1]);
         var axis = new Axis(
-            "factor", "boundary ÷ break-even gap", AxisUnit.None, AxisScale.Logarithmic, first.At / _roomBeside, last.At * _roomBeside, 1);
+            "factor", "rebuild threshold ÷ break-even gap", AxisUnit.None, AxisScale.Logarithmic,
+            first.At / _roomBeside, last.At * _roomBeside, 1);
         var ticks = study.Factors.Where(point => point.At is not (0.5 or 2)).Select(point => (point.At, FactorText(point.At)));
         var ownTime = NumberText.Duration(_own.SlowestS.Value);
         var points =

@@ -27,7 +27,7 @@ internal static class ChoiceRow
         List<ChartPoint> Shares(int[] some) => ranges.ConvertAll(at => Share(ReplayOrCopy.Ratios[at], some[at], counts.Scenarios[at]));
         Series Look(ProtocolVersion version) =>
             BoundaryChart.LookOf(version, sweep) with { Emphasis = version == main ? Series.Main : null };
-        var faster = new Series("grey area: a replay is faster", _greyStyle, Shares(counts.Faster));
+        var faster = new Series("grey area: a replay is faster", _greyStyle, Shares(counts.Faster)) { IsArea = true };
         var chosen = counts.Versions.OrderBy(one => one.Version != main)
             .Select(one => Look(one.Version) with { Points = Shares(one.Replays) });
         var replays = new BoundaryChart("replays", "Replicas that replay", AxisUnit.None, [faster, .. chosen]);
@@ -43,7 +43,7 @@ internal static class ChoiceRow
         var chart = replays.OverRatio("missed WAL ÷ size of the volume", isLinear: false);
         Series Shaded(Series curve, int index) =>
             curve with { Points = [.. curve.Points.Select(point => point with { Band = index == 0 ? new(0, point.Y) : null })] };
-        chart = chart with { Series = [.. chart.Series.Select(Shaded)] };
+        chart = chart with { Series = [.. chart.Series.Select(Shaded)], VerticalLines = [] };
         var (own, even) = (needless.Curves.FirstOrDefault(curve => curve.Version == main)?.Points[0].Y, BreakEven(faster.Points));
         var share = own is null ? "" : $" A replay would have been faster in {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds.";
         var (title, caption) = own >= _often

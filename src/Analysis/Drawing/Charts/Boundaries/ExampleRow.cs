@@ -9,6 +9,11 @@ internal static class ExampleRow
 {
     internal const string Name = "examples";
 
+    private const double _rowPx = 50;
+
+    /// <summary>The time axis is at most this many times as long as the bars that it must show whole.</summary>
+    private const double _roomFactor = 2;
+
     /// <summary>By <see cref="Phase"/>.</summary>
     private static readonly (string Label, string Style)[] _phases =
     [
@@ -16,8 +21,8 @@ internal static class ExampleRow
         ("promotion hold", VersionTheme.BandOf(2)),
     ];
 
-    /// <summary>Null without examples. The last two versions of each are V1.5 and V2.</summary>
-    internal static BoundaryRow? Of(List<ProposalExample> examples)
+    /// <summary>Null without examples. Each has V1.5, and <paramref name="own"/>, which is V2 or its variant.</summary>
+    internal static BoundaryRow? Of(List<ProposalExample> examples, ProtocolVersion own)
     {
         if (examples.Count == 0)
         {
@@ -26,49 +31,64 @@ internal static class ExampleRow
 
         var numbers = DisplayText.Listed(examples.Select(example => $"{example.Scenario}"));
         var outages = DisplayText.Listed(examples.Select(example => NumberText.Duration(NumberText.TwoDigits(example.OutageS))));
-        var caption = $"Each bar starts when the replica returns. It was away for {outages}. Phases are to scale.";
-        return new(Name, Title(examples), caption, [], examples.ConvertAll(Draw))
+        var caption = "Each bar runs from the replica's return until it is in sync.";
+        if (examples.Exists(example => example.Kind == ExampleKind.NewAddress))
         {
-            Origin = examples.Count == 1 ? $"Scenario {numbers}, a typical one" : $"Scenarios {numbers}, each a typical one of its kind",
+            caption += " We let the control plane miss the restart, so V1.5 keeps retrying the old address.";
+        }
+
+        var rows = examples.Max(example => example.Courses.Count);
+        var scenarios = examples.Count == 1 ? "Typical scenario" : "Typical scenarios";
+        return new(Name, Title(examples, own), caption, [], examples.ConvertAll(example => Draw(example, rows)))
+        {
+            Origin = $"{scenarios} {numbers}. The replica was away for {outages}. Long bars are cut off",
             Legend = _phases,
+            PlotHeightPx = rows * _rowPx,
         };
     }
 
-    private static string Title(List<ProposalExample> examples)
+    private static string Title(List<ProposalExample> examples, ProtocolVersion own)
     {
-        bool Has(ExampleKind kind, Func<Outcome, Outcome, bool> holds) =>
-            examples.Exists(one => one.Kind == kind && holds(one.Courses[^2].Outcome, one.Courses[^1].Outcome));
-        var isSooner = Has(ExampleKind.NewAddress, (old, own) => own.RecoveryS >= 0 && !(old.RecoveryS <= Clearly.LimitOf(own.RecoveryS)));
-        var stops = Has(ExampleKind.Outrun, (old, own) => old is { Ended: Ending.Stalled } && own.Aborts > 0);
-        var name = examples[0].Courses[^1].Version.Label;
-        var bothReplay = Has(ExampleKind.Brief, (old, own) => old.Path == RecoveryPath.Catchup && own.Path == RecoveryPath.Catchup);
-        return (isSooner, stops) switch
+        ProposalExample? Example(ExampleKind kind) => examples.Find(example => example.Kind == kind);
+        List<string> findings = [];
+        if (Example(ExampleKind.NewAddress) is { } restart && IsStuckOnAddress(restart.Under(ProtocolVersion.V15)))
         {
-            (true, false) => $"{name} beats V1.5 after an address change",
-            (_, true) when bothReplay =>
-                $"After a short outage, V1.5 and {name} both replay; if writes outrun the replay, only {name} gives up",
-            (_, true) => $"{name} stops a hopeless replay, and V1.5 does not",
-            _ when bothReplay => $"After a brief disconnect, V1.5 and {name} both replay the WAL",
-            _ => "How each version treats a replica that drops out",
-        };
+            findings.Add("V1.5 fails on a stale address");
+        }
+
+        if (Example(ExampleKind.Outrun)?.Courses.FindAll(course => course.Recovers) is [var only])
+        {
+            findings.Add($"{only.Version.Label} ends the tail chase");
+        }
+
+        if (findings.Count > 0)
+        {
+            return string.Join(", and ", findings);
+        }
+
+        bool Replays(ProtocolVersion version) => Example(ExampleKind.Brief)?.Under(version).Outcome.Path == RecoveryPath.Catchup;
+        return Replays(ProtocolVersion.V15) && Replays(own)
+            ? $"After a brief disconnect, V1.5 and {own.Label} both replay the WAL"
+            : "How each version treats a replica that drops out";
     }
 
-    private static Chart Draw(ProposalExample example)
+    private static bool IsStuckOnAddress(Course course) => course.Outcome is { Ended: Ending.Stalled, Reason: Cause.StaleAddress };
+
+    private static Chart Draw(ProposalExample example, int rows)
     {
-        // A long copy or an endless replay would leave no room for the others, so it runs off the chart.
-        var rows = example.Courses.Count;
-        var endS = example.Kind == ExampleKind.Outrun
-            ? 2 * example.Courses[^1].EndS
-            : 3 * example.Courses.TakeLast(2).Max(course => course.EndS);
-        endS = Math.Max(1, Math.Min(endS, example.Courses.Max(course => course.EndS)));
+        // V1's copy or an endless replay would leave no room for the others, so it runs off the chart.
+        var longestS = example.Courses.Max(course => course.EndS);
+        var whole = example.Courses.Where(course => course.Version != ProtocolVersion.V1 && course.Outcome.Ended != Ending.Stalled);
+        var neededS = whole.Select(course => course.EndS).DefaultIfEmpty(longestS).Max();
+        var endS = Math.Max(1, Math.Min(_roomFactor * neededS, longestS));
         var time = new ChartAxis(new("time", "time", AxisUnit.Seconds, AxisScale.Linear, 0, endS, 1)) { Title = "", LabelSpacing = 1.5 };
         return new(time, ChartAxis.OfRows(rows), [])
         {
             Heading = example.Kind switch
             {
                 ExampleKind.Brief => "A brief disconnect",
-                ExampleKind.NewAddress => "A restart at a new address",
-                _ => "Writes outrun the replay",
+                ExampleKind.NewAddress => "A new address, unnoticed",
+                _ => "Tail chase: a slow replay",
             },
             HasGrid = false,
             Bars =
@@ -79,30 +99,22 @@ internal static class ExampleRow
                     select new Bar(row, segment.FromS, segment.ToS, _phases[(int)segment.Phase].Style)
                     { Thickness = 0.24, IsToScale = true }),
             ],
-            Labels = [.. example.Courses.SelectMany((course, row) => Labels(course, rows - row, endS))],
+            Labels = [.. example.Courses.Select((course, row) => LabelOf(course, rows - row))],
         };
     }
 
-    private static IEnumerable<ChartLabel> Labels(Course course, int top, double edgeS)
+    private static ChartLabel LabelOf(Course course, int top)
     {
         var result = course.Outcome switch
         {
             { Ended: Ending.Completed, RecoveryS: double.NaN } => "stays in sync",
-            { Ended: Ending.Completed, Rebuilds: 0 } => $"caught up in {NumberText.Duration(course.Outcome.RecoveryS)}",
-            { Ended: Ending.Completed } => $"rebuilt in {NumberText.Duration(course.Outcome.RecoveryS)}",
+            { Ended: Ending.Completed } => NumberText.Duration(course.Outcome.RecoveryS),
             { Ended: Ending.Failed } => $"gives up after {NumberText.Count(course.Outcome.Rebuilds)} copies",
             { Reason: Cause.ReservationRefused } => "refuses the copy",
+            _ when IsStuckOnAddress(course) => "never reconnects",
             _ => "does not finish",
         };
-        yield return new(0, top - 0.42, $"{course.Version.Label}: {result}", Anchor.Start);
-        if (course.Outcome.BlockedS >= 60)
-        {
-            yield return new(0, top - 0.58, "slows writes", Anchor.Start) { IsBelow = true };
-        }
-
-        if (course.EndS > edgeS)
-        {
-            yield return new(edgeS, top - 0.58, "goes on →", Anchor.End) { IsBelow = true };
-        }
+        var condition = course.IsNoticed ? ", if noticed" : "";
+        return new(0, top - 0.42, $"{course.Version.Label}{condition}: {result}", Anchor.Start);
     }
 }

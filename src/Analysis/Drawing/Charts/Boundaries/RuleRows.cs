@@ -15,9 +15,20 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
     /// <summary>A colour that none of the four main versions has.</summary>
     private const int _liftedStyle = 6;
 
+    /// <summary>V1's colour, since V1 is in none of these charts.</summary>
+    private const int _sharedLinkStyle = 0;
+
+    /// <summary>A version "gives up" if it strands more than the first share, and "recovers" if it strands less than the second.</summary>
+    private const double _mostShare = 0.5, _fewShare = 0.05;
+
+    /// <summary>V1.5 "blocks" writes if it holds back this many times as many as V2.</summary>
+    private const double _blockingFactor = 2;
+
     private const int _leastPoints = 3;
 
     private Design Recommended => Design.Of(FourChoices.MadeBy(study.Version, sweep: []));
+
+    private Design OnSharedLink => Recommended.With(FourChoices.StreamOnSharedLink);
 
     private bool CanOutrun
     {
@@ -59,16 +70,10 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             new(names[1], _liftedStyle, []) { Version = study.Version },
         ];
         string Step(Measure one, int at) => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}";
-        string Effect(string verb, List<Measure> measures, int at) =>
-            $"At a ratio of {NumberText.Plain(with[at].At)}, it {verb} {DisplayText.Listed(measures.Select(one => Step(one, at)))}.";
+        string Effect(string verb, Measure one, int at) => $"At a ratio of {NumberText.Plain(with[at].At)}, it {verb} {Step(one, at)}.";
         var cut = gains.FindAll(one => without[quoted].IsWorseThan(with[quoted], one));
-        string?[] caption =
-        [
-            isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted),
-            .. harmed.Select(at => Effect("raises", [price], at)),
-            limit == V2Limit.Grant && study.Cure?.Moves is [_] && study.MovesOf(found).Count > 0 ? LimitText.Cure(study.Cure) : null,
-        ];
-        var title = isKept ? LimitText.Benefit(found) : LimitText.Title(study, found);
+        string?[] caption = [cut is [] ? null : Effect("cuts", cut[0], quoted), .. harmed.Select(at => Effect("raises", price, at))];
+        var title = harmed is [] ? LimitText.Benefit(found) : LimitText.Title(study, found);
         List<Measure> measures = [.. gains.Union([price])];
         if (measures.Contains(Measure.Mean) && with.Concat(without).Any(point => point.Strands))
         {
@@ -97,67 +102,66 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             return null;
         }
 
-        var lines = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, versions.ConvertAll(Design.Of), saved, stop);
+        var (looks, designs) = LinesOfChase(versions);
+        var lines = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, designs, saved, stop);
         if (lines[0] is not { Count: >= _leastPoints } first || first[^1].At < 1)
         {
             return null;
         }
 
         var (quoted, blocked, stranded) = (Quoted(first), Measure.HeldBack, Measure.NotRecovered);
-        StudyPoint Under(ProtocolVersion version) => lines[versions.IndexOf(version)][quoted];
-        var (old, own, name) = (Under(ProtocolVersion.V15), Under(study.Version), study.Version.Label);
-        var finding = (old.IsWorseThan(own, blocked) && old[blocked] > 2 * own[blocked], own[stranded] > 0.5) switch
-        {
-            (true, true) => $"V1.5 blocks them and {name} gives up",
-            (true, false) => $"V1.5 blocks them and {name} recovers",
-            (false, true) => $"{name} gives up",
-            _ => $"{name} still recovers most replicas",
-        };
-        var looks = versions.Select(
-            one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
+        StudyPoint Under(Design design) => lines[designs.IndexOf(design)][quoted];
+        string Stranded(Design design) => stranded.Text(Under(design)[stranded]);
+        var old = Under(Design.Of(ProtocolVersion.V15));
+        var shared = designs.Contains(OnSharedLink) ? $", or {Stranded(OnSharedLink)} if live writes share the copy's link" : "";
         var widestFirst = looks.Zip(lines).OrderBy(one => one.First.Emphasis is null);
-        var row = Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
+        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
         {
             Name = Chase,
-            Title = $"When writes outrun the replay, {finding}",
-            Text = $"At a ratio of {NumberText.Plain(own.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes.",
+            Title = TitleOfChase(old, Under(Design.Of(study.Version)), Under(Recommended)),
+            Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes. "
+                + $"V2 recommended leaves {Stranded(Recommended)} unrecovered{shared}.",
             Origin = "Writes count until the replica recovers, or the trial ends",
         };
-        return WithRemedies(row, lines[versions.IndexOf(study.Version)], quoted);
     }
 
-    /// <summary>Adds a chart of what would save V2's stranded replicas: the four choices, or more rounds.</summary>
-    private BoundaryRow WithRemedies(BoundaryRow row, List<StudyPoint> own, int quoted)
+    /// <summary>The sweep's versions, V2 recommended, and if there is room, V2 recommended on a shared link.</summary>
+    private (List<Series> Looks, List<Design> Designs) LinesOfChase(List<ProtocolVersion> versions)
     {
-        const int SharedLinkStyle = 0;
-        var (design, stranded, name) = (Design.Of(study.Version), Measure.NotRecovered, study.Version.Label);
-        List<Design> designs = [Recommended, Recommended.With(FourChoices.StreamOnSharedLink), design.With(V2Limit.Rounds.Lift)];
-        var results = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, designs, saved, stop);
-        var (streamed, shared, unlimited) = (results[0], results[1], results[2]);
-        string Share(StudyPoint point) => stranded.Text(point[stranded]);
-
-        var (lines, text) = (BoundaryChart.Recommended(study.Version, own, streamed, [stranded]).ToList(), row.Text);
-        if (lines.Count > 0)
+        var designs = versions.ConvertAll(Design.Of);
+        var looks = versions.ConvertAll(
+            one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
+        if (!designs.Contains(Recommended))
         {
-            lines.Add((new("on a shared link", SharedLinkStyle, []) { Version = study.Version }, shared));
-            text += $" V2 recommended strands {Share(streamed[quoted])}, or {Share(shared[quoted])} on a shared link.";
+            designs.Add(Recommended);
+            looks.Add(BoundaryChart.LookOf(ProtocolVersion.V2Recommended, []) with { Version = study.Version });
         }
 
-        var worst = Enumerable.Range(0, own.Count).MaxBy(at => own[at][stranded] - unlimited[at][stranded]);
-        if (own[worst].At < 1 && own[worst].IsWorseThan(unlimited[worst], stranded))
+        if (designs.Count < BoundaryRow.MostLines)
         {
-            lines.Add((new("no round limit", _liftedStyle, []) { Version = study.Version }, unlimited));
-            text += $" At {NumberText.Plain(own[worst].At)}, the round limit stops replays that are converging: "
-                + $"{name} strands {Share(own[worst])} with it, and {Share(unlimited[worst])} without.";
+            designs.Add(OnSharedLink);
+            looks.Add(new("on a shared link", _sharedLinkStyle, []) { Version = study.Version });
         }
 
-        if (lines.Count == 0)
+        return (looks, designs);
+    }
+
+    private string TitleOfChase(StudyPoint old, StudyPoint own, StudyPoint recommended)
+    {
+        List<string> findings = [];
+        if (old.IsWorseThan(own, Measure.HeldBack) && old[Measure.HeldBack] > _blockingFactor * own[Measure.HeldBack])
         {
-            return row;
+            findings.Add("V1.5 blocks them");
         }
 
-        var chart = BoundaryChart.Of(stranded, lines) with { Heading = "Not recovered, with changes" };
-        return row with { Text = text, Plotted = [.. row.Plotted, chart], Charts = [.. row.Charts, chart.Over(BoundaryKind.ReplayRate)] };
+        var givesUp = own[Measure.NotRecovered] > _mostShare;
+        findings.Add($"{study.Version.Label} {(givesUp ? "gives up" : "still recovers most replicas")}");
+        if (givesUp && recommended[Measure.NotRecovered] < _fewShare)
+        {
+            findings.Add("V2 recommended recovers");
+        }
+
+        return $"When writes outrun the replay, {DisplayText.Listed(findings)}";
     }
 
     /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 
@@ -8,6 +9,15 @@ namespace WalSweep.Analysis.Charts;
 internal static class ValueRow
 {
     private const double _headroom = 0.35;
+
+    /// <summary>A log axis has no place for 0 and "none". They stand this many times beyond the other values.</summary>
+    private const double _offScaleFactor = 8;
+
+    /// <summary>The axis goes this many times beyond its first and last value.</summary>
+    private const double _roomBeside = 1.5;
+
+    /// <summary>The room that a label needs, as shares of the chart.</summary>
+    private const double _labelWidth = 0.28, _labelHeight = 0.12;
 
     /// <summary>A mean time is not drawn for a value that strands this many more replicas than the advised one.</summary>
     private const double _misleadingShare = 0.05;
@@ -21,7 +31,7 @@ internal static class ValueRow
             .ConvertAll(measure => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points)));
         var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
         var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
-        return new(found.Limit.Name, LimitText.Title(study, found), Caption(study, found, curve), plotted, charts)
+        return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
@@ -31,29 +41,6 @@ internal static class ValueRow
         };
     }
 
-    /// <summary>
-    /// The limits besides the retention on one slide, a chart each. Those that should change come first. Null if none matters.
-    /// </summary>
-    internal static BoundaryRow? OfBudgets(LimitStudy study)
-    {
-        var shown = study.Findings
-            .Where(found => found.Limit != V2Limit.Retention && (found.Curve?.TooLow ?? found.Curve?.TooHigh) is not null)
-            .Where(found => found.Move is not null || BoundaryRow.KindOf(found.Limit) is not null)
-            .OrderBy(found => found.Move is null).Take(3).ToList();
-        var rows = shown.ConvertAll(found => Of(study, found, found.Curve!));
-        if (rows.Count < 2)
-        {
-            return rows.FirstOrDefault();
-        }
-
-        var title = BudgetTitle(study.Version, shown);
-        var caption =
-            shown.Select(found => $"{Instruction(found)} {DisplayText.Capital(LimitText.Reason(found))}.{Omitted(found.Curve!)}");
-        var charts = rows.Zip(shown, (row, found) => found.Curve!.TooLow is null ? row.Charts[^1] : row.Charts[0]);
-        var round = shown.Exists(found => found.Limit == V2Limit.Rounds) ? ". A round replays what was written during the one before" : "";
-        return new("budgets", title, string.Join(' ', caption), [], [.. charts]) { Origin = $"The other limits are as advised{round}" };
-    }
-
     /// <summary>Such as "Raise the round limit to 128."</summary>
     internal static string Instruction(LimitFinding found) => LimitText.Advice(found).Split(' ', 2) switch
     {
@@ -61,27 +48,8 @@ internal static class ValueRow
         _ => found.Move is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
     };
 
-    /// <summary>Such as "V2 needs a round limit of 128, but can keep its reservation time".</summary>
-    private static string BudgetTitle(ProtocolVersion version, List<LimitFinding> shown)
-    {
-        var needed = DisplayText.Listed(shown.Select(found => found.Move).OfType<Move>().Select(LimitText.SettingOf));
-        var kept = DisplayText.Listed(shown.Where(found => found.Move is null).Select(found => found.Limit.Label));
-        if (needed.Length == 0)
-        {
-            return $"{version.Label} can keep its {kept}";
-        }
-
-        return $"{version.Label} needs {needed}{(kept.Length == 0 ? "" : $", but can keep its {kept}")}";
-    }
-
     private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>
         point[Measure.NotRecovered] > curve.Advised[Measure.NotRecovered] + _misleadingShare;
-
-    /// <summary>Says why a curve of times starts late, where no chart beside it shows that.</summary>
-    private static string Omitted(ValueCurve curve) =>
-        curve.FlawOf(curve.TooLow) == Measure.Mean && curve.Points.Find(point => HasMisleadingMean(curve, point)) is { } omitted
-            ? $" {LimitText.ValueOf(new(curve.Setting, omitted.At))} strands {NumberText.Percent(omitted[Measure.NotRecovered])}."
-            : "";
 
     /// <summary>What a higher value buys, and last what it costs. A time never comes without the replicas that it leaves out.</summary>
     private static List<Measure> MeasuresOf(ValueCurve curve)
@@ -109,51 +77,69 @@ internal static class ValueRow
         }
     }
 
-    /// <summary>The retention's chart comes first, so it names all changes.</summary>
-    private static string Caption(LimitStudy study, LimitFinding found, ValueCurve curve)
-    {
-        var others = study.Moves.FindAll(move => found.Limit == V2Limit.Retention && move != found.Move);
-        var rest = others.Count == 0 ? "" : $" Also {LimitText.Instruction(others)}.";
-        return $"{Instruction(found)} {string.Join(' ', Reasons(curve))}{rest}";
-    }
-
-    /// <summary>The values are equally spaced. A dot marks the config's own, and a line the advised one.</summary>
+    /// <summary>A dot marks the config's own value, and a line the advised one.</summary>
     private static Chart Draw(BoundaryChart plotted, ValueCurve curve, bool isKept)
     {
-        string Text(double value) => LimitText.ValueOf(new(curve.Setting, value));
-        double PlaceOf(double value) => curve.Points.FindIndex(point => point.At == value) + 0.5;
         var owner = plotted.Curves[0].Label is { Length: <= 12 } label ? $"{label}'s " : "";
-        var axis = ChartAxis.OfNames(owner + SettingNames.Of(curve.Setting), curve.Points.Select(point => Text(point.At)));
-        var chart = plotted.On(axis, PlaceOf, _headroom) with { NamesCurves = false };
-        var ((least, most), advised) = (curve.Own, PlaceOf(curve.Advised.At));
-        string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
-            : least == most ? $"now {Text(least)}"
-            : Text(point.X == PlaceOf(least) ? least : most);
-        Series Dotted(Series line) => line with { Points = [.. line.Points.Select(point => point with { Tooltip = NameOf(point) })] };
-        List<Series> series = [.. chart.Series.Select(Dotted)];
+        var axis = AxisOf(curve, owner + SettingNames.Of(curve.Setting));
+        var chart = plotted.On(axis, value => PlaceOf(curve, value), _headroom);
+        var (least, most) = curve.Own;
+        var prefix = least == most ? "now " : "";
+        var names = new[] { least, most }.Distinct().ToDictionary(value => PlaceOf(curve, value), value => prefix + TextOf(curve, value));
+        Series Dotted(Series line) =>
+            line with { Points = [.. line.Points.Select(point => point with { Tooltip = names.GetValueOrDefault(point.X) })] };
+        chart = chart with { Series = [.. chart.Series.Select(Dotted)], NamesCurves = false };
 
-        // A label stands to the right of its dot, on the side that the curve leaves free.
-        List<ChartPoint> points = [.. series.SelectMany(one => one.Points)];
-        ChartLabel Label(ChartPoint point)
+        var advised = PlaceOf(curve, curve.Value);
+        var dots = chart.Series.SelectMany(line => line.Points).Where(point => point.Tooltip is not null && point.X != advised);
+        List<ChartLabel> labels = [.. dots.Select(dot => LabelOf(chart, dot, advised))];
+        if (isKept && least < most)
         {
-            var (rises, hasRoomBelow) = (points[^1].Y > point.Y, chart.Y.Axis.DrawnAt(point.Y) > 0.12);
-            if (least == most && advised == point.X + 1 && point.X > 0.5 * curve.Points.Count && (rises || hasRoomBelow))
-            {
-                // On the right, it would cross the advised value's line.
-                return new(point.X, point.Y, point.Tooltip!, Anchor.End) { IsBelow = !rises };
-            }
-
-            var anchor = point.X > 0.75 * curve.Points.Count ? Anchor.End : Anchor.Start;
-            return new(point.X, point.Y, point.Tooltip!, anchor) { IsBelow = rises && hasRoomBelow };
+            return chart with { Labels = labels };
         }
 
-        var own = points.Where(point => point.Tooltip is not null && point.X != advised).Select(Label);
-        var mark = new ChartLabel(
-            advised, chart.Y.Axis.Max, $"{(isKept ? "keep" : "use")} {Text(curve.Advised.At)}",
-            advised > 0.5 * curve.Points.Count ? Anchor.End : Anchor.Start)
-        { IsBelow = true };
-        return isKept && least < most
-            ? chart with { Series = series, Labels = [.. own] }
-            : chart with { Series = series, Labels = [.. own, mark], VerticalLines = [(advised, Theme.BandStyle)] };
+        var side = axis.Axis.DrawnAt(advised) > 0.5 ? Anchor.End : Anchor.Start;
+        labels.Add(new(advised, chart.Y.Axis.Max, $"{(isKept ? "keep" : "use")} {TextOf(curve, curve.Value)}", side) { IsBelow = true });
+        return chart with { Labels = labels, VerticalLines = [(advised, Theme.BandStyle)] };
+    }
+
+    private static string TextOf(ValueCurve curve, double value) => LimitText.ValueOf(new(curve.Setting, value));
+
+    private static bool IsOnScale(double value) => value > 0 && double.IsFinite(value);
+
+    private static List<double> ValuesOnScale(ValueCurve curve) =>
+        [.. curve.Points.Select(point => point.At).Where(IsOnScale).DefaultIfEmpty(1)];
+
+    private static double PlaceOf(ValueCurve curve, double value)
+    {
+        var values = ValuesOnScale(curve);
+        return Math.Clamp(value, values[0] / _offScaleFactor, values[^1] * _offScaleFactor);
+    }
+
+    private static ChartAxis AxisOf(ValueCurve curve, string title)
+    {
+        var from = PlaceOf(curve, curve.Points[0].At) / _roomBeside;
+        var to = PlaceOf(curve, curve.Points[^1].At) * _roomBeside;
+        var values = ValuesOnScale(curve);
+        var offScale = curve.Points.Where(point => !IsOnScale(point.At));
+        return new(new Axis("limit", title, MapPlan.UnitOf(curve.Setting.Unit), AxisScale.Logarithmic, from, to, 1))
+        {
+            Title = title,
+            LabelOf = tick => tick.Value >= values[0] / _roomBeside && tick.Value <= values[^1] * _roomBeside ? tick.Label : "",
+            OwnTicks = [.. offScale.Select(point => (PlaceOf(curve, point.At), TextOf(curve, point.At)))],
+        };
+    }
+
+    /// <summary>A label goes to the right of its dot, unless the frame or the advised value's line is in the way.</summary>
+    private static ChartLabel LabelOf(Chart chart, ChartPoint dot, double advised)
+    {
+        var at = chart.X.Axis.DrawnAt(dot.X);
+        var obstacleAt = dot.X < advised ? chart.X.Axis.DrawnAt(advised) : 1;
+        var goesLeft = obstacleAt - at < _labelWidth && at > _labelWidth;
+        var points = chart.Series[0].Points;
+        var neighbour = goesLeft ? points.LastOrDefault(point => point.X < dot.X) : points.FirstOrDefault(point => point.X > dot.X);
+        var isCurveAbove = neighbour?.Y > dot.Y;
+        var hasRoomBelow = chart.Y.Axis.DrawnAt(dot.Y) > _labelHeight;
+        return new(dot.X, dot.Y, dot.Tooltip!, goesLeft ? Anchor.End : Anchor.Start) { IsBelow = isCurveAbove && hasRoomBelow };
     }
 }

@@ -53,6 +53,9 @@ internal sealed record LimitFinding(
     /// <summary>The advised change of this limit; null if it stays.</summary>
     public Move? Move { get; init; }
 
+    /// <summary>Null unless the rule can block writes for good. The report adds it, because it needs the safety test.</summary>
+    internal RefusedCopies? Stalls { get; init; }
+
     /// <summary>The search decides which limits move. A rule that it leaves alone is judged by what it buys and costs.</summary>
     internal LimitAdvice Advice
     {
@@ -76,7 +79,8 @@ internal sealed record LimitFinding(
                 return LimitAdvice.NotReached;
             }
 
-            return Costs.Count == 0 || IsWorthItsCost() ? LimitAdvice.Keep : LimitAdvice.TradeOff;
+            var isWorthKeeping = Stalls is null && (Costs.Count == 0 || IsWorthItsCost());
+            return isWorthKeeping ? LimitAdvice.Keep : LimitAdvice.TradeOff;
         }
     }
 

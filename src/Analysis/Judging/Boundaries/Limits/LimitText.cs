@@ -19,7 +19,7 @@ internal static class LimitText
     {
         if (finding.Curve is not null)
         {
-            return CurveTitle(study.Version, finding.Curve, isChange: finding.Move is not null);
+            return CurveTitle(study, finding.Curve, isChange: finding.Move is not null);
         }
 
         var subject = Subject(finding.Limit);
@@ -48,6 +48,7 @@ internal static class LimitText
 
         return finding switch
         {
+            { Stalls: not null, Costs: [] } => $"{subject} can block writes for good",
             { Buys: [], Costs: [] } => $"{subject} makes no clear difference",
             { Buys: [] } => $"{subject} {Harm(finding)}",
             { Costs: [] } => Benefit(finding),
@@ -85,7 +86,7 @@ internal static class LimitText
 
         return finding.Advice switch
         {
-            LimitAdvice.TradeOff when finding.Buys.Count == 0 || finding.Costs[0].Topic == Topic.Safety => "does harm",
+            LimitAdvice.TradeOff when finding.Buys.Count == 0 || finding.Costs is [{ Topic: Topic.Safety }, ..] => "does harm",
             LimitAdvice.TradeOff => "trade-off",
             LimitAdvice.Keep => "keep",
             _ => "not reached",
@@ -147,20 +148,18 @@ internal static class LimitText
     /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
     public static string Instruction(List<Move> moves)
     {
-        static string Name(Move move) => move.Setting == V2Limit.Progress.MovedBy ? V2Limit.Progress.Label : SettingNames.Of(move.Setting);
-
         List<string> parts = [];
         var toSet = moves.FindAll(move => double.IsFinite(move.Value));
         if (toSet.Count > 0)
         {
-            var namesWithValues = toSet.Select(move => $"the {Name(move)} to {ValueOf(move)}");
+            var namesWithValues = toSet.Select(move => $"the {NameOf(move)} to {ValueOf(move)}");
             parts.Add($"set {DisplayText.Listed(namesWithValues)}");
         }
 
         var toRemove = moves.FindAll(move => !double.IsFinite(move.Value));
         if (toRemove.Count > 0)
         {
-            var names = toRemove.Select(move => $"the {Name(move)}");
+            var names = toRemove.Select(move => $"the {NameOf(move)}");
             parts.Add($"remove {DisplayText.Listed(names)}");
         }
 
@@ -175,7 +174,7 @@ internal static class LimitText
 
     /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
     public static string SettingOf(Move move) =>
-        double.IsInfinity(move.Value) ? $"no {SettingNames.Of(move.Setting)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
+        double.IsInfinity(move.Value) ? $"no {NameOf(move)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
 
     public static string ValueOf(Move move)
     {
@@ -230,8 +229,11 @@ internal static class LimitText
         return string.Join(", ", changes);
     }
 
+    private static string NameOf(Move move) =>
+        move.Setting == V2Limit.Progress.MovedBy ? V2Limit.Progress.Label : SettingNames.Of(move.Setting);
+
     /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
-    private static string CurveTitle(ProtocolVersion version, ValueCurve curve, bool isChange)
+    private static string CurveTitle(LimitStudy study, ValueCurve curve, bool isChange)
     {
         // If values on both sides do worse, the lower one is shown, unless the config's own mistake is a value that is too high.
         var showsTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
@@ -245,13 +247,29 @@ internal static class LimitText
         var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && flawed.IsWorseThan(curve.Advised, Measure.CaughtUp);
         var measure = losesCatchups && !showsTooHigh ? Measure.CaughtUp : curve.FlawOf(flawed)!;
         var withFlawed = double.IsInfinity(flawed.At) ? "without one" : $"with {ValueOf(new(curve.Setting, flawed.At))}";
-        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}, against {measure.Text(flawed[measure])} {withFlawed}";
+        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}";
+        var contrast = $"against {measure.Text(flawed[measure])} {withFlawed}";
         var setting = SettingOf(new(curve.Setting, curve.Value));
-        return isChange ? $"Use {setting}: {version.Label} then {effect}" : $"With {setting}, {version.Label} {effect}";
+        var version = study.Version.Label;
+
+        // The curve was simulated with the other changes made, so they share the credit.
+        var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
+        return (isChange, others.Count) switch
+        {
+            (true, 0) => $"Use {setting}: {version} then {effect}, {contrast}",
+            (true, _) => $"With {DisplayText.Listed(others.Select(SettingOf).Prepend(setting))}, {version} {effect}",
+            (false, 0) => $"With {setting}, {version} {effect}, {contrast}",
+            (false, _) => $"With the advised changes and {setting}, {version} {effect}, {contrast}",
+        };
     }
 
     private static string ReasonWithoutCurve(LimitFinding finding)
     {
+        if (finding.Stalls is { } stalls)
+        {
+            return stalls.Text;
+        }
+
         var measure = MeasureToQuote(finding);
         if (measure is null)
         {

@@ -92,7 +92,6 @@ public sealed class ChartPointTests
             "with the rule" or "give up" => isOfCopies ? "v2" : point["changes"],
             "V2 recommended" => "v2_recommended",
             "on a shared link" => $"{_choices} rebuild_tail=shared",
-            "no round limit" => "max_rounds=none",
             var version => version,
         };
         double RatioOf(Row row)

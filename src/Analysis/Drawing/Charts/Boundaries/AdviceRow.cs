@@ -1,0 +1,63 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>The values for a V2 that keeps fixed limits, and what they do together.</summary>
+internal static class AdviceRow
+{
+    internal const string Name = "advice";
+
+    private const int _greyStyle = 5, _mostCharts = 3;
+    private const double _thickness = 0.3, _roomFactor = 1.1;
+
+    /// <summary>The most important first.</summary>
+    private static readonly List<Measure> _gains =
+        [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.CaughtUp, Measure.Mean, Measure.Blocked, Measure.Tail, Measure.WalKept];
+
+    /// <summary>They fill the charts that the gains leave free.</summary>
+    private static readonly List<Measure> _usual = [Measure.CaughtUp, Measure.Mean, Measure.WalKept, Measure.NotRecovered];
+
+    /// <summary>Null if no change is advised.</summary>
+    internal static BoundaryRow? Of(LimitStudy study)
+    {
+        if (study.Moves.Count == 0)
+        {
+            return null;
+        }
+
+        var (now, advised) = (study.Confirmed[0], study.Confirmed[1]);
+
+        // A time must not stand without the replicas that it leaves out.
+        var strands = now.Strands || advised.Strands;
+        var needed = _gains.Where(measure => now.IsWorseThan(advised, measure) || (strands && measure == Measure.NotRecovered));
+        var shown = needed.Union(_usual).Where(measure => double.IsFinite(now[measure] + advised[measure])).Take(_mostCharts);
+        string FromTo(Measure measure) => $"from {measure.Text(now[measure])} to {measure.Text(advised[measure])}";
+        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(study.Moves)}";
+        var together = study.Moves.Count > 1 ? "The bars show these changes together. " : "";
+        var costs = $"On average, the peak WAL goes {FromTo(Measure.WalKept)}, and the data sent {FromTo(Measure.Sent)}.";
+        return new(Name, title, together + costs, [], [.. shown.Select(measure => Draw(study, measure, strands))])
+        { Origin = $"{study.Version.Label} in {NumberText.Counted(now.Scenarios, "scenario")} that had no part in choosing the values" };
+    }
+
+    private static Chart Draw(LimitStudy study, Measure measure, bool strands)
+    {
+        string[] names = [$"{study.Version.Label} now", "as advised"];
+        int[] styles = [_greyStyle, VersionTheme.IndexOf(ProtocolVersion.V2, [])];
+        List<Bar> bars = [];
+        List<ChartLabel> labels = [];
+        foreach (var (row, name) in names.Index())
+        {
+            var value = study.Confirmed[row][measure];
+            bars.Add(new(row, 0, measure.Shown(value), VersionTheme.FillOf(styles[row])) { Thickness = _thickness, IsToScale = true });
+            labels.Add(new(0, names.Length - row - ((1 - _thickness) / 2), $"{name}: {measure.Text(value)}", Anchor.Start));
+        }
+
+        var longest = bars.Max(bar => bar.To);
+        var axis = new Axis("value", measure.Heading, AxisUnit.None, AxisScale.Linear, 0, longest > 0 ? _roomFactor * longest : 1, 1);
+        return new(new(axis) { Title = "", LabelOf = null }, ChartAxis.OfRows(names.Length), [])
+        { Heading = BoundaryChart.HeadingOf(measure, strands), HasGrid = false, Bars = bars, Labels = labels };
+    }
+}
