@@ -18,7 +18,7 @@ public sealed class PublishedClaimsTests
     /// <summary>Null means that a mix cannot show the claim.</summary>
     private static readonly (string Text, Func<Mix, bool?> Holds)[] _claims =
     [
-        ("Lineage stops most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, StepMeasures.Lost)),
+        ("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, StepMeasures.Lost)),
         ("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
         ("Most of that gap comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
         ("A replay would beat at least a quarter of V2's rebuilds", mix => NeedlessShare(mix.Held) >= 0.25),
@@ -26,14 +26,14 @@ public sealed class PublishedClaimsTests
             mix => mix.Run(V2With(Change.KeepMoreWal))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
         ("If the primary holds a copy's WAL, V2 leaves more replicas unrecovered than V1.5",
             mix => mix.Held.Run(ProtocolVersion.V2)[Measure.NotRecovered] > mix.Held.Run(ProtocolVersion.V15)[Measure.NotRecovered]),
-        ("V2 is sound with three more choices", mix => mix.Search(V2With(FourChoices.ForSoundness)).KeepsAll),
+        ("V2 recommended keeps all five promises", mix => mix.Search(ProtocolVersion.V2Recommended).KeepsAll),
     ];
 
     [Fact]
-    public void The_published_deck_has_eleven_slides_and_opens_with_the_decision()
+    public void The_published_deck_has_ten_slides_and_opens_with_the_decision()
     {
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
-        Assert.Equal(11, deck.NumberOfPages);
+        Assert.Equal(10, deck.NumberOfPages);
         Assert.StartsWith("Build", deck.GetPage(1).Text, StringComparison.Ordinal);
     }
 
