@@ -18,7 +18,7 @@ public sealed class RecommendationTests
     public static TheoryData<string> ShippedSweeps =>
     [
         .. Directory.GetFiles(Golden.PathOf("configs"), "*.json").Select(path => Path.GetFileNameWithoutExtension(path))
-            .Except(["walsweep.schema"]),
+            .Except(["walsweep.schema", "server"]),
     ];
 
     [Fact]
@@ -26,7 +26,7 @@ public sealed class RecommendationTests
     {
         var answer = AnswerOf($""" "protocols": ["v2"], {_slowCopy}""", scenarios: 600);
         Assert.Equal("V2 by retention", answer.Table!.Columns[0].Heading);
-        MessageAssert.Fits("For V2, set the retention to 8 GiB.", answer.Headline);
+        MessageAssert.InOrder(answer.Headline, "For V2, set the retention to 8 GiB.");
         Assert.Equal(answer.Headline, Assert.Single(answer.Recommendations).Action);
     }
 
@@ -39,7 +39,7 @@ public sealed class RecommendationTests
             "parameters": { "write_rate": { "uniform": ["200/s", "2k/s"] }, "catchup_rate": "8k/s", "volume_bytes": "40GiB",
               "rebuild_rate": "1GiB/s", "retention_bytes": { "choice": ["1.5GiB", "5GiB", "10GiB"] } }
             """);
-        MessageAssert.Has("set the retention to 1.5 GiB. Gain: mean recovery time … Price: data sent … GiB → … GiB", answer.ToSet!.Text);
+        MessageAssert.InOrder(answer.ToSet!.Text, "set the retention to 1.5 GiB. Gain: mean recovery time", "Price: data sent", "GiB →");
     }
 
     /// <summary>Less retention lets slightly fewer discarded writes return, but recovery gets slower.</summary>

@@ -36,10 +36,12 @@ internal static class AnswerTable
         var hasManyVariants = findings.Config.VariantOrder.Count > 0;
         var versions = hasManyVariants ? findings.Config.InListedOrder.Intersect(findings.Versions) : findings.Versions;
         var table = columns.Of("opening", "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
-        return hasManyVariants
-            ? table with { Columns = [table.Columns[0], .. table.Columns.Skip(1).Select(Narrow)] }
-            : table with { IsTurned = true };
+        return hasManyVariants ? Shortened(table) : table with { IsTurned = true };
     }
+
+    /// <summary>A line for each version, and only the main questions.</summary>
+    internal static ReportTable Shortened(ReportTable table) =>
+        table with { Columns = [table.Columns[0], .. table.Columns.Skip(1).Select(Narrow)], IsTurned = false };
 
     internal static ReportCell CellOf(Kept kept) => kept switch
     {
@@ -87,7 +89,6 @@ internal static class AnswerTable
         return Measure.InEveryTable.Where(measure => knowsWalKept || measure != Measure.WalKept);
     }
 
-    /// <summary>With a row for each version, there is room for only the main columns.</summary>
     private static ReportColumn Narrow(ReportColumn column) => column with
     {
         Heading = column.Name switch

@@ -88,30 +88,16 @@ internal sealed record SweepAnswer(string Question, string Headline)
         return verdict is null ? ForOneVersion(findings, findings.Versions[0]) : ForSeveralVersions(findings, verdict);
     }
 
-    /// <summary>The form for a terminal. If it is too long, it loses its blank lines.</summary>
+    /// <summary>The form for a terminal. If it is too long, it loses its blank lines, and then the lesser questions of its table.</summary>
     /// <param name="width">The terminal's columns.</param>
     /// <param name="isTerminal">Whether to wrap sentences.</param>
     /// <param name="commandOf">A recommendation's command, as the user would type it.</param>
     internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
     {
-        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        List<string> lines = [.. Opening.SelectMany(Wrap)];
-        if (Table is not null)
+        var lines = LinesWith(Table, width, isTerminal, commandOf);
+        if (lines.Count(line => line.Length > 0) > _mostLines && Table is { IsTurned: true })
         {
-            var (headings, rows, _) = TableText.Shown(Table);
-            headings[0] = Table.Columns[0].Heading!;
-            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
-            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
-        }
-
-        foreach (var recommendation in Recommendations)
-        {
-            string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
-            lines.AddRange(["", .. isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""])]);
-            if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
-            {
-                lines.Add($"  {command}");
-            }
+            lines = LinesWith(AnswerTable.Shortened(Table), width, isTerminal, commandOf);
         }
 
         return lines.Count <= _mostLines ? lines : lines.FindAll(line => line.Length > 0);
@@ -199,5 +185,30 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var hasOutageMap = findings.MapOf(Maps.MapPlan.OutageByWriteRate) is not null;
         var hasRivalOfV2 = versions.Any(version => version.ComparedWith == ProtocolVersion.V2);
         return crossedBoundaries >= _manyBoundaries || (hasOutageMap && hasRivalOfV2);
+    }
+
+    private List<string> LinesWith(ReportTable? table, int width, bool isTerminal, Func<Recommendation, string>? commandOf)
+    {
+        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
+        List<string> lines = [.. Opening.SelectMany(Wrap)];
+        if (table is not null)
+        {
+            var (headings, rows, _) = TableText.Shown(table);
+            headings[0] = table.Columns[0].Heading!;
+            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+        }
+
+        foreach (var recommendation in Recommendations)
+        {
+            string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
+            lines.AddRange(["", .. isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""])]);
+            if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
+            {
+                lines.Add($"  {command}");
+            }
+        }
+
+        return lines;
     }
 }

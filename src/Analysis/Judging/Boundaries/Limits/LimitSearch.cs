@@ -76,11 +76,12 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
     private static List<Move> WithConfigValue(List<Move> moves, ParameterDefinition setting) =>
         moves.FindAll(move => move.Setting != setting);
 
-    /// <summary>Unlike the retention, the other limits are tried only above the config's lowest value.</summary>
+    /// <summary>Unlike the retention, the other limits are tried only above the config's lowest value. Listed ones come first.</summary>
     private List<Move> TightenOther(ParameterDefinition setting, List<Move> moves)
     {
         var configured = trials.Specs.Support(setting).Min;
-        var higherValues = trials.ValuesOf(setting).Where(value => value > configured);
+        var listed = V2Limit.ChoicesOf(setting, trials.Specs).Order();
+        var higherValues = listed.Union(trials.ValuesOf(setting)).Where(value => value > configured);
         List<List<Move>> choices = [WithConfigValue(moves, setting), .. higherValues.Select(value => WithValue(moves, setting, value))];
         return FirstThatPasses(choices, moves, OtherAllowance);
     }
