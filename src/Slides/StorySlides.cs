@@ -35,7 +35,7 @@ internal static class StorySlides
         }
 
         var draw = Fitting(widthPx => new StepFigure(chart, new(StepFigure.FileName, widthPx, HeightPx: double.PositiveInfinity)));
-        return new(chart.Title, chart.Origin, draw) { Caption = $"{StepChart.Guide} {chart.PriceOfWaiting}" };
+        return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
 
     internal static Slide? Loss(SweepReport report) => report.Safety()?.Loss is { } loss

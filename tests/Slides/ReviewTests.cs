@@ -16,7 +16,7 @@ public sealed class ReviewTests
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Build V2 recommended…\nV2 catches up while…\nLineage cuts…\nV1.5 fails on a stale address, and V2 recommended ends…\n"
+            "Build V2 recommended…\nV2 catches up while…\n…failover cuts…\nV1.5 fails on a stale address, and V2 recommended ends…\n"
                 + "V1.5 promotes…\nRebuild only if a copy is faster…\n…writes outrun…\nFour choices…\n"
                 + "If V2 keeps fixed limits, set the retention to … and the round limit to …\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));

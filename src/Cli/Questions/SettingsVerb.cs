@@ -2,6 +2,7 @@ using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Settings;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;
@@ -68,6 +69,7 @@ internal sealed class SettingsVerb : Verb
         if (study.Results.Any(result => result.NotRecoveredShare > 0))
         {
             streams.Say("Not all replicas recover. The recovery times are those of the others, so compare the shares first.");
+            streams.Say(Measure.SettledNote);
         }
 
         if (picture is not null)

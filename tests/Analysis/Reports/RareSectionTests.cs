@@ -46,7 +46,7 @@ public sealed class RareSectionTests : IDisposable
             ExitCode.Done, "run", "boundaries", "--count", "3000", "--protocols", "v1_5,v2", "--out", _folder["out"], "--no-slides");
         var findings = FindingsIn(_folder["out"]);
         var section = RareSection.Build(findings);
-        Assert.Equal("V2 was left without a primary in 1 of 3,000 failovers, and V1.5 in none.", section.Paragraphs[0]);
+        Assert.Equal("V2 was left without a primary in 1 of 3,000 scenarios where the primary failed too.", section.Paragraphs[0]);
         Assert.InRange(section.Commands.Count, 5, 20);
         foreach (var (purpose, line) in section.Commands)
         {

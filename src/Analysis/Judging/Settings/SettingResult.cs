@@ -15,12 +15,11 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
 
     private int _copied;
     private int _neverBack;
-    private double _unavailableS;
     private double _backlogBytes;
     private double _replayTakesLongerS;
     private double _lostS;
 
-    internal TrialSample Sample { get; } = new(scenarios, skipsBestEffort: false);
+    internal TrialSample Sample { get; } = new(scenarios, skipsBestEffort: false, Measure.WithoutPrimary);
 
     internal ProtocolVersion Version => version;
 
@@ -69,7 +68,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     /// <summary>The share of scenarios that break a promise.</summary>
     internal double ShareOf(Promise promise) => Sample[Measure.For(promise)!].Value;
 
-    internal double UnavailableS => _unavailableS / scenarios;
+    internal bool LosesPrimary => Sample[Measure.WithoutPrimary.InFiles].Value > 0;
 
     internal CutOffTrials CutOff { get; private set; }
 
@@ -118,7 +117,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
         Measure[] unused = [Measure.TwoPrimariesPossible, Measure.Median, Measure.Later, Measure.Tail, Measure.CaughtUp, Measure.WalKept];
 
         // Where a primary is ever missing, the time without writes replaces the blocked time.
-        var losesPrimary = _unavailableS + rival._unavailableS > 0;
+        var losesPrimary = LosesPrimary || rival.LosesPrimary;
         var unusedForWrites = losesPrimary ? Measure.Blocked : Measure.WithoutWrites;
         var compared = Measure.All.Except([.. unused, unusedForWrites]).Where(measure => !measure.IsOfSafetyTest);
         return compared.Select(ContrastIn);
@@ -150,7 +149,6 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
         var isNeverBack = double.IsNaN(outcome.RecoveryS) && outcome.Path != RecoveryPath.NoGap;
         _copied += isCopied ? 1 : 0;
         _neverBack += isNeverBack ? 1 : 0;
-        _unavailableS += outcome.UnavailableS;
         if (double.IsNaN(outcome.BacklogEntries))
         {
             return;

@@ -5,24 +5,33 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Steps;
 
 /// <summary>What <see cref="DesignTrials"/> keeps of a design's trials. Without trials, each measure is NaN.</summary>
-internal sealed class DesignResult(MeanSums[] results)
+internal sealed record DesignResult(MeanSums[] Sums, Measured[] Medians)
 {
     /// <summary>Every mean and share that any part of a report asks for, so that all can use one result.</summary>
-    private static readonly Measure[] _means = [.. StepMeasures.All.Union(Measure.OfTrials), Measure.Sent, Measure.HeldBack];
+    private static readonly Measure[] _means = Measure.WithFileForms(
+        [.. StepMeasures.All, .. Measure.OfTrials, StepMeasures.NeverResumes, Measure.Sent, Measure.HeldBack, Measure.Endless]);
 
-    public static DesignResult Empty { get; } = new(new MeanSums[_means.Length]);
+    /// <summary>In the order of <see cref="PauseTimes.Medians"/>.</summary>
+    private static readonly Measure[] _medians = [StepMeasures.WritePause, StepMeasures.ReadPause];
 
-    public int Scenarios => (int)SumsOf(Measure.NotRecovered).Count;
+    public static DesignResult Empty { get; } = new(new MeanSums[_means.Length], new PauseTimes().Medians);
+
+    internal int Scenarios => (int)SumsOf(Measure.NotRecovered).Count;
 
     public double this[Measure measure] => Estimate(measure).Value;
 
     /// <summary>Keeps no trial, so any number of them fits in memory.</summary>
-    public static MeanSums[] Summarise(IEnumerable<FinishedTrial> trials, bool skipsBestEffort)
+    public static MeanSums[] Summarise(IEnumerable<FinishedTrial> trials, bool skipsBestEffort, PauseTimes pauses)
     {
         var sums = new MeanSums[_means.Length];
         foreach (var trial in trials)
         {
             var isSkipped = skipsBestEffort && trial.Durability == Durability.BestEffort;
+            if (!isSkipped)
+            {
+                pauses.Add(trial);
+            }
+
             for (var index = 0; index < sums.Length; index++)
             {
                 var measure = _means[index];
@@ -35,8 +44,15 @@ internal sealed class DesignResult(MeanSums[] results)
 
     public static MeanSums[] Merge(MeanSums[] some, MeanSums[] others) => [.. some.Zip(others, (one, other) => one.Plus(other))];
 
-    /// <summary>NaN for a quantile.</summary>
-    public Measured Estimate(Measure measure) => SumsOf(measure).Mean;
+    /// <summary>NaN for a quantile of the recovery time.</summary>
+    public Measured Estimate(Measure measure)
+    {
+        var median = Array.IndexOf(_medians, measure);
+        return median >= 0 ? Medians[median] : SumsOf(measure).Mean;
+    }
+
+    /// <summary>Whether a mean leaves out trials that never settle.</summary>
+    public bool Omits(Measure measure) => SumsOf(measure).Count < SumsOf(measure.InFiles).Count;
 
     /// <summary>For a share: the trials that have its event, and all that count for it.</summary>
     public (long Count, long Trials) CountOf(Measure share)
@@ -58,5 +74,5 @@ internal sealed class DesignResult(MeanSums[] results)
 
     /// <summary>Measures that differ only in their words share a result.</summary>
     private MeanSums SumsOf(Measure measure) =>
-        measure.InTrial is null ? default : results[Array.FindIndex(_means, known => known.InTrial == measure.InTrial)];
+        measure.InTrial is null ? default : Sums[Array.FindIndex(_means, known => known.InTrial == measure.InTrial)];
 }

@@ -73,20 +73,25 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
     private DesignResult Run(SweepConfig config, ProtocolVersion version, int scenarios, bool skipsBestEffort)
     {
         var blockSize = Math.Max(WorkBudget.Scenarios, scenarios / _mostBlocks);
-        MeanSums[] SimulateBlock(int first)
+        MeanSums[] SimulateBlock(int first, PauseTimes pauses)
         {
             var count = Math.Min(blockSize, scenarios - first);
             var trials = first == 0
                 ? saved.Shared.First(count, config, version, stop)
                 : new VersionTrials(config, version, stop).FinishRange(first, count);
-            return DesignResult.Summarise(trials, skipsBestEffort);
+            return DesignResult.Summarise(trials, skipsBestEffort, pauses);
         }
 
-        MeanSums[] Simulate() => scenarios <= blockSize
-            ? SimulateBlock(first: 0)
-            : InParallel.Map([.. Enumerable.Sequence(0, scenarios - 1, blockSize)], SimulateBlock, stop).Aggregate(DesignResult.Merge);
+        DesignResult Simulate()
+        {
+            var pauses = new PauseTimes();
+            var blocks = scenarios <= blockSize
+                ? [SimulateBlock(first: 0, pauses)]
+                : InParallel.Map([.. Enumerable.Sequence(0, scenarios - 1, blockSize)], first => SimulateBlock(first, pauses), stop);
+            return new(blocks.Aggregate(DesignResult.Merge), pauses.Medians);
+        }
 
         var design = version.Rules is null ? version.Name : $"{version.Rules} {Design.Of(version).SettingsKey}";
-        return new(saved.GetOrSimulate("the versions, and changes to them", config, $"{design} {scenarios} {skipsBestEffort}", Simulate));
+        return saved.GetOrSimulate("the versions, and changes to them", config, $"{design} {scenarios} {skipsBestEffort}", Simulate);
     }
 }

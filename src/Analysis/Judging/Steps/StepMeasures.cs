@@ -14,9 +14,16 @@ internal static class StepMeasures
     /// <summary>Counts lost writes as a sweep's rows do, so that a sweep of the steps gives the same number.</summary>
     public static Measure Lost { get; } = Measure.Lost with { InTrial = trial => OneIf(trial.Outcome.LostEntries > 0) };
 
-    public static Measure WithoutPrimary { get; } =
-        new("unavailable_s_mean", "time without a primary, mean", Topic.Writes, "gets a primary sooner", "gets a primary later")
-        { Statistic = "mean", IsOfFailovers = true, InTrial = trial => trial.Outcome.UnavailableS };
+    /// <summary>The time without writes, in the scenarios in which a primary fails. Writes that never resume count as longest.</summary>
+    public static Measure WritePause { get; } = Measure.Median with { Name = "write_pause_s_median", Heading = "write pause, median" };
+
+    /// <summary>The same for the time without a primary, in which reads wait too.</summary>
+    public static Measure ReadPause { get; } = Measure.Median with { Name = "read_pause_s_median", Heading = "read pause, median" };
+
+    /// <summary>A share of the scenarios in which a primary fails.</summary>
+    public static Measure NeverResumes { get; } =
+        Share("never_resumes", "writes never resume", trial => trial.LosesPrimary ? OneIf(trial.HeldBackAtEnd == 1) : double.NaN) with
+        { IsOfFailovers = true };
 
     /// <summary>Like <see cref="Measure.CaughtUp"/>, but a later rebuild counts against it too.</summary>
     public static Measure NoRebuild { get; } = Measure.CaughtUp with
@@ -30,11 +37,11 @@ internal static class StepMeasures
         Share("rebuilt_by_accident", "rebuilt by accident", trial => OneIf(trial.Fate == Fate.RebuiltByAccident));
 
     public static Measure LongStop { get; } =
-        Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(WithoutWritesS(trial) >= LongStopS));
+        Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(trial.WithoutWritesS >= LongStopS));
 
     /// <summary>Confirms a gap in <see cref="LongStop"/>, which may be only a few seconds on either side of the minute.</summary>
     public static Measure LongerStop { get; } =
-        Share("no_writes_over_70_s", "no writes for over 70 s", trial => OneIf(WithoutWritesS(trial) >= _longerStopS));
+        Share("no_writes_over_70_s", "no writes for over 70 s", trial => OneIf(trial.WithoutWritesS >= _longerStopS));
 
     public static Measure NotExplicit { get; } = Share("not_explicit", "not explicit", trial => OneIf(!trial.Outcome.Explicit));
 
@@ -46,13 +53,14 @@ internal static class StepMeasures
         Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary)) with { IsOfFailovers = true };
 
     /// <summary>These measures need a failing primary. Best effort promises nothing, so it counts only as the sole mode.</summary>
-    public static List<Measure> OfFailovers { get; } = [Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, LeftWithoutPrimary];
+    public static List<Measure> OfFailovers { get; } =
+        [Lost, Measure.Leaked, Measure.WithoutWrites, Measure.WithoutPrimary, LeftWithoutPrimary, WritePause, NeverResumes];
 
     /// <summary>The measures in steps.csv. Each can be counted from a sweep's rows.</summary>
     public static List<Measure> InFile { get; } =
     [
-        Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, Measure.CaughtUp, NoRebuild, ByAccident, NotExplicit, LongStop,
-        Measure.NotRecovered, Measure.WalKept,
+        Lost, Measure.Leaked, Measure.WithoutWrites, Measure.WithoutPrimary, Measure.CaughtUp, NoRebuild, ByAccident, NotExplicit,
+        LongStop, Measure.NotRecovered, Measure.WalKept,
     ];
 
     public static List<Measure> All { get; } = [.. InFile, LongerStop, Refused, LeftWithoutPrimary];
@@ -61,8 +69,6 @@ internal static class StepMeasures
         Measure.NotRecovered with { Name = name, Heading = heading, InTrial = inTrial };
 
     private static double OneIf(bool happens) => happens ? 1 : 0;
-
-    private static double WithoutWritesS(FinishedTrial trial) => Measure.WithoutWrites.InTrial!(trial);
 
     private static bool IsOnlyRefused(FinishedTrial trial)
     {

@@ -60,8 +60,6 @@ internal sealed class StepTable
     /// <summary>Whether its results with a failing primary come from scenarios that the sweep does not have.</summary>
     public bool HasSafetyTest => !SweepTally.CanLosePrimary(Walk.Trials.Sweep);
 
-    public StepRow RowOf(ProtocolVersion version) => _rows.First(row => row.Version == version);
-
     /// <summary>A measure after a row's step, less the same before it. It is 0 unless the change is clear.</summary>
     public double ClearChange(StepRow row, Measure measure)
     {
@@ -70,7 +68,7 @@ internal sealed class StepTable
     }
 
     /// <summary>A change is clear if a verdict would count it, or if it is a significant and wide gap in a share. Otherwise 0.</summary>
-    public static double ClearChange(StepRow before, StepRow after, Measure measure)
+    private static double ClearChange(StepRow before, StepRow after, Measure measure)
     {
         var change = after[measure] - before[measure];
         if (double.IsNaN(change))

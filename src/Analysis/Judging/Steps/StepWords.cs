@@ -5,7 +5,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Steps;
 
 /// <summary>A step in words.</summary>
-/// <param name="Label">Its row in the chart, such as "reservations".</param>
+/// <param name="Label">Its row in the chart, such as "reserve WAL".</param>
 /// <param name="Action">The subject of a title, such as "reserving WAL".</param>
 /// <param name="Cause">What a gap comes from, such as "V2's reservations".</param>
 /// <param name="Note">Small print below the label; may be empty.</param>
@@ -45,11 +45,11 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
 
     private static StepWords ForRulesOfV2(string axis, string owner) => axis switch
     {
-        StepPlan.Reservations => new("reservations", "reserving WAL", $"{owner}'s reservations"),
+        StepPlan.Reservations => new("reserve WAL", "reserving WAL", $"{owner}'s reservations", "or refuse for lack of room"),
         StepPlan.Restarts => new(
             "faster restarts", "speeding up restarts", $"{owner}'s faster restarts, whose speed we assume", "their speed is assumed"),
-        StepPlan.TailChasing => new("abort a tail chase", "aborting a tail chase", $"{owner}'s limits on a tail chase"),
-        _ => new("lineage", "lineage", $"{owner}'s rules of lineage"),
+        StepPlan.TailChasing => new("abort slow replays", "aborting slow replays", $"{owner}'s limits on a tail chase"),
+        _ => new("strict failover", "strict failover", $"{owner}'s strict failover rules", "fence, and compare logs"),
     };
 
     private static StepWords ForOtherRules(string axis, string owner)

@@ -20,6 +20,12 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// <summary>Whether a sentence names the scenarios in which the alternative does worse, even if it does better in more.</summary>
     internal bool IsCatch { get; init; }
 
+    /// <summary>Whether either mean leaves out trials that never settle.</summary>
+    internal bool OmitsTrials { get; init; }
+
+    /// <summary>The measure's name in JSON. A released name stands for the mean of all trials.</summary>
+    internal string Name => OmitsTrials ? $"{Measure.Name}_settled" : Measure.Name;
+
     internal bool IsGain => Value < RivalValue && !IsCatch;
 
     /// <summary>Two values that people would see as equal never differ.</summary>

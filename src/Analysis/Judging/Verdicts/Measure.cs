@@ -41,6 +41,9 @@ internal enum Topic
 /// <param name="More">The same for more.</param>
 internal sealed record Measure(string Name, string Heading, Topic Topic, string Less, string More)
 {
+    /// <summary>For a table of means in which some replicas do not recover.</summary>
+    internal const string SettledNote = "Means leave out endless replays and writes that never resume.";
+
     private const string _ifPrimaryFails = " if the primary fails too";
 
     internal static Measure Lost { get; } = new(
@@ -66,7 +69,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         Lost with { Name = "test_losses", Heading = Lost.Heading + _ifPrimaryFails, Condition = _ifPrimaryFails };
 
     internal static Measure LeakedInTest { get; } =
-        Leaked with { Name = "test_leaks", Heading = "discarded writes after a failover", Condition = _ifPrimaryFails };
+        Leaked with { Name = "test_leaks", Heading = Leaked.Heading + _ifPrimaryFails, Condition = _ifPrimaryFails };
 
     internal static Measure NotRecovered { get; } =
         new("not_recovered", "not recovered", Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered")
@@ -88,20 +91,32 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         new("recovery_s_p99", "recovery time, p99", Topic.Time, "has a shorter p99 recovery time", "has a longer p99 recovery time")
         { Statistic = "", Gaps = Clearly.InVerdict.OfTailS };
 
+    /// <summary>A mean time cannot include writes that wait forever, so this share counts them.</summary>
+    internal static Measure Stuck { get; } = new(
+        "writes_stuck", "writes stay blocked or slowed", Topic.Writes, "leaves writes stuck less often", "leaves writes stuck more often")
+    { Gaps = Clearly.InVerdict.OfNotRecovered, InTrial = trial => trial.HeldBackAtEnd > 0 ? 1 : 0 };
+
+    internal static Measure StuckInTest { get; } = Stuck with
+    { Name = "test_writes_stuck", Heading = "writes stuck" + _ifPrimaryFails, Condition = _ifPrimaryFails, IsOfFailovers = true };
+
     internal static Measure Blocked { get; } =
-        new("blocked_s_mean", "writes blocked, mean", Topic.Writes, "blocks writes for less time", "blocks writes longer")
-        { Statistic = "mean", InTrial = trial => trial.Outcome.BlockedS };
+        new Measure("blocked_s_mean", "writes blocked, mean", Topic.Writes, "blocks writes for less time", "blocks writes longer")
+        { Statistic = "mean", InTrial = trial => trial.Outcome.BlockedS }.IfSettled();
 
     /// <summary>
     /// This measure replaces <see cref="Blocked"/> where primaries fail. The time without a primary would mislead, because a
     /// primary that is promoted early may be unable to commit.
     /// </summary>
     internal static Measure WithoutWrites { get; } =
-        new("without_writes_s_mean", "time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
-        { Statistic = "mean", IsOfFailovers = true, InTrial = trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS };
+        new Measure("without_writes_s_mean", "time without writes, mean", Topic.Writes, "has less downtime", "has more downtime")
+        { Statistic = "mean", IsOfFailovers = true, InTrial = trial => trial.WithoutWritesS }.IfSettled();
 
     internal static Measure WithoutWritesInTest { get; } = WithoutWrites with
-    { Name = "test_without_writes_s_mean", Heading = "write pause in a failover, mean", Condition = _ifPrimaryFails };
+    { Name = "test_without_writes_s_mean", Heading = $"write pause{_ifPrimaryFails}, mean", Condition = _ifPrimaryFails };
+
+    internal static Measure WithoutPrimary { get; } =
+        new Measure("unavailable_s_mean", "time without a primary, mean", Topic.Writes, "gets a primary sooner", "gets a primary later")
+        { Statistic = "mean", IsOfFailovers = true, InTrial = trial => trial.Outcome.UnavailableS }.IfSettled();
 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =
@@ -109,28 +124,34 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         { Gaps = Clearly.InVerdict.OfCaughtUp, ShowsComplement = true, InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
 
     internal static Measure WalKept { get; } =
-        new("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
+        new Measure("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
         {
             Statistic = "mean peak",
             Gaps = Clearly.InVerdict.OfWalBytes,
             InTrial = trial => trial.Outcome.WalPeakBytes,
             IsInEveryTable = true,
-        };
+        }.IfSettled();
 
     /// <summary>Only the studies of V2's limits and choices use it.</summary>
-    internal static Measure Sent { get; } = new("transferred_bytes_mean", "data sent, mean", Topic.Wal, "saves traffic", "sends more data")
-    { Statistic = "mean", InTrial = trial => trial.Outcome.TransferredBytes };
+    internal static Measure Sent { get; } =
+        new Measure("transferred_bytes_mean", "data sent, mean", Topic.Wal, "saves traffic", "sends more data")
+        { Statistic = "mean", InTrial = trial => trial.Outcome.TransferredBytes }.IfSettled();
 
-    /// <summary>For trials that never end: their blocked time grows with the horizon, but this share levels off.</summary>
+    /// <summary>The trials that the means leave out. Ending them is what the progress check is for.</summary>
+    internal static Measure Endless { get; } =
+        new("endless_share", "replay never ends", Topic.Recovery, "stops endless replays", "lets replays run forever")
+        { InTrial = trial => trial.IsSettled ? 0 : 1 };
+
+    /// <summary>A trial that reaches the horizon counts with the share at its end, as an ever longer horizon would have it.</summary>
     internal static Measure HeldBack { get; } =
-        new("held_back_share", "writes held back", Topic.Writes, "holds fewer writes back", "holds more writes back")
-        { InTrial = trial => trial.Outcome.BlockedS / trial.Outcome.EndS };
+        new Measure("held_back_share", "writes held back", Topic.Writes, "holds fewer writes back", "holds more writes back")
+        { InTrial = BlockedShare }.ShownAs(trial => trial.ReachesHorizon ? trial.HeldBackAtEnd : BlockedShare(trial));
 
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
     [
-        Lost, Leaked, LostInTest, LeakedInTest, TwoPrimaries, TwoPrimariesPossible, NotRecovered, Median, Mean, Later, Tail, Blocked,
-        WithoutWrites, WithoutWritesInTest, CaughtUp, WalKept,
+        Lost, Leaked, LostInTest, LeakedInTest, TwoPrimaries, TwoPrimariesPossible, NotRecovered, Median, Mean, Later, Tail, Stuck,
+        Blocked, WithoutWrites, StuckInTest, WithoutWritesInTest, CaughtUp, WalKept,
     ];
 
     /// <summary>The measures that have a value in each trial, except their twins for the safety test.</summary>
@@ -140,9 +161,14 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     /// <summary>
     /// Its value in one trial: 1 or 0 for a share, bytes under <see cref="Topic.Wal"/>, and otherwise seconds. The measure is the mean of
-    /// these. Null if it is no mean, such as a median.
+    /// these, without any NaN. Null if it is no mean, such as a median.
     /// </summary>
     internal Func<FinishedTrial, double>? InTrial { get; init; }
+
+    /// <summary>The measure as released files define it: over all trials, up to the horizon. Do not show it to people.</summary>
+    internal Measure InFiles => UpToHorizon ?? this;
+
+    private Measure? UpToHorizon { get; init; }
 
     /// <summary>Whether the main tables of the report, <c>settings</c> and <c>rules</c> end with it.</summary>
     private bool IsInEveryTable { get; init; }
@@ -166,6 +192,9 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal bool IsLostWrites => this == Lost || this == LostInTest;
 
     internal bool IsRecoveryTime => Topic == Topic.Time && this != CaughtUp;
+
+    /// <summary>Some measures, and then the forms in which files have them.</summary>
+    internal static Measure[] WithFileForms(params Measure[] measures) => [.. measures.Union(measures.Select(measure => measure.InFiles))];
 
     /// <summary>How often a promise is broken; null for a missing primary, which counts as time without writes.</summary>
     internal static Measure? For(Promise promise, bool isInSafetyTest = false) => promise switch
@@ -233,6 +262,13 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
         return isLarge ? Weight.Large : Weight.Small;
     }
+
+    /// <summary>Leaves out the trials that never settle, because their values grow with the horizon.</summary>
+    private Measure IfSettled() => ShownAs(trial => trial.IsSettled ? InTrial!(trial) : double.NaN);
+
+    private Measure ShownAs(Func<FinishedTrial, double> inTrial) => this with { UpToHorizon = this, InTrial = inTrial };
+
+    private static double BlockedShare(FinishedTrial trial) => trial.Outcome.BlockedS / trial.Outcome.EndS;
 
     private bool IsClearlyMore(double more, double less)
     {

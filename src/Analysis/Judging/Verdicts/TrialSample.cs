@@ -16,10 +16,12 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     /// <summary>About half of a 95 % interval, in standard errors.</summary>
     private const int _standardErrors = 2;
 
-    private readonly Column[] _columns = [.. Measure.OfTrials.Union(further).Select(measure => new Column(measure, scenarios))];
+    private readonly Column[] _columns =
+        [.. Measure.WithFileForms([.. Measure.OfTrials, .. further]).Select(measure => new Column(measure, scenarios))];
 
     private readonly Fate[] _fates = new Fate[scenarios];
     private readonly float[] _blockedS = new float[scenarios];
+    private readonly bool[] _isSettled = new bool[scenarios];
     private (Measured Median, Measured Tail)? _quantiles;
     private int _added;
 
@@ -60,6 +62,7 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         _fates[_added] = trial.Fate;
         RecoveryS[_added] = trial.Outcome.RecoveryS;
         _blockedS[_added] = (float)trial.Outcome.BlockedS;
+        _isSettled[_added] = trial.IsSettled;
         _added++;
     }
 
@@ -116,7 +119,8 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         }
 
         Interval? paired = IsKeptPerTrial(measure) ? ExcessOver(rival, measure).Interval : null;
-        return Contrast.OfEstimates(measure, this[measure], rival[measure], paired);
+        return Contrast.OfEstimates(measure, this[measure], rival[measure], paired) with
+        { OmitsTrials = Omits(measure) || rival.Omits(measure) };
     }
 
     /// <summary>The mean difference in recovery time or blocked time, in the scenarios where both have one.</summary>
@@ -126,7 +130,7 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         var isBlocked = measure == Measure.Blocked;
         for (var index = 0; index < scenarios; index++)
         {
-            sums.Add(isBlocked ? (double)_blockedS[index] - rival._blockedS[index] : RecoveryS[index] - rival.RecoveryS[index]);
+            sums.Add(isBlocked ? BlockedAt(index) - rival.BlockedAt(index) : RecoveryS[index] - rival.RecoveryS[index]);
         }
 
         return sums.Mean;
@@ -150,6 +154,22 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         }
 
         return (sumS / count, rivalSumS / count);
+    }
+
+    /// <summary>Both mean times with blocked writes, over the scenarios in which both trials settle.</summary>
+    public (double Own, double Rival) BlockedWhereBothSettle(TrialSample rival)
+    {
+        MeanSums own = default, other = default;
+        for (var index = 0; index < scenarios; index++)
+        {
+            if (_isSettled[index] && rival._isSettled[index])
+            {
+                own.Add(_blockedS[index]);
+                other.Add(rival._blockedS[index]);
+            }
+        }
+
+        return (own.Mean.Value, other.Mean.Value);
     }
 
     /// <summary>How far chance can move the difference from a rival: about half of its 95 % interval.</summary>
@@ -180,6 +200,10 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
 
     private Column ColumnOf(Measure measure) => Array.Find(_columns, column => column.InTrial == measure.InTrial)
         ?? throw new ArgumentException($"a sample does not measure {measure.Name}", nameof(measure));
+
+    private bool Omits(Measure measure) => measure.InTrial is not null && SumsOf(measure).Count < SumsOf(measure.InFiles).Count;
+
+    private double BlockedAt(int index) => _isSettled[index] ? _blockedS[index] : double.NaN;
 
     private double TimeAt(int index) => Timings.TimeOf(RecoveryS[index], _fates[index]);
 

@@ -191,8 +191,17 @@ internal sealed class Verdict
         var contrasts = alternative == rival ? [] : _compare(alternative, rival);
         var weighty = contrasts.Where(contrast => contrast.Weight > Weight.None);
         List<Contrast> differences = [.. weighty.Select(contrast => contrast with { Rival = rival })];
+        differences = differences.FindAll(contrast => !differences.Exists(other => Explains(other, contrast)));
         _differences.Add((alternative, rival), differences);
         return differences;
+    }
+
+    /// <summary>A mean time without writes can be lower just because it leaves out more trials whose writes are stuck.</summary>
+    private static bool Explains(Contrast stuck, Contrast mean)
+    {
+        var isSameTest = stuck.Measure == (mean.Measure.IsOfSafetyTest ? Measure.StuckInTest : Measure.Stuck);
+        var isPartialMean = mean is { OmitsTrials: true, Measure.Topic: Topic.Writes };
+        return isSameTest && isPartialMean && stuck.IsGain != mean.IsGain && stuck.Weight >= mean.Weight;
     }
 
     private static Weight Heavier(Weight first, Weight second) => second > first ? second : first;

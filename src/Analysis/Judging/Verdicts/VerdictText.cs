@@ -73,7 +73,7 @@ internal static class VerdictText
 
     private static JsonObject ContrastJson(Contrast contrast) => new()
     {
-        ["measure"] = contrast.Measure.Name,
+        ["measure"] = contrast.Name,
         ["value"] = contrast.Measure.Shown(contrast.Value),
         ["rival"] = contrast.Rival.Name,
         ["rival_value"] = contrast.Measure.Shown(contrast.RivalValue),

@@ -11,6 +11,9 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class SafetyTest
 {
+    /// <summary>What people call the test. It is no plain failover, because a replica is already out.</summary>
+    internal const string Fault = "the primary fails during an outage";
+
     /// <summary>The failure, as the end of a sentence.</summary>
     internal const string Failure = "fails within 2\u00a0min of the outage's start and stays down for 10\u00a0min";
 
@@ -110,7 +113,7 @@ internal sealed class SafetyTest
         _ when SweepTally.CanLosePrimary(sweep) => null,
         _ when sweep.ModelVersion != Simulation.ModelVersion => "the sweep was simulated with another model version",
         { Protocols: [] } => "only the program that ran the sweep can simulate it",
-        var test when BreachOf(test) is { } breach => $"with a failing primary, {breach.Concerned[0].Key} is invalid: {breach.Message}",
+        var test when BreachOf(test) is { } breach => $"if the primary fails too, {breach.Concerned[0].Key} is invalid: {breach.Message}",
         _ => null,
     };
 
@@ -154,9 +157,10 @@ internal sealed class SafetyTest
     private static SavedTest Run(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
         var scenarios = WorkBudget.ScenariosOfGrowing(config, (int)config.Count, stop);
+        var source = config.CreateSource();
         void Add(SafetyTally tally, TrialBatch batch)
         {
-            tally.Add(batch);
+            tally.Add(batch, source);
             saved.NoteProgress(_name, (double)batch.Ordinals[0] / scenarios);
         }
 

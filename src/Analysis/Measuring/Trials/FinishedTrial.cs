@@ -1,3 +1,5 @@
+using WalSweep.Sweep.Space;
+
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>What a study can see of a trial. The object is reused for the next trial, so do not keep it.</summary>
@@ -26,6 +28,22 @@ internal sealed class FinishedTrial
 
     public double FirstOutageS => Record.FirstOutageS;
 
+    public bool ReachesHorizon => Outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
+
+    public double WithoutWritesS => Outcome.UnavailableS + Outcome.BlockedS;
+
+    /// <summary>Whether a primary fails in the scenario.</summary>
+    public bool LosesPrimary => Record.LosesPrimary;
+
+    /// <summary>The share of the writes that are still refused at the end, from 0 to 1.</summary>
+    public double HeldBackAtEnd => Record.HeldBackAtEnd;
+
+    /// <summary>
+    /// Whether the trial's times and bytes are final, so that a longer horizon would not add to them. A replica whose copy is refused
+    /// waits until the horizon, but that costs nothing unless writes wait too.
+    /// </summary>
+    public bool IsSettled => StrandedBy is null or Stranding.GivenUp || (StrandedBy == Stranding.Refused && HeldBackAtEnd == 0);
+
     /// <summary>1 if the trial breaks the promise, and otherwise 0. So the mean over trials is a share.</summary>
     public double Breaks(Promise promise) => Promises.Has(Record.BrokenPromises, promise) ? 1 : 0;
 
@@ -35,6 +53,22 @@ internal sealed class FinishedTrial
         _records = records;
         _index = index;
         return this;
+    }
+
+    /// <summary>See <see cref="HeldBackAtEnd"/>. A trial that ran out of events stopped at a random moment, so it gets 0.</summary>
+    public static double HeldBackIn(in TrialState trial)
+    {
+        if (trial.Result.Ended is Ending.Completed or Ending.EventBudget)
+        {
+            return 0;
+        }
+
+        if (!trial.IsServing || !trial.IsCommitting)
+        {
+            return 1;
+        }
+
+        return trial.AdmittedPerS < trial.OfferedRatePerS ? 1 - (trial.AdmittedPerS / trial.OfferedRatePerS) : 0;
     }
 
     /// <summary>Why a trial ended without recovery.</summary>
@@ -57,12 +91,14 @@ internal sealed class FinishedTrial
 }
 
 /// <summary>The contents of a <see cref="FinishedTrial"/>. A struct, because 100,000 objects would slow garbage collection.</summary>
-internal readonly struct TrialRecord(in TrialState state, double firstOutageS)
+internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weather)
 {
     public readonly Outcome Outcome = state.Result;
     public readonly ulong CausesSeen = state.CausesSeen;
     public readonly double WriteRatePerS = state.Parameters.WriteRatePerS;
-    public readonly double FirstOutageS = firstOutageS;
+    public readonly double FirstOutageS = weather.FirstOutageS;
+    public readonly float HeldBackAtEnd = (float)FinishedTrial.HeldBackIn(in state);
+    public readonly bool LosesPrimary = weather.PrimaryLosses > 0;
     public readonly Stranding? StrandedBy = state.Result.Ended == Ending.Completed ? null : FinishedTrial.StrandingOf(in state);
     public readonly int BrokenPromises = Promises.BrokenIn(in state);
     public readonly Durability Durability = state.Parameters.Durability;

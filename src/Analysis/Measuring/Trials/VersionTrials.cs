@@ -60,7 +60,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
     public FinishedTrial FinishDrawn()
     {
-        _latestRecord[0] = new(in RunDrawn(), Drawn.Weather.FirstOutageS);
+        _latestRecord[0] = new(in RunDrawn(), Drawn.Weather);
         return _latest.PointAt(_latestRecord, 0);
     }
 
@@ -99,7 +99,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
         foreach (ref readonly var drawn in batch.OrderByGroup())
         {
             Simulate(batch.ScenarioOf(in drawn), drawn.Scope);
-            records[drawn.Place] = new(in _state, batch.WeatherAt(drawn.Place).FirstOutageS);
+            records[drawn.Place] = new(in _state, batch.WeatherAt(drawn.Place));
         }
     }
 

@@ -49,7 +49,7 @@ internal sealed class DesignSample
     {
         Measure[] twins = IsTested
             ? [Measure.Lost, Measure.Leaked, Measure.WithoutWrites]
-            : [Measure.LostInTest, Measure.LeakedInTest, Measure.WithoutWritesInTest, Measure.Blocked];
+            : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest, Measure.Blocked];
         return Measure.All.Except([.. twins, Measure.TwoPrimariesPossible, Measure.Mean, Measure.WalKept])
             .Select(measure => SampleOf(measure).Against(rival.SampleOf(measure), measure));
     }

@@ -24,11 +24,12 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         new("rebuilt_by_accident_share", "rebuilt by accident", "by accident",
             sample => sample.Own.ShareOf(Fate.RebuiltByAccident), NumberText.Percent),
         new("recovery_s_median", "recovery time, median", "median recovery", sample => sample[Measure.Median], NumberText.DurationOrNever),
-        new("without_writes_s_mean", "time without writes, mean", "without writes",
-            sample => sample[Measure.WithoutWrites], NumberText.Duration),
-        .. Measure.InEveryTable.Select(measure =>
-            new RouteColumn(measure.Name, measure.Heading, measure.Heading.Split(',')[0], sample => sample[measure], measure.Text)),
+        For(Measure.WithoutWrites, "without writes"),
+        .. Measure.InEveryTable.Select(measure => For(measure, measure.Heading.Split(',')[0])),
     ];
+
+    /// <summary>Its value for scripts. See <see cref="Measure.InFiles"/>.</summary>
+    public Func<DesignSample, double> InFiles { get; private init; } = Of;
 
     /// <summary>A row for each step, with what it changes.</summary>
     public static ReportTable Table(RulesAnswer answer)
@@ -53,7 +54,10 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         return columns.Of("rules", "", answer.Rows.Index());
     }
 
-    public ReportCell CellOf(RouteRow row) => TableCells.Number(Of(row.Sample), Text(Of(row.Sample)));
+    public ReportCell CellOf(RouteRow row) => TableCells.Number(InFiles(row.Sample), Text(Of(row.Sample)));
+
+    private static RouteColumn For(Measure measure, string brief) =>
+        new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text) { InFiles = sample => sample[measure.InFiles] };
 
     private static string Rare(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
 }

@@ -94,7 +94,7 @@ internal static class RulesFiles
         };
         foreach (var column in RouteColumn.All)
         {
-            json[column.Name] = Number(column.Of(row.Sample));
+            json[column.Name] = Number(column.InFiles(row.Sample));
         }
 
         return json;
@@ -112,7 +112,7 @@ internal static class RulesFiles
 
     private static JsonArray Of(List<Contrast> differences) => List(differences, one => new JsonObject
     {
-        ["measure"] = one.Measure.Name,
+        ["measure"] = one.Name,
         ["value"] = Number(one.Measure.Shown(one.Value)),
         ["value_before"] = Number(one.Measure.Shown(one.RivalValue)),
     });

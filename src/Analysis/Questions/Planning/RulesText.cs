@@ -59,13 +59,13 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     /// <summary>Where the numbers on safety come from.</summary>
     public static string SafetyColumns(RulesQuestion question) => "Losses, writes that come back and the time without writes are measured "
-        + (SweepTally.CanLosePrimary(question.Config) ? "with the config's own primary failures" : "with a primary that fails too")
+        + (SweepTally.CanLosePrimary(question.Config) ? "with the config's own primary failures" : $"when {SafetyTest.Fault}")
         + (question.CanBeSafe && question.Config.Durability.Modes.Contains(Durability.BestEffort) ? ", and leave out best_effort." : ".");
 
     public static string TextOf(Flaw flaw) => flaw switch
     {
         { Sequence: { } sequence } => $"{HarmOf(sequence.Promise)}: {sequence.Text()}",
-        { Promise: { } promise, Scenario: { } scenario } => $"{HarmOf(promise)}, as in scenario {scenario} with a failing primary.",
+        { Promise: { } promise, Scenario: { } scenario } => $"{HarmOf(promise)}, as in scenario {scenario} if the primary fails too.",
         _ => "has trials that were cut short. Raise event_budget or horizon.",
     };
 
@@ -108,7 +108,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     public IEnumerable<string> Rest()
     {
         var halves = $"The steps were chosen on {NumberText.Counted(Question.Scenarios, "scenario")} of {Question.Config.Name}, "
-            + $"and measured on as many others. {SafetyColumns(Question)}";
+            + $"and measured on as many others. {SafetyColumns(Question)} {Measure.SettledNote}";
         var groups = answer.LeftOut.OrderBy(one => !one.IsExercised).GroupBy(HeadingOf, one => (Spelled(one.Rule), TextOf(one)));
         var paying = answer.LeftOut.FindAll(one => one.InScenario is not null);
         string[] commands = paying.Count == 0 ? [] : ["", "  To see these scenarios:", .. paying.Select(one => $"    {commandFor(one)}")];

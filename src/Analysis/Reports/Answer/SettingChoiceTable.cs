@@ -92,7 +92,7 @@ internal static class SettingChoiceTable
             var matching = rows.Find(row => row.Contains(drawn.Parameters));
             if (matching is not null)
             {
-                sums[matching].Add(in trial.Outcome);
+                sums[matching].Add(trial);
             }
 
             events += trial.Outcome.Events;
@@ -110,10 +110,11 @@ internal static class SettingChoiceTable
     {
         public MeanSums NoRebuild, WorstRecoveryS, WalPeakBytes;
 
-        public void Add(in Outcome outcome)
+        public void Add(FinishedTrial trial)
         {
+            ref readonly var outcome = ref trial.Outcome;
             NoRebuild.Add(outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0);
-            WalPeakBytes.Add(outcome.WalPeakBytes);
+            WalPeakBytes.Add(Measure.WalKept.InTrial!(trial));
             if (double.IsFinite(outcome.WorstRecoveryS))
             {
                 WorstRecoveryS.Add(outcome.WorstRecoveryS);

@@ -1,6 +1,8 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -24,13 +26,15 @@ internal static class ChangeSection
         }
 
         var (name, recommended) = (choices.Version.Label, choices.Recommended);
-        string[][] rows = [Stream(choices), Beside(choices), Establish(choices), BreakEven(choices)];
+        string[][] rows = [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
         var checkedVersion = recommended.IsVariant ? "" : $" --protocols {recommended.Name}";
         var versions = ProtocolList.InOrder([.. new[] { choices.WithNeeded, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
             new ReportConfig(
-                "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.LimitStudy!.Scenarios, versions));
-        var claim = choices.IsSound ? $"Four choices make {name} sound: build {recommended.Label}." : $"{name} leaves four choices open.";
+                "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 safe?", findings.LimitStudy!.Scenarios, versions));
+        var claim = choices.IsSound
+            ? $"Four choices fix the flaws that we found in {name}, each at a price."
+            : $"{name} leaves four choices open.";
         string[] headings = [$"Choice of {recommended.Label}", $"Effect on {name}", "Price"];
         return new(Id, "What does V2's design leave open?")
         {
@@ -51,11 +55,12 @@ internal static class ChangeSection
     {
         var (name, search) = (choices.Recommended.Label, choices.Search!);
         var harms = DisplayText.Listed(Promises.In(search.Broken).Select(CheckText.Harm));
-        return choices.IsSound
-            ? $"In {NumberText.Counted(search.Decided, "sequence")} of faults with at most one lost disk, {name} lost no write, "
-                + "restored no discarded one, never had two primaries, always got a new one, and recovered every replica."
-            : harms.Length > 0 ? $"{name} can still {harms}."
-            : $"Our trials do not show that {name} keeps every promise.";
+        if (choices.IsSound)
+        {
+            return $"The design survived all {NumberText.Counted(search.Decided, "fault sequence")} with up to one dead disk.";
+        }
+
+        return harms.Length > 0 ? $"{name} can still {harms}." : $"Our trials do not show that {name} survives every fault.";
     }
 
     private static string[] Stream(OpenChoices choices)
@@ -63,12 +68,11 @@ internal static class ChangeSection
         var (own, shared) = (choices.Run(FourChoices.Stream), choices.Run(FourChoices.StreamOnSharedLink));
         var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
         var stranded = Measure.NotRecovered;
-        var price = shared.IsWorseThan(own, stranded) ? $" If it shares the copy's link, {stranded.Text(shared[stranded])} do not recover."
-            : shared.IsWorseThan(own, Measure.Mean) ? $" If it shares the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
-            : "";
+        var cost = new[] { stranded, Measure.Mean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
+        var price = cost is null ? "" : $" If it shares the copy's link: {LimitText.Changes(own, shared, [cost])}.";
         return
         [
-            "Stream new WAL to the replica during a copy, so that it need not fit the device",
+            "Stream new writes to the replica during a copy",
             choices.StreamRecoversMore ? $"{onOwnLink}{Sentence(choices.Run(), own, [stranded])}"
                 : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search."),
             $"Bandwidth for the stream.{price}",
@@ -84,16 +88,20 @@ internal static class ChangeSection
         "Disk space for a second copy of the volume.",
     ];
 
-    private static string[] Establish(OpenChoices choices)
+    private static string[] Establish(OpenChoices choices, SweepFindings findings)
     {
-        var (beforeS, afterS) = (choices.PauseS(), choices.PauseS(FourChoices.Establish));
+        var pause = StepMeasures.ReadPause;
+        var beforeS = choices.RunFailovers()[pause];
+        var afterS = choices.RunFailovers(FourChoices.Establish)[pause];
+        var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTest.Fault}";
+        var price = afterS > beforeS
+            ? $"Reads wait longer {when}: median {pause.Text(beforeS)} → {pause.Text(afterS)}."
+            : $"Reads wait for the replicas. The median wait stays {pause.Text(afterS)} {when}.";
         return
         [
-            "Let a new primary serve only after replicas have joined its epoch",
+            "Let a new primary serve only once replicas have recorded its takeover",
             IfNeeded(choices, FourChoices.Establish, "If the new primary's disk dies at once, another node can still take over."),
-            double.IsNaN(afterS) ? "Not measured."
-            : afterS >= beforeS + 0.001 ? $"In a failover, writes pause {NumberText.Duration(afterS - beforeS)} longer on average."
-            : "None found: a failover is no slower.",
+            double.IsNaN(afterS) ? "Not measured." : price,
         ];
     }
 
@@ -103,11 +111,12 @@ internal static class ChangeSection
         var (before, after) = (choices.Run(FourChoices.LiveCopy, FourChoices.Establish), choices.Run(choices.Recommended));
         List<Measure> measures = [Measure.NotRecovered, Measure.Mean, Measure.Sent, Measure.Blocked, Measure.WalKept];
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
+        var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return
         [
-            "Reserve WAL when a replica drops out, and copy only beyond the break-even gap",
-            Sentence(before, after, measures.FindAll(measure => before.IsWorseThan(after, measure))),
-            $"Room for that gap on every WAL device.{(prices.Count == 0 ? "" : $" {Sentence(before, after, prices)}")}",
+            "Keep WAL for an absent replica until a copy would be faster than a replay",
+            gain is null ? "None found." : $"Against this sweep's untuned limits: {LimitText.Changes(before, after, [gain])}.",
+            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" {Sentence(before, after, prices)}")}",
         ];
     }
 
@@ -115,5 +124,5 @@ internal static class ChangeSection
         choices.Needed.Contains(choice) ? effect : "None found in this sweep.";
 
     private static string Sentence(StudyPoint before, StudyPoint after, List<Measure> measures) =>
-        measures.Count == 0 ? "None found." : $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
+        $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
 }

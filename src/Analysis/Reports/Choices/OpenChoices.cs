@@ -107,22 +107,22 @@ internal sealed class OpenChoices
     {
         var wanted = Math.Max(_leastScenarios, _study.Scenarios / 2);
         var count = Math.Min(_study.Scenarios, wanted);
-        return Run(_study.Config, Design.Of(version).With(changes), count);
+        var result = _findings.FirstTrials.OnFirst(count, _study.Config, Design.Of(version).With(changes));
+        return new(At: 0, count, [.. StudyPoint.Measures.Select(result.Estimate)]);
     }
 
-    /// <summary>The mean time without writes if the primary fails; NaN if no such scenario can run.</summary>
-    internal double PauseS(params Change[] changes)
+    /// <summary>V2 with some changes, in scenarios in which a primary can fail. Empty if none can run.</summary>
+    internal DesignResult RunFailovers(params Change[] changes)
     {
         var test = _findings.SafetyTest;
         if (test is { Obstacle: not null })
         {
-            return double.NaN;
+            return DesignResult.Empty;
         }
 
         var config = test?.Config ?? _study.Config;
         var count = Math.Min(_study.Scenarios, _mostScenariosForPause);
-        var sample = Run(config, Design.Of(Version).With(changes), count);
-        return sample[Measure.WithoutWrites];
+        return _findings.FirstTrials.OnFirst(count, config, Design.Of(Version).With(changes));
     }
 
     /// <summary>Simulates V2 with and without streaming, and says whether more replicas recover with it.</summary>
@@ -233,11 +233,5 @@ internal sealed class OpenChoices
         var end = new TrialState();
         changed.Base.Run(new Scenario(in parameters, example.Timeline), Scope.Full, ref end);
         return Promises.BrokenIn(in end);
-    }
-
-    private StudyPoint Run(SweepConfig config, Design design, int count)
-    {
-        var result = _findings.FirstTrials.OnFirst(count, config, design);
-        return new(At: 0, count, [.. StudyPoint.Measures.Select(result.Estimate)]);
     }
 }

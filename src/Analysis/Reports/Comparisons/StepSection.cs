@@ -22,7 +22,7 @@ internal static class StepSection
         var startsWithV1 = walk.Plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
         var choices = findings.Choices?.Version == walk.Plan.To ? findings.Choices : null;
         var table = new StepTable(walk, startsWithV1 ? ProtocolVersion.V1 : null, choices?.Recommended);
-        return new(table, CountsLaterRebuilds: lead.Harm?.Measure == StepMeasures.NoRebuild);
+        return new(table, lead.Harm?.Measure);
     }
 
     internal static ReportSection? Of(SweepFindings findings, SweepAnswer answer)
@@ -39,7 +39,6 @@ internal static class StepSection
         return new(Id, $"Why does {plan.To.Label} differ from {plan.From.Label}?")
         {
             Figures = [ReportFigure.Of(shape => new StepFigure(chart, FigureFrame.OnPage(StepFigure.FileName, shape)))],
-            Remarks = chart.PriceOfWaiting.Length == 0 ? [] : [chart.PriceOfWaiting],
             Guide =
             [
                 "The headline names a step as the cause if it makes at least half of the gap. It must also do so if it comes first, and "
@@ -74,7 +73,7 @@ internal static class StepSection
             { Words("step"), line => ReportCell.Of(line.Row.Name) },
             { Words("measure"), line => ReportCell.Of(NameOf(line.Measure)) },
             { "value", "value", line => TableCells.Number(line.Measure.Shown(line.Value), line.Measure.Text(line.Value)) },
-            { "scenarios", "scenarios", line => TableCells.Count(line.Row.ResultFor(line.Measure).CountOf(line.Measure).Trials) },
+            { "scenarios", "scenarios", line => TableCells.Count(line.Row.ResultFor(line.Measure).CountOf(line.Measure.InFiles).Trials) },
             { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
         };
         var lines = rows.SelectMany(row => StepMeasures.InFile.Select(measure => new Line(row, measure)));
@@ -83,6 +82,6 @@ internal static class StepSection
 
     private sealed record Line(StepRow Row, Measure Measure)
     {
-        internal double Value => Row[Measure];
+        internal double Value => Row.ResultFor(Measure)[Measure.InFiles];
     }
 }

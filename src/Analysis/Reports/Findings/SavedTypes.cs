@@ -7,6 +7,7 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -33,6 +34,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(List<List<long>>))]
 [JsonSerializable(typeof(List<List<StudyPoint>>))]
 [JsonSerializable(typeof(MeanSums[]))]
+[JsonSerializable(typeof(DesignResult))]
 [JsonSerializable(typeof(VersionRegions.Ended[]))]
 [JsonSerializable(typeof(BreakEvenStudy))]
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]

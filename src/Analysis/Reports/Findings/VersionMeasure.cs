@@ -3,6 +3,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -15,9 +16,11 @@ internal static class VersionMeasure
 {
     /// <summary>Those that stored counts answer. For any other, the first scenarios run again, so it needs no new format.</summary>
     private static readonly Measure[] _counted =
-    [
-        Measure.Lost, Measure.Leaked, Measure.NotRecovered, Measure.Blocked, Measure.WithoutWrites, Measure.CaughtUp, Measure.WalKept,
-    ];
+        [Measure.Lost, Measure.Leaked, Measure.LostInTest, Measure.LeakedInTest, Measure.NotRecovered, Measure.CaughtUp];
+
+    /// <summary>Stored means include trials that never settle, so they answer these only if every replica recovered.</summary>
+    private static readonly Measure[] _countedMeans =
+        [Measure.Blocked, Measure.WithoutWrites, Measure.WithoutWritesInTest, Measure.WalKept];
 
     /// <summary>A report takes two primaries from its sequences of faults, and prefers quantiles to the mean.</summary>
     internal static List<Measure> All { get; } = [.. Measure.All.Except([Measure.TwoPrimaries, Measure.Mean])];
@@ -64,12 +67,12 @@ internal static class VersionMeasure
             new(totals.RecoveryOrNeverS(perMille), totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS));
         return measure switch
         {
-            _ when IsSampled(measure) => findings.FirstTrials.AsSwept(version).Estimate(measure),
+            _ when SampleFor(findings, measure, version) is { } sample => sample.Estimate(measure),
             _ when measure == Measure.TwoPrimariesPossible => new(TwoPrimariesIn(findings.Safety.Check, version), Interval.Unbounded),
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
-            _ when measure == Measure.Blocked && !HasFailovers(findings) => Mean(totals.BlockedS),
-            _ when measure == Measure.WithoutWrites && HasFailovers(findings) => WithoutWrites(findings, version),
+            _ when measure == Measure.Blocked => Mean(totals.BlockedS),
+            _ when measure == Measure.WithoutWrites => WithoutWrites(findings, version),
             _ when measure == Measure.WithoutWritesInTest => Tested(findings, version).WithoutWritesS.Measured,
             { Topic: Topic.Wal } when findings.Counts.Find<VerdictCounts>() is { } counts => counts.WalBytesOf(findings.IndexOf(version)),
             _ => new(double.NaN, Interval.Unbounded),
@@ -98,11 +101,12 @@ internal static class VersionMeasure
             return Contrast.OfCounts(measure, isSecond ? later : sooner, isSecond ? sooner : later, findings.Scenarios);
         }
 
+        List<DesignResult> samples = [.. new[] { one, rival }.Select(side => SampleFor(findings, measure, side)).OfType<DesignResult>()];
         if (CountOf(findings, measure, one) is var (count, trials) && CountOf(findings, measure, rival) is var (rivalCount, rivalTrials))
         {
             var both = measure switch
             {
-                _ when IsSampled(measure) => 0,
+                _ when samples.Count > 0 => 0,
                 { IsOfSafetyTest: true } => findings.SafetyTest?.BothHarm(measure.IsLostWrites, one, rival, ModesOf(findings)) ?? 0,
                 { Topic: Topic.Safety } => BothHarm(findings, measure, findings.IndexOf(one), findings.IndexOf(rival)),
                 { Topic: Topic.Recovery } when pair is not null => pair.Counts.FatesOf(Fate.NotRecovered, Fate.NotRecovered),
@@ -117,12 +121,12 @@ internal static class VersionMeasure
             };
         }
 
-        var isBlocked = measure == Measure.Blocked && !HasFailovers(findings);
+        var isBlocked = measure == Measure.Blocked && samples.Count == 0;
         var paired = isBlocked ? pair?.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS() : null;
         var ofEstimates = Contrast.OfEstimates(
             measure, Of(findings, measure, one), Of(findings, measure, rival),
             paired is var (low, high) && !isSecond ? new Interval(-high, -low) : paired);
-        return ofEstimates with { Modes = ModesText(findings, measure) };
+        return ofEstimates with { Modes = ModesText(findings, measure), OmitsTrials = samples.Exists(sample => sample.Omits(measure)) };
     }
 
     /// <summary>The value for a table, with its interval on hover.</summary>
@@ -160,8 +164,30 @@ internal static class VersionMeasure
         return new(measure.Text(value), "") { Detail = ends is null ? null : $"95 % interval {ends}" };
     }
 
-    private static bool IsSampled(Measure measure) =>
-        measure is { InTrial: not null, IsOfSafetyTest: false } && !_counted.Contains(measure);
+    /// <summary>Null if the counts answer the measure, and empty if it does not apply to this sweep.</summary>
+    private static DesignResult? SampleFor(SweepFindings findings, Measure measure, ProtocolVersion version)
+    {
+        if (measure.InTrial is null || _counted.Contains(measure))
+        {
+            return null;
+        }
+
+        var unused = HasFailovers(findings) ? Measure.Blocked : Measure.WithoutWrites;
+        if (measure == unused || (measure.IsOfSafetyTest && Tested(findings, version).Scenarios == 0))
+        {
+            return DesignResult.Empty;
+        }
+
+        var unrecovered = measure.IsOfSafetyTest
+            ? findings.SafetyTest!.CountsOf(version, findings.Config.Durability.Modes).Failures[RareFailure.NoRecovery].Count
+            : findings.TotalsOf(version).CountOf(Fate.NotRecovered);
+        if (unrecovered == 0 && _countedMeans.Contains(measure))
+        {
+            return null;
+        }
+
+        return measure.IsOfSafetyTest ? findings.FirstTrials.WithFailingPrimary(version) : findings.FirstTrials.AsSwept(version);
+    }
 
     /// <summary>Null unless the measure is a share of one version's scenarios.</summary>
     private static (long Count, long Trials)? CountOf(SweepFindings findings, Measure measure, ProtocolVersion version)
@@ -169,7 +195,7 @@ internal static class VersionMeasure
         var totals = findings.TotalsOf(version);
         return measure switch
         {
-            _ when IsSampled(measure) => measure.Statistic is null ? findings.FirstTrials.AsSwept(version).CountOf(measure) : null,
+            _ when SampleFor(findings, measure, version) is { } sample => measure.Statistic is null ? sample.CountOf(measure) : null,
             _ when measure == Measure.TwoPrimariesPossible => null,
             _ when measure == Measure.Lost => Losses(findings, version),
             _ when measure == Measure.Leaked => (ModesOf(findings).Sum(totals.LeakCountOf), ModesOf(findings).Sum(totals.CountOf)),

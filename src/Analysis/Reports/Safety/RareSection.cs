@@ -9,8 +9,10 @@ internal static class RareSection
 {
     internal const string Id = "rare", OverviewName = "rare-overview";
 
+    private const string _inTest = " where the primary failed too";
+
     private const string _notCounted =
-        "An earlier release counted this sweep, so it lacks the counts of rare failures. To get them, run it again with another --out.";
+        "An earlier release ran this sweep, so it lacks the counts of rare failures: run it again with another --out.";
 
     /// <summary>If some failure is rare, the first paragraph is the finding, and the remarks are about it.</summary>
     internal static ReportSection Build(SweepFindings findings)
@@ -43,42 +45,48 @@ internal static class RareSection
 
     internal static string Origin(SweepFindings findings)
     {
-        var test = findings.SafetyTest is { Obstacle: null } ran ? $", and {NumberText.Counted(ran.Config.Count, "failover")}" : "";
+        var test = findings.SafetyTest is { Obstacle: null } ran
+            ? $" *\u00a0In {NumberText.Count(ran.Config.Count)} more, {SafetyTest.Fault}. “Too few copies” leaves out dead disks."
+            : "";
         var modes = VersionMeasure.LeavesOutBestEffort(findings) ? " Lost and returned writes leave out best_effort." : "";
-        var disks = test.Length > 0 ? " A disk dies in a quarter of the failovers." : "";
-        return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}{test}.{disks}{modes} "
-            + "Orange: rarer than 1 in 1,000.";
+        return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}.{test}{modes}";
     }
 
     private static string Finding(FailureLine featured, List<FailureLine> lines)
     {
         var spared = lines.FindAll(line => (line.IsInTest, line.Failure, line.Cases.Count) == (featured.IsInTest, featured.Failure, 0));
         var rival = spared.Find(line => line.Version == ProtocolVersion.V15) ?? spared.LastOrDefault();
-        var scenarios = NumberText.Counted(featured.Scenarios, featured.IsInTest ? "failover" : "scenario");
-        return $"{featured.Version.Label} {WordsOf(featured.Failure).Verb} in {NumberText.Count(featured.Cases.Count)} of {scenarios}"
-            + (rival is null ? "." : $", and {rival.Version.Label} in none.");
+        var finding = $"{WhatFailed(featured)} in {NumberText.Count(featured.Cases.Count)} of {NumberText.Count(featured.Scenarios)}";
+        if (featured.IsInTest)
+        {
+            return $"{finding} scenarios{_inTest}.";
+        }
+
+        return rival is null ? $"{finding} scenarios." : $"{finding} scenarios, and {rival.Version.Label} in none.";
     }
+
+    private static string WhatFailed(FailureLine line) => $"{line.Version.Label} {WordsOf(line.Failure).Verb}";
 
     private static IEnumerable<string> Remarks(SweepFindings findings, RareFailures rare)
     {
-        if (rare.Featured is not { Cases.Worst: { } worst } featured)
+        if (rare.Featured is null)
         {
             yield break;
         }
 
-        var kind = featured.IsInTest ? "failover" : "scenario";
-        yield return FormattableString.Invariant($"In the worst such case, {kind} {worst}, {featured.Version.Label} {WorstOf(featured)}.");
+        yield return "Orange is rarer than 1 in 1,000.";
         if (findings.Choices is { RareRetries: { Tried: > 0 } retries } choices)
         {
-            var result = retries.Failed == 0 ? "the failure was gone" : $"{retries.Failed} still failed";
-            yield return $"We ran {retries.Tried} of {choices.Version.Label}'s rare cases again with the four choices, and {result}.";
+            var name = choices.Version.Label;
+            var failed = retries.Failed == 0 ? "none" : NumberText.Count(retries.Failed);
+            yield return $"We ran {retries.Tried} of {name}'s rare cases again, and {choices.Recommended.Label} failed in {failed}.";
         }
     }
 
     /// <summary>A row for each failure that some version has, and a column for each version.</summary>
     private static ReportTable Overview(SweepFindings findings, List<FailureLine> lines)
     {
-        static string Name(FailureLine line) => WordsOf(line.Failure).Noun + (line.IsInTest ? ", in a failover" : "");
+        static string Name(FailureLine line) => WordsOf(line.Failure).Noun + (line.IsInTest ? "*" : "");
         var columns = new TableColumns<List<FailureLine>>
         {
             { new ReportColumn("failure", "Failure", IsNumber: false), row => ReportCell.Of(Name(row[0])) },
@@ -90,9 +98,9 @@ internal static class RareSection
                 row => Rate(row.Find(line => line.Version == version)));
         }
 
+        var caption = "How often each version fails" + (lines.Exists(line => line.IsInTest) ? $" (* if {SafetyTest.Fault})" : "");
         var rows = lines.GroupBy(Name, (_, same) => same.ToList());
-        return columns.Of(OverviewName, "How often each version fails", rows.Where(row => row.Exists(line => line.Cases.Count > 0))) with
-        { IsOfPageOnly = true };
+        return columns.Of(OverviewName, caption, rows.Where(row => row.Exists(line => line.Cases.Count > 0))) with { IsOfPageOnly = true };
     }
 
     private static ReportCell Rate(FailureLine? line)
@@ -113,10 +121,10 @@ internal static class RareSection
     private static ReportCommand Replay(SweepFindings findings, FailureLine line)
     {
         var source = line.IsInTest ? $"{findings.UsualFolder}/report/{SafetyTestSection.Id}.json" : findings.UsualFolder;
-        var scenarios = NumberText.Counted(line.Cases.Count, line.IsInTest ? "failover" : "scenario");
+        var scenarios = NumberText.Counted(line.Cases.Count, "scenario") + (line.IsInTest ? _inTest : "");
         var first = string.Join(", ", line.Cases.First) + (line.Cases.Count > FailureCases.FirstCount ? ", …" : "");
         return new(
-            $"{line.Version.Label} {WordsOf(line.Failure).Verb} in {scenarios} ({first}). In the worst, it {WorstOf(line)}",
+            $"{WhatFailed(line)} in {scenarios} ({first}). In the worst, it {WorstOf(line)}",
             FormattableString.Invariant($"walsweep replay {source} --scenario {line.Cases.Worst} --protocol {line.Version.Name}"));
     }
 
@@ -148,7 +156,7 @@ internal static class RareSection
             rows.AddRange(lines.Select(line => new FileRow(mode, line)));
         }
 
-        var (name, caption) = isInTest ? ($"{Id}-safety-test", "The failures with a failing primary") : (Id, "The sweep's failures");
+        var (name, caption) = isInTest ? ($"{Id}-safety-test", "The failures if the primary fails too") : (Id, "The sweep's failures");
         return columns.Of(name, caption, rows) with { IsFileOnly = true, IsFolded = true };
     }
 

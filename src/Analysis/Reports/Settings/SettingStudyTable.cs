@@ -33,11 +33,11 @@ internal static class SettingStudyTable
         // The means leave out what does not recover. If that differs between values, they can fall while each scenario gets slower.
         var showsDifference = study.Results.Chunk(first.Values.Count)
             .All(run => run.All(result => result.NotRecoveredShare == run[0].NotRecoveredShare));
-        var hasFailover = study.Results.Any(result => result.ShareOf(Promise.Lost) > 0 || result.UnavailableS > 0);
+        var hasFailover = study.Results.Any(result => result.ShareOf(Promise.Lost) > 0 || result.LosesPrimary);
         string? IfBroken(Promise promise) => study.Results.Any(one => one.ShareOf(promise) > 0) ? Measure.For(promise)!.Heading : null;
         static Func<SettingResult, ReportCell> Breaking(Promise promise) => result => TableCells.Percent(result.ShareOf(promise));
         static Func<SettingResult, ReportCell> CellsOf(Measure measure) =>
-            result => TableCells.Number(result.Sample[measure].Value, measure.Text(result.Sample[measure].Value));
+            result => TableCells.Number(result.Sample[measure.InFiles].Value, measure.Text(result.Sample[measure].Value));
         ReportCell Share(SettingResult result, double share) =>
             TableCells.Number(share, result.Values[0] == first.Values[0] ? "" : NumberText.Percent(share));
         return new TableColumns<SettingResult>
@@ -59,7 +59,7 @@ internal static class SettingStudyTable
             },
             { "recovery_s_p99", null, result => TableCells.Time(result.LongRecoveryS) },
             { "copied", "copied", result => TableCells.Percent(result.CopiedShare) },
-            { "blocked_s_mean", "writes blocked, mean", result => TableCells.Time(result.BlockedS) },
+            { "blocked_s_mean", "writes blocked, mean", CellsOf(Measure.Blocked) },
             { "sooner", null, result => Share(result, result.HowOften.Sooner) },
             { "later", null, result => Share(result, result.HowOften.Later) },
             {
@@ -75,10 +75,11 @@ internal static class SettingStudyTable
                 result => Share(result, result.HowOftenClearly.Later)
             },
             { "losses", hasFailover ? $"{Measure.Lost.Heading} ({study.Modes})" : null, Breaking(Promise.Lost) },
-            { "unavailable_s_mean", hasFailover ? "time without a primary, mean" : null, one => TableCells.Time(one.UnavailableS) },
+            { "unavailable_s_mean", hasFailover ? "time without a primary, mean" : null, CellsOf(Measure.WithoutPrimary) },
             { Measure.Leaked.Name, IfBroken(Promise.CameBack), Breaking(Promise.CameBack) },
             { Measure.TwoPrimaries.Name, IfBroken(Promise.TwoPrimaries), Breaking(Promise.TwoPrimaries) },
             Measure.InEveryTable.Select(measure => (new ReportColumn(measure.Name, measure.Heading), CellsOf(measure))),
+            { Measure.Stuck.Name, null, CellsOf(Measure.Stuck) },
         }.Of("settings", study.Config.Title, study.Results, result => result.Version.Name);
     }
 }

@@ -17,7 +17,7 @@ public sealed class GeneratedCauseTests(ITestOutputHelper output)
         ("V2's reservations", ["recoverability", "retention", "rebuild_grant"]),
         ("V2's faster restarts", ["rejoin", "rebuild_orders"]),
         ("V2's limits on a tail chase", ["convergence", "promotion_hold"]),
-        ("V2's rules of lineage", ["promotion", "fencing", "epoch_on_restart", "truncation"]),
+        ("V2's strict failover rules", ["promotion", "fencing", "epoch_on_restart", "truncation"]),
     ];
 
     [Fact]

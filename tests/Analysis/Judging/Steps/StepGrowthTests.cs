@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Analysis.Steps;
 
@@ -21,7 +22,7 @@ public sealed class StepGrowthTests
         Assert.Equal(_sampled, step.Scenarios);
         Assert.NotEqual(0, tested.Losses.Count);
         Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(StepMeasures.Lost));
-        Assert.Equal(tested.MeanWithoutPrimaryS, step[StepMeasures.WithoutPrimary], tolerance: 1e-3);
+        Assert.Equal(tested.MeanWithoutPrimaryS, step[Measure.WithoutPrimary.InFiles], tolerance: 1e-3);
     }
 
     [Fact]

@@ -58,7 +58,7 @@ internal sealed class JudgedSweep : IDisposable
     public List<string> Faults()
     {
         var test = Findings.SafetyTest is { Obstacle: null } found ? found.Config : null;
-        var rows = RowsOf("out");
+        var rows = RowsOf("out", Findings.Config);
         var versions = Recounts(rows, test is null ? null : Run(test, "test"));
         var checkers = ((string[])["verdict", "versions"]).Where(key => Json[key] is not null)
             .Select(key => new VerdictChecker(Json, key, rows, versions));
@@ -73,7 +73,7 @@ internal sealed class JudgedSweep : IDisposable
     private IEnumerable<string> WalFaults(ILookup<string, Row> rows) =>
         from best in Opening.Table!.Rows
         where best.Cells[^1].Text == "best"
-        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(WorkBudget.Scenarios)
+        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(WorkBudget.Scenarios).Where(row => !row.ContainsKey(Recount.Unsettled))
             .Where(row => VerdictChecker.IsIn((string)Json["verdict"]!["choice"]!, row)).Average(row => row.Number("wal_peak_bytes"))
         where !VerdictChecker.Reads(Recount.Wal, best.Cells[^2].Text.Replace('\u00a0', ' '), bytes)
         select $"the advised retention keeps {bytes} bytes, not {best.Cells[^2].Text}";
@@ -109,8 +109,8 @@ internal sealed class JudgedSweep : IDisposable
         var (choice, rival) = ((string)verdict["choice"]!, (string)price!["rival"]!);
         (string Behind, string Ahead, string Measure)[] sides =
         [
-            (choice, rival, (string)price["measure"]!),
-            .. verdict["gains"]!.AsArray().Take(1).Select(gain => (rival, choice, (string)gain!["measure"]!)),
+            (choice, rival, VerdictChecker.MeasureOf(price)),
+            .. verdict["gains"]!.AsArray().Take(1).Select(gain => (rival, choice, VerdictChecker.MeasureOf(gain!))),
         ];
         Dictionary<ParameterDefinition, ParameterSpec> Changes(double changed) => new() { [setting] = new ConstantSpec(changed) };
         bool Helps(double changed)
@@ -146,14 +146,29 @@ internal sealed class JudgedSweep : IDisposable
     {
         File.WriteAllBytes(_folder[$"{name}.json"], ConfigLock.Write(config));
         TestCli.Expect(ExitCode.Done, "run", _folder[$"{name}.json"], "--out", _folder[name], "--no-report");
-        return RowsOf(name);
+        return RowsOf(name, config);
     }
 
     /// <summary>By version. Rows have a column for the durability only if it varies, so it is added to the others.</summary>
-    private ILookup<string, Row> RowsOf(string name)
+    private ILookup<string, Row> RowsOf(string name, SweepConfig config)
     {
         var rows = StoredRows.Of(_folder[name], Recount.Columns);
         rows.ForEach(row => row.TryAdd("durability", Spelling.Of(Findings.Config.Durability.Modes[0])));
+        var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
+        foreach (var row in rows.Where(row => row["ended"] != "completed"))
+        {
+            var trial = trials[row["protocol"]].Finish((long)row.Number("scenario"));
+            if (trial.HeldBackAtEnd > 0)
+            {
+                row[Recount.Stuck] = "";
+            }
+
+            if (!trial.IsSettled)
+            {
+                row[Recount.Unsettled] = "";
+            }
+        }
+
         return rows.ToLookup(row => row["protocol"]);
     }
 }

@@ -63,7 +63,7 @@ public sealed class MisleadingConfigTests
     }
 
     [Theory]
-    [InlineData("two", "v2", 1, "lease_timeout={'choice':['2s','30s']}", "resumes writes sooner")]
+    [InlineData("two", "v2", 1, "lease_timeout={'choice':['2s','30s']}", "has less downtime")]
     [InlineData("pace_hours", "v1", 0, "rebuild_rate={'choice':['200MiB/s','2GiB/s']}", "raise horizon first")]
     public void A_study_of_settings_weighs_failovers_and_trials_that_were_cut_off(
         string name, string version, int losses, string choice, string fact)

@@ -13,7 +13,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         ("losses", "writes less often", "writes more often"), ("leaks", "back less often", "back more often"),
         ("not_recovered", "fewer replicas", "more replicas"), ("recovery_s_median", "faster", "more slowly"),
         (_later, "recovers sooner", "recovers later"), ("recovery_s_p99", "shorter p99", "longer p99"),
-        ("blocked_s_mean", "for less time", "writes longer"), ("without_writes_s_mean", "writes sooner", "writes later"),
+        ("blocked_s_mean", "for less time", "writes longer"), ("without_writes_s_mean", "less downtime", "more downtime"),
+        ("writes_stuck", "stuck less often", "stuck more often"),
         ("caught_up", "up more often", "up less often"), (Recount.Wal, "less WAL", "more WAL"),
     ];
 

@@ -9,10 +9,13 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 {
     public const string Wal = "wal_peak_bytes_mean", BestEffort = "best_effort", TwoPrimaries = "two_primaries_possible";
 
+    /// <summary>Marks that are added to a row, because no column has the state at the end of a trial.</summary>
+    public const string Stuck = "stuck", Unsettled = "unsettled";
+
     public static readonly string[] Columns =
     [
         "protocol", "durability", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries",
-        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds",
+        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds", "scenario",
     ];
 
     /// <summary>A value, and a range of three standard errors on each side. Less is better, except for caught_up.</summary>
@@ -30,7 +33,9 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         // A verdict may name blocked writes alone only where there always is a primary.
         [testRows.Count > 0 ? "blocked_s_mean" : "without_writes_s_mean"] = WithoutWrites(testRows.Count > 0 ? rows : Promising(rows)),
         ["test_without_writes_s_mean"] = WithoutWrites(Promising(testRows)),
-        [Wal] = Mean(rows.ConvertAll(row => row.Number("wal_peak_bytes"))),
+        ["writes_stuck"] = Share(rows, row => row.ContainsKey(Stuck)),
+        ["test_writes_stuck"] = Share(testRows, row => row.ContainsKey(Stuck)),
+        [Wal] = Mean(rows.FindAll(Settles).ConvertAll(row => row.Number("wal_peak_bytes"))),
     };
 
     /// <summary>Rows do not show two primaries. Only a lease prevents them.</summary>
@@ -81,6 +86,8 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         };
     }
 
+    private static bool Settles(Row row) => !row.ContainsKey(Unsettled);
+
     private static bool IsBestEffort(Row row) => row["durability"] == BestEffort;
 
     /// <summary>Best effort counts only if there is no other mode.</summary>
@@ -89,7 +96,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     private static bool Loses(Row row) => row["lost_entries"] != "0";
 
     private static (double, double, double) WithoutWrites(List<Row> some) =>
-        Mean(some.ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s")));
+        Mean(some.FindAll(Settles).ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s")));
 
     private static bool Fails(Row row) => row["ended"] != "completed" || row["path"] == "none";
 

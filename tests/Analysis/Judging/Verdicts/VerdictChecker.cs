@@ -43,6 +43,8 @@ internal sealed partial class VerdictChecker
     public static bool Reads(string measure, string text, double counted) =>
         Number().Match(text) is { Success: true } number && Reads(measure, number, counted);
 
+    public static string MeasureOf(JsonNode claim) => ((string)claim["measure"]!).Replace("_settled", "", StringComparison.Ordinal);
+
     public IEnumerable<string> Faults()
     {
         var choice = (string)_verdict["choice"]!;
@@ -76,7 +78,7 @@ internal sealed partial class VerdictChecker
     {
         "losses" or "leaks" or "test_losses" or "test_leaks" or Recount.TwoPrimaries => "safety",
         "recovery_s_median" or "recovery_s_p99" or "clearly_later" => "time",
-        "blocked_s_mean" or "without_writes_s_mean" or "test_without_writes_s_mean" => "writes",
+        "blocked_s_mean" or "without_writes_s_mean" or "test_without_writes_s_mean" or "writes_stuck" or "test_writes_stuck" => "writes",
         _ => measure,
     };
 
@@ -85,7 +87,7 @@ internal sealed partial class VerdictChecker
         var prices = claims["prices"]!.AsArray();
         foreach (var claim in claims["gains"]!.AsArray().Take(1).Concat(prices))
         {
-            var (measure, one, rival) = ((string)claim!["measure"]!, _recounts[subject], _recounts[(string)claim["rival"]!]);
+            var (measure, one, rival) = (MeasureOf(claim!), _recounts[subject], _recounts[(string)claim!["rival"]!]);
             if (measure == Recount.TwoPrimaries)
             {
                 if (((double)claim["value"]! == 1, (double)claim["rival_value"]! == 1) != (one.LacksLease, rival.LacksLease))
@@ -106,7 +108,7 @@ internal sealed partial class VerdictChecker
             }
         }
 
-        var named = prices.Select(price => TopicOf((string)price!["measure"]!)).ToList();
+        var named = prices.Select(price => TopicOf(MeasureOf(price!))).ToList();
         foreach (var rival in rivals)
         {
             foreach (var measure in WorseIn(subject, rival, large: true).Where(measure => !named.Contains(TopicOf(measure))))

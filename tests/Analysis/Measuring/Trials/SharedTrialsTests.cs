@@ -46,7 +46,8 @@ public sealed class SharedTrialsTests
         shared.KeepFirst(300, test, ProtocolVersion.V2, default);
         byte[] Count(SharedTrials? from) => InParallel.Within(threads: 1, () =>
         {
-            var tallies = BatchSimulator.CountAll(test, () => new SafetyTally(3), (tally, batch) => tally.Add(batch), default, from);
+            var tallies = BatchSimulator.CountAll(
+                test, () => new SafetyTally(3), (tally, batch) => tally.Add(batch, test.CreateSource()), default, from);
             return tallies.Single().Save();
         });
 

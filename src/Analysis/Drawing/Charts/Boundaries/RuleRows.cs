@@ -51,8 +51,8 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
         var sides = RatioCurves.Simulate(study, kind, [design, design.With(limit.Lift), Recommended], saved, stop);
         var (with, without) = (sides[0], sides[1]);
-        var gains = found.Buys.Take(limit == V2Limit.Progress ? 2 : 1)
-            .Select(one => one == Measure.Blocked ? Measure.HeldBack : one).ToList();
+        var gains = found.Buys.Except([Measure.Endless]).Take(limit == V2Limit.Progress ? 2 : 1)
+            .Select(one => one.Topic == Topic.Writes ? Measure.HeldBack : one).Distinct().ToList();
         var price = found.Costs.FirstOrDefault(Measure.NotRecovered);
         var (quoted, isKept) = (Quoted(with), found is { Advice: LimitAdvice.Keep, Buys: [_, ..] });
         var harmed = Enumerable.Range(0, with.Count).Where(at => with[at].IsWorseThan(without[at], price) && found.Costs.Count > 0)

@@ -17,7 +17,7 @@ internal sealed class StepFigure : Figure
     /// <summary>A slide writes the words itself, so they are left out if the frame has a height.</summary>
     internal StepFigure(StepChart chart, FigureFrame frame)
         : base(
-            frame.Name, frame.HeightPx is null ? chart.Title : "", frame.HeightPx is null ? StepChart.Guide : "", frame.WidthPx,
+            frame.Name, frame.HeightPx is null ? chart.Title : "", frame.HeightPx is null ? chart.Caption : "", frame.WidthPx,
             mostTitleLines: 8)
     {
         _chart = chart;

@@ -11,7 +11,7 @@ internal static class LimitCost
 
     /// <summary>The most important first. WAL is not among them, because the advice already raises no value further than needed.</summary>
     public static List<Measure> Measures { get; } =
-        [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail];
+        [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.Mean, Measure.Tail];
 
     /// <summary>The most important measure in which a sample is worse than allowed; null if it passes.</summary>
     public static Measure? FindFlaw(TrialSample sample, TrialSample reference, double allowance) =>
@@ -60,6 +60,6 @@ internal static class LimitCost
             return sample.MeansWhereBothRecover(reference);
         }
 
-        return (sample[measure].Value, reference[measure].Value);
+        return measure == Measure.Blocked ? sample.BlockedWhereBothSettle(reference) : (sample[measure].Value, reference[measure].Value);
     }
 }

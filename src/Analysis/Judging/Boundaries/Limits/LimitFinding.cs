@@ -99,7 +99,13 @@ internal sealed record LimitFinding(
 
         var limited = StudyPoint.FromSample(with);
         var free = StudyPoint.FromSample(without);
-        List<Measure> judged = [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Sent, Measure.WalKept, Measure.Mean];
+        List<Measure> judged =
+            [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.Sent, Measure.WalKept, Measure.Mean];
+        if (limit == V2Limit.Progress)
+        {
+            judged.Add(Measure.Endless);
+        }
+
         var buys = judged.FindAll(measure => IsWorse(free, limited, measure));
         var costs = judged.FindAll(measure => IsWorse(limited, free, measure));
         return new(limit, studied, limited, free, buys, costs);

@@ -59,7 +59,7 @@ internal static class LimitText
     public static string Benefit(LimitFinding finding)
     {
         var gain = finding.Buys[0];
-        var effect = gain == Measure.Blocked ? "protects writes" : gain.Less;
+        var effect = gain.Topic == Topic.Writes ? "protects writes" : gain.Less;
         return $"{Subject(finding.Limit)} {effect}";
     }
 

@@ -12,8 +12,9 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
     /// <summary>The most important first.</summary>
     public static List<Measure> Measures { get; } =
     [
-        .. OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail, Measure.WalKept, Measure.CaughtUp, Measure.Sent,
-        Measure.WithoutWrites, Measure.HeldBack,
+        .. OfSafety, .. Measure.WithFileForms(
+            Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.Mean, Measure.Tail, Measure.WalKept, Measure.CaughtUp,
+            Measure.Sent, Measure.WithoutWrites, Measure.HeldBack, Measure.Endless),
     ];
 
     /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
@@ -22,7 +23,7 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
     public double this[Measure measure] => Estimate(measure).Value;
 
     public static TrialSample NewSample(int scenarios, bool skipsBestEffort = false) =>
-        new(scenarios, skipsBestEffort, Measure.Sent, Measure.HeldBack);
+        new(scenarios, skipsBestEffort, Measure.Sent, Measure.HeldBack, Measure.Endless);
 
     public static StudyPoint FromSample(TrialSample sample, double at = 0) =>
         new(at, sample.RecoveryS.Length, [.. Measures.Select(measure => sample[measure])]);

@@ -39,8 +39,9 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     {
         var study = LimitStudy.For(Shipped("boundaries", "count=20000"), new(), default)!;
         Assert.Equal([Measure.WalKept], Of(study, V2Limit.Retention).Buys);
-        Assert.Equal(Measure.Blocked, Of(study, V2Limit.FullDevice).Buys[0]);
-        MessageAssert.InOrder(LimitText.Title(study, Of(study, V2Limit.Progress)), "saves traffic", "in bursts of writes");
+        Assert.Equal([Measure.Stuck, Measure.Blocked], Of(study, V2Limit.FullDevice).Buys[..2]);
+        MessageAssert.InOrder(LimitText.Title(study, Of(study, V2Limit.Progress)), "keeps less WAL", "in bursts of writes");
+        Assert.Contains(Measure.Endless, Of(study, V2Limit.Progress).Buys);
         Assert.All([V2Limit.FullDevice, V2Limit.Progress, V2Limit.Grant], rule => Assert.Equal(LimitAdvice.Keep, Of(study, rule).Advice));
     }
 
