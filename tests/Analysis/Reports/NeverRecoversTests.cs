@@ -67,16 +67,24 @@ public sealed class NeverRecoversTests
     public void A_mean_difference_comes_with_counts_of_sooner_later_and_omitted_scenarios()
     {
         var pairs = TrialsOf(ProtocolVersion.V2).Select(TimeOrNever).Zip(TrialsOf(ProtocolVersion.V15).Select(TimeOrNever)).ToList();
-        var difference = TimeDifference.Of(Findings, ProtocolVersion.V2, ProtocolVersion.V15)!;
-        Assert.Equal(pairs.Count(pair => pair.First < pair.Second - 1e-6), difference.Sooner);
-        Assert.Equal(pairs.Count(pair => pair.First - 1e-6 > pair.Second), difference.Later);
+        var compared = Findings.Pairs.Single(pair => (pair.First, pair.Second) == (ProtocolVersion.V15, ProtocolVersion.V2));
+        var sooner = pairs.Count(pair => pair.Second > (1.1 * pair.First) + 2);
+        var later = pairs.Count(pair => pair.First > (1.1 * pair.Second) + 2);
+        var leftOut = pairs.Count(pair => double.IsInfinity(pair.First + pair.Second));
+        var mean = NumberText.Duration(Math.Abs(compared.Counts.DifferencesOf(PairedTime.Recovery).MeanS));
+        static string Share(int count) => NumberText.Percent((double)count / Scenarios);
+        Assert.Equal((sooner, later), compared.Clearly);
         Assert.Equal(
-            (pairs.Count(pair => pair.Second > (1.1 * pair.First) + 2), pairs.Count(pair => pair.First > (1.1 * pair.Second) + 2)),
-            difference.Shown);
-        Assert.Equal(pairs.Count(pair => double.IsInfinity(pair.First + pair.Second)), difference.LeftOut);
+            $"V2 recovers clearly sooner than V1.5 in {Share(sooner)} of the scenarios, and clearly later in {Share(later)}. "
+                + $"On average it is {mean} sooner, leaving out the {Share(leftOut)} where either has no recovery.",
+            TimeDifference.Describe(compared, Scenarios));
+
+        // Earlier releases did not count clear differences.
+        (sooner, later) = (pairs.Count(pair => pair.First < pair.Second - 1e-6), pairs.Count(pair => pair.First - 1e-6 > pair.Second));
+        var earlier = TimeDifference.Describe(compared with { Changes = compared.Changes with { AreOfTimes = false } }, Scenarios);
+        Assert.Contains($"in {Share(sooner)} of the scenarios, and later in {Share(later)},", earlier, StringComparison.Ordinal);
 
         // The table of times has the same mean.
-        var mean = NumberText.Duration(Math.Abs(difference.MeanS));
         var times = PairTables.Times(ComparedPair.Others(Findings), "times", "");
         Assert.Contains(Shown(times, "difference, mean"), text => text.StartsWith($"−{mean} ", StringComparison.Ordinal));
     }
@@ -92,11 +100,6 @@ public sealed class NeverRecoversTests
         {
             Assert.Equal(line.Fates.NotRecovered, Enum.GetValues<FailureCause>().Sum(cause => Findings.Failures!.CountOf(version, cause)));
         }
-
-        Assert.Contains(
-            CauseSection.Build(Findings).Paragraphs,
-            sentence => sentence.StartsWith("Why V1.5 does not recover: ", StringComparison.Ordinal));
-        Assert.True(Findings.HasCureFor(ProtocolVersion.V2));
     }
 
     [Theory]

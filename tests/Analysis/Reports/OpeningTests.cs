@@ -113,24 +113,6 @@ public sealed partial class OpeningTests
         SweepAnswer.For(Findings([other, "v2"], [_caughtUp, _caughtUp])).Notes.Count(remark =>
             remark.Contains("faster control plane", StringComparison.Ordinal)));
 
-    /// <summary>A scenario that gave up can have the same cause as a rebuild, but it was not rebuilt.</summary>
-    [Theory]
-    [InlineData(0)]
-    [InlineData(150)]
-    public void Replicas_that_never_recover_are_not_reported_as_rebuilt(int rebuilt)
-    {
-        SweepConfig config = Configs.With("\"protocols\": [\"v2\"]");
-        var counts = SweepTally.CountsOf(config);
-        for (var index = 0; index < 1_000; index++)
-        {
-            counts.Add([], 1, Durability.SyncQuorum,
-                [(index < rebuilt ? _byAccident : _stalled).Outcome with { Reason = Cause.ReservationRefused }]);
-        }
-
-        var section = CauseSection.Build(SimulatedFindings.In(counts, config, 1_000, hasFailover: false));
-        Assert.StartsWith("Why V2 does not recover: ", Assert.Single(section.Paragraphs), StringComparison.Ordinal);
-    }
-
     /// <summary>Each share comes with its counts and its interval, and without a bar.</summary>
     [Fact]
     public void The_table_has_the_shares_of_each_version()
@@ -180,33 +162,6 @@ public sealed partial class OpeningTests
         Assert.Equal("100\u00a0%", Cell(opening, "v2", "losses").Text);
     }
 
-    /// <summary>Of 200 rebuilds, 140 have one reason and 50 another; the third, of 10, is too rare to be named.</summary>
-    [Fact]
-    public void The_findings_say_why_replicas_are_rebuilt()
-    {
-        Outcome Of(Cause reason, bool isExplicit) => (isExplicit ? _byRule : _byAccident).Outcome with { Reason = reason };
-        SweepConfig config = Configs.With("\"protocols\": [\"v1_5\", \"v2\"]");
-        var counts = SweepTally.CountsOf(config);
-        for (var index = 0; index < 200; index++)
-        {
-            counts.Add(
-                [], 1, Durability.SyncQuorum,
-                [
-                    Of(Cause.StaleAddress, false),
-                    Of(index < 140 ? Cause.NotRetained : index < 190 ? Cause.NotConverging : Cause.NoProgress, true),
-                ]);
-        }
-
-        Assert.Collection(
-            CauseSection.Build(SimulatedFindings.In(counts, config, 200, hasFailover: false)).Paragraphs,
-            older => MessageAssert.InOrder(older, "V1.5", "by accident", "old address", "100 %"),
-            newer =>
-            {
-                MessageAssert.InOrder(newer, "V2", "by a rule", "no longer kept", "70 %", "as fast as", "25 %");
-                Assert.Equal(2, newer.Count(letter => letter == '%'));
-            });
-    }
-
     [Fact]
     public void A_sweep_without_results_has_only_the_reproduce_section()
     {
@@ -234,7 +189,6 @@ public sealed partial class OpeningTests
 
         var section = ReportSections.Build(SimulatedFindings.In(counts, config, 200, hasFailover: false))
             .Single(section => section.Id == "pairs");
-        MessageAssert.InOrder(Assert.Single(section.Paragraphs), "No clear difference");
         Assert.Empty(section.Figures);
         Assert.NotEmpty(section.Tables);
     }

@@ -39,8 +39,9 @@ public sealed class PairSectionTests
         {
             Assert.Empty(section.Figures);
             Assert.NotEmpty(section.Tables);
-            Assert.EndsWith("there is nothing to draw.", Assert.Single(section.Paragraphs), StringComparison.Ordinal);
         }
+
+        Assert.EndsWith("there is nothing to draw.", Assert.Single(AblationSection.Build(one).Paragraphs), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -112,46 +113,6 @@ public sealed class PairSectionTests
         Assert.Equal(["1", "0"], TableCells.Probability(McNemar.LogPValue(5, 5)).Select(cell => cell.Value));
     }
 
-    /// <summary>Every cell of the maps of differences names a scenario that lies in it and changes as most there do.</summary>
-    [Theory]
-    [InlineData("pairs", new[] { "v1", "v1_5" })]
-    [InlineData("ablations", new[] { "v2_no_reservation", "v2_no_promotion_hold" })]
-    public void Each_cell_names_a_scenario_that_is_typical_of_it(string section, string[] versions)
-    {
-        var counts = RegionSection.FirstCounts(_findings)!;
-        var grids = GridsOf(section == "pairs"
-            ? PairSection.Build(_findings).Figures[0]
-            : PairFigures.Maps(_findings, ComparedPair.Ablations(_findings), counts, "ablation-differences"));
-        var source = _all.CreateSource();
-        var varied = new double[source.VariedCount];
-        var writeRate = _all.Specs.Varied.Index().Single(parameter => parameter.Item == VolumeParameters.WriteRate).Index;
-        HashSet<string> seen = [];
-        Assert.InRange(grids.Count, 1, versions.Length);
-        foreach (var (index, grid) in grids.Index())
-        {
-            var first = grids.Count == versions.Length ? versions[index] : grid.Fields[^1].After.Split(' ')[1];
-            Assert.Equal(("typical", "walsweep diff results/pairs --scenario ", $" {first} v2"),
-                (grid.Fields[^1].Label, grid.Fields[^1].Before, grid.Fields[^1].After));
-            for (var cell = 0; cell < grid.X.CellCount * grid.Y.CellCount; cell++)
-            {
-                var (x, y) = (cell % grid.X.CellCount, cell / grid.X.CellCount);
-                if (grid.ValuesAt(x, y) is not { } values)
-                {
-                    continue;
-                }
-
-                var scenario = int.Parse(values[^1], CultureInfo.InvariantCulture);
-                source.Draw(scenario, out _, new Fault[ScenarioSource.TimelineCapacity], varied, out var weather);
-                Assert.Equal((x, y), (grid.X.CellOf(weather.FirstOutageS), grid.Y.CellOf(varied[writeRate])));
-                var change = ChangeOf(_trials[scenario][IndexOf(first)], _trials[scenario][IndexOf("v2")]);
-                Assert.NotEqual("0\u00a0%", values[grid.Fields.Index().Single(field => field.Item.Label == change).Index]);
-                seen.Add(change);
-            }
-        }
-
-        Assert.True(seen.Count >= 2, string.Join(", ", seen));
-    }
-
     [Theory]
     [InlineData("pairs", "pair-timing")]
     [InlineData("ablations", "ablation-timing")]
@@ -175,13 +136,13 @@ public sealed class PairSectionTests
     {
         var findings = Sweep(_all.CountedAs(SweepTally.FormatOf(_all).Replace("counts 13", "counts 10", StringComparison.Ordinal)), []);
         var section = PairSection.Build(findings);
-        var sentence = TimeDifference.Of(findings, ProtocolVersion.V2, ProtocolVersion.V15)!.HowOften("V2", ProtocolVersion.V15);
+        var sentence = TimeDifference.Describe(findings.Pairs.Single(pair => pair.Versions == "v1_5 v2"), findings.Scenarios)!;
 
         Assert.DoesNotContain(section.Tables, table => table.Name == "pair-timing");
         Assert.Contains(GridsOf(section.Figures[0])[0].Fields, field => field.Label == "catches up instead");
-        Assert.EndsWith(", by any amount.", sentence, StringComparison.Ordinal);
+        Assert.Contains(", by any amount.", sentence, StringComparison.Ordinal);
         Assert.All(
-            [sentence, .. section.Guide, .. section.Figures.Select(figure => figure.Wide.Description)],
+            [sentence, .. section.Figures.Select(figure => figure.Wide.Description)],
             (string text) => Assert.DoesNotContain("clearly", text, StringComparison.OrdinalIgnoreCase));
     }
 
@@ -238,23 +199,18 @@ public sealed class PairSectionTests
         Assert.DoesNotContain("against V1", ablations.Figures[2].Wide.Description, StringComparison.Ordinal);
     }
 
-    /// <summary>
-    /// A figure is about one version. Only the maps of V2.1 and V2.2 are shown beside those of V2.
-    /// </summary>
     [Fact]
     public void Each_version_has_figures_of_its_own()
     {
         // Its replay is slow enough for V2.1 to differ from V2.
         var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/earlier/quickstart.release-4.json")), 5_000).Findings;
         var section = PairSection.Build(findings);
-        Assert.Equal(["differences", "pair-times", "differences-v2-1", "differences-v2-2"],
-            section.Figures.Where(figure => !figure.IsFolded).Select(figure => figure.Wide.Name));
         Assert.Equal(
             [
-                "differences-load", "differences-plane", "differences-v2-shared-control", "pair-times-v2-shared-control", "pair-times-v2-1",
-                "pair-times-v2-2",
+                "differences", "differences-load", "differences-plane", "pair-times", "differences-v2-shared-control",
+                "pair-times-v2-shared-control", "differences-v2-1", "pair-times-v2-1", "differences-v2-2", "pair-times-v2-2",
             ],
-            section.Figures.Where(figure => figure.IsFolded).Select(figure => figure.Wide.Name));
+            section.Figures.Select(figure => figure.Wide.Name));
         Assert.StartsWith("V2.2 against V1.5, V2 and V2.1: what changes", section.Figures[^2].Wide.Title, StringComparison.Ordinal);
         Assert.Equal([0, 1, 2], MapFigures.VersionsShown(findings));
     }

@@ -84,7 +84,8 @@ public sealed class RareSectionTests : IDisposable
         Assert.Equal((RareFailure.TooFewCopies, false, exposed), (featured.Failure, featured.IsInTest, featured.Cases.Count));
 
         var unchanged = rare.Retry(ProtocolVersion.V2, ProtocolVersion.V2);
-        var chosen = rare.Retry(ProtocolVersion.V2, Design.Of(ProtocolVersion.V2).With(FourChoices.ForSoundness).AsVariant());
+        Change[] choices = [FourChoices.Stream, FourChoices.Beside, FourChoices.Establish];
+        var chosen = rare.Retry(ProtocolVersion.V2, Design.Of(ProtocolVersion.V2).With(choices).AsVariant());
         Assert.Equal((unchanged.Tried, 0), (unchanged.Failed, chosen.Failed));
     }
 

@@ -39,12 +39,8 @@ public sealed class RebuildRiskTests
     [InlineData("\"disk_loss_probability\": 0.5", false)]
     [InlineData("\"disk_loss_probability\": {\"choice\": [0, 1]}", false)]
     [InlineData("\"disk_loss_probability\": 1, \"isolation_probability\": 1", true)]
-    public void The_page_claims_that_no_disk_is_lost_only_if_none_can_be(string weather, bool claims)
-    {
-        var findings = Sweep(weather, 200).Findings;
-        static bool Claims(string text) => text.Contains("no disk is lost", StringComparison.Ordinal);
-        Assert.Equal(claims, SafetySection.Build(findings)!.Paragraphs.Any(Claims));
-    }
+    public void A_sweep_knows_whether_it_can_lose_a_disk(string weather, bool keepsDisks) =>
+        Assert.Equal(keepsDisks, !SweepTally.CanLoseDisk(Sweep(weather, 1).Findings.Config));
 
     private static SimulatedFindings Sweep(string weather, int scenarios) => new(
         Configs.With($$"""

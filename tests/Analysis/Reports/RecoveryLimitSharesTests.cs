@@ -48,7 +48,6 @@ public sealed class RecoveryLimitSharesTests
         var share = shown.Columns.ToList().FindIndex(column => column.Name == "behind_share");
 
         Assert.True(unrecoverable > 0 && behind.Min() > 0 && behind[0] != behind[1]);
-        Assert.Contains($"In {NumberText.Percent((double)unrecoverable / withLimit)} of", section.Paragraphs[0], StringComparison.Ordinal);
         foreach (var (index, version) in config.Protocols.Index())
         {
             var line = $"\n{version.Name},10040,{withLimit},{unrecoverable},{behind[index]},";

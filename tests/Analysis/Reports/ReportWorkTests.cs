@@ -45,13 +45,11 @@ public sealed class ReportWorkTests : IDisposable
 
     [Fact]
     [Nightly]
-    public void A_safety_test_that_its_budget_cuts_short_says_so()
+    public void The_safety_test_shrinks_to_fit_its_budget()
     {
         var config = SmallSweep.LongTrials(count: 50_000);
         var findings = new SweepReport(config, 1, SweepTally.CountsOf(config)).Findings();
-        var section = SafetyTestSection.Build(findings)!;
         Assert.InRange(findings.SafetyTest!.Config.Count, 400, 2_000);
-        MessageAssert.Names(string.Join(' ', section.Paragraphs), "further scenarios are left out");
     }
 
     [Fact]

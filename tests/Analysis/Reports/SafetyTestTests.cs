@@ -60,22 +60,21 @@ public sealed class SafetyTestTests : IDisposable
     }
 
     [Fact]
-    public void The_first_table_shows_it_and_each_printed_example_replays_its_loss()
+    public void The_first_table_shows_it_and_each_listed_example_replays_its_loss()
     {
         var (output, _) = Run($"\"weather\": {{ {_bothFail} }}");
         Assert.Matches(@"lost in random failovers +[\d.]+.% +[\d.]+.% +none in 2,000\n", output);
 
-        var (sweep, counted) = StoredSweep.Count(
-            new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
-        var examples = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Sections()
-            .Single(section => section.Id == SafetyTestSection.Id).Commands.Skip(1).ToList();
-        Assert.Contains(examples, example => example.Purpose == "See how V1.5 loses acknowledged writes");
-        foreach (var (purpose, line) in examples)
+        var lines = StoredRows.OfCsv(File.ReadAllText(_folder["out/report/safety-test.csv"]));
+        var config = _folder["out/report/safety-test.json"];
+        Assert.Contains(lines, line => line["protocol"] == "v1_5" && line["first_loss_scenario"].Length > 0);
+        foreach (var (example, column) in new[] { ("first_loss_scenario", "lost_entries"), ("first_leak_scenario", "leaked_entries") })
         {
-            string[] words =
-                [.. line.Split(' ').Skip(1).Select(word => word.Replace("results/test", _folder["out"], StringComparison.Ordinal))];
-            string column = purpose.Contains("loses", StringComparison.Ordinal) ? "lost_entries" : "leaked_entries";
-            Assert.Matches($@"\n{column} +[1-9]", TestCli.Expect(ExitCode.Done, words).Output);
+            foreach (var line in lines.Where(line => line[example].Length > 0))
+            {
+                var replay = TestCli.Expect(ExitCode.Done, "replay", config, "--scenario", line[example], "--protocol", line["protocol"]);
+                Assert.Matches($@"\n{column} +[1-9]", replay.Output);
+            }
         }
 
         // The test's promotions count in no other figure.

@@ -9,20 +9,17 @@ namespace WalSweep.Analysis.Pages;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
 {
-    /// <summary>Whether it is a detail. The page links to its file, or folds it away if it has none.</summary>
+    /// <summary>Whether it is a detail. The page only links to its file.</summary>
     public bool IsFolded { get; init; }
 
     /// <summary>Whether the page shows it below the headline instead of in its section.</summary>
     internal bool IsLead { get; init; }
 
-    /// <summary>Whether the page only links to its file.</summary>
-    internal bool IsFileOnly { get; init; }
-
     /// <summary>What the reader can switch to in its place; null for nothing.</summary>
     internal FigureViews? Views { get; init; }
 
-    /// <summary>The layouts in the page. A folded figure has only the wide one, which scrolls on a phone.</summary>
-    internal IEnumerable<IFigure> InPage => [.. IsFolded ? [Wide] : Shapes, .. Views?.Others.SelectMany(view => view.Shapes) ?? []];
+    /// <summary>The layouts in the page.</summary>
+    internal IEnumerable<IFigure> InPage => [.. Shapes, .. Views?.Others.SelectMany(view => view.Shapes) ?? []];
 
     /// <summary>A figure in both its shapes.</summary>
     /// <param name="inShape">Lays it out.</param>

@@ -59,7 +59,7 @@ public sealed record ReportSection(string Id, string Heading)
     internal IEnumerable<IFigure> ShownShapes =>
         Figures.Where(Shows).Concat(Verdicts.Select(verdict => verdict.Chart)).SelectMany(figure => figure.InPage);
 
-    internal bool Shows(ReportFigure figure) => Display != SectionDisplay.FilesOnly && !figure.IsFolded && !figure.IsFileOnly;
+    internal bool Shows(ReportFigure figure) => Display != SectionDisplay.FilesOnly && !figure.IsFolded;
 
     internal bool Shows(ReportTable table) =>
         Display != SectionDisplay.FilesOnly && !table.IsFileOnly && (table.IsOfPageOnly || !table.IsFolded);

@@ -10,11 +10,6 @@ internal static class SectionWriter
     {
         ReportFigure[] figures = [.. section.Figures.Where(figure => section.Shows(figure) && !figure.IsLead)];
         var drawn = Draw([.. figures, .. section.Verdicts.Select(verdict => verdict.Chart)]);
-
-        IEnumerable<XElement> Charts(bool isFolded) =>
-            from verdict in section.Verdicts
-            where verdict.Chart.IsFolded == isFolded
-            select FigureOf(verdict.Chart, drawn, Html.Of("figcaption", verdict.Text, ("class", "verdict")));
         var tables = section.Tables.Where(section.Shows).ToLookup(table => table.IsFolded, TableWriter.Write);
         var heading = Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading"));
         var isFolded = section.Display == SectionDisplay.Folded;
@@ -26,9 +21,8 @@ internal static class SectionWriter
             .. figures.Select(figure => FigureOf(figure, drawn, Caption(figure))),
             .. tables[false],
             .. remarks.Take(section.OpenRemarkCount),
-            .. Charts(isFolded: false),
+            .. section.Verdicts.Select(one => FigureOf(one.Chart, drawn, Html.Of("figcaption", one.Text, ("class", "verdict")))),
             section.Guide.Count == 0 ? null : Fold("How to read this", [Html.Of("ul", section.Guide.Select(line => Html.Of("li", line)))]),
-            Fold("More charts", [.. Charts(isFolded: true)]),
             Fold("Evidence", [.. remarks.Skip(section.OpenRemarkCount)]),
             Fold("Tables", [.. tables[true]]),
             Commands(section),
@@ -86,12 +80,12 @@ internal static class SectionWriter
     private static XElement FigureOf(ReportFigure figure, Dictionary<IFigure, Drawing> drawn, XElement caption)
     {
         var grids = drawn[figure.Wide].Grids;
-        if (figure is { Narrow: not null, IsFolded: false } && drawn[figure.Narrow].Grids.Count != grids.Count)
+        if (figure.Narrow is not null && drawn[figure.Narrow].Grids.Count != grids.Count)
         {
             throw new InvalidOperationException($"Figure {figure.Wide.Name}: expected {grids.Count} grids in its layout for phones.");
         }
 
-        XElement[] Layouts(ReportFigure shown) => shown.Narrow is null || shown.IsFolded
+        XElement[] Layouts(ReportFigure shown) => shown.Narrow is null
             ? [Layout("only", shown.Wide)]
             : [Layout("wide", shown.Wide), Layout("narrow", shown.Narrow)];
         XElement Layout(string style, IFigure shape) => Html.Of("div", ("class", style), Html.Svg(drawn[shape].Svg));

@@ -28,9 +28,6 @@ internal static class FourChoices
     private static readonly Change _breakEven =
         new("break-even", ChangeKind.Rule) { Rules = [(Rule.Retention, Behaviour.BreakEven), (Rule.Convergence, Behaviour.BreakEven)] };
 
-    /// <summary>The three that each cure a flaw. The fourth only makes recovery faster.</summary>
-    internal static IReadOnlyList<Change> ForSoundness { get; } = [Stream, Beside, Establish];
-
     /// <summary>The limits that the break-even gap replaces.</summary>
     internal static IReadOnlyList<ParameterDefinition> UnreadSettings { get; } =
     [
@@ -49,14 +46,4 @@ internal static class FourChoices
             ? recommended
             : design.AsVariant("v2_four_choices", "V2 with four choices", recommended);
     }
-
-    /// <summary>One choice or all three, as an action; null for none.</summary>
-    internal static string? ActionOf(IReadOnlyList<Change> choices) => choices switch
-    {
-        [] => null,
-        [var only] when only == Stream => "streaming WAL during a copy",
-        [var only] when only == Beside => "keeping the old data until a copy ends",
-        [_] => "letting a new primary wait for replicas",
-        _ => "making three of the open choices",
-    };
 }

@@ -45,9 +45,6 @@ internal static class StepMeasures
 
     public static Measure NotExplicit { get; } = Share("not_explicit", "not explicit", trial => OneIf(!trial.Outcome.Explicit));
 
-    /// <summary>The trials that rows do not call explicit only because a rule refused their copy.</summary>
-    public static Measure Refused { get; } = Share("refused", "copy refused", trial => OneIf(IsOnlyRefused(trial)));
-
     /// <summary>The volume ends without a primary, although a node has every acknowledged write.</summary>
     public static Measure LeftWithoutPrimary { get; } =
         Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary)) with { IsOfFailovers = true };
@@ -63,23 +60,10 @@ internal static class StepMeasures
         LongStop, Measure.NotRecovered, Measure.WalKept,
     ];
 
-    public static List<Measure> All { get; } = [.. InFile, LongerStop, Refused, LeftWithoutPrimary];
+    public static List<Measure> All { get; } = [.. InFile, LongerStop, LeftWithoutPrimary];
 
     private static Measure Share(string name, string heading, Func<FinishedTrial, double> inTrial) =>
         Measure.NotRecovered with { Name = name, Heading = heading, InTrial = inTrial };
 
     private static double OneIf(bool happens) => happens ? 1 : 0;
-
-    private static bool IsOnlyRefused(FinishedTrial trial)
-    {
-        var isHarmlessButNotExplicit = trial.Outcome is { Explicit: false, LostEntries: 0, LeakedEntries: 0 };
-        if (!isHarmlessButNotExplicit || trial.StrandedBy != Stranding.Refused)
-        {
-            return false;
-        }
-
-        // A replica whose copy is refused waits until the horizon, so that cause does not count against the trial.
-        var causesExceptHorizon = trial.CausesSeen & ~(1UL << (int)Cause.Horizon);
-        return Causes.AllExplicit(causesExceptHorizon);
-    }
 }

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -14,9 +13,6 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
 {
     /// <summary>A cause must make at least this part of the gap.</summary>
     private const double _leastPartOfGap = 0.5;
-
-    /// <summary>A cure leaves at most this part of the gap.</summary>
-    private const double _mostLeftOfGap = 0.1;
 
     /// <summary>A gap of fewer scenarios is too small to explain.</summary>
     private const int _leastGapScenarios = 10;
@@ -76,34 +72,6 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
 
         var partAsLast = PartOfGap(harm, before: steps.FindAll(step => step != cause), after: steps);
         return partAsFirst >= _leastPartOfGap && partAsLast >= _leastPartOfGap ? cause : null;
-    }
-
-    /// <summary>The first of the <see cref="FourChoices"/> that closes the gap, or else all together. Empty if that fails too.</summary>
-    public IReadOnlyList<Change> FindCure(Measure harm, ProtocolVersion worse)
-    {
-        var gap = CountGap(harm, worse);
-        if (gap < _leastGapScenarios)
-        {
-            return [];
-        }
-
-        List<IReadOnlyList<Change>> cures = [.. FourChoices.ForSoundness.Select(choice => new[] { choice }), FourChoices.ForSoundness];
-        foreach (var cure in cures)
-        {
-            var cured = Design.Of(worse).With(cure);
-            if (!cured.Suits(Plan.Specs))
-            {
-                continue;
-            }
-
-            var gapLeft = CountHarmed(harm, cured.AsVariant()) - CountHarmed(harm, OtherThan(worse));
-            if (gapLeft <= _mostLeftOfGap * gap)
-            {
-                return cure;
-            }
-        }
-
-        return [];
     }
 
     /// <summary>The part of the whole gap that lies between two designs. Each is the first version with the given steps.</summary>

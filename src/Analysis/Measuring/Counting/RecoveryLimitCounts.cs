@@ -33,15 +33,13 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
     /// <summary>Those of them that have a limit, finite or not. Shares refer to these.</summary>
     internal long WithLimit => _totals[_withLimit];
 
-    /// <summary>Those of them that nobody can recover without slowing writes. No version is behind in them.</summary>
-    internal long Unrecoverable => _totals[_unrecoverable];
-
     protected override IReadOnlyList<ICounts> Parts => _unrecoverableOfVariants.Length == 0
         ? [Counters(_totals), Counters(_behind)]
         : [Counters(_totals), Counters(_behind), Counters(_unrecoverableOfVariants)];
 
-    /// <summary><see cref="Unrecoverable"/> with a version's own device and rates.</summary>
-    internal long UnrecoverableOf(int version) => _ofVariants[version] is null ? Unrecoverable : _unrecoverableOfVariants[version];
+    /// <summary>The scenarios that nobody can recover without slowing writes, with a version's own device and rates.</summary>
+    internal long UnrecoverableOf(int version) =>
+        _ofVariants[version] is null ? _totals[_unrecoverable] : _unrecoverableOfVariants[version];
 
     /// <summary>In how many scenarios a version is clearly behind the limit.</summary>
     internal long BehindOf(int version) => _behind[version];

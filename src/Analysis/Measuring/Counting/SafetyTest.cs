@@ -14,9 +14,6 @@ internal sealed class SafetyTest
     /// <summary>What people call the test. It is no plain failover, because a replica is already out.</summary>
     internal const string Fault = "the primary fails during an outage";
 
-    /// <summary>The failure, as the end of a sentence.</summary>
-    internal const string Failure = "fails within 2\u00a0min of the outage's start and stays down for 10\u00a0min";
-
     /// <summary>A long sweep tests one scenario in this many, so that it finds rarer failures than a short one.</summary>
     private const int _sweptPerTested = 1_000;
 
@@ -103,7 +100,7 @@ internal sealed class SafetyTest
     /// Whether the test spreads over a minute the outages that the sweep starts in the same instant. Replicas that drop out together have
     /// equal logs, so no version could promote the wrong one.
     /// </summary>
-    internal static bool Staggers(SweepConfig sweep) =>
+    private static bool Staggers(SweepConfig sweep) =>
         sweep.Specs.Support(WeatherParameters.CorrelatedProbability).Max > 0 && sweep.Specs.Support(VolumeParameters.Replicas).Max > 1
         && sweep.Specs.Support(WeatherParameters.CorrelatedDelay).Max == 0;
 

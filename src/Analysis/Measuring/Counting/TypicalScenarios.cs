@@ -1,12 +1,11 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>
-/// Finds a typical scenario for each map cell: the first with the cell's most frequent outcome or change. It looks only at the sweep's
+/// Finds a typical scenario for each map cell: the first with the cell's most frequent outcome. It looks only at the sweep's
 /// first scenarios, so a rare cell may have none. Custom protocols never have any, because this program may be unable to simulate them.
 /// Nor do hidden versions, which have no figures.
 /// </summary>
@@ -18,11 +17,11 @@ internal sealed class TypicalScenarios
     private readonly Lock _gate = new();
     private int _noted, _scenarios;
 
-    /// <summary>It has found nothing yet. <paramref name="counts"/> only give the maps and pairs.</summary>
+    /// <summary>It has found nothing yet. <paramref name="counts"/> only give the maps.</summary>
     internal TypicalScenarios(SweepConfig config, SweepAccumulator counts)
     {
         bool[] known = [.. config.Protocols.Select(version => Has(version) && config.Shown.Contains(version))];
-        _found = counts.Maps.ToDictionary(map => map.Map.Name, map => new Found(map.Map, known, counts.Pairs));
+        _found = counts.Maps.ToDictionary(map => map.Map.Name, map => new Found(map.Map, known));
     }
 
     /// <summary>The text for a cell without a typical scenario.</summary>
@@ -88,8 +87,8 @@ internal sealed class TypicalScenarios
 
     internal sealed record SavedScenarios(int Scenarios, List<List<Entry>> ByMap);
 
-    /// <summary>A value in one of the three tables of <see cref="Found"/>.</summary>
-    internal readonly record struct Entry(int Table, int Place, int Value);
+    /// <summary>A value in the table of <see cref="Found"/>.</summary>
+    internal readonly record struct Entry(int Place, int Value);
 
     internal sealed class Found
     {
@@ -97,58 +96,36 @@ internal sealed class TypicalScenarios
 
         /// <summary>By protocol, cell and outcome: the scenario's index plus 1, or 0 for none.</summary>
         private readonly int[] _scenarios;
-
-        /// <summary>The same by pair, cell and change: of outcome, and of time.</summary>
-        private readonly int[] _changed, _timed;
-        private readonly ProtocolPair[] _pairs;
         private readonly bool[] _known;
 
-        internal Found(SweepMap map, bool[] known, IReadOnlyList<ProtocolPair> pairs)
+        internal Found(SweepMap map, bool[] known)
         {
-            (_cells, _pairs, _known) = (new CellNumbers(map.X.Axis, map.Y.Axis), [.. pairs], known);
+            (_cells, _known) = (new CellNumbers(map.X.Axis, map.Y.Axis), known);
             _scenarios = new int[known.Length * _cells.PerProtocol * Fates.Count];
-            _changed = new int[pairs.Count * _cells.PerProtocol * FateChanges.Count];
-            _timed = new int[_changed.Length];
         }
-
-        private int[][] Tables => [_scenarios, _changed, _timed];
 
         /// <summary>A scenario of a cell with a certain outcome under a protocol; null if none was found.</summary>
         internal long? ScenarioOf(int protocolIndex, int xIndex, int yIndex, Fate fate) =>
             ScenarioAt(_scenarios[(_cells.Of(protocolIndex, xIndex, yIndex) * Fates.Count) + (int)fate]);
 
-        /// <summary>A scenario with the typical change of a cell of <see cref="MapCounts.PairAt"/>; null if none was found.</summary>
-        internal long? ScenarioOf(int pairIndex, int xIndex, int yIndex, Changes cell) =>
-            ScenarioAt((cell.AreOfTimes ? _timed : _changed)[(_cells.Of(pairIndex, xIndex, yIndex) * FateChanges.Count) + cell.Typical]);
-
         /// <summary>What it found among the sweep's first scenarios. Most places are empty.</summary>
         internal List<Entry> Entries(int scenarios)
         {
             List<Entry> entries = [];
-            foreach (var (table, found) in Tables.Index())
+            for (var place = 0; place < _scenarios.Length; place++)
             {
-                for (var place = 0; place < found.Length; place++)
+                if (_scenarios[place] > 0 && _scenarios[place] <= scenarios)
                 {
-                    if (found[place] > 0 && found[place] <= scenarios)
-                    {
-                        entries.Add(new(table, place, found[place]));
-                    }
+                    entries.Add(new(place, _scenarios[place]));
                 }
             }
 
             return entries;
         }
 
-        internal void Fill(List<Entry> entries)
-        {
-            var tables = Tables;
-            foreach (var (table, place, value) in entries)
-            {
-                tables[table][place] = value;
-            }
-        }
+        internal void Fill(List<Entry> entries) => entries.ForEach(entry => _scenarios[entry.Place] = entry.Value);
 
-        /// <summary>Records the first scenario for each cell and outcome, or change, among the batch's first scenarios.</summary>
+        /// <summary>Records the first scenario for each cell and outcome among the batch's first scenarios.</summary>
         internal void Note(SweepMap map, TrialBatch batch, int scenarios, BatchPlaces places)
         {
             var cells = places.CellsOf(map, _cells);
@@ -163,20 +140,6 @@ internal sealed class TypicalScenarios
                     }
 
                     NoteFirst(ref _scenarios[(cells[trial] * Fates.Count) + (int)FateAt(trial)], numbered);
-                }
-
-                for (var pairIndex = 0; pairIndex < _pairs.Length; pairIndex++)
-                {
-                    if (!_known[_pairs[pairIndex].First] || !_known[_pairs[pairIndex].Second])
-                    {
-                        continue;
-                    }
-
-                    var (first, second) = (row + _pairs[pairIndex].First, row + _pairs[pairIndex].Second);
-                    var cell = cells[second] + _cells.FromProtocolToPair(_pairs[pairIndex].Second, pairIndex);
-                    NoteFirst(ref _changed[(cell * FateChanges.Count) + (int)FateChanges.Of(FateAt(first), FateAt(second))], numbered);
-                    var timed = Changes.TimeChangeOf(Timings.Of(batch, first, second), FateAt(first), FateAt(second));
-                    NoteFirst(ref _timed[(cell * FateChanges.Count) + (int)timed], numbered);
                 }
             }
 

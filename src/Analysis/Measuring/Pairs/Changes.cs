@@ -72,7 +72,7 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
         }
     }
 
-    internal static TimeChange TimeChangeOf(Timing timing, Fate first, Fate second) => timing switch
+    private static TimeChange TimeChangeOf(Timing timing, Fate first, Fate second) => timing switch
     {
         Timing.ClearlySooner => first == Fate.NotRecovered && second != first ? TimeChange.RecoversInstead : TimeChange.Sooner,
         Timing.ClearlyLater => second == Fate.NotRecovered && second != first ? TimeChange.DoesNotRecover : TimeChange.Later,

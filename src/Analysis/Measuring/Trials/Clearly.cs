@@ -6,9 +6,6 @@ namespace WalSweep.Analysis.Trials;
 /// </summary>
 internal static class Clearly
 {
-    /// <summary><see cref="IsLonger"/> in words, for reports.</summary>
-    internal const string Margin = "over 10\u00a0% plus 2\u00a0s";
-
     private const double _times = 1.1;
     private const double _plusS = 2;
 

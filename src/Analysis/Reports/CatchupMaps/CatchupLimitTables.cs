@@ -50,7 +50,8 @@ internal static class CatchupLimitTables
                 { "analytic_high", "analysis to", line => Number(line.Row.AnalyticHigh) },
                 { "cells_compared", "cells compared", line => TableCells.Count(line.Row.ComparedCount) },
                 { "cells_disagreeing", "disagreeing", line => TableCells.Count(line.Row.Disagreeing.Count) },
-            }.Of($"boundary-rows-{first.Name}", "Row by row", lines.SelectMany(line => line.Rows.Select(row => new RowLine(line, row))),
+            }.Of($"boundary-rows-{first.Name}", "Where catch-up ends in each row of the map, simulated and calculated",
+                lines.SelectMany(line => line.Rows.Select(row => new RowLine(line, row))),
                 line => line.Of.Version.Name) with { IsFileOnly = true, IsFolded = true },
         ];
     }

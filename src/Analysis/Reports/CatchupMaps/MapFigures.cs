@@ -26,11 +26,11 @@ internal static class MapFigures
         return RegionWords.Texts(version.Label, map.Kinds, index, Notes(findings, map, [index]), panel: 0);
     }
 
-    /// <summary>The detailed figure alone, folded. With many variants the page only links to it, to stay within its size.</summary>
+    /// <summary>The detailed map. The page only links to it.</summary>
     internal static ReportFigure Detailed(SweepFindings findings, MapCounts map, string name)
     {
         var content = ContentOf(findings, map, name);
-        return ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true, IsFileOnly = HasManyVariants(findings) };
+        return ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true };
     }
 
     private static RegionFigureContent ContentOf(SweepFindings findings, MapCounts map, string name)
@@ -46,9 +46,6 @@ internal static class MapFigures
             Notes = Notes(findings, map, shown),
         };
     }
-
-    /// <summary>Whether the sweep has so many variants that their folded figures would make the page too large.</summary>
-    internal static bool HasManyVariants(SweepFindings findings) => findings.Config.Protocols.Count(version => version.IsVariant) > 3;
 
     /// <summary>The indexes of the versions that detailed maps of outcomes show.</summary>
     internal static IReadOnlyList<int> VersionsShown(SweepFindings findings) => VersionsShown(findings.Config);

@@ -26,11 +26,8 @@ internal static class PlaneSection
         var overview = OverviewMaps.Of(findings, plane, Fate.CaughtUp).OnPage("plane");
         var detailed = MapFigures.Detailed(findings, plane, "plane-detail");
         ReportFigure[] figures = [overview, .. MapFigures.NotRecovered(findings, plane, "plane"), detailed];
-        return MapFigures.OnlyOutcome(findings) is { } sentence ? section with { Paragraphs = [sentence], OffPage = figures } : section with
-        {
-            Guide =
-                ["Divide your own backlog by the retention, and your write rate by the catch-up rate, to find your volume on this map."],
-            Figures = figures,
-        };
+        return MapFigures.OnlyOutcome(findings) is { } sentence
+            ? section with { Paragraphs = [sentence], OffPage = figures }
+            : section with { Figures = figures };
     }
 }

@@ -15,7 +15,7 @@ internal sealed record RegionChart(RegionText Text, Func<RegionText, FigureFrame
     internal ReportFigure OnPage(string name) => ReportFigure.Of(shape => LayOut(Text, FigureFrame.OnPage(name, shape)));
 
     /// <summary>The page only links to it.</summary>
-    internal ReportFigure AsFile(string name) => OnPage(name) with { IsFolded = true, IsFileOnly = true };
+    internal ReportFigure AsFile(string name) => OnPage(name) with { IsFolded = true };
 }
 
 /// <summary>The charts of where catch-up ends: the first map, the map by retention, and the cliff.</summary>

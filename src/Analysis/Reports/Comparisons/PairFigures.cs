@@ -29,33 +29,14 @@ internal static class PairFigures
                     PairedTimes.Label(time), -1, [.. pairs.Select(pair => LineOf(pair, pair.Counts.DifferencesOf(time)))])),
             ],
             AreShares: false)
-        { Remarks = [.. HowOften(findings, pairs)] });
+        { Remarks = [.. pairs.Select(pair => TimeDifference.Describe(pair, findings.Scenarios)).OfType<string>()] });
     }
-
-    /// <summary>For each pair: how often each version recovers sooner, and what the mean leaves out.</summary>
-    private static IEnumerable<string> HowOften(SweepFindings findings, IEnumerable<ComparedPair> pairs) =>
-        from pair in pairs
-        let difference = TimeDifference.Of(findings, pair.Second, pair.First)
-        where difference is { IsAlwaysEqual: false }
-        select difference.InFull(pair.Second.Label, pair.First);
 
     /// <summary>The maps of what changes, one for each pair.</summary>
     internal static ReportFigure Maps(SweepFindings findings, IReadOnlyList<ComparedPair> pairs, MapCounts map, string name)
     {
         var content = ContentOf(findings, pairs, map, name);
-
-        // Each cell offers a command that shows where the two versions diverge in a typical scenario.
-        string Typical(int panel, int x, int y) =>
-            $"{findings.Typical.Of(map.Map).ScenarioOf(pairs[panel].Index, x, y, content.ChangesAt(pairs[panel].Index, x, y))}";
-        var noted = content with
-        {
-            Notes = new CellNotes(
-                panel => [new(
-                    "typical", $"walsweep diff {findings.UsualFolder} --scenario ", $" {pairs[panel].Versions}", IsCommand: true,
-                    TypicalScenarios.Has(pairs[panel].First) && TypicalScenarios.Has(pairs[panel].Second) ? findings.Typical.None : "")],
-                (panel, x, y) => [Typical(panel, x, y)]),
-        };
-        return ReportFigure.Of(shape => new DifferenceFigure(noted, shape));
+        return ReportFigure.Of(shape => new DifferenceFigure(content, shape));
     }
 
     /// <summary>Whether any cell under any pair would have a colour.</summary>

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -31,20 +30,6 @@ internal static class PairSection
         var heading = pairs.All(pair => pair.Second == main) ? $"What {main.Label} changes" : "What each version changes";
         return new ReportSection("pairs", heading)
         {
-            Paragraphs = figures.TrueForAll(figure => figure.IsFileOnly)
-                ? ["No clear difference between the versions: there is nothing to draw."]
-                : [],
-            Guide =
-            [
-                "All versions ran the same scenarios, so differences come from the protocol, not from luck.",
-                .. pairs[0].Changes.AreOfTimes
-                    ? [$"Clearly sooner: the other version takes {Clearly.Margin} longer, or never recovers. The rest are about the same."]
-                    : Array.Empty<string>(),
-                $"A cell has a colour if gains and losses differ by at least {Clearly.InPicture.LeastNetPercent}\u00a0% of its scenarios, "
-                    + "and by more than chance.",
-                "Means are over the scenarios that recover under both versions, with 95 % intervals. p: sign test. pp: percentage points.",
-                .. ControlPlaneShare.Explained(findings),
-            ],
             Figures = figures,
             OffPage = Figures(findings, pairs, main, hasFaintMaps: true),
             Tables =
@@ -68,39 +53,24 @@ internal static class PairSection
             var pairs = group.OrderBy(pair => findings.Counts.Pairs[pair.Index].First).ToList();
             var maps = all.Where(map => PairFigures.HasColour(findings, pairs, map.Counts))
                 .Union(all.Where(map => hasFaintMaps && PairFigures.HasSignificantChange(pairs, map.Counts)));
-            figures.AddRange(group.Key == main ? FiguresOf(findings, pairs, maps) : OtherFiguresOf(findings, pairs, maps, main));
+            var suffix = group.Key == main ? "" : SuffixOf(group.Key);
+
+            // Only the main version gets more than one map.
+            var drawn = group.Key == main ? maps : maps.Take(1).Select(map => map with { Name = $"differences{suffix}" });
+            figures.AddRange(drawn.Select(map => PairFigures.Maps(findings, pairs, map.Counts, map.Name)));
+            figures.AddRange(PairFigures.Times(findings, pairs, $"pair-times{suffix}", $"What {group.Key.Label} saves and costs in time"));
         }
 
         return figures;
     }
 
-    /// <summary>The figures of the section's main version.</summary>
-    private static IEnumerable<ReportFigure> FiguresOf(SweepFindings findings, List<ComparedPair> pairs, IEnumerable<NamedMap> maps) =>
-    [
-        .. maps.Select((map, index) => PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = index > 0 }),
-        .. PairFigures.Times(findings, pairs, "pair-times", TimeTitle(pairs)),
-    ];
-
-    /// <summary>One map and the times of another version. Only the map of a successor to the main version is unfolded.</summary>
-    private static IEnumerable<ReportFigure> OtherFiguresOf(
-        SweepFindings findings, List<ComparedPair> pairs, IEnumerable<NamedMap> maps, ProtocolVersion main)
+    /// <summary>Without "own", names like "retention" or "patient_narrow" would give two figures one file.</summary>
+    private static string SuffixOf(ProtocolVersion version)
     {
-        var (version, isSuccessor) = (pairs[0].Second, pairs.Exists(pair => pair.First == main));
-
-        // Without "own", names like "retention" or "patient_narrow" would give two figures one file.
         var name = version.Name.Replace('_', '-');
-        var suffix = ProtocolVersion.All.Contains(version) ? name : name == version.Name ? $"own-{name}" : $"{name}-own";
-        var isFileOnly = version.IsVariant && MapFigures.HasManyVariants(findings);
-        return
-        [
-            .. maps.Take(1).Select(map => PairFigures.Maps(findings, pairs, map.Counts, $"differences-{suffix}"))
-                .Select(figure => figure with { IsFolded = !isSuccessor || isFileOnly, IsFileOnly = isFileOnly }),
-            .. PairFigures.Times(findings, pairs, $"pair-times-{suffix}", TimeTitle(pairs))
-                .Select(figure => figure with { IsFolded = true, IsFileOnly = isFileOnly }),
-        ];
+        var ownName = name == version.Name ? $"own-{name}" : $"{name}-own";
+        return ProtocolVersion.All.Contains(version) ? $"-{name}" : $"-{ownName}";
     }
-
-    private static string TimeTitle(List<ComparedPair> pairs) => $"What {pairs[0].Second.Label} saves and costs in time";
 
     /// <summary>At most three maps, because four would be repetitive. The plane then stands in for the map over the load.</summary>
     private static List<NamedMap> Maps(SweepFindings findings)

@@ -107,9 +107,7 @@ internal static class PairTables
             columns.Add(column, line => TableCells.Count(line.Pair.Counts.FatesOf(line.First, second)));
         }
 
-        var table = columns.Of(
-            "fates", "Outcome under one version by outcome under the other", FateLines(pairs), line => line.Pair.Versions);
-        return table with { IsFolded = true };
+        return columns.Of("fates", "Outcome under one version by outcome under the other", FateLines(pairs), line => line.Pair.Versions);
     }
 
     private static IEnumerable<QuestionLine> QuestionLines(IReadOnlyList<ComparedPair> pairs, IEnumerable<PairQuestion> questions) =>

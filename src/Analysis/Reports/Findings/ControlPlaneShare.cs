@@ -25,11 +25,6 @@ internal static class ControlPlaneShare
             : null;
     }
 
-    /// <summary>Explains the label of <see cref="Shared"/>, if the sweep has that version.</summary>
-    internal static IEnumerable<string> Explained(SweepFindings findings) => findings.Config.Protocols.Contains(Shared)
-        ? [$"{Shared.Label}: V2 whose new addresses and rebuild orders wait for the control plane, as under V1.5."]
-        : [];
-
     /// <summary>Whether figures and wide tables omit a version because the opening already covers it.</summary>
     internal static bool IsInOpening(SweepFindings findings, ProtocolVersion version) =>
         version == Shared && findings.Settings is null && IsCompared(findings);

@@ -90,8 +90,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         return StepWalk.Between(Config.EndingAt(Scenarios), pair[0], pair[1], Extra.Saved, Extra.Stop);
     }
 
-    internal bool HasCureFor(ProtocolVersion version) => LimitStudy is { RecoversMore: true } study && study.Version.Equals(version);
-
     /// <summary>Null if primaries fail in the sweep itself.</summary>
     internal SafetyTest? SafetyTest => Summary.HasFailover ? null : Extra.SafetyTest.Value;
 

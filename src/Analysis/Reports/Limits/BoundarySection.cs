@@ -46,7 +46,7 @@ internal static class BoundarySection
         var notDrawn = verdicts.Select(BoundaryRow.Of).Where(counted => !rows.Exists(row => row.Kind == counted.Kind));
         List<BoundaryRow> all = [.. rows, .. notDrawn];
         ReportFigure[] file = all.Count == 0 ? []
-            : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFileOnly = true, IsFolded = true }];
+            : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFolded = true }];
         var limits = LimitRows.Judged(findings);
         section = WithOwnScenarios(section, findings);
         return section with

@@ -49,19 +49,6 @@ internal static class SafetySection
                     select (mode, version.Item, findings.Counts.TotalsOf(version.Index));
         return new ReportSection(Id, "What is lost with a primary")
         {
-            Paragraphs =
-            [
-                SweepTally.CanLoseDisk(findings.Config)
-                    ? "Disks die in this sweep (disk_loss_probability), and what no disk holds is lost. "
-                        + "A catch-up keeps the replica's data. With rebuild_target = in_place, a rebuild overwrites it at once."
-                    : "These results assume that no disk is lost: a node that crashes keeps everything that it had made durable.",
-            ],
-            Guide =
-            [
-                "No primary: the time in which no primary serves (unavailable_s). If none ever serves again, it runs until the trial ends.",
-                "Lost: acknowledged writes that are gone at the end. Come back: writes that a later primary had discarded.",
-                "The upper limit is exact (Clopper-Pearson): even where none was seen, the true share is below it with 97.5 % confidence.",
-            ],
             Tables =
             [
                 columns.Of("safety", "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name),

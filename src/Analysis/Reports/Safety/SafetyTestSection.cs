@@ -10,8 +10,6 @@ internal static class SafetyTestSection
 {
     internal const string Id = "safety-test";
 
-    private const string _notTested = "not tested";
-
     /// <summary>The section; null if primaries fail in the sweep itself.</summary>
     internal static ReportSection? Build(SweepFindings findings)
     {
@@ -23,54 +21,11 @@ internal static class SafetyTestSection
         var section = new ReportSection(Id, "What is lost if the primary fails too?");
         if (test.Obstacle is not null)
         {
-            return section with { Paragraphs = [$"Safety is {_notTested}: {test.Obstacle}."] };
+            return section with { Paragraphs = [$"Safety is not tested: {test.Obstacle}."] };
         }
 
         var file = ReportConfig.Of(Id, test.Config);
-        return section with
-        {
-            Paragraphs =
-            [
-                $"No primary fails in this sweep, so the report runs {NumberText.Counted(test.Config.Count, "scenario")} of it again. "
-                    + $"In each, the primary {SafetyTest.Failure}. It crashes, loses its disk, is cut off from the control plane, or "
-                    + "is cut off from everything, each in a quarter of the scenarios.",
-                .. SafetyTest.Staggers(findings.Config)
-                    ? ["Here, correlated outages start up to a minute apart. A correlated_delay of 0 would hide losses."]
-                    : Array.Empty<string>(),
-                .. test.Config.Count < SafetyTest.SizeFor(findings.Config, findings.Scenarios)
-                    ? ["Its trials take many events, so further scenarios are left out. To run more, repeat the test with --count."]
-                    : Array.Empty<string>(),
-                "These trials are not part of the sweep's totals. The shares say nothing about losses per year, which depend on how often "
-                    + "the two failures come together.",
-                .. CutShort(findings, test),
-                .. findings.Config.Protocols.Where(version => !test.Covers(version)).Select(version =>
-                    $"{version.Label} is {_notTested}, because only the program that defines it can simulate it."),
-            ],
-            Guide =
-            [
-                "Lost: scenarios in which an acknowledged write is gone at the end. Come back: scenarios in which a write reappears "
-                    + "that a new primary had discarded.",
-                "The upper limit is exact (Clopper-Pearson): even where none was seen, the true share is below it with 97.5 % confidence.",
-                "No writes: the time without a primary (unavailable_s), plus the time in which a primary blocks writes (blocked_s). "
-                    + "Compare versions by this, because a new primary may be unable to commit.",
-                $"The commands assume that the results are in {findings.UsualFolder}. If they are not, change that path.",
-            ],
-            Tables = [Table(test)],
-            Configs = file is null ? [] : [file],
-            Commands = file is null ? [] : [.. Commands(test, file, findings.UsualPathOf(file))],
-        };
-    }
-
-    private static IEnumerable<string> CutShort(SweepFindings findings, SafetyTest test)
-    {
-        foreach (var version in findings.Config.Protocols)
-        {
-            var trials = test.CountsOf(version, test.Config.Durability.Modes).CutShort;
-            if (trials > 0)
-            {
-                yield return $"Under {version.Label}, {NumberText.Counted(trials, "trial")} ran out of events, and so can hide a loss.";
-            }
-        }
+        return section with { Tables = [Table(test)], Configs = file is null ? [] : [file] };
     }
 
     private static ReportTable Table(SafetyTest test)
@@ -106,48 +61,6 @@ internal static class SafetyTestSection
         }
 
         return columns.Of(Id, "Scenarios with lost or returning writes, if the primary fails too", lines, line => line.Version.Name);
-    }
-
-    /// <summary>The command for the whole test, and one for an example of each loss.</summary>
-    private static IEnumerable<ReportCommand> Commands(SafetyTest test, ReportConfig file, string path)
-    {
-        yield return new("Repeat the test as a sweep of its own", $"walsweep run {path}");
-        (string Harm, Func<SafetyCounts, FailureCases> Of)[] harms =
-            [("loses acknowledged writes", counts => counts.Losses), ("brings discarded writes back", counts => counts.Leaks)];
-        foreach (var version in file.Sweep.Shown)
-        {
-            foreach (var (harm, of) in harms)
-            {
-                if (FindExample(test, version, of) is { } scenario)
-                {
-                    yield return new(
-                        $"See how {version.Label} {harm}",
-                        FormattableString.Invariant($"walsweep replay {path} --scenario {scenario} --protocol {version.Name}"));
-                }
-            }
-        }
-    }
-
-    /// <summary>The first scenario with a harm; null if there is none. It is from best effort only if no other mode has one.</summary>
-    private static long? FindExample(SafetyTest test, ProtocolVersion version, Func<SafetyCounts, FailureCases> harmOf)
-    {
-        long? underBestEffort = null;
-        foreach (var mode in test.Config.Durability.Modes)
-        {
-            if (harmOf(test.CountsOf(version, mode)).First is not [var scenario, ..])
-            {
-                continue;
-            }
-
-            if (mode != Durability.BestEffort)
-            {
-                return scenario;
-            }
-
-            underBestEffort ??= scenario;
-        }
-
-        return underBestEffort;
     }
 
     private sealed record Line(Durability Mode, ProtocolVersion Version, SafetyCounts Counts);

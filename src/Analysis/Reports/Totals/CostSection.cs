@@ -29,7 +29,7 @@ internal static class CostSection
             line => line.Scaled(line.Counted.Mean, line.Counted.MeanInterval()),
             (line, mean) => line.All.WithoutTime > line.All.Times ? "" : line.Text(mean));
 
-        // Files keep the quantiles of finished recoveries. The page shows those of all scenarios.
+        // Files keep the quantiles of finished recoveries. The printed table shows those of all scenarios.
         foreach (var (perMille, name, _) in _quantiles)
         {
             Add(new(name, null), line => line.Counted.Quantile(perMille), line => line.Counted.QuantileInterval(perMille));
@@ -49,13 +49,6 @@ internal static class CostSection
         columns.Add("max_or_never", "most", line => line.Cell(line.All.Quantile(1000, line.Counted)));
         return new("costs", "Times and costs")
         {
-            Guide =
-            [
-                "In brackets: 95 % intervals.",
-                "A mean leaves out the replicas whose first recovery never ends, and is not shown if those are the majority.",
-                "Medians and percentiles count them as the slowest.",
-                $"All numbers are within {NumberText.Percent(LogHistogram.RelativeError)} of the exact ones.",
-            ],
             Tables = [columns.Of("costs", "Means and quantiles by version", LinesOf(findings), line => line.Version.Name)],
         };
     }

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
@@ -26,29 +25,4 @@ internal static class FailureColumns
             yield return (new ReportColumn($"{notRecovered}_{name}", heading) { ShownAfter = notRecovered }, Cell);
         }
     }
-
-    /// <summary>A version's most frequent causes in a sentence; nothing if there are none, or if a simulated cure says more.</summary>
-    internal static IEnumerable<string> Sentence(SweepFindings findings, ProtocolSummary line)
-    {
-        const double LeastShareOfSecond = 0.2;
-        if (findings.Failures is not { } failures || line.Fates.NotRecovered == 0 || findings.HasCureFor(line.Protocol))
-        {
-            return [];
-        }
-
-        List<CauseCount> counts = [];
-        foreach (var cause in Enum.GetValues<FailureCause>())
-        {
-            counts.Add(new(CauseWords.Of(cause).Words, failures.CountOf(findings.IndexOf(line.Protocol), cause)));
-        }
-
-        var commonestFirst = counts.OrderByDescending(cause => cause.Count).ToList();
-        var causes = commonestFirst.Take(3)
-            .Where((cause, place) => place == 0 || cause.Count >= LeastShareOfSecond * line.Fates.NotRecovered)
-            .Select((cause, place) =>
-                $"{cause.Words} ({NumberText.Percent(line.ShareOf(cause.Count))}{(place == 0 ? " of all scenarios" : "")})");
-        return [$"Why {line.Protocol.Label} does not recover: {string.Join(", or ", causes)}."];
-    }
-
-    private sealed record CauseCount(string Words, long Count);
 }

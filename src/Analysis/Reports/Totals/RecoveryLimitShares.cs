@@ -1,23 +1,11 @@
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>How often each version is clearly behind the recovery limit. Everything here is empty if no scenario has a limit.</summary>
 internal static class RecoveryLimitShares
 {
-    private const string _heading = "clearly behind the recovery limit";
-
-    internal static IEnumerable<string> Explained(SweepFindings findings) => findings.RecoveryLimit is not { } limit ? [] :
-    [
-        "The recovery limit is the fastest recovery from one outage of one replica that the WAL device and the rates allow without "
-            + $"slowing writes. A version is clearly behind it if it takes {Clearly.Margin} longer."
-            + (limit.Unrecoverable == 0 ? "" : $" In {NumberText.Percent((double)limit.Unrecoverable / limit.WithLimit)} of these "
-                + "scenarios nobody can recover without slowing writes, so no version is behind."),
-    ];
-
     internal static IEnumerable<ReportTable> Tables(SweepFindings findings)
     {
         if (findings.RecoveryLimit is not { } limit)
@@ -32,7 +20,7 @@ internal static class RecoveryLimitShares
             { "with_limit", "sampled scenarios with one outage", _ => TableCells.Count(limit.WithLimit) },
             { "unrecoverable", null, line => TableCells.Count(line.Unrecoverable) },
             { "behind", null, line => TableCells.Count(line.Behind) },
-            { "behind_share", _heading, line => TableCells.Percent((double)line.Behind / limit.WithLimit) },
+            { "behind_share", "clearly behind the recovery limit", line => TableCells.Percent((double)line.Behind / limit.WithLimit) },
             { "behind_share_low", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).Low) },
             { "behind_share_high", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).High) },
         };

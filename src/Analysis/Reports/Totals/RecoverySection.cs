@@ -48,20 +48,9 @@ internal static class RecoverySection
             { "share_of_all_low", null, line => TableCells.Percent(line.OfAll.Band.Low) },
             { "share_of_all_high", null, line => TableCells.Percent(line.OfAll.Band.High) },
         };
-        return section with
-        {
-            Paragraphs = [.. Compared(findings)],
-            Guide = ["The curves count every replica that fell behind. One that never recovers is slower than any that does."],
-            Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))],
-            Tables =
-            [
-                columns.Of("recovery-ccdf", "The curves in numbers", curves.SelectMany(LinesOf), line => line.Version.Name) with
-                {
-                    IsFileOnly = true,
-                    IsFolded = true,
-                },
-            ],
-        };
+        var table = columns.Of("recovery-ccdf", "The curves in numbers", curves.SelectMany(LinesOf), line => line.Version.Name);
+        var figure = ReportFigure.Of(shape => new RecoveryFigure(content, shape));
+        return section with { Figures = [figure], Tables = [table with { IsFileOnly = true }] };
     }
 
     private static IEnumerable<Line> LinesOf(RecoveryCurve curve)
@@ -91,21 +80,6 @@ internal static class RecoverySection
 
         var end = medians.Count > 1 ? $", and {highest.Time} under {highest.Label}" : "";
         return $"{start} under {lowest.Label}{end}";
-    }
-
-    /// <summary>How often the last version is clearly sooner or later than its baseline, and V2 than its own.</summary>
-    private static IEnumerable<string> Compared(SweepFindings findings)
-    {
-        var versions = findings.Versions.FindAll(version => !RuleWorth.IsAblation(version));
-        var sentences =
-            from version in versions
-            where version == ProtocolVersion.V2 || version == versions[^1]
-            let baseline = version.ComparedWith
-                ?? ProtocolVersion.Generations.TakeWhile(one => one != version).LastOrDefault(versions.Contains)
-            let times = baseline is null ? null : TimeDifference.Of(findings, version, baseline)
-            where times is { CountsClearly: true }
-            select times.HowOften(version.Label, baseline);
-        return string.Join(' ', sentences) is { Length: > 0 } text ? [text] : [];
     }
 
     private sealed record Line(ProtocolVersion Version, SurvivalPoint Point, SurvivalPoint OfAll);

@@ -10,25 +10,10 @@ internal static class SummarySection
 {
     internal static ReportSection Build(SweepFindings findings) => new("summary", "Totals by version")
     {
-        Paragraphs = [.. RecoveryLimitShares.Explained(findings)],
-        Guide =
-        [
-            "Every step by a rule: each decision followed a rule, in time, on current facts.",
-            "Recovery: from the moment the first replica is reachable again until it is in sync.",
-            "A replica that never recovers counts as slower than any that does.",
-            .. findings.Summary.TellsSafety
-                ?
-                [
-                    "Acknowledged writes lost: the serving primary no longer has them.",
-                    "Discarded writes come back: a later primary had excluded them.",
-                ]
-                : Array.Empty<string>(),
-            .. ControlPlaneShare.Explained(findings),
-        ],
         Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures), .. RecoveryLimitShares.Tables(findings)],
     };
 
-    /// <summary>The file has exact counts and times in seconds; the page has shares and times with units.</summary>
+    /// <summary>The file has exact counts and times in seconds; the printed table has shares and times with units.</summary>
     internal static ReportTable Table(SweepSummary summary, IEnumerable<Durability> modes, FailureCounts? failures = null)
     {
         string? Safety(string heading) => summary.TellsSafety ? heading : null;

@@ -17,8 +17,9 @@ internal static class EveryMapPage
         var page = new SweepReport(sweep, counted.Scenarios, counted.Counts).Page();
         ReportFiles.Write(layout.ReportFolder, page);
 
-        // The overview of the plane repeats the hover texts of its detailed map.
-        var figures = page.Sections.SelectMany(section => section.Figures).Where(one => !one.IsFileOnly && one.Wide.Name != "plane");
+        // The further overviews repeat the hover texts of the detailed maps.
+        var figures = page.Sections.SelectMany(section => section.Figures)
+            .Where(one => one.Wide is not (RegionMapFigure or BoundaryFigure) || one.IsLead);
         var all = new ReportSection("all", "All") { Figures = [.. figures.Select(figure => new ReportFigure(figure.Wide))] };
         File.WriteAllText(Path.Combine(layout.ReportFolder, FileName), PageWriter.Write(page with { Sections = [all] }));
     }

@@ -61,10 +61,10 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
         Assert.Contains(kinds, values.ContainsKey);
         double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
         Assert.All(kinds, kind => Assert.Equal(NumberText.Percent(CountOf(kind) / CountOf("scenarios")), ValueOf(kind)));
-        var command = isOfDifferences
-            ? $"^walsweep diff results/maps --scenario \\d+ v1_5 v2$"
-            : $"^walsweep replay results/maps --scenario \\d+ --protocol {(name == "V2" ? "v2" : "v1_5")}$";
-        Assert.Matches(command, lines[^1]);
+        if (!isOfDifferences)
+        {
+            Assert.Matches($"^walsweep replay results/maps --scenario \\d+ --protocol {(name == "V2" ? "v2" : "v1_5")}$", lines[^1]);
+        }
     }
 
     /// <summary>A small sweep that has maps over the load, the plane, and differences on all of them.</summary>

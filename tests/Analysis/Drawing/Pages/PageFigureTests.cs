@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
-using static WalSweep.Tests.TestCli;
 
 namespace WalSweep.Tests.Analysis.Pages;
 
@@ -64,28 +63,6 @@ public sealed partial class PageFigureTests(PageFigureTests.Report report) : ICl
         }
 
         Assert.True(named > 500, $"only {named} cells name one");
-    }
-
-    [Fact]
-    [Heavy]
-    public void The_diff_command_of_a_cell_runs_and_shows_where_the_versions_diverge()
-    {
-        var grids = Grids();
-        foreach (string pair in new[] { "V2 against V1", "V2 against V1.5" })
-        {
-            var grid = grids.First(grid => grid.GetProperty("name").GetString() == pair);
-            var fields = grid.GetProperty("fields").EnumerateArray().ToList();
-            var typical = fields[^1];
-            Assert.True(typical.GetProperty("typed").GetBoolean());
-            var cell = grid.GetProperty("cells").EnumerateArray().First(cell => cell.ValueKind == JsonValueKind.Array);
-            string command =
-                typical.GetProperty("before").GetString() + cell[fields.Count - 1].GetString() + typical.GetProperty("after").GetString();
-            string[] words = command.Split(' ');
-            Assert.Equal(["walsweep", "diff", "results/figures", "--scenario"], words[..4]);
-            var (code, text, _) = Run(["diff", report.Root, .. words[3..]]);
-            Assert.Equal(ExitCode.Done, code);
-            Assert.Contains("The versions differ from", text, StringComparison.Ordinal);
-        }
     }
 
     private List<JsonElement> Grids() =>
