@@ -7,7 +7,8 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>A section without data suggests a config. That config must exist, and its first scenarios must fill the section.</summary>
 public sealed partial class MissingDataTests
 {
-    private static readonly string[] _sources = Directory.GetFiles(Golden.PathOf("src/Analysis/Reports"), "*.cs");
+    private static readonly string[] _sources =
+        Directory.GetFiles(Golden.PathOf("src/Analysis/Reports"), "*.cs", SearchOption.AllDirectories);
 
     /// <summary>Each section class, with each config that it suggests.</summary>
     public static TheoryData<string, string> Named
