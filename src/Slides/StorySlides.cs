@@ -22,7 +22,8 @@ internal static class StorySlides
         var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
 
         var choices = answer.ToBuild is { IsOfFourChoices: true } ? ChoicesColumn.For(findings, table) : null;
-        string?[] origin = [$"{MapFigures.Subtitle(findings)}.", choices?.Origin, ControlPlaneShare.Assumption(findings)];
+        var amended = findings.Versions.Exists(VariantText.IsAmended) ? "V2 amended, the fallback, slows writes during a copy." : null;
+        string?[] origin = [$"{MapFigures.Subtitle(findings)}.", choices?.Origin, amended, ControlPlaneShare.Assumption(findings)];
         return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
         { Caption = string.Join(' ', caption) };
     }

@@ -25,7 +25,7 @@ public sealed class ReviewTests
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         MessageAssert.Names(pages[0], Packed(FourChoices.Definition));
         Assert.All([pages[0], pages[7]], page => MessageAssert.Names(page, Packed(FourChoices.Condition)));
-        MessageAssert.Names(pages[5], Packed(FourChoices.Formula), Packed("room for live writes beside a copy"));
+        MessageAssert.Names(pages[5], Packed(FourChoices.Formula), Packed("bandwidth for live writes during a copy"));
         MessageAssert.Names(pages[8], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);
         var choice = report.Findings().BoundaryRows.Single(row => row.Name == ChoiceRow.Name);
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");

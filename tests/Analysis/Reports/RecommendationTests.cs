@@ -52,6 +52,54 @@ public sealed class RecommendationTests
         Assert.Equal(["catchup_rate"], study.Remedies.Settings.Select(move => move.Setting.Key));
     }
 
+    /// <summary>A copy takes 3 s, so 32 MiB is as fast as 256 MiB, but copies more often.</summary>
+    [Fact]
+    [Heavy]
+    public void Of_two_small_retentions_that_are_as_fast_the_one_that_sends_less_is_advised() => MessageAssert.InOrder(
+        AnswerOf("""
+            "protocols": ["v2"], "weather": { "outage": { "log_uniform": ["3s", "20min"] } },
+            "parameters": { "write_rate": "2k/s", "catchup_rate": "7k/s", "volume_bytes": "1.5GiB", "rebuild_rate": "500MiB/s",
+              "retention_bytes": { "choice": ["32MiB", "256MiB", "6GiB"] } }
+            """).ToSet!.Action,
+        "retention to 256 MiB");
+
+    /// <summary>The outage misses 14 GiB, and 20 GiB are written during a copy.</summary>
+    [Fact]
+    [Heavy]
+    public void A_larger_device_comes_with_the_retention_that_suits_it()
+    {
+        var answer = AnswerOf("""
+            "protocols": ["v2"], "weather": { "outage": "1h" },
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "50k/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "4GiB" }
+            """);
+        MessageAssert.InOrder(answer.ToSet!.Action, "WAL device to 24 GiB and the retention to 16 GiB");
+        MessageAssert.InOrder(answer.ToBuild!.Action, "a full WAL device forces a copy");
+    }
+
+    /// <summary>A replica that is being rebuilt cannot take over. One that has caught up can, and lacks the latest writes.</summary>
+    [Fact]
+    [Heavy]
+    public void More_lost_writes_under_best_effort_are_named_as_a_price() => MessageAssert.InOrder(
+        AnswerOf("""
+            "protocols": ["v2"], "durability": "best_effort", "parameters": { "replicas": 1, "volume_bytes": "300GiB", "latency": "20ms" },
+            "weather": { "outage": "2min", "primary_losses": 1, "primary_loss_delay": "8min", "primary_loss": "5min" }
+            """).ToSet!.Text,
+        "set the retention", "Price: acknowledged writes lost");
+
+    [Fact]
+    [Heavy]
+    public void The_best_of_the_listed_values_of_any_setting_gets_its_effect_and_a_command()
+    {
+        var advice = AnswerOf(
+            """
+            "protocols": ["v1_5"], "weather": { "outage": "20min" },
+            "parameters": { "volume_bytes": "300GiB", "retention_bytes": "10GiB", "retention_time": { "choice": ["5min", "1h"] } }
+            """,
+            scenarios: 600).ToSet!;
+        MessageAssert.InOrder(advice.Text, "set the retention time to 1 h. Gain: mean recovery time");
+        Assert.Contains("parameters.retention_time=1h", advice.CommandFor("x"));
+    }
+
     [Fact]
     public void The_headline_compares_the_best_variant_of_each_version()
     {

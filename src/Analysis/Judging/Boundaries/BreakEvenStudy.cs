@@ -46,6 +46,20 @@ internal sealed record BreakEvenStudy(
             "the break-even gap", config, $"{config.Count} {recommended.SettingsKey}", () => Simulate(config, recommended, stop));
     }
 
+    /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
+    public static SweepConfig SampleOf(LimitStudy study)
+    {
+        const int LeastScenarios = 1000, StudiedPerScenario = 5;
+        return study.Config.EndingAt(Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario)));
+    }
+
+    /// <summary>The median gap, and whether the WAL device is too small for the gap in most scenarios. Needs no trial.</summary>
+    public static (double Bytes, bool FillsDeviceFirst) TypicalGapOf(LimitStudy study, CancellationToken stop)
+    {
+        var (gaps, tooLarge) = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List }, stop);
+        return (gaps[gaps.Length / 2], 2 * tooLarge > gaps.Length);
+    }
+
     /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
     private static Design WithRetention(Design recommended, double bytes) => recommended.With(
         Change.Of(Rule.Retention, Behaviour.V2), Change.Of(Rule.Convergence, Behaviour.V2), V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
@@ -53,7 +67,7 @@ internal sealed record BreakEvenStudy(
 
     private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
     {
-        var gaps = SortedGaps(config, recommended, stop);
+        var (gaps, _) = SortedGaps(config, recommended, stop);
         var medianGap = gaps[gaps.Length / 2];
         var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
             .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
@@ -71,18 +85,20 @@ internal sealed record BreakEvenStudy(
     }
 
     /// <summary>Each scenario's break-even gap in bytes, at its usual write rate and for a copy of the whole volume.</summary>
-    private static double[] SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
+    private static (double[] Gaps, int BeyondDevice) SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
     {
         var drawn = new VersionTrials(config, recommended.AsVariant(), stop).Drawn;
         var gaps = new double[config.Count];
+        var beyondDevice = 0;
         for (var scenario = 0; scenario < gaps.Length; scenario++)
         {
             drawn.Draw(scenario);
             gaps[scenario] = GapBytesOf(in drawn.Parameters);
+            beyondDevice += gaps[scenario] > drawn.Parameters.WalCapacityBytes ? 1 : 0;
         }
 
         Array.Sort(gaps);
-        return gaps;
+        return (gaps, beyondDevice);
     }
 
     private static double GapBytesOf(in ScenarioParameters p)

@@ -10,7 +10,7 @@ internal static class FourChoices
         "V2 recommended rebuilds at the break-even gap, streams WAL during a copy, keeps the old data, and lets a new primary wait.";
 
     /// <summary>Whatever recommends the design must say this too.</summary>
-    internal const string Condition = "For V2 recommended, the link and the replica must have room for live writes beside a copy.";
+    internal const string Condition = "For V2 recommended, the link and the replica must have bandwidth for live writes during a copy.";
 
     internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
 

@@ -123,14 +123,15 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often")
         { Gaps = Clearly.InVerdict.OfCaughtUp, ShowsComplement = true, InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
 
+    /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
     internal static Measure WalKept { get; } =
-        new Measure("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
+        new("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
         {
             Statistic = "mean peak",
             Gaps = Clearly.InVerdict.OfWalBytes,
             InTrial = trial => trial.Outcome.WalPeakBytes,
             IsInEveryTable = true,
-        }.IfSettled();
+        };
 
     /// <summary>Only the studies of V2's limits and choices use it.</summary>
     internal static Measure Sent { get; } =

@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.Reports;
 
 /// <summary>How an answer opens: the worst <see cref="Reports.Harm"/> in which two versions clearly differ, and the cause.</summary>
 /// <param name="Numbers">A sentence with both versions' numbers.</param>
-/// <param name="Walk">The steps between the two; null if a program defines one of them.</param>
+/// <param name="Walk">The steps that the report shows; null if a program defines one of the two versions.</param>
 internal sealed record Lead(string Numbers, StepWalk? Walk)
 {
     private const int _mostNamedVersions = 3;
@@ -29,7 +29,10 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
 
         if (verdict.BestVariantOf(ProtocolVersion.V15) is { } older && verdict.BestVariantOf(ProtocolVersion.V2) is { } newer)
         {
-            return FindWorstGap(findings, newer, usualRival: older, rivals: [older]);
+            // Scripts expect the steps between the two plain versions, whatever variants the sweep has besides.
+            var lead = FindWorstGap(findings, newer, usualRival: older, rivals: [older]);
+            var hasBoth = verdict.Covers(ProtocolVersion.V15) && verdict.Covers(ProtocolVersion.V2);
+            return hasBoth ? lead with { Walk = findings.WalkBetween(ProtocolVersion.V15, ProtocolVersion.V2) } : lead;
         }
 
         var runnerUp = verdict.RunnerUp;

@@ -10,8 +10,8 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>What to build, or what to set on the version as it is. An answer has at most one of each.</summary>
-/// <param name="Action">What to do, and on what condition.</param>
-/// <param name="Effect">Sentences on its gain and its price.</param>
+/// <param name="Action">What to do.</param>
+/// <param name="Effect">Sentences on its condition, its gain and its price.</param>
 /// <param name="CommandFor">The words of a command that tries it, given the results folder. Empty if no command can.</param>
 internal sealed record Recommendation(string Action, List<string> Effect, Func<string, string[]> CommandFor)
 {
@@ -20,7 +20,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
 
     private const int _mostGains = 2;
 
-    private const string _condition = "The link and the replica must have room for live writes beside a copy.";
+    private const string _condition = "The link and the replica must have bandwidth for live writes during a copy.";
 
     /// <summary>Whether it says to build V2 recommended, or a variant of V2 with its four choices.</summary>
     internal bool IsOfFourChoices { get; private init; }
@@ -42,8 +42,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
             return chosen.Equals(choices?.Recommended) ? MakeFourChoices(findings, choices!) : BuildVersion(chosen, claim);
         }
 
-        // If the sweep has V2 recommended, the claim has already judged it on all scenarios.
-        if (findings.Versions.Contains(ProtocolVersion.V2Recommended))
+        // If the sweep has V2 recommended or a variant of it, the claim has already judged it on all scenarios.
+        if (findings.Versions.Exists(version => version.Origin == ProtocolVersion.V2Recommended))
         {
             return null;
         }
@@ -69,32 +69,53 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
         return new($"{opening} {LimitText.Instruction(moves)}.", sentences, RunWith(findings, moves, "advised"));
     }
 
+    /// <summary>The best of the values that a sweep compares; null unless other scenarios confirm a clear gain.</summary>
+    internal static Recommendation? ToSetAsChosen(SweepFindings findings, List<Move> moves)
+    {
+        var study = moves.Count > 0 ? findings.LimitStudy : null;
+        if (study?.Confirm(moves, findings.Extra.Saved.Shared, findings.Extra.Stop) is not { } effect)
+        {
+            return null;
+        }
+
+        var action = $"For {study.Version.Label}, {LimitText.Instruction(moves)}.";
+        return new(action, [.. Describe(effect, "Gain")], RunWith(findings, moves, "advised"));
+    }
+
     internal static string SayBuildFourChoices(ProtocolVersion design) =>
         $"Build {design.Label}: it replays missed WAL unless a copy is faster.";
 
     private static Recommendation MakeFourChoices(SweepFindings findings, OpenChoices choices)
     {
         var (today, design) = (choices.Version, choices.Recommended);
-        List<string> sentences = [];
+        List<string> sentences = [_condition];
         if (findings.Keeps(today, Promise.Lost) == Kept.UnlessDiskDies)
         {
-            sentences.Add("It loses no write if a disk dies.");
+            sentences.Add("It loses no write if a disk dies, but needs space for a second copy.");
         }
 
         sentences.AddRange(Describe(findings.LimitStudy!.Remedies.OfFourChoices!, $"Gain over {today.Label}"));
         var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, today, design, "recommended");
-        return new($"{SayBuildFourChoices(design)} {_condition}", sentences, command)
+        return new($"{SayBuildFourChoices(design)} {SayWhereCopyWins(findings)}", sentences, command)
         { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design) };
     }
 
+    private static string SayWhereCopyWins(SweepFindings findings) =>
+        BreakEvenStudy.TypicalGapOf(findings.LimitStudy!, findings.Extra.Stop) switch
+        {
+            { FillsDeviceFirst: true } => "Here a full WAL device forces a copy sooner.",
+            { Bytes: 0 } => "Here the writes mostly outrun the replay.",
+            var gap => $"Here a copy typically wins from {NumberText.Bytes(gap.Bytes)} of missed WAL.",
+        };
+
     /// <summary>The table has the effect of a version that is in the sweep.</summary>
     private static Recommendation BuildVersion(ProtocolVersion version, Claim claim) => version.Origin == ProtocolVersion.V2Recommended
-        ? new($"{claim.Headline} {_condition}", [], Check(version)) { OnSlide = SlideOfFourChoices(version) }
+        ? new(claim.Headline, [_condition], Check(version)) { OnSlide = SlideOfFourChoices(version) }
         : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
 
     private static List<string> SlideOfFourChoices(ProtocolVersion design) =>
     [
-        $"Build {design.Label}, if the link and the replica have room for live writes beside a copy",
+        $"Build {design.Label}, if the link and the replica have bandwidth for live writes during a copy",
         "It replays missed WAL unless a copy of the volume is faster.",
         "During a copy, it streams new writes and keeps the replica's old data.",
     ];
@@ -107,7 +128,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
         }
 
         var action = $"Let {study.Version.Label} stream new writes to the replica during a copy.";
-        return new($"{action} {_condition}", [.. Describe(effect, "Gain")], RunWith(findings, [FourChoices.Streaming], "streamed"));
+        return new(action, [_condition, .. Describe(effect, "Gain")], RunWith(findings, [FourChoices.Streaming], "streamed"));
     }
 
     private static IEnumerable<string> Describe(ConfirmedEffect effect, string gainHeading)

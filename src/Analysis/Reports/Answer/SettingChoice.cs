@@ -25,6 +25,9 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     /// <summary>Ranges with too few scenarios are left out only if they are the tails of a distribution.</summary>
     private const double _mostLeftOutShare = 0.02;
 
+    /// <summary>The chosen values. Empty if they are ranges or the defaults, or if the study of V2's limits chose them.</summary>
+    internal List<Move> Moves { get; private init; } = [];
+
     /// <summary>Null if no setting varies, or its values have too few scenarios to compare.</summary>
     internal static SettingChoice? For(SweepFindings findings, ProtocolVersion chosen)
     {
@@ -81,7 +84,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             ? $"{version.Label} recovers best with {choice.Settings} {choice.Name.Label}"
             : $"Choose the {choice.Settings} of {version.Label} together";
         var table = SettingChoiceTable.Build(findings, version, verdict, RowsAround(choice, compared), marksBest: true);
-        return new(sentence, table, ToJson(verdict, version));
+        return new(sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
     }
 
     private static SettingChoice ChooseAgainstDefaults(SweepFindings findings, KnobPair pair, DefaultsVerdict defaults)
@@ -108,8 +111,8 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             ? SayToKeepDefaults(usual, defaults)
             : $"{version.Label} does better with other settings than the defaults";
         var rows = pair.Knobs.Count == 1 ? RowsAround(choice, candidates) : [.. new[] { usual, choice }.Distinct()];
-        var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: true);
-        return new(sentence, table, ToJson(verdict, version));
+        var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: choice != usual || !defaults.IsUndecided);
+        return new(sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
     }
 
     private static string SayToKeepDefaults(SettingRanges usual, DefaultsVerdict defaults) =>

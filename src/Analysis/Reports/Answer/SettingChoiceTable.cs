@@ -38,6 +38,10 @@ internal static class SettingChoiceTable
                 row => MeanCell(sums[row].WorstRecoveryS, NumberText.Duration)
             },
             { Measure.Tail.Name, tailDecides ? "p99" : null, row => new(Measure.Tail.Text(row.Costs.ValueOf(Measure.Tail).Value), "") },
+            {
+                Measure.WithoutWrites.Name, findings.Summary.TellsSafety ? "no writes, mean" : null,
+                row => MeanCell(sums[row].WithoutWritesS, NumberText.Duration)
+            },
             { Measure.WalKept.Name, "peak WAL", row => MeanCell(sums[row].WalPeakBytes, NumberText.Bytes) },
             { new ReportColumn("remark", "", IsNumber: false), row => ReportCell.Of(RemarkOn(row, deviceBytes, IsMarkedBest(row))) },
         };
@@ -108,13 +112,14 @@ internal static class SettingChoiceTable
     /// <summary>Adds up the trials of one row.</summary>
     private sealed class RowSums
     {
-        public MeanSums NoRebuild, WorstRecoveryS, WalPeakBytes;
+        public MeanSums NoRebuild, WorstRecoveryS, WithoutWritesS, WalPeakBytes;
 
         public void Add(FinishedTrial trial)
         {
             ref readonly var outcome = ref trial.Outcome;
             NoRebuild.Add(outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0);
-            WalPeakBytes.Add(Measure.WalKept.InTrial!(trial));
+            WalPeakBytes.Add(outcome.WalPeakBytes);
+            WithoutWritesS.Add(Measure.WithoutWrites.InTrial!(trial));
             if (double.IsFinite(outcome.WorstRecoveryS))
             {
                 WorstRecoveryS.Add(outcome.WorstRecoveryS);

@@ -24,6 +24,10 @@ internal sealed class SettingRanges(List<(Knob Knob, int Range)> parts, SettingC
     /// <summary>False if each setting has a single value.</summary>
     internal bool IsRange => parts.Select(part => part.Knob.Axis.RangeOf(part.Range)).Any(range => range.From < range.To);
 
+    /// <summary>Empty for a range, which names no value to set.</summary>
+    internal List<Move> Moves =>
+        IsRange ? [] : parts.ConvertAll(part => new Move(part.Knob.Definition, part.Knob.Axis.RangeOf(part.Range).From));
+
     internal bool IsDefault => parts.TrueForAll(part => part.Range == part.Knob.DefaultSetting);
 
     /// <summary>How many times larger or smaller a move's value is than the range of its setting; 1 inside it.</summary>

@@ -128,8 +128,10 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var isAboutSetting = !findings.Summary.TellsSafety || findings.Settings?.Varied.Count == 1;
         var compared = isAboutSetting ? setting : null;
         var claim = Claim.ForOneVersion(findings, version, advice: compared?.Sentence);
-        return Assemble(findings, $"How does {version.Label} do?", claim, compared?.Table.Rows.Count > 1 ? compared.Table : null) with
+        var answer = Assemble(findings, $"How does {version.Label} do?", claim, compared?.Table.Rows.Count > 1 ? compared.Table : null);
+        return answer with
         {
+            ToSet = Recommendation.ToSetAsChosen(findings, compared?.Moves ?? []) ?? answer.ToSet,
             OwnSection = findings.Settings is not null && isAboutSetting ? SettingSection.Id : null,
             SettingVerdict = setting?.Json,
         };

@@ -16,11 +16,10 @@ internal static class VersionMeasure
 {
     /// <summary>Those that stored counts answer. For any other, the first scenarios run again, so it needs no new format.</summary>
     private static readonly Measure[] _counted =
-        [Measure.Lost, Measure.Leaked, Measure.LostInTest, Measure.LeakedInTest, Measure.NotRecovered, Measure.CaughtUp];
+        [Measure.Lost, Measure.Leaked, Measure.LostInTest, Measure.LeakedInTest, Measure.NotRecovered, Measure.CaughtUp, Measure.WalKept];
 
     /// <summary>Stored means include trials that never settle, so they answer these only if every replica recovered.</summary>
-    private static readonly Measure[] _countedMeans =
-        [Measure.Blocked, Measure.WithoutWrites, Measure.WithoutWritesInTest, Measure.WalKept];
+    private static readonly Measure[] _countedMeans = [Measure.Blocked, Measure.WithoutWrites, Measure.WithoutWritesInTest];
 
     /// <summary>A report takes two primaries from its sequences of faults, and prefers quantiles to the mean.</summary>
     internal static List<Measure> All { get; } = [.. Measure.All.Except([Measure.TwoPrimaries, Measure.Mean])];

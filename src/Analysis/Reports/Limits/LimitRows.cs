@@ -78,11 +78,9 @@ internal static class LimitRows
 
     private static List<BoundaryRow> OfBreakEven(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
-        // It has nearly twenty designs, so each gets a fifth of a large study's scenarios.
-        const int LeastScenarios = 1000, StudiedPerScenario = 5;
-        var scenarios = Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario));
-        var found = BreakEvenStudy.For(study.Config.EndingAt(scenarios), study.Version, saved, stop);
-        return new BreakEvenRow(found).Build() is { } row ? [row] : [];
+        var found = BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), study.Version, saved, stop);
+        var row = new BreakEvenRow(found) { FillsDeviceFirst = BreakEvenStudy.TypicalGapOf(study, stop).FillsDeviceFirst }.Build();
+        return row is null ? [] : [row];
     }
 
     private static List<BoundaryRow> OfRules(LimitStudy study, SavedTrials saved, CancellationToken stop)

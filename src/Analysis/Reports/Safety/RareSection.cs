@@ -55,7 +55,7 @@ internal static class RareSection
     private static string Finding(FailureLine featured, List<FailureLine> lines)
     {
         var spared = lines.FindAll(line => (line.IsInTest, line.Failure, line.Cases.Count) == (featured.IsInTest, featured.Failure, 0));
-        var rival = spared.Find(line => line.Version == ProtocolVersion.V15) ?? spared.LastOrDefault();
+        var rival = spared.Find(line => line.Version == ProtocolVersion.V2Recommended) ?? spared.LastOrDefault();
         var finding = $"{WhatFailed(featured)} in {NumberText.Count(featured.Cases.Count)} of {NumberText.Count(featured.Scenarios)}";
         if (featured.IsInTest)
         {

@@ -35,7 +35,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         ["test_without_writes_s_mean"] = WithoutWrites(Promising(testRows)),
         ["writes_stuck"] = Share(rows, row => row.ContainsKey(Stuck)),
         ["test_writes_stuck"] = Share(testRows, row => row.ContainsKey(Stuck)),
-        [Wal] = Mean(rows.FindAll(Settles).ConvertAll(row => row.Number("wal_peak_bytes"))),
+        [Wal] = Mean(rows.ConvertAll(row => row.Number("wal_peak_bytes"))),
     };
 
     /// <summary>Rows do not show two primaries. Only a lease prevents them.</summary>

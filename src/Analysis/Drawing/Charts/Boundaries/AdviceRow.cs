@@ -23,34 +23,36 @@ internal static class AdviceRow
     /// <summary>Null if no change is advised.</summary>
     internal static BoundaryRow? Of(LimitStudy study)
     {
-        if (study.Moves.Count == 0)
+        if (study.Remedies is not { OfSettings: { } effect, Settings: var moves })
         {
             return null;
         }
 
-        var (now, advised) = (study.Confirmed[0], study.Confirmed[1]);
+        var (now, advised) = (effect.Before, effect.After);
 
         // A time must not stand without the replicas that it leaves out.
         var strands = now.Strands || advised.Strands;
         var needed = _gains.Where(measure => now.IsWorseThan(advised, measure) || (strands && measure == Measure.NotRecovered));
-        var shown = needed.Union(_usual).Where(measure => double.IsFinite(now[measure] + advised[measure])).Take(_mostCharts);
+        var lessSafe = effect.Prices.Intersect(StudyPoint.OfSafety);
+        var shown = lessSafe.Union(needed).Union(_usual).Where(measure => double.IsFinite(now[measure] + advised[measure]))
+            .Take(_mostCharts);
         string FromTo(Measure measure) => $"from {measure.Text(now[measure])} to {measure.Text(advised[measure])}";
-        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(study.Moves)}";
-        var together = study.Moves.Count > 1 ? "The bars show these changes together. " : "";
+        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(moves)}";
+        var together = moves.Count > 1 ? "The bars show these changes together. " : "";
         var costs = $"On average, the peak WAL goes {FromTo(Measure.WalKept)}, and the data sent {FromTo(Measure.Sent)}.";
-        return new(Name, title, together + costs, [], [.. shown.Select(measure => Draw(study, measure, strands))])
+        return new(Name, title, together + costs, [], [.. shown.Select(measure => Draw(study.Version, [now, advised], measure, strands))])
         { Origin = $"{study.Version.Label} in {NumberText.Counted(now.Scenarios, "scenario")} that had no part in choosing the values" };
     }
 
-    private static Chart Draw(LimitStudy study, Measure measure, bool strands)
+    private static Chart Draw(ProtocolVersion version, StudyPoint[] points, Measure measure, bool strands)
     {
-        string[] names = [$"{study.Version.Label} now", "as advised"];
+        string[] names = [$"{version.Label} now", "as advised"];
         int[] styles = [_greyStyle, VersionTheme.IndexOf(ProtocolVersion.V2, [])];
         List<Bar> bars = [];
         List<ChartLabel> labels = [];
         foreach (var (row, name) in names.Index())
         {
-            var value = study.Confirmed[row][measure];
+            var value = points[row][measure];
             bars.Add(new(row, 0, measure.Shown(value), VersionTheme.FillOf(styles[row])) { Thickness = _thickness, IsToScale = true });
             labels.Add(new(0, names.Length - row - ((1 - _thickness) / 2), $"{name}: {measure.Text(value)}", Anchor.Start));
         }

@@ -31,6 +31,8 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private readonly TriedBoundary _own = study.AtBreakEven;
 
+    internal bool FillsDeviceFirst { get; init; }
+
     private IEnumerable<TriedBoundary> All => study.Factors.Concat(study.Retentions);
 
     /// <summary>Null if too few scenarios recover, or if every retention is as good for them.</summary>
@@ -100,9 +102,11 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     private string Caption()
     {
         var subject = study.IsOneGap ? "That break-even gap" : "The median of that break-even gap";
-        var peak = $"the p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}";
+        var peak = FillsDeviceFirst
+            ? "but a full WAL device forces a copy sooner"
+            : $"and the p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}";
         var size = double.IsFinite(study.GapBytes)
-            ? $"{subject} is {NumberText.Bytes(study.GapBytes)} here, and {peak}."
+            ? $"{subject} is {NumberText.Bytes(study.GapBytes)} here, {peak}."
             : "On this shared link, most copies never end.";
         return $"A full copy is faster once the missed WAL exceeds {FourChoices.Formula}. {size}";
     }
@@ -112,7 +116,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var leftOut = study.Scenarios - study.Compared;
         var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} unrecovered";
         return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. "
-            + "Both designs make the other three choices, so they need room for live writes beside a copy";
+            + "Both designs need bandwidth for live writes during a copy";
     }
 
     private BoundaryChart Numbers(string measure, string heading, AxisUnit unit, Func<TriedBoundary, Measured> valueOf)

@@ -65,7 +65,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             var sweep = Table.Walk.Trials.Sweep;
             var failing = Table.Rows[0].InFailovers.CountOf(StepMeasures.NeverResumes).Trials;
             var starred = failing == sweep.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
-            return $"{sweep.Name}: the first {NumberText.Counted(sweep.Count, "scenario")}{starred}. Shares count scenarios.";
+            return $"{sweep.Name}: the first {NumberText.Counted(sweep.Count, "scenario")}{starred}.";
         }
     }
 

@@ -42,11 +42,3 @@ internal sealed record ConfirmedEffect(StudyPoint Before, StudyPoint After, List
         return valueAfter > valueBefore && LimitCost.IsWorse(after, before, measure, Clearly.InAdvice.OtherAllowance);
     }
 }
-
-/// <summary>What a <see cref="LimitStudy"/> can recommend. An effect is null if that change is not worth recommending.</summary>
-/// <param name="Settings">The values to set on the version as it is.</param>
-/// <param name="OfSettings">Their effect.</param>
-/// <param name="OfStreaming">The effect of only streaming WAL during a copy.</param>
-/// <param name="OfFourChoices">The effect of making V2 into V2 recommended; null for any other version.</param>
-internal sealed record Remedies(
-    List<Move> Settings, ConfirmedEffect? OfSettings = null, ConfirmedEffect? OfStreaming = null, ConfirmedEffect? OfFourChoices = null);

@@ -94,9 +94,17 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         double FactorFromOwn(double size) => Math.Max(1, Math.Max(least / size, size / most));
         var nearestFirst = trials.ValuesOf(RetentionBytes).OrderBy(FactorFromOwn).Select(WithSize);
         var chosen = FirstThatPasses([WithConfigValue(moves, RetentionBytes), .. nearestFirst], moves, RetentionAllowance);
-        if (chosen.Find(move => move.Setting == RetentionBytes) is not { Value: var bytes } || bytes == least)
+        if (chosen.Find(move => move.Setting == RetentionBytes) is not { Value: var bytes })
         {
             return chosen;
+        }
+
+        // The config's own values are all equally near. A larger one is better if it saves traffic, and keeps hardly more WAL.
+        var largestFirst = V2Limit.ChoicesOf(RetentionBytes, trials.Specs).Where(size => size > bytes).OrderDescending().Select(WithSize);
+        var thrifty = FirstThatPasses([.. largestFirst.Where(larger => SavesTraffic(larger, chosen)), chosen], moves, RetentionAllowance);
+        if (thrifty != chosen)
+        {
+            return thrifty;
         }
 
         // Less retention means more copies. So the advice stays among the config's own values if their mean time is about as good.
@@ -111,6 +119,13 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         var nearer = Math.ScaleB(1, exponent);
         var overshoots = isLowered ? nearer >= least : nearer <= least;
         return overshoots ? chosen : FirstThatPasses([WithSize(nearer), chosen], moves, RetentionAllowance);
+    }
+
+    private bool SavesTraffic(List<Move> choice, List<Move> reference)
+    {
+        var (sample, other) = (trials.Simulate(choice), trials.Simulate(reference));
+        var sendsLess = IsWorse(other[Measure.Sent].Value, sample[Measure.Sent].Value, floor: 0);
+        return sendsLess && !LimitCost.IsWorse(sample, other, Measure.WalKept, OtherAllowance);
     }
 
     /// <summary>Whether a choice passes in every measure but the p99, which comes last.</summary>

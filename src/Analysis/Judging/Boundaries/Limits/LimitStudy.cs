@@ -133,6 +133,14 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return moveOfLimit is null ? [] : [moveOfLimit, .. moves.Except([moveOfLimit])];
     }
 
+    /// <summary>The effect of values that were chosen elsewhere; null without a clear gain.</summary>
+    public ConfirmedEffect? Confirm(List<Move> moves, SharedTrials shared, CancellationToken stop)
+    {
+        var confirming = new LimitTrials(Config, Design.Of(Version), Scenarios, shared, stop).OnOtherScenarios().ForEffects();
+        var (now, changed) = (confirming.Simulate([]), confirming.Simulate(moves));
+        return LimitCost.IsWorthChanging(now, changed) ? ConfirmedEffect.Of(now, changed) : null;
+    }
+
     /// <summary>V2 itself, or else its first variant, or else the version that the sweep compares the others with.</summary>
     private static ProtocolVersion VersionToStudy(SweepConfig sweep)
     {
@@ -225,31 +233,26 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             study = study with { Pick = search.PickRetention(listedSizes) };
         }
 
-        return study with { Remedies = study.ConfirmRemedies(confirming) };
+        return study with { Remedies = Remedies.Confirm(study, confirming, study.WithCureIfNeeded(trials, settings)) };
     }
 
-    private Remedies ConfirmRemedies(LimitTrials confirming)
+    /// <summary>
+    /// The cure's hardware, and the limits that suit it. Hardware costs money, so this is empty unless the limits alone gain nothing, or
+    /// leave many replicas stranded.
+    /// </summary>
+    private List<Move> WithCureIfNeeded(LimitTrials trials, List<ParameterDefinition> settings)
     {
-        var now = confirming.Simulate([]);
-        double StrandedWith(List<Move> moves) => confirming.Simulate(moves)[Measure.NotRecovered].Value;
-        ConfirmedEffect EffectOf(List<Move> moves) => ConfirmedEffect.Of(now, confirming.Simulate(moves));
-
-        // Hardware costs money, so the cure is advised only if the limits alone gain nothing, or leave many replicas stranded.
-        var settings = Moves;
-        if (Cure is { Moves.Count: > 0 } && (Moves.Count == 0 || StrandedWith(Moves) >= _manyStrandedShare))
+        var limitsSuffice = Moves.Count > 0 && Confirmed[1][Measure.NotRecovered] < _manyStrandedShare;
+        if (Cure is not { Moves.Count: > 0 } || limitsSuffice)
         {
-            List<Move> withCure = [.. Cure.Moves.UnionBy(Moves, move => move.Setting)];
-            settings = LimitCost.IsWorthChanging(now, confirming.Simulate(withCure)) ? withCure : Moves;
+            return [];
         }
 
-        List<Move> streaming = [FourChoices.Streaming];
-        var streamingHelps = Cure is not null && StrandingCure.Helps(StrandedWith([]), StrandedWith(streaming));
-        return new(settings)
-        {
-            OfSettings = settings.Count > 0 ? EffectOf(settings) : null,
-            OfStreaming = streamingHelps ? EffectOf(streaming) : null,
-            OfFourChoices = Version.Base == ProtocolVersion.V2 ? ConfirmedEffect.Of(now, confirming.SimulateFourChoices()) : null,
-        };
+        var hardware = Cure.Moves.FindAll(move => !settings.Contains(move.Setting));
+        var equipped = trials.OnFirst(_scenariosForCure).StartingFrom(hardware);
+        var search = new LimitSearch(equipped, settings);
+        var limits = search.Tighten(search.FindBestCase());
+        return LimitCost.IsWorthChanging(equipped.Simulate([]), equipped.Simulate(limits)) ? [.. hardware, .. limits] : hardware;
     }
 
     /// <summary>A version other than V2 gets advice only to save its stranded replicas.</summary>

@@ -32,12 +32,22 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private long FirstScenario { get; init; }
 
+    private bool SkipsBestEffort { get; init; } = true;
+
     private RaisedLimits Raised { get; init; } = new(config, configured, shared, stop);
 
     public LimitTrials OnFirst(int count) => new(config, configured, Math.Min(count, scenarios), shared, stop) { Raised = Raised };
 
     /// <summary>As many scenarios again, which follow the config's last.</summary>
     public LimitTrials OnOtherScenarios() => new(config, configured, scenarios, shared, stop) { FirstScenario = config.Count };
+
+    /// <summary>The same scenarios, as if the config had these values.</summary>
+    public LimitTrials StartingFrom(List<Move> moves) => new(config, DesignWith(moves), scenarios, shared, stop);
+
+    /// <summary>Best effort promises nothing, so its losses do not rule a change out. If it is the only mode, they are a price.</summary>
+    public LimitTrials ForEffects() => config.Durability.Modes is [Durability.BestEffort]
+        ? new(config, configured, scenarios, shared, stop) { FirstScenario = FirstScenario, SkipsBestEffort = false }
+        : this;
 
     /// <summary>Fewer scenarios, if these moves make trials very long. It probes up to a twentieth of the scenarios.</summary>
     public LimitTrials AffordableWith(List<Move> moves)
@@ -105,7 +115,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
         }
 
         var trials = values.ConvertAll(value => TrialsOf(DesignAt(value)));
-        var samples = values.ConvertAll(_ => StudyPoint.NewSample(scenarios, skipsBestEffort: true));
+        var samples = values.ConvertAll(_ => StudyPoint.NewSample(scenarios, SkipsBestEffort));
         for (var scenario = 0; scenario < scenarios; scenario++)
         {
             var trial = trials[0].Finish(scenario);
@@ -135,7 +145,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
     private IEnumerable<FinishedTrial> AllTrialsOf(Design design) =>
         FirstScenario == 0 ? Raised.First(scenarios, design) : TrialsOf(design).FinishRange(FirstScenario, scenarios);
 
-    private TrialSample SimulateDesign(Design design) => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(AllTrialsOf(design));
+    private TrialSample SimulateDesign(Design design) => StudyPoint.NewSample(scenarios, SkipsBestEffort).Fill(AllTrialsOf(design));
 
     /// <summary>The causes that each scenario sees under a design. They are remembered once a caller has read them all.</summary>
     private IEnumerable<ulong> CausesSeenUnder(Design design) => _causesSeen.GetValueOrDefault(design) ?? SimulateCauses(design);
