@@ -23,8 +23,9 @@ public sealed class ReviewTests
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(pages[0], Packed(FourChoices.Definition));
-        Assert.All([pages[0], pages[7]], page => MessageAssert.Names(page, Packed(FourChoices.Condition)));
+        MessageAssert.Names(
+            pages[0], Packed("bandwidth for live writes during a copy"), Packed("unless a copy of the volume is faster"));
+        MessageAssert.Names(pages[7], Packed(FourChoices.Condition));
         MessageAssert.Names(pages[5], Packed(FourChoices.Formula), Packed("bandwidth for live writes during a copy"));
         MessageAssert.Names(pages[8], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);
         var choice = report.Findings().BoundaryRows.Single(row => row.Name == ChoiceRow.Name);

@@ -89,7 +89,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         // The new folder is named after this one, which "." and ".." do not allow.
         var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
         var folder = root.EndsWith('.') ? Path.GetFullPath(root) : root;
-        string CommandOf(Recommendation advice) => string.Join(' ', advice.CommandFor(folder).Select(ShellText.Quote));
+        string CommandOf(Recommendation advice) => advice.CommandFor(folder) is [_, .. var words] ? CommandText.Of(words) : "";
         return Answer?.Lines(streams.Width, streams.OutputIsTerminal, CommandOf) ?? [];
     }
 

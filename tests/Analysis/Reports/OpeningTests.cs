@@ -74,11 +74,11 @@ public sealed partial class OpeningTests
         "No replica falls behind.",
         Answer(["v1_5", "v2"], _ => [.. Enumerable.Repeat(Taking(double.NaN) with { Path = RecoveryPath.NoGap }, 2)]));
 
-    /// <summary>With stalled trials, the WAL comes from real trials and not from these counts. Only it may differ.</summary>
     [Fact]
-    public void A_difference_that_may_be_chance_is_no_reason() => Assert.Equal(
-        "Build V1.5: it is as safe as V2 and keeps less WAL.",
-        Answer(["v1_5", "v2"], index => [index < 2 ? _stalled.Outcome : Taking(5), index < 4 ? _stalled.Outcome : Taking(5)]));
+    public void A_difference_that_may_be_chance_picks_no_winner() => Assert.StartsWith(
+        "V2 is as safe as V1.5",
+        Answer(["v1_5", "v2"], index => [index < 2 ? _stalled.Outcome : Taking(5), index < 4 ? _stalled.Outcome : Taking(5)]),
+        StringComparison.Ordinal);
 
     /// <summary>PromotionHold costs 20 s, which the median and the p99 of these long recoveries hide.</summary>
     [Fact]

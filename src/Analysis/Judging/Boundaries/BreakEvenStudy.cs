@@ -53,11 +53,12 @@ internal sealed record BreakEvenStudy(
         return study.Config.EndingAt(Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario)));
     }
 
-    /// <summary>The median gap, and whether the WAL device is too small for the gap in most scenarios. Needs no trial.</summary>
+    /// <summary>The median gap, or the median WAL device if that is smaller. Needs no trial.</summary>
     public static (double Bytes, bool FillsDeviceFirst) TypicalGapOf(LimitStudy study, CancellationToken stop)
     {
-        var (gaps, tooLarge) = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List }, stop);
-        return (gaps[gaps.Length / 2], 2 * tooLarge > gaps.Length);
+        var (gaps, devices) = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List }, stop);
+        var (gap, device) = (gaps[gaps.Length / 2], devices[devices.Length / 2]);
+        return (Math.Min(gap, device), device < gap);
     }
 
     /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
@@ -85,20 +86,21 @@ internal sealed record BreakEvenStudy(
     }
 
     /// <summary>Each scenario's break-even gap in bytes, at its usual write rate and for a copy of the whole volume.</summary>
-    private static (double[] Gaps, int BeyondDevice) SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
+    private static (double[] Gaps, double[] Devices) SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
     {
         var drawn = new VersionTrials(config, recommended.AsVariant(), stop).Drawn;
         var gaps = new double[config.Count];
-        var beyondDevice = 0;
+        var devices = new double[config.Count];
         for (var scenario = 0; scenario < gaps.Length; scenario++)
         {
             drawn.Draw(scenario);
             gaps[scenario] = GapBytesOf(in drawn.Parameters);
-            beyondDevice += gaps[scenario] > drawn.Parameters.WalCapacityBytes ? 1 : 0;
+            devices[scenario] = drawn.Parameters.WalCapacityBytes;
         }
 
         Array.Sort(gaps);
-        return (gaps, beyondDevice);
+        Array.Sort(devices);
+        return (gaps, devices);
     }
 
     private static double GapBytesOf(in ScenarioParameters p)

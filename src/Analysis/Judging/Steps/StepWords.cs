@@ -45,11 +45,11 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
 
     private static StepWords ForRulesOfV2(string axis, string owner) => axis switch
     {
-        StepPlan.Reservations => new("reserve WAL", "reserving WAL", $"{owner}'s reservations", "or refuse for lack of room"),
+        StepPlan.Reservations => new("reserve WAL", "reserving WAL", $"{owner}'s reservations", "or refuse if too big"),
         StepPlan.Restarts => new(
             "faster restarts", "speeding up restarts", $"{owner}'s faster restarts, whose speed we assume", "their speed is assumed"),
         StepPlan.TailChasing => new("abort slow replays", "aborting slow replays", $"{owner}'s limits on a tail chase"),
-        _ => new("strict failover", "strict failover", $"{owner}'s strict failover rules", "fence, and compare logs"),
+        _ => new("strict failover", "strict failover", $"{owner}'s strict failover rules", "fence, check logs"),
     };
 
     private static StepWords ForOtherRules(string axis, string owner)

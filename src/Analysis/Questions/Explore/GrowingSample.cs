@@ -2,6 +2,7 @@ using System.Diagnostics;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -24,8 +25,10 @@ internal sealed class GrowingSample
     private readonly CutOffTrials?[] _cutOff;
     private readonly BatchSimulator[] _workers;
 
-    /// <summary>Null unless primaries fail in the sweep.</summary>
-    private readonly FailoverCounts? _failovers;
+    /// <summary>By version, the scenarios without writes for over a minute. A mean time would grow with the horizon.</summary>
+    private readonly int[] _longStops;
+
+    private readonly bool _losesPrimary;
     private SafetyTest? _safetyTest;
 
     /// <summary>Takes over the counters of <paramref name="earlier"/>, which are large.</summary>
@@ -34,7 +37,8 @@ internal sealed class GrowingSample
         (Config, Axes, _cutOff) = (config, DotAxis.Of(config), new CutOffTrials?[config.Protocols.Count]);
         _totals = [.. config.Protocols.Select((_, index) => earlier?._totals.ElementAtOrDefault(index) ?? new ProtocolTotals())];
         Array.ForEach(_totals, totals => totals.Clear());
-        _failovers = SweepTally.CanLosePrimary(config) ? new(config.Protocols.Count) : null;
+        _losesPrimary = SweepTally.CanLosePrimary(config);
+        _longStops = new int[config.Protocols.Count];
         var source = config.CreateSource();
         int threads = Math.Min(InParallel.Threads, _mostThreads);
         _workers = [.. Enumerable.Range(0, threads).Select(_ => new BatchSimulator(config, source))];
@@ -72,7 +76,7 @@ internal sealed class GrowingSample
 
                 lock (_totals)
                 {
-                    _failovers?.Add(batch);
+                    CountLongStops(batch);
                 }
 
                 if (Stopwatch.GetElapsedTime(start) > time)
@@ -93,8 +97,7 @@ internal sealed class GrowingSample
         yield return ("rebuilt", Share(Fate.RebuiltByDecision, Fate.RebuiltByAccident));
         yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
         yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
-        var withoutWritesS = _failovers?.WithoutWritesSOf(version, VersionMeasure.ModesOf(Config, totals)).Value ?? totals.BlockedS.Mean;
-        yield return (_failovers is null ? "blocked" : "no writes", Measure.WithoutWrites.Text(withoutWritesS));
+        yield return ("blocked", NumberText.Percent((double)_longStops[version] / Count));
         yield return ("writes lost", LostWrites(version));
     }
 
@@ -106,7 +109,7 @@ internal sealed class GrowingSample
     {
         var modes = VersionMeasure.ModesText(VersionMeasure.ModesOf(Config, _totals[0]));
         return $"“Writes lost” is the share of scenarios that lose acknowledged writes under {modes}"
-            + (_failovers is null ? ", if the primary fails too." : ".");
+            + (_losesPrimary ? "." : ", if the primary fails too.");
     }
 
     /// <summary>One scenario, without counting it: its dot, and a sentence on how each version fared.</summary>
@@ -123,11 +126,20 @@ internal sealed class GrowingSample
             + (outages > 1 ? $" The recovery times are those of the first of {NumberText.Counted(outages, "outage")}." : ""));
     }
 
+    private void CountLongStops(TrialBatch batch)
+    {
+        for (int trial = 0; trial < batch.TrialCount; trial++)
+        {
+            var withoutWritesS = batch.BlockedS[trial] + batch.UnavailableS[trial];
+            _longStops[trial % _longStops.Length] += withoutWritesS >= StepMeasures.LongStopS ? 1 : 0;
+        }
+    }
+
     private string LostWrites(int version)
     {
         var (totals, modes) = (_totals[version], VersionMeasure.ModesOf(Config, _totals[version]));
         var test = _safetyTest?.CountsOf(Config.Protocols[version], modes);
-        return _failovers is not null ? TableCells.Harm((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text
+        return _losesPrimary ? TableCells.Harm((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text
             : test is not null ? TableCells.Harm(test.ShareOf(test.Losses)).Text
             : "…";
     }

@@ -67,6 +67,11 @@ internal static class AnswerWarnings
             yield return $"To count lost writes, {scenarios} ran again with a primary that fails during the outage.";
         }
 
+        foreach (var version in findings.Versions.Where(version => version.Record is not null))
+        {
+            yield return $"The safety of {version.Label} is not tested, because only the program that defines it can simulate it.";
+        }
+
         yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step.";
         var sampled = findings.Versions.Max(version => findings.FirstTrials.AsSwept(version).Scenarios);
         if (sampled > 0 && sampled < findings.Scenarios)

@@ -172,6 +172,13 @@ internal sealed class HeadToHead
             return false;
         }
 
+        // "Later" would mislead if most of those replicas never recover.
+        var strandedShare = VersionMeasure.Of(_findings, Measure.NotRecovered, Choice).Value;
+        if (price.Measure == Measure.Later && strandedShare >= VersionFlaw.LeastStrandedShare && strandedShare > price.Value / 2)
+        {
+            return false;
+        }
+
         // If the retention varies, the WAL kept is a mean over retentions that nobody would all choose.
         var variesRetention = _findings.Settings?.Varied.Any(setting => setting.Knob.IsRetention) == true;
         if (variesRetention && price.Measure == Measure.WalKept)

@@ -103,7 +103,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
     private static string SayWhereCopyWins(SweepFindings findings) =>
         BreakEvenStudy.TypicalGapOf(findings.LimitStudy!, findings.Extra.Stop) switch
         {
-            { FillsDeviceFirst: true } => "Here a full WAL device forces a copy sooner.",
+            { FillsDeviceFirst: true } gap => $"Here a full WAL device forces a copy sooner, at about {NumberText.Bytes(gap.Bytes)}.",
             { Bytes: 0 } => "Here the writes mostly outrun the replay.",
             var gap => $"Here a copy typically wins from {NumberText.Bytes(gap.Bytes)} of missed WAL.",
         };

@@ -207,7 +207,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             lines.AddRange(["", .. isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""])]);
             if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
             {
-                lines.Add($"  {command}");
+                lines.Add(recommendation == ToSet ? $"To try the advice: {command}" : $"To test it: {command}");
             }
         }
 

@@ -163,8 +163,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#cluster>details>summary");
         string[] figures =
         [
-            "regions", "steps", "boundary-examples", "lost-writes", "boundary-replay-or-copy",
-            "boundary-break-even", "boundary-retention-bytes", "cluster-map",
+            "regions", "steps", "boundary-examples", "lost-writes", "boundary-break-even", "boundary-retention-bytes", "cluster-map",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

@@ -29,7 +29,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
             ExitCode.Done,
             CommandLine.Run(
                 ["run", Golden.PathOf($"configs/{name}.json"), "--count", $"{count}", "--out", folder["out"]],
-                new Streams(terminal, terminal, false, false, 100, true)));
+                new Streams(terminal, terminal, false, false, 120, true)));
         var path = Path.Combine(folder["out"], "report", "index.html");
         Assert.DoesNotMatch(EqualEnds(), await File.ReadAllTextAsync(path));
         await using var opened = await browser.OpenAsync(path);
@@ -49,7 +49,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var inTerminal = sentences.Except([FourChoices.Condition]).Concat(rows).Concat(advice);
         MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), advice);
-        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.InOrder(text, "BuildV2recommended", "bandwidthforlivewrites"));
+        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.InOrder(text, "BuildV2recommended", "bandwidth"));
 
         // The slide has one more column after V2's.
         Assert.All(rows, row => MessageAssert.Has(ReviewTests.Packed(row.Replace('\t', '…')), slide));
@@ -58,7 +58,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         // Only a terminal wraps the headline and the advice. The command is never wrapped, so that it can be pasted.
         var tables = lines[1..Array.FindLastIndex(lines, line => line.StartsWith("Build", StringComparison.Ordinal))];
-        Assert.True(lines.Length <= 22 && tables.All(line => line.Length <= 100), printed);
+        Assert.True(lines.Length <= 22 && tables.All(line => line.Length <= 120), printed);
         MessageAssert.InOrder(lines[^1], "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
         MessageAssert.InOrder(await page.Locator(".recommendation").Last.InnerTextAsync(), "retention", "walsweep run");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);

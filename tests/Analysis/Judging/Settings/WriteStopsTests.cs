@@ -55,7 +55,7 @@ public sealed class WriteStopsTests : IDisposable
     {
         var (output, _) = TestCli.Expect(ExitCode.Done, "run", Pair(versions), "--no-slides", "--out", _folder["results"]);
 
-        var beforeRetention = output[..output.IndexOf("retention", StringComparison.Ordinal)];
+        var beforeRetention = output.Split("retention")[0];
         Assert.Contains(_fact, beforeRetention, StringComparison.Ordinal);
     }
 

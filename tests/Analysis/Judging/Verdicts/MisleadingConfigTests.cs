@@ -8,8 +8,8 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [NightlyData("small_volume", "V2 is safer than V1.5", "V2 by retention", "64 MiB", "64 GiB", "set the retention to")]
-    [InlineData("retention", "V2.2 by retention", "64 MiB – 128 MiB", "best", "128 MiB – 256 MiB")]
+    [NightlyData("small_volume", "V2 is safer than V1.5", "set the retention to")]
+    [InlineData("retention", "V2.2 often recovers sooner than V2.1", "V2.2 can overwrite the last replica")]
     [NightlyData("bigvol_rare", "V1.5 recovers", "and V2 in 12 %", "V2.2 leaves fewer replicas unrecovered than V2.1")]
     [InlineData("blips", "V2.2", "p99", "56.8 min", "7.41 s")]
     [NightlyData("rare_burst", "V2.2", "blocks writes longer", "12.8 min")]

@@ -90,11 +90,11 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     [BrowserFact]
     [Nightly]
     public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() =>
-        ReproduceAsync("failover", "time without writes, mean");
+        ReproduceAsync("failover", "No writes for over a minute");
 
     [BrowserFact]
     public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() =>
-        ReproduceAsync("quickstart", "writes blocked, mean");
+        ReproduceAsync("quickstart", "Writes blocked over a minute");
 
     [BrowserFact]
     [Nightly]
@@ -225,7 +225,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         var findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
         string Cell(string name, int version) => name switch
         {
-            _ when name == names[3] || name == withoutWritesRow => VersionMeasure.Cell(
+            _ when name == names[3] => VersionMeasure.Cell(
                 findings, VersionMeasure.All.First(one => one.Heading.StartsWith(name, StringComparison.OrdinalIgnoreCase)),
                 findings.Versions[version - 1]).Text,
             "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),

@@ -101,8 +101,8 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
 
         // The config's own values are all equally near. A larger one is better if it saves traffic, and keeps hardly more WAL.
         var largestFirst = V2Limit.ChoicesOf(RetentionBytes, trials.Specs).Where(size => size > bytes).OrderDescending().Select(WithSize);
-        var thrifty = FirstThatPasses([.. largestFirst.Where(larger => SavesTraffic(larger, chosen)), chosen], moves, RetentionAllowance);
-        if (thrifty != chosen)
+        var thrifty = largestFirst.FirstOrDefault(larger => SavesTraffic(larger, chosen) && IsAsGoodOnAverage(larger, moves));
+        if (thrifty is not null)
         {
             return thrifty;
         }

@@ -176,7 +176,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """);
-        Assert.Equal("raise to 32", LimitText.Advice(Of(LimitStudy.For(config, new(), default)!, V2Limit.Rounds)));
+        Assert.Equal("raise to 10", LimitText.Advice(Of(LimitStudy.For(config, new(), default)!, V2Limit.Rounds)));
     }
 
     [Fact]
