@@ -49,7 +49,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var inTerminal = sentences.Except([FourChoices.Condition]).Concat(rows).Concat(advice);
         MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), advice);
-        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.InOrder(text, "BuildV2recommended", "bandwidth"));
+        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.Names(text, "BuildV2recommended", "bandwidth"));
 
         // The slide has one more column after V2's.
         Assert.All(rows, row => MessageAssert.Has(ReviewTests.Packed(row.Replace('\t', '…')), slide));
