@@ -21,7 +21,7 @@ public sealed class SweepDiffTests
         Assert.Contains("\n\nV2\n", paired, StringComparison.Ordinal);
         Assert.Matches(@"\ncaught up +\d+ % +\d+ % +\+\d+ pp \(\+\d+ – \+\d+\)\n", paired);
         Assert.Matches(@"\nrecovery, same scenario +−", paired);
-        Assert.Matches(@"\nrecovery, same scenario +equal\n", Diff("a", "a"));
+        Assert.Matches(@"(?s)^V1.5: identical.*\ncaught up [^\n]* identical\n.*\nrecovery, same scenario +equal\n", Diff("a", "a"));
 
         string apart = Diff("a", "c");
         Assert.StartsWith("Not paired: ", apart, StringComparison.Ordinal);
@@ -57,7 +57,7 @@ public sealed class SweepDiffTests
         string[] run = ["run", Golden.PathOf("configs/regions.json"), "--count", "10k", "--no-report", "--set", "protocols=[\"v2\"]"];
         Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["before"]]).ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["after"], "--set", "parameters.retention_bytes=16GiB"]).ExitCode);
-        string printed = TestCli.RunAt(500, "diff", folder["before"], folder["after"]).Output.Split("\n\n")[1]
+        string printed = TestCli.RunAt(500, "diff", folder["before"], folder["after"]).Output.Split("\n\n")[^1]
             .Replace(folder.Path, "results", StringComparison.Ordinal);
         Assert.Equal(
             Words(Golden.Read("docs/config.md").Split("walsweep diff results/before results/after\n\n```text\n")[1].Split("```")[0]),

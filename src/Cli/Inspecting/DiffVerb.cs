@@ -1,14 +1,8 @@
 using System.CommandLine;
-using System.CommandLine.Parsing;
-using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Replay;
-using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
-/// <summary><c>diff</c>: compares two versions in one scenario, or two sweeps.</summary>
+/// <summary><c>diff</c>: compares two versions or two sweeps, as a whole or in one scenario.</summary>
 internal sealed class DiffVerb : Verb
 {
     // Generous, so that our own message reports a wrong number of arguments.
@@ -26,93 +20,67 @@ internal sealed class DiffVerb : Verb
         var scenario = ReplayArguments.Scenario();
         var versions = new Argument<string[]>("VERSION")
         {
-            Description = "Two versions, such as v1_5 v2, or a second results folder.",
+            Description = "Two versions, such as v1_5 v2, or a second results folder, or that folder and two versions.",
             Arity = new ArgumentArity(1, _mostWords),
         };
         versions.Suggest(() => Suggestions.Versions);
         versions.Validators.Add(result =>
         {
-            if (result.Tokens.Count != 2 && !AreSweeps(result.GetValue(source), result.Tokens))
+            List<string> words = [.. result.Tokens.Select(token => token.Value)];
+            if (words.Count != 2 && !DiffSubject.HasSecondFolder(result.GetValue(source), words))
             {
                 result.AddError($"VERSION: expected two versions, such as v1_5 v2, found {string.Join(' ', result.Tokens)}");
             }
         });
         SweepArguments.RequireWords(versions, "a version of the protocol");
-        const string Purpose = "Compares two versions in one scenario, or two sweeps. For versions, shows where they diverge. "
-            + "For sweeps, shows the main results, paired by scenario if seed and weather are the same.";
-        var command = new Command(Name, Purpose) { source, versions, scenario };
+        var csv = OutputFile.Option("--csv", "Also lists the changed scenarios in this file.");
+        var strict = new Option<bool>("--strict")
+        {
+            Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover.",
+        };
+        const string Purpose = "Shows which scenarios a change made worse. It compares two versions of one sweep, or two sweeps; name the "
+            + "older first. For one scenario, it shows where the two trials part.";
+        var command = new Command(Name, Purpose) { source, versions, scenario, csv, strict };
         command.SetAction(result =>
         {
-            if (result.GetRequiredValue(versions) is [var other])
+            var (path, words, number) = (result.GetRequiredValue(source), result.GetRequiredValue(versions), result.GetValue(scenario));
+            var (csvPath, isStrict) = (result.GetValue(csv), result.GetValue(strict));
+            var needsSweep = isStrict || csvPath is not null;
+            if (number is not null && needsSweep)
             {
-                return result.GetValue(scenario) is null
-                    ? SweepDiff.Show(result.GetRequiredValue(source), other, streams)
-                    : throw new UsageException($"{scenario.Name}: compares versions, so name two of them instead of {other}");
+                throw new UsageException($"{(isStrict ? strict.Name : csv.Name)}: compares whole sweeps, so leave {scenario.Name} out");
             }
 
-            var subject = ReplayArguments.Find(result.GetRequiredValue(source), result.GetValue(scenario));
-            streams.Warn(subject.Warnings);
-            ProtocolVersion[] pair =
-                [.. result.GetRequiredValue(versions).Select(name => ReplayArguments.VersionOf(name, subject, versions.Name))];
-            Show(subject.Source, new TracePair(subject.Source.Record(pair[0]), subject.Source.Record(pair[1])), streams);
-            subject.WarnOfOtherModel(streams);
-            return ExitCode.Done;
+            var hasFolder = Directory.Exists(ShippedConfigs.PathOf(path)) || DiffSubject.HasSecondFolder(path, words);
+            if (number is not null || !(hasFolder || needsSweep))
+            {
+                CompareScenario(path, words, number, streams);
+                return ExitCode.Done;
+            }
+
+            OutputFile.Require(csvPath);
+            return Interruption.Run(
+                stop => new SweepDiff(DiffSubject.Find(path, words, streams, stop), streams, stop).Show(csvPath, isStrict));
         });
         return command;
     }
 
-    /// <summary>Whether two results folders are meant, even if one of them is misspelt.</summary>
-    private static bool AreSweeps(string? source, IReadOnlyList<Token> others) =>
-        others is [var other] && ProtocolVersion.Find(other.Value, Variant.Named) is null
-        && (Directory.Exists(source) || Directory.Exists(other.Value));
-
-    private static void Show(ReplaySource source, TracePair pair, Streams streams)
+    private static void CompareScenario(string source, string[] words, string? number, Streams streams)
     {
-        streams.Give(source.Introduction($"{pair.First.Protocol} and {pair.Second.Protocol}"));
-        streams.Give("");
-        bool isNarrow = NarrowTrace.IsNeeded(streams, source.Parameters.Replicas);
-        streams.Give(isNarrow ? NarrowTrace.Heading : TextTrace.Heading(source.Parameters.Replicas));
-        for (int index = 0; index < pair.Common; index++)
+        if (number is not null && (DiffSubject.HasSecondFolder(source, words) || NamesOwnProtocol(source, words)))
         {
-            streams.Give(isNarrow ? NarrowTrace.Lines(pair, index, streams.Width) : pair.CommonLines(index));
+            ScenarioDiff.Show(DiffSubject.Find(source, words, streams, CancellationToken.None), number, streams);
+            return;
         }
 
-        streams.Give("");
-        if (pair.Parts)
-        {
-            streams.Give(
-                $"The versions differ from {TextTrace.Time(pair.PartsAtS)} s on, after {NumberText.Counted(pair.Common, "common event")}.");
-            streams.Give("");
-            streams.Give(SideBySide.Lines(pair, streams));
-        }
-        else
-        {
-            streams.Give(string.Create(
-                CultureInfo.InvariantCulture,
-                $"The versions do not differ: {NumberText.Counted(pair.Common, "common event")}, and both trials end at "
-                    + $"{pair.First.End.TimeS:R} s."));
-        }
-
-        streams.Give("");
-        ShowRows(source, pair, streams);
+        var subject = ReplayArguments.Find(source, number);
+        streams.Warn(subject.Warnings);
+        var versions = Array.ConvertAll(words, name => ReplayArguments.VersionOf(name, subject, "VERSION"));
+        ScenarioDiff.Show(subject.Source, versions[0], versions[1], streams);
+        subject.WarnOfOtherModel(streams);
     }
 
-    private static void ShowRows(ReplaySource source, TracePair pair, Streams streams)
-    {
-        var (first, second) = (source.Row(pair.First.Protocol), source.Row(pair.Second.Protocol));
-        var differing = first.DifferencesFrom(second);
-        List<RowColumn> columns = [.. source.ColumnsOf(first).Where(one => one != first.Schema.Protocol && differing.Contains(one))];
-        streams.Give(columns.Count == 0 ? "The rows are identical." : "The rows differ in these columns:");
-        if (columns.Count > 0)
-        {
-            var table = new TableColumns<ProtocolVersion> { { "version", "", version => ReportCell.Of(version.Name) } };
-            foreach (var column in columns)
-            {
-                var heading = column.Unit.Length > 0 ? $"{column} [{column.Unit}]" : column.Name;
-                table.Add(column.Name, heading, version => ReportCell.Of((version == pair.First.Protocol ? first : second).Text(column)));
-            }
-
-            VersionTable.Write(table.Of("differences", "", [pair.First.Protocol, pair.Second.Protocol]), streams);
-        }
-    }
+    /// <summary>Whether another program defines one of the versions, so that only its stored rows can be compared.</summary>
+    private static bool NamesOwnProtocol(string source, string[] words) => Directory.Exists(ShippedConfigs.PathOf(source))
+        && StoredSweep.ConfigOf(new(source)).Protocols.Any(version => !version.IsBuiltIn && words.Any(version.IsCalled));
 }

@@ -77,7 +77,7 @@ internal static class ReplayArguments
         return new(ScriptReplay.Of(scenario), null, scenario.Warnings);
     }
 
-    private static long IndexOf(string? text, string word, SweepConfig config)
+    public static long IndexOf(string? text, string word, SweepConfig config)
     {
         string last = (config.Count - 1).ToString(CultureInfo.InvariantCulture);
         return text is null

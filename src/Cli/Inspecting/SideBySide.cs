@@ -9,31 +9,31 @@ internal static class SideBySide
     private const int _leastWidth = 38;
     private const string _bar = " | ";
 
-    public static IEnumerable<string> Lines(TracePair pair, Streams streams)
+    public static IEnumerable<string> Lines(TracePair pair, (string First, string Second) names, Streams streams)
     {
         int width = streams.Width;
         if (streams.OutputIsTerminal && width < (2 * _leastWidth) + _bar.Length)
         {
             return
             [
-                .. Alone(pair.First, pair.Rest().Select(both => both.First), width),
+                .. Alone(names.First, pair.First, pair.Rest().Select(both => both.First), width),
                 "",
-                .. Alone(pair.Second, pair.Rest().Select(both => both.Second), width),
+                .. Alone(names.Second, pair.Second, pair.Rest().Select(both => both.Second), width),
             ];
         }
 
         int sideWidth = Math.Max(_leastWidth, (width - _bar.Length) / 2);
         return
         [
-            .. Beside(pair.First.Protocol.Label, pair.Second.Protocol.Label, sideWidth),
+            .. Beside(names.First, names.Second, sideWidth),
             .. pair.Rest().SelectMany(both => Beside(Block(both.First, sideWidth), Block(both.Second, sideWidth), sideWidth)),
             .. Beside(Ending(pair.First), Ending(pair.Second), sideWidth),
         ];
     }
 
     /// <summary>One side, for a terminal too narrow for both.</summary>
-    private static IEnumerable<string> Alone(TrialTrace trace, IEnumerable<TraceEvent?> events, int width) =>
-        [trace.Protocol.Label, .. events.SelectMany(one => Block(one, width)), .. TerminalLayout.Wrap(Ending(trace), width)];
+    private static IEnumerable<string> Alone(string name, TrialTrace trace, IEnumerable<TraceEvent?> events, int width) =>
+        [name, .. events.SelectMany(one => Block(one, width)), .. TerminalLayout.Wrap(Ending(trace), width)];
 
     private static List<string> Block(TraceEvent? one, int width) => one is null ? [] : NarrowTrace.Lines(one, width);
 

@@ -1,74 +1,168 @@
 using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 
 namespace WalSweep.Cli;
 
-/// <summary><c>diff</c> for two results folders: config changes and main results side by side.</summary>
-internal static class SweepDiff
+/// <summary><c>diff</c> for whole sweeps: the scenarios that got worse or better, and then the totals side by side.</summary>
+internal sealed class SweepDiff(DiffSubject subject, Streams streams, CancellationToken stop)
 {
+    private readonly StoredSweep _before = subject.Before, _after = subject.After;
+
     /// <summary>Prints the comparison and returns the exit code.</summary>
-    /// <exception cref="UsageException">A path is not a results folder, or the sweeps share no version.</exception>
-    public static int Show(string first, string second, Streams streams) => Interruption.Run(stop =>
+    /// <exception cref="UsageException">An option needs paired sweeps, and these are not.</exception>
+    public int Show(string? csvPath, bool isStrict)
     {
-        var (one, countedOne) = StoredSweep.Count(new ResultsLayout(first), streams, stop);
-        var (other, countedOther) = StoredSweep.Count(new ResultsLayout(second), streams, stop);
-        var versions = SweepPairs.VersionsOf(one.Config, other.Config);
-        if (versions.Count == 0)
+        if (!subject.IsPaired)
         {
-            throw new UsageException($"{first} has {string.Join(", ", one.Config.Protocols)} and {second} has "
-                + $"{string.Join(", ", other.Config.Protocols)}: there is no version to compare");
+            var option = isStrict ? "--strict" : "--csv";
+            return isStrict || csvPath is not null
+                ? throw new UsageException($"{option}: needs the same scenarios in both sweeps, but {DiffSubject.NotPaired}")
+                : ShowUnpaired();
         }
 
-        var pairs = SweepPairs.ArePaired(one.Config, other.Config)
-            ? SweepPairs.Count(one.Config, other.Config, CommonFiles(one, other), stop)
-            : null;
-        long compared = pairs?.TotalsOf(0, isSecond: false).TrialCount ?? Math.Min(countedOne.Scenarios, countedOther.Scenarios);
-        if (compared == 0)
+        var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, CountAndList, streams);
+        if (pairs[0].Scenarios == 0)
         {
-            streams.Say("Nothing to compare yet: no scenario is finished in both sweeps.");
-            return ExitCode.Incomplete;
+            return SayNothingIsFinished();
         }
 
-        string causes = one.Config.ModelVersion == other.Config.ModelVersion ? "the settings" : "the settings and the model";
-        if (pairs is not null && RunRecord.FirstProgramVersion(one.Layout) != RunRecord.FirstProgramVersion(other.Layout))
+        streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(Summary));
+        streams.Give(Omissions(pairs[0].Scenarios));
+        pairs.FindAll(pair => pair.Worse + pair.Better > 0).ForEach(ShowKinds);
+        if (!subject.IsOneSweep)
         {
-            causes += ", or from an update of walsweep";
+            var scenarios = NumberText.Counted(pairs[0].Scenarios, "scenario");
+            streams.Give(["", $"Paired: the same {scenarios} with the same faults. All differences come from {Causes()}.", .. Changes()]);
         }
 
-        streams.Give(pairs is null
-            ? "Not paired: the seed, the weather or the stored rows differ. So part of each difference may be due to chance."
-            : $"Paired: the same {NumberText.Counted(compared, "scenario")} with the same faults. All differences come from {causes}.");
-        streams.Give(Changes(one.Config, other.Config).Select(change => $"  {change}"));
+        pairs.ForEach(pair => ShowTotals(pair.Versions, new(pair.Before, pair.After, pair)));
+        var exitCode = CheckFinished();
+        return isStrict && SayRegressions(pairs) ? ExitCode.Unequal : exitCode;
+    }
 
-        foreach (var (index, version) in versions.Index())
+    private static string Summary(PairedTrials pair)
+    {
+        var scenarios = NumberText.Counted(pair.Scenarios, "scenario");
+        var neither = pair.Scenarios - pair.Worse - pair.Better;
+        return pair.IsIdentical
+            ? $"{pair.Versions.Label}: identical outcomes and recovery times in {scenarios}."
+            : $"{pair.Versions.Label}: of {scenarios}, {NumberText.Count(pair.Worse)} got worse, {NumberText.Count(pair.Better)} better, "
+                + $"and {NumberText.Count(neither)} neither.";
+    }
+
+    private List<PairedTrials> CountAndList(Action<ReadOnlySpan<byte>> write)
+    {
+        write(ChangedScenarioList.Header);
+        return Count(new(write));
+    }
+
+    private List<PairedTrials> Count(ChangedScenarioList? list)
+    {
+        static StoredParts PartsOf(StoredSweep sweep) => new(sweep.Layout, sweep.Config, sweep.Audit.Finished);
+        var before = PartsOf(_before);
+        return SweepPairs.Count(before, subject.IsOneSweep ? before : PartsOf(_after), subject.Versions, list, stop);
+    }
+
+    private IEnumerable<string> Omissions(long compared)
+    {
+        var all = Math.Max(_before.Config.Count, _after.Config.Count);
+        if (compared < all)
         {
-            var difference = pairs is null
-                ? new SweepDifference(TotalsOf(countedOne, one.Config, version), TotalsOf(countedOther, other.Config, version), null)
-                : new SweepDifference(pairs.TotalsOf(index, isSecond: false), pairs.TotalsOf(index, isSecond: true), pairs.CountsOf(index))
-                {
-                    Clearly = pairs.ClearlyOf(index),
-                };
-            streams.Give("");
-            streams.Give(streams.Fit(difference.Table(version, first, second)));
+            var where = subject.IsOneSweep ? "" : " in both sweeps";
+            yield return $"Only {NumberText.Count(compared)} of {NumberText.Count(all)} scenarios were compared: "
+                + $"those whose rows are stored{where}.";
         }
 
-        return Math.Max(one.CheckFinished("the table covers", streams), other.CheckFinished("the table covers", streams));
-    });
+        var leftOut = _before.Config.Protocols.Except(subject.Versions.Select(pair => pair.Before))
+            .Union(_after.Config.Protocols.Except(subject.Versions.Select(pair => pair.After))).ToList();
+        if (!subject.IsOneSweep && leftOut.Count > 0)
+        {
+            yield return $"Not compared: {DisplayText.Listed(leftOut.Select(version => version.Label))}.";
+        }
+    }
 
-    private static ProtocolTotals TotalsOf(ReceiptCounts counted, SweepConfig config, ProtocolVersion version) =>
-        counted.Counts.TotalsOf(config.Protocols.ToList().IndexOf(version));
+    private void ShowKinds(PairedTrials pair)
+    {
+        var kinds = FiveMeasures.Kinds.FindAll(kind => pair.Count(kind.IsBetween) > 0);
+        var columns = new TableColumns<KindOfChange>
+        {
+            { new ReportColumn("kind", "change", IsNumber: false), kind => ReportCell.Of(kind.Label) },
+            { "scenarios", "scenarios", kind => TableCells.Count(pair.Count(kind.IsBetween)) },
+            { new ReportColumn("direction", "", IsNumber: false), kind => ReportCell.Of(kind.IsWorse ? "worse" : "better") },
+        };
+        streams.Give(["", .. streams.Fit(columns.Of("changes", $"What changed under {pair.Versions.After.Label}", kinds))]);
+        if (kinds.Sum(kind => pair.Count(kind.IsBetween)) > pair.Worse + pair.Better)
+        {
+            streams.Give("A scenario can have several changes. The gravest makes it worse or better.");
+        }
 
-    private static IEnumerable<string> Changes(SweepConfig one, SweepConfig other) => ConfigDifference.Between(one, other).Changes
-        .Concat(
-            one.ModelVersion == other.ModelVersion ? [] : [$"the model version was {one.ModelVersion} and is now {other.ModelVersion}"]);
+        foreach (var kind in kinds.Where(kind => kind.IsWorse))
+        {
+            streams.Give($"Example of \"{kind.Label}\": {subject.CommandFor(pair.ExampleOf(kind), pair.Versions)}");
+        }
+    }
 
-    private static List<(string First, string Second)> CommonFiles(StoredSweep one, StoredSweep other) =>
-    [
-        .. from receipt in one.Audit.Finished
-           join same in other.Audit.Finished on receipt.Part equals same.Part
-           select (one.Layout.RowsPath(receipt.Part), other.Layout.RowsPath(same.Part)),
-    ];
+    /// <summary>False if there is none.</summary>
+    private bool SayRegressions(List<PairedTrials> pairs)
+    {
+        static bool Regresses(Marks before, Marks after) =>
+            FiveMeasures.Kinds.Exists(kind => kind.IsRegression && kind.IsBetween(before, after));
+        var failed = pairs.FindAll(pair => pair.Count(Regresses) > 0);
+        streams.Say(failed.Select(pair => $"--strict: {pair.Versions.After.Label} newly loses writes, lets discarded writes return or "
+            + $"fails to recover in {NumberText.Counted(pair.Count(Regresses), "scenario")}."));
+        return failed.Count > 0;
+    }
+
+    private int ShowUnpaired()
+    {
+        if (_before.Audit.FinishedScenarios == 0 || _after.Audit.FinishedScenarios == 0)
+        {
+            return SayNothingIsFinished();
+        }
+
+        var (before, after) = (CountsOf(_before), CountsOf(_after));
+        streams.Give([$"Not paired: {DiffSubject.NotPaired}. So part of each difference may be due to chance.", .. Changes()]);
+        subject.Versions.ForEach(pair => ShowTotals(pair, new(before(pair.Before), after(pair.After), pairs: null)));
+        return CheckFinished();
+    }
+
+    /// <summary>The receipts count every scenario, even those without rows.</summary>
+    private Func<ProtocolVersion, SideTotals> CountsOf(StoredSweep sweep)
+    {
+        var counted = new ReceiptCounts(sweep.Config, sweep.Layout);
+        counted.AuditAndAdd(visit => SweepTally.Audit(sweep.Layout, sweep.Config, visit, stop));
+        return version => SideTotals.Of(counted.Counts.TotalsOf(sweep.Config.Protocols.ToList().IndexOf(version)));
+    }
+
+    private void ShowTotals(VersionPair pair, SweepDifference difference)
+    {
+        var (before, after) = subject.NamesOf(pair);
+        streams.Give(["", .. streams.Fit(difference.Table(pair.Label, before, after))]);
+    }
+
+    private string Causes()
+    {
+        var causes = _before.Config.ModelVersion == _after.Config.ModelVersion ? "the settings" : "the settings and the model";
+        var isOtherProgram = RunRecord.FirstProgramVersion(_before.Layout) != RunRecord.FirstProgramVersion(_after.Layout);
+        return isOtherProgram ? $"{causes}, or from an update of walsweep" : causes;
+    }
+
+    private IEnumerable<string> Changes()
+    {
+        var (old, now) = (_before.Config.ModelVersion, _after.Config.ModelVersion);
+        string[] ofModel = old == now ? [] : [$"the model version was {old} and is now {now}"];
+        return ConfigDifference.Between(_before.Config, _after.Config).Changes.Concat(ofModel).Select(change => $"  {change}");
+    }
+
+    private int SayNothingIsFinished()
+    {
+        streams.Say($"Nothing to compare yet: no scenario is finished{(subject.IsOneSweep ? "" : " in both sweeps")}.");
+        return ExitCode.Incomplete;
+    }
+
+    private int CheckFinished() => new[] { _before, _after }.Distinct().Max(sweep => sweep.CheckFinished("the table covers", streams));
 }

@@ -48,13 +48,27 @@ internal static class OutputFile
     /// <exception cref="StorageException">It cannot be written.</exception>
     public static void Write(string path, byte[] content, Streams streams)
     {
-        CommandFiles.Current.Writes(path);
-        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-        StorageException.Guard(folder, () => FolderFlush.Create(folder));
+        Prepare(path);
         if (SkippedFiles.Try(() => AtomicFile.Write(path, content)))
         {
             streams.Say($"wrote {path}");
         }
+    }
+
+    /// <summary>Writes a file that may be too large for memory, and returns the result of the work that fills it.</summary>
+    /// <inheritdoc cref="Write"/>
+    public static TResult WriteInPieces<TResult>(string path, Func<Action<ReadOnlySpan<byte>>, TResult> fill, Streams streams)
+    {
+        Prepare(path);
+        using var file = AtomicFile.Create(path);
+        var result = fill(file.Append);
+        file.Flush();
+        if (SkippedFiles.Try(file.Publish))
+        {
+            streams.Say($"wrote {path}");
+        }
+
+        return result;
     }
 
     public static void WriteText(string path, Action<TextWriter> write, Streams streams) => Write(path, BytesOf(write), streams);
@@ -64,5 +78,12 @@ internal static class OutputFile
         using var text = new StringWriter();
         write(text);
         return Encoding.UTF8.GetBytes(text.ToString());
+    }
+
+    private static void Prepare(string path)
+    {
+        CommandFiles.Current.Writes(path);
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        StorageException.Guard(folder, () => FolderFlush.Create(folder));
     }
 }

@@ -50,24 +50,29 @@ public sealed class AtomicFile : IDisposable
 
     /// <summary>Writes a whole small file.</summary>
     /// <exception cref="StorageException">Writing failed. The previous file is intact.</exception>
-    public static void Write(string path, ReadOnlySpan<byte> content) => Write(Create(path), path, content);
+    public static void Write(string path, ReadOnlySpan<byte> content) => Write(Create(path), content);
 
     /// <summary>Writes a whole small file in a results folder.</summary>
     /// <inheritdoc cref="Write(string, ReadOnlySpan{byte})"/>
-    internal static void WriteShared(string path, ReadOnlySpan<byte> content) => Write(CreateShared(path), path, content);
+    internal static void WriteShared(string path, ReadOnlySpan<byte> content) => Write(CreateShared(path), content);
 
-    private static void Write(AtomicFile begun, string path, ReadOnlySpan<byte> content)
+    /// <exception cref="StorageException">The disk is full or broken.</exception>
+    internal void Append(ReadOnlySpan<byte> content)
     {
-        using var file = begun;
         try
         {
-            FileSizeLimit.Write(file.Content, content);
+            FileSizeLimit.Write(_file, content);
         }
         catch (IOException failure)
         {
-            throw new StorageException(path, failure);
+            throw new StorageException(_path, failure);
         }
+    }
 
+    private static void Write(AtomicFile begun, ReadOnlySpan<byte> content)
+    {
+        using var file = begun;
+        file.Append(content);
         file.Flush();
         file.Publish();
     }

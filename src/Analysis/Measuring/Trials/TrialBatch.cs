@@ -284,17 +284,6 @@ public sealed class TrialBatch
     /// <summary>Both times may be the same event calculated in two ways, so a negative rounding error becomes 0.</summary>
     private static double RegretOf(double recoveryS, double bestRecoveryS) => Branchless.Max(0, recoveryS - bestRecoveryS);
 
-    internal void CopyTrial(int row, TrialBatch other, int otherRow)
-    {
-        (Kinds[row], Causes[row], Paths[row]) = (other.Kinds[otherRow], other.Causes[otherRow], other.Paths[otherRow]);
-        Endings[row] = other.Endings[otherRow];
-        (RecoveryWithoutHoldS[row], RegretS[row]) = (other.RecoveryWithoutHoldS[otherRow], other.RegretS[otherRow]);
-        foreach (var (column, values) in Columns)
-        {
-            values[row] = other.Columns[column][otherRow];
-        }
-    }
-
     private static int PlaceOf(byte ended, byte path, bool isExplicit) => (((ended << 3) | path) << 1) | (isExplicit ? 1 : 0);
 
     /// <summary>A lookup table for <see cref="Fates.Of(Ending, RecoveryPath, bool)"/>.</summary>

@@ -1,26 +1,32 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Comparison;
 
+/// <summary>What one side of a comparison has, under one version.</summary>
+internal sealed record SideTotals(Func<Fate, long> CountOf, long UnsafeCount, LogHistogram RecoveryS, AllRecoveries AllRecoveries)
+{
+    public long TrialCount => AllRecoveries.Trials;
+
+    public static SideTotals Of(ProtocolTotals totals) => new(totals.CountOf, totals.UnsafeCount, totals.RecoveryS, totals.AllRecoveries);
+
+    public double RecoveryOrNeverS(int perMille) => AllRecoveries.Quantile(perMille, RecoveryS);
+}
+
 /// <summary>
-/// The key numbers of two sweeps under one version, side by side. <paramref name="pairs"/> is null unless they ran the same scenarios.
+/// The key numbers of two sweeps or versions, side by side. <paramref name="pairs"/> is null unless they ran the same scenarios.
 /// </summary>
-internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals second, PairCounts? pairs)
+internal sealed class SweepDifference(SideTotals first, SideTotals second, PairedTrials? pairs)
 {
     private const int _median = 500;
     private const int _p99 = 990;
 
-    /// <summary>How often the second sweep recovers clearly sooner and clearly later, if they are paired.</summary>
-    public (long Sooner, long Later) Clearly { get; init; }
-
-    public ReportTable Table(ProtocolVersion version, string firstName, string secondName) => new(
-        version.Name.Replace('_', '-'),
-        version.Label,
+    public ReportTable Table(string caption, string firstName, string secondName) => new(
+        "totals",
+        caption,
         [
             new("measure", "", IsNumber: false), new("first", firstName), new("second", secondName),
             new("difference", "difference (95 % interval)"),
@@ -32,19 +38,17 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
         yield return ["scenarios", NumberText.Count(first.TrialCount), NumberText.Count(second.TrialCount), ""];
         foreach (var outcome in Fates.All.Where(outcome => first.CountOf(outcome) + second.CountOf(outcome) > 0))
         {
-            yield return Share(Fates.Label(outcome), totals => totals.CountOf(outcome), (counts, isFirst) =>
-                Fates.All.Where(other => other != outcome)
-                    .Sum(other => isFirst ? counts.FatesOf(outcome, other) : counts.FatesOf(other, outcome)));
+            yield return Share(Fates.Label(outcome), totals => totals.CountOf(outcome), marks => FiveMeasures.FateOf(marks) == outcome);
         }
 
         if (first.UnsafeCount + second.UnsafeCount > 0)
         {
-            yield return Share("writes lost, or back", totals => totals.UnsafeCount, (counts, isFirst) => counts.SafeOf(!isFirst, isFirst));
+            yield return Share("writes lost, or back", totals => totals.UnsafeCount, FiveMeasures.IsUnsafe);
         }
 
         yield return Quantile("recovery, median", _median);
         yield return Quantile("recovery, p99", _p99);
-        if (pairs?.DifferencesOf(PairedTime.Recovery) is { Count: > 1 } recovery)
+        if (pairs?.Recovery is { Count: > 1 } recovery)
         {
             yield return
             [
@@ -56,7 +60,7 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
                     : NumberText.WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference),
             ];
             string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
-            yield return ["clearly sooner in", Percent(Clearly.Later), Percent(Clearly.Sooner), ""];
+            yield return ["clearly sooner in", Percent(pairs.ClearlyLater), Percent(pairs.ClearlySooner), ""];
             if (recovery.Count < first.TrialCount)
             {
                 yield return ["left out of that mean", "", "", Percent(first.TrialCount - recovery.Count)];
@@ -64,29 +68,27 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
         }
     }
 
-    /// <summary>
-    /// <paramref name="onlyOf"/> counts the scenarios in which it happens in only the first sweep (true) or only the second (false).
-    /// </summary>
-    private string[] Share(string name, Func<ProtocolTotals, long> countOf, Func<PairCounts, bool, long> onlyOf)
+    private string[] Share(string name, Func<SideTotals, long> countOf, Func<Marks, bool> isCounted)
     {
         var (one, other) = (countOf(first), countOf(second));
         var (share, otherShare) = ((double)one / first.TrialCount, (double)other / second.TrialCount);
-        var interval = pairs is null
-            ? UnpairedInterval(share, Proportion.Of(one, first.TrialCount), otherShare, Proportion.Of(other, second.TrialCount))
-            : McNemar.Difference(onlyOf(pairs, false), onlyOf(pairs, true), first.TrialCount);
-        return
-        [
-            name,
-            NumberText.Percent(share),
-            NumberText.Percent(otherShare),
-            NumberText.WithInterval(otherShare - share, interval, NumberText.Difference),
-        ];
+        string[] shares = [name, NumberText.Percent(share), NumberText.Percent(otherShare)];
+        string Difference(Interval interval) => NumberText.WithInterval(otherShare - share, interval, NumberText.Difference);
+        if (pairs is null)
+        {
+            var (ofOne, ofOther) = (Proportion.Of(one, first.TrialCount), Proportion.Of(other, second.TrialCount));
+            return [.. shares, Difference(UnpairedInterval(share, ofOne, otherShare, ofOther))];
+        }
+
+        var gained = pairs.Count((before, after) => !isCounted(before) && isCounted(after));
+        var lost = pairs.Count((before, after) => isCounted(before) && !isCounted(after));
+        return [.. shares, gained + lost == 0 ? "identical" : Difference(McNemar.Difference(gained, lost, first.TrialCount))];
     }
 
     /// <summary>Paired sweeps get no difference here, because the mean difference per scenario is a better comparison.</summary>
     private string[] Quantile(string name, int perMille)
     {
-        Interval IntervalOf(ProtocolTotals totals) => totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS);
+        Interval IntervalOf(SideTotals totals) => totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS);
         var (time, otherTime) = (first.RecoveryOrNeverS(perMille), second.RecoveryOrNeverS(perMille));
         var difference = pairs is not null || !double.IsFinite(time + otherTime) ? ""
             : NumberText.WithInterval(

@@ -2,7 +2,7 @@ using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;
 
-namespace WalSweep.Tests.Analysis.Counting;
+namespace WalSweep.Tests.Analysis.Comparison;
 
 /// <summary>Two sweeps compared scenario by scenario.</summary>
 public sealed class SweepPairsTests
@@ -21,25 +21,28 @@ public sealed class SweepPairsTests
         var (a, b) = (new ResultsLayout(folder["a"]), new ResultsLayout(folder["b"]));
         var (first, second) = (SweepFolder.ReadLocked(a)!, SweepFolder.ReadLocked(b)!);
         Assert.True(SweepPairs.ArePaired(first, second));
-        Assert.Equal([ProtocolVersion.V15, ProtocolVersion.V2], SweepPairs.VersionsOf(first, second));
-        var pairs = SweepPairs.Count(first, second, [(a.RowsPath(0), b.RowsPath(0))], CancellationToken.None);
+        var versions = SweepPairs.VersionsOf(first, second);
+        Assert.Equal([new(ProtocolVersion.V15, ProtocolVersion.V15), new(ProtocolVersion.V2, ProtocolVersion.V2)], versions);
+        var pairs = SweepPairs.Count(
+            new(a, first, StoredSweep.Find(a).Audit.Finished), new(b, second, StoredSweep.Find(b).Audit.Finished), versions, null, default);
 
         var stored = SweepRows.Count(first, RowScan.Open([a.RowsPath(0)]), threads: 1);
         for (int version = 0; version < 2; version++)
         {
-            Assert.Equal(stored.TotalsOf(version).TrialCount, pairs.TotalsOf(version, isSecond: true).TrialCount);
-            Assert.Equal(stored.TotalsOf(version).RecoveryS.Mean, pairs.TotalsOf(version, isSecond: false).RecoveryS.Mean);
-            Assert.Equal(stored.TotalsOf(version).CountOf(Fate.CaughtUp), pairs.TotalsOf(version, isSecond: false).CountOf(Fate.CaughtUp));
+            Assert.Equal(stored.TotalsOf(version).TrialCount, pairs[version].After.TrialCount);
+            Assert.Equal(stored.TotalsOf(version).RecoveryS.Mean, pairs[version].Before.RecoveryS.Mean);
+            Assert.Equal(stored.TotalsOf(version).CountOf(Fate.CaughtUp), pairs[version].Before.CountOf(Fate.CaughtUp));
 
             var (before, after) = (RecoveriesOf(a, first, version), RecoveriesOf(b, second, version + 1));
             double[] differences = [.. before.Zip(after, (one, other) => other - one).Where(double.IsFinite)];
-            Assert.Equal(differences.Length, pairs.CountsOf(version).DifferencesOf(PairedTime.Recovery).Count);
-            Assert.Equal(differences.Average(), pairs.CountsOf(version).DifferencesOf(PairedTime.Recovery).MeanS, 5);
+            Assert.Equal(differences.Length, pairs[version].Recovery.Count);
+            Assert.Equal(differences.Average(), pairs[version].Recovery.MeanS, 5);
             Assert.NotEqual(0, differences.Average());
 
             var times = before.Zip(after, (one, other) => (Before: OrNever(one), After: OrNever(other))).ToList();
             var sooner = times.Count(time => time.Before > (1.1 * time.After) + 2);
-            Assert.Equal((sooner, times.Count(time => time.After > (1.1 * time.Before) + 2)), pairs.ClearlyOf(version));
+            Assert.Equal(sooner, pairs[version].ClearlySooner);
+            Assert.Equal(times.Count(time => time.After > (1.1 * time.Before) + 2), pairs[version].ClearlyLater);
             Assert.NotEqual(0, sooner);
         }
 

@@ -1,0 +1,109 @@
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Comparison;
+
+/// <summary>Stored scenarios that lie in one part of each sweep. The parts are given by their places among the finished ones.</summary>
+internal sealed record SharedRange(int PartBefore, int PartAfter, long FirstScenario, long Step, int Count)
+{
+    public long ScenarioAt(int index) => FirstScenario + (index * Step);
+}
+
+/// <summary>Joins the stored rows of two sweeps, or of two versions in one sweep, scenario by scenario.</summary>
+internal static class SweepPairs
+{
+    /// <summary>Each thread holds a part of both sweeps. This keeps the memory small on a large machine.</summary>
+    private const int _mostThreads = 8;
+
+    /// <summary>The versions that both sweeps have. If each has just one that the other lacks, those two come first.</summary>
+    public static List<VersionPair> VersionsOf(SweepConfig before, SweepConfig after)
+    {
+        static string NameOf(ProtocolVersion version) => version.Name;
+        List<VersionPair> pairs = [.. before.Protocols.Join(after.Protocols, NameOf, NameOf, (old, now) => new VersionPair(old, now))];
+        List<ProtocolVersion> dropped = [.. before.Protocols.Except(pairs.Select(pair => pair.Before))];
+        List<ProtocolVersion> added = [.. after.Protocols.Except(pairs.Select(pair => pair.After))];
+        return dropped.Count == 1 && added.Count == 1 ? [new(dropped[0], added[0]), .. pairs] : pairs;
+    }
+
+    /// <summary>Whether both sweeps have the same faults, and store the rows of the same scenarios.</summary>
+    public static bool ArePaired(SweepConfig first, SweepConfig second) => first.Seed == second.Seed && first.RowsEvery == second.RowsEvery
+        && ParameterSpace.All.Where(definition => definition.Section == ParameterSection.Weather)
+            .All(definition =>
+                ConfigLock.Write(first.Specs[definition], definition.Unit) == ConfigLock.Write(second.Specs[definition], definition.Unit));
+
+    /// <summary>Compares the scenarios that both have stored. Pass one sweep as both, and its rows are read only once.</summary>
+    public static List<PairedTrials> Count(
+        StoredParts before, StoredParts after, List<VersionPair> versions, ChangedScenarioList? list, CancellationToken stop)
+    {
+        var sums = versions.ConvertAll(pair => new PairedTrials(pair));
+        var ranges = SharedRanges(before, after);
+        if (ranges.Count == 0)
+        {
+            return sums;
+        }
+
+        var (scanBefore, scanAfter) = (StoredTrials.Open(before), StoredTrials.Open(after));
+        List<Worker> workers = [];
+        while (workers.Count < Math.Min(InParallel.Threads, _mostThreads))
+        {
+            var trials = new StoredTrials(before, scanBefore);
+            workers.Add(new(trials, before == after ? trials : new(after, scanAfter), versions.ConvertAll(pair => new PairedTrials(pair))));
+        }
+
+        // The workers take one range each and then wait, so that the list gets its scenarios in order.
+        foreach (var round in ranges.Chunk(workers.Count))
+        {
+            InParallel.For(round.Length, new() { CancellationToken = stop }, index => workers[index].Count(round[index], stop));
+            foreach (var (range, worker) in round.Zip(workers))
+            {
+                list?.Add(worker.Before, worker.After, versions, range);
+            }
+        }
+
+        foreach (var (sum, counts) in workers.SelectMany(worker => sums.Zip(worker.Counts)))
+        {
+            sum.Merge(counts);
+        }
+
+        return sums;
+    }
+
+    /// <summary>The two sweeps may have other counts and part sizes, and an unfinished one may have gaps.</summary>
+    private static List<SharedRange> SharedRanges(StoredParts before, StoredParts after)
+    {
+        var step = before.Config.RowsEvery;
+        long StoredBelow(long scenario) => (scenario + step - 1) / step;
+
+        List<SharedRange> ranges = [];
+        var (left, right) = (0, 0);
+        while (left < before.Parts.Count && right < after.Parts.Count)
+        {
+            var (one, other) = (before.Parts[left], after.Parts[right]);
+            var first = StoredBelow(Math.Max(one.FirstScenario, other.FirstScenario));
+            var end = StoredBelow(Math.Min(one.EndScenario, other.EndScenario));
+            if (first < end)
+            {
+                ranges.Add(new(left, right, first * step, step, (int)(end - first)));
+            }
+
+            left += one.EndScenario <= other.EndScenario ? 1 : 0;
+            right += other.EndScenario <= one.EndScenario ? 1 : 0;
+        }
+
+        return ranges;
+    }
+
+    private sealed record Worker(StoredTrials Before, StoredTrials After, List<PairedTrials> Counts)
+    {
+        public void Count(SharedRange range, CancellationToken stop)
+        {
+            Before.Load(range.PartBefore, stop);
+            After.Load(range.PartAfter, stop);
+            foreach (var counts in Counts)
+            {
+                counts.Add(Before.In(range, counts.Versions.Before), After.In(range, counts.Versions.After), range);
+            }
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using WalSweep.Analysis.Comparison;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Cli;
+
+/// <summary>The stored results that <c>diff</c> compares: two sweeps, or two versions of one.</summary>
+internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<VersionPair> Versions)
+{
+    public const string NotPaired = "the seed, the weather or the stored rows differ";
+
+    public bool IsOneSweep => ReferenceEquals(Before, After);
+
+    public bool IsPaired => SweepPairs.ArePaired(Before.Config, After.Config);
+
+    /// <summary>Whether the words after the source start with a second results folder, even if one of the two is misspelt.</summary>
+    public static bool HasSecondFolder(string? source, IReadOnlyList<string> words)
+    {
+        static bool IsResults(string? path) => Directory.Exists(path) && File.Exists(new ResultsLayout(path).ConfigLockPath);
+        return words switch
+        {
+            [var other] when ProtocolVersion.Find(other, Variant.Named) is null => Directory.Exists(source) || Directory.Exists(other),
+            [_] or [_, _, _] => IsResults(words[0]),
+            _ => false,
+        };
+    }
+
+    /// <summary>The words are two versions, a second folder, or a second folder and a version of each.</summary>
+    /// <exception cref="UsageException">A path is not a results folder, or there are no versions to compare.</exception>
+    public static DiffSubject Find(string source, string[] words, Streams streams, CancellationToken stop)
+    {
+        var before = StoredSweep.Look(new(source), streams, stop);
+        var after = HasSecondFolder(source, words) ? StoredSweep.Look(new(words[0]), streams, stop) : before;
+        if (words is [.., var old, var now])
+        {
+            return new(before, after, [new(VersionIn(before.Config, old), VersionIn(after.Config, now))]);
+        }
+
+        var versions = SweepPairs.VersionsOf(before.Config, after.Config);
+        if (versions.Count == 0)
+        {
+            var example = CommandText.Of(["diff", source, words[0], before.Config.Protocols[^1].Name, after.Config.Protocols[^1].Name]);
+            throw new UsageException($"{source} has {string.Join(", ", before.Config.Protocols)} and {words[0]} has "
+                + $"{string.Join(", ", after.Config.Protocols)}. Name the two versions to compare, as in: {example}");
+        }
+
+        return new(before, after, versions);
+    }
+
+    /// <summary>What to call the two sides in a table.</summary>
+    public (string Before, string After) NamesOf(VersionPair pair) =>
+        IsOneSweep ? (pair.Before.Label, pair.After.Label) : (Before.Layout.Root, After.Layout.Root);
+
+    /// <summary>The command that shows where a scenario's two trials part.</summary>
+    public string CommandFor(long scenario, VersionPair pair)
+    {
+        string[] folders = IsOneSweep ? [Before.Layout.Root] : [Before.Layout.Root, After.Layout.Root];
+        var number = scenario.ToString(CultureInfo.InvariantCulture);
+        return CommandText.Of(["diff", .. folders, "--scenario", number, pair.Before.Name, pair.After.Name]);
+    }
+
+    private static ProtocolVersion VersionIn(SweepConfig config, string name) =>
+        ProtocolVersion.Find(name, config.Protocols) ?? throw new UsageException(CommandSyntax.NotOneOf("VERSION", config.Protocols, name));
+}
