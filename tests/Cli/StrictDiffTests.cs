@@ -64,11 +64,30 @@ public sealed class StrictDiffTests : IDisposable
     public void Options_that_cannot_be_answered_are_refused()
     {
         var (one, other) = (Run("v2"), Run("v2", "--set", "seed=2"));
-        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--strict").Errors, "--strict", "the seed");
-        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--csv", _folder["x.csv"]).Errors, "--csv", "the seed");
+        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--strict").Errors, "--strict", "differ in seed");
+        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--csv", _folder["x.csv"]).Errors, "--csv", "differ in seed");
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, one, "--strict", "--scenario", "1").Errors, "leave --scenario out");
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", "flapping", "v1", "v2", "--strict").Errors, "not a results folder");
         Assert.False(File.Exists(_folder["x.csv"]));
+    }
+
+    [Fact]
+    public void A_setting_on_which_a_fault_depends_unpairs_the_sweeps()
+    {
+        string[] outage = ["--set", "weather.outage={'of':'retention_time','times':0.5}"];
+        var (one, other) = (Run("v1_5", outage), Run("v1_5", [.. outage, "--set", "parameters.retention_time=10s"]));
+        MessageAssert.InOrder(Expect(ExitCode.Done, "diff", one, other).Output, "Not paired", "parameters.retention_time");
+    }
+
+    [Fact]
+    public void A_new_variant_must_be_compared_for_a_strict_pass()
+    {
+        const string Versions = "protocols=['v2',{'name':'lax','of':'v2','rules':{'promotion':'v1'}}]";
+        var (before, after) = (Run("v2"), _folder["after"]);
+        Expect(ExitCode.Done, "run", Config("v2"), "--set", Versions, "--out", after, "--no-report");
+        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", before, after, "--strict").Errors, "has lax", "v2 lax --strict");
+        var (printed, _) = Expect(ExitCode.Unequal, "diff", before, after, "v2", "lax", "--strict");
+        Assert.DoesNotContain("Not compared", printed, StringComparison.Ordinal);
     }
 
     private static string RunExample(string printed, string kind)

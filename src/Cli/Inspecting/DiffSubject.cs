@@ -8,11 +8,13 @@ namespace WalSweep.Cli;
 /// <summary>The stored results that <c>diff</c> compares: two sweeps, or two versions of one.</summary>
 internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<VersionPair> Versions)
 {
-    public const string NotPaired = "the seed, the weather or the stored rows differ";
+    /// <summary>The versions that have no partner; none if the user named a pair.</summary>
+    public List<ProtocolVersion> LeftOut { get; private init; } = [];
 
     public bool IsOneSweep => ReferenceEquals(Before, After);
 
-    public bool IsPaired => SweepPairs.ArePaired(Before.Config, After.Config);
+    /// <summary>Null if the sweeps are paired.</summary>
+    public string? WhyNotPaired => SweepPairs.FindUnpairingKey(Before.Config, After.Config) is { } key ? $"they differ in {key}" : null;
 
     /// <summary>Whether the words after the source start with a second results folder, even if one of the two is misspelt.</summary>
     public static bool HasSecondFolder(string? source, IReadOnlyList<string> words)
@@ -21,6 +23,7 @@ internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<V
         return words switch
         {
             [var other] when ProtocolVersion.Find(other, Variant.Named) is null => Directory.Exists(source) || Directory.Exists(other),
+            [var other, _, _] when ProtocolVersion.Find(other, Variant.Named) is null => IsResults(source) || IsResults(other),
             [_] or [_, _, _] => IsResults(words[0]),
             _ => false,
         };
@@ -32,6 +35,11 @@ internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<V
     {
         var before = StoredSweep.Look(new(source), streams, stop);
         var after = HasSecondFolder(source, words) ? StoredSweep.Look(new(words[0]), streams, stop) : before;
+        if (words is [var folder, _] && Directory.Exists(folder) && ProtocolVersion.Find(folder, before.Config.Protocols) is null)
+        {
+            throw new UsageException("VERSION: after two folders, name a version of each, or none");
+        }
+
         if (words is [.., var old, var now])
         {
             return new(before, after, [new(VersionIn(before.Config, old), VersionIn(after.Config, now))]);
@@ -45,7 +53,29 @@ internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<V
                 + $"{string.Join(", ", after.Config.Protocols)}. Name the two versions to compare, as in: {example}");
         }
 
-        return new(before, after, versions);
+        var dropped = before.Config.Protocols.Except(versions.Select(pair => pair.Before));
+        var added = after.Config.Protocols.Except(versions.Select(pair => pair.After));
+        return new(before, after, versions) { LeftOut = [.. dropped, .. added] };
+    }
+
+    /// <summary>Refuses an option that needs paired sweeps, if these are not.</summary>
+    public void RequirePaired(string option)
+    {
+        if (WhyNotPaired is { } reason)
+        {
+            throw new UsageException($"{option}: needs the same scenarios in both sweeps, but {reason}");
+        }
+    }
+
+    /// <summary>A new variant is probably the change under test, so a strict comparison must not pass without it.</summary>
+    public void RequireNoNewVariant()
+    {
+        if (LeftOut.Intersect(After.Config.Protocols).FirstOrDefault(version => !Variant.Named.Contains(version)) is { } added)
+        {
+            var older = Before.Config.Protocols.Contains(added.Origin) ? added.Origin : Before.Config.Protocols[^1];
+            var example = CommandText.Of(["diff", Before.Layout.Root, After.Layout.Root, older.Name, added.Name, "--strict"]);
+            throw new UsageException($"--strict: only {After.Layout.Root} has {added}. Name the two versions to compare, as in: {example}");
+        }
     }
 
     /// <summary>What to call the two sides in a table.</summary>

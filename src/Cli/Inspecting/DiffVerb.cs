@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Sweep.Scenarios;
 
 namespace WalSweep.Cli;
 
@@ -17,6 +18,7 @@ internal sealed class DiffVerb : Verb
     public override Command Build(Streams streams)
     {
         var source = ReplayArguments.Source();
+        source.Description = "A results folder, a scripted scenario, or a config with --scenario.";
         var scenario = ReplayArguments.Scenario();
         var versions = new Argument<string[]>("VERSION")
         {
@@ -38,8 +40,8 @@ internal sealed class DiffVerb : Verb
         {
             Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover.",
         };
-        const string Purpose = "Shows which scenarios a change made worse. It compares two versions of one sweep, or two sweeps; name the "
-            + "older first. For one scenario, it shows where the two trials part.";
+        const string Purpose = "Shows which scenarios a change made worse. \"diff DIR OLD NEW\" compares two versions of one sweep, and "
+            + "\"diff BEFORE AFTER\" two sweeps. For one scenario, it shows where the two trials diverge.";
         var command = new Command(Name, Purpose) { source, versions, scenario, csv, strict };
         command.SetAction(result =>
         {
@@ -71,6 +73,12 @@ internal sealed class DiffVerb : Verb
         {
             ScenarioDiff.Show(DiffSubject.Find(source, words, streams, CancellationToken.None), number, streams);
             return;
+        }
+
+        var path = ShippedConfigs.PathOf(source);
+        if (number is null && File.Exists(path) && !ScenarioReader.IsScenario(path))
+        {
+            throw new UsageException($"{source} is a config: run it and name its results folder, or choose one scenario with --scenario");
         }
 
         var subject = ReplayArguments.Find(source, number);

@@ -23,11 +23,7 @@ internal static class ScenarioDiff
     /// <exception cref="UsageException">The sweeps do not share this scenario.</exception>
     public static void Show(DiffSubject subject, string number, Streams streams)
     {
-        if (!subject.IsPaired)
-        {
-            throw new UsageException($"--scenario: needs the same scenarios in both sweeps, but {DiffSubject.NotPaired}");
-        }
-
+        subject.RequirePaired("--scenario");
         var shorter = subject.Before.Config.Count <= subject.After.Config.Count ? subject.Before : subject.After;
         var scenario = ReplayArguments.IndexOf(number, shorter.Layout.Root, shorter.Config);
         if (subject.Versions is not [var pair])

@@ -4,6 +4,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
@@ -16,33 +17,43 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
     /// <exception cref="UsageException">An option needs paired sweeps, and these are not.</exception>
     public int Show(string? csvPath, bool isStrict)
     {
-        if (!subject.IsPaired)
+        if (isStrict)
         {
-            var option = isStrict ? "--strict" : "--csv";
-            return isStrict || csvPath is not null
-                ? throw new UsageException($"{option}: needs the same scenarios in both sweeps, but {DiffSubject.NotPaired}")
-                : ShowUnpaired();
+            subject.RequirePaired("--strict");
+            subject.RequireNoNewVariant();
         }
 
-        var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, CountAndList, streams);
-        if (pairs[0].Scenarios == 0)
+        if (csvPath is not null)
+        {
+            subject.RequirePaired("--csv");
+        }
+
+        if (subject.WhyNotPaired is not null)
+        {
+            return ShowUnpaired();
+        }
+
+        if (!SweepPairs.ShareRows(PartsOf(_before), PartsOf(_after)))
         {
             return SayNothingIsFinished();
         }
 
+        var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, CountAndList, streams);
         streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(Summary));
         streams.Give(Omissions(pairs[0].Scenarios));
         pairs.FindAll(pair => pair.Worse + pair.Better > 0).ForEach(ShowKinds);
         if (!subject.IsOneSweep)
         {
             var scenarios = NumberText.Counted(pairs[0].Scenarios, "scenario");
-            streams.Give(["", $"Paired: the same {scenarios} with the same faults. All differences come from {Causes()}.", .. Changes()]);
+            streams.Give(["", $"Paired: the same {scenarios} with {Faults()}. All differences come from {Causes()}.", .. Changes()]);
         }
 
         pairs.ForEach(pair => ShowTotals(pair.Versions, new(pair.Before, pair.After, pair)));
         var exitCode = CheckFinished();
         return isStrict && SayRegressions(pairs) ? ExitCode.Unequal : exitCode;
     }
+
+    private static StoredParts PartsOf(StoredSweep sweep) => new(sweep.Layout, sweep.Config, sweep.Audit.Finished);
 
     private static string Summary(PairedTrials pair)
     {
@@ -62,7 +73,6 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
     private List<PairedTrials> Count(ChangedScenarioList? list)
     {
-        static StoredParts PartsOf(StoredSweep sweep) => new(sweep.Layout, sweep.Config, sweep.Audit.Finished);
         var before = PartsOf(_before);
         return SweepPairs.Count(before, subject.IsOneSweep ? before : PartsOf(_after), subject.Versions, list, stop);
     }
@@ -77,11 +87,9 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
                 + $"those whose rows are stored{where}.";
         }
 
-        var leftOut = _before.Config.Protocols.Except(subject.Versions.Select(pair => pair.Before))
-            .Union(_after.Config.Protocols.Except(subject.Versions.Select(pair => pair.After))).ToList();
-        if (!subject.IsOneSweep && leftOut.Count > 0)
+        if (subject.LeftOut.Count > 0)
         {
-            yield return $"Not compared: {DisplayText.Listed(leftOut.Select(version => version.Label))}.";
+            yield return $"Not compared: {DisplayText.Listed(subject.LeftOut.Select(version => version.Label))}.";
         }
     }
 
@@ -125,7 +133,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         }
 
         var (before, after) = (CountsOf(_before), CountsOf(_after));
-        streams.Give([$"Not paired: {DiffSubject.NotPaired}. So part of each difference may be due to chance.", .. Changes()]);
+        streams.Give([$"Not paired: {subject.WhyNotPaired}. So part of each difference may be due to chance.", .. Changes()]);
         subject.Versions.ForEach(pair => ShowTotals(pair, new(before(pair.Before), after(pair.After), pairs: null)));
         return CheckFinished();
     }
@@ -144,9 +152,18 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         streams.Give(["", .. streams.Fit(difference.Table(pair.Label, before, after))]);
     }
 
+    private string Faults()
+    {
+        var replicas = VolumeParameters.Replicas;
+        string ReplicasOf(StoredSweep sweep) => ConfigLock.Write(sweep.Config.Specs[replicas], replicas.Unit);
+        return ReplicasOf(_before) == ReplicasOf(_after) ? "the same faults" : "the same weather, which hits other replicas";
+    }
+
     private string Causes()
     {
-        var causes = _before.Config.ModelVersion == _after.Config.ModelVersion ? "the settings" : "the settings and the model";
+        var hasOtherProtocol = subject.Versions.Exists(pair => pair.Before.Rules != pair.After.Rules || !pair.After.IsBuiltIn);
+        var changed = hasOtherProtocol ? "the protocol or the settings" : "the settings";
+        var causes = _before.Config.ModelVersion == _after.Config.ModelVersion ? changed : $"{changed} and the model";
         var isOtherProgram = RunRecord.FirstProgramVersion(_before.Layout) != RunRecord.FirstProgramVersion(_after.Layout);
         return isOtherProgram ? $"{causes}, or from an update of walsweep" : causes;
     }
@@ -164,5 +181,5 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         return ExitCode.Incomplete;
     }
 
-    private int CheckFinished() => new[] { _before, _after }.Distinct().Max(sweep => sweep.CheckFinished("the table covers", streams));
+    private int CheckFinished() => new[] { _before, _after }.Distinct().Max(sweep => sweep.CheckFinished("it has", streams));
 }

@@ -63,7 +63,7 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
             yield return ["clearly sooner in", Percent(pairs.ClearlyLater), Percent(pairs.ClearlySooner), ""];
             if (recovery.Count < first.TrialCount)
             {
-                yield return ["left out of that mean", "", "", Percent(first.TrialCount - recovery.Count)];
+                yield return ["no time to compare", "", "", Percent(first.TrialCount - recovery.Count)];
             }
         }
     }

@@ -26,23 +26,41 @@ internal static class SweepPairs
         return dropped.Count == 1 && added.Count == 1 ? [new(dropped[0], added[0]), .. pairs] : pairs;
     }
 
-    /// <summary>Whether both sweeps have the same faults, and store the rows of the same scenarios.</summary>
-    public static bool ArePaired(SweepConfig first, SweepConfig second) => first.Seed == second.Seed && first.RowsEvery == second.RowsEvery
-        && ParameterSpace.All.Where(definition => definition.Section == ParameterSection.Weather)
-            .All(definition =>
-                ConfigLock.Write(first.Specs[definition], definition.Unit) == ConfigLock.Write(second.Specs[definition], definition.Unit));
+    /// <summary>A key that gives the two sweeps other faults, or rows for other scenarios. Null if they are paired.</summary>
+    public static string? FindUnpairingKey(SweepConfig first, SweepConfig second)
+    {
+        if (first.Seed != second.Seed)
+        {
+            return ConfigKeys.Seed;
+        }
 
-    /// <summary>Compares the scenarios that both have stored. Pass one sweep as both, and its rows are read only once.</summary>
+        // A fault can be a multiple of a setting, and then changes with it.
+        var ofFaults = ParameterSpace.All.Where(definition => definition.Section == ParameterSection.Weather).ToList();
+        for (var index = 0; index < ofFaults.Count; index++)
+        {
+            var definition = ofFaults[index];
+            if (ConfigLock.Write(first.Specs[definition], definition.Unit) != ConfigLock.Write(second.Specs[definition], definition.Unit))
+            {
+                return definition.Path;
+            }
+
+            if (first.Specs[definition] is RelativeSpec multiple && !ofFaults.Contains(multiple.BaseParameter))
+            {
+                ofFaults.Add(multiple.BaseParameter);
+            }
+        }
+
+        return first.RowsEvery == second.RowsEvery ? null : ConfigKeys.Rows;
+    }
+
+    public static bool ShareRows(StoredParts before, StoredParts after) => SharedRanges(before, after).Count > 0;
+
+    /// <summary>The sweeps must <see cref="ShareRows"/>. Pass one sweep as both, and its rows are read only once.</summary>
     public static List<PairedTrials> Count(
         StoredParts before, StoredParts after, List<VersionPair> versions, ChangedScenarioList? list, CancellationToken stop)
     {
         var sums = versions.ConvertAll(pair => new PairedTrials(pair));
         var ranges = SharedRanges(before, after);
-        if (ranges.Count == 0)
-        {
-            return sums;
-        }
-
         var (scanBefore, scanAfter) = (StoredTrials.Open(before), StoredTrials.Open(after));
         List<Worker> workers = [];
         while (workers.Count < Math.Min(InParallel.Threads, _mostThreads))

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 

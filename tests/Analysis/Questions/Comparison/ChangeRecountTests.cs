@@ -66,8 +66,11 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
     private static string[] RunAndCompare(TemporaryFolder folder, int seed)
     {
         var random = new Random(seed);
-        var config = new PlausibleConfigs(seed).Next(count: 1);
-        config["weather"]!["primary_losses"] = 1;
+
+        // Few generated configs lose writes, so every third is the shipped sweep of failovers.
+        var failovers = ConfigLock.Write(ConfigReader.Load(Golden.PathOf("configs/failover.json")));
+        var config = seed % 3 == 0 ? JsonNode.Parse(failovers)! : new PlausibleConfigs(seed).Next(count: 1);
+        config["seed"] = seed;
         config["rows"] = new JsonObject { ["every"] = 1 + (seed % 3) };
         string[] versions = [seed % 4 < 2 ? "v1" : "v1_5", "v2"];
         foreach (var (index, side) in "ab".Index())

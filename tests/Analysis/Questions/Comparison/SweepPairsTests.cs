@@ -20,7 +20,7 @@ public sealed class SweepPairsTests
             "--set", "parameters.retention_bytes=4GiB");
         var (a, b) = (new ResultsLayout(folder["a"]), new ResultsLayout(folder["b"]));
         var (first, second) = (SweepFolder.ReadLocked(a)!, SweepFolder.ReadLocked(b)!);
-        Assert.True(SweepPairs.ArePaired(first, second));
+        Assert.Null(SweepPairs.FindUnpairingKey(first, second));
         var versions = SweepPairs.VersionsOf(first, second);
         Assert.Equal([new(ProtocolVersion.V15, ProtocolVersion.V15), new(ProtocolVersion.V2, ProtocolVersion.V2)], versions);
         var pairs = SweepPairs.Count(
@@ -60,8 +60,8 @@ public sealed class SweepPairsTests
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Stormy(folder, 100);
         string[] parts = change.Split('=');
-        Assert.Equal(arePaired, SweepPairs.ArePaired(
-            ConfigReader.Load(config), ConfigReader.LoadChanged(config, [new ConfigChange("--set", parts[0], parts[1])])));
+        Assert.Equal(arePaired, SweepPairs.FindUnpairingKey(
+            ConfigReader.Load(config), ConfigReader.LoadChanged(config, [new ConfigChange("--set", parts[0], parts[1])])) is null);
     }
 
     /// <summary>The recovery times of a version, in the order of scenarios.</summary>
