@@ -26,7 +26,8 @@ public sealed class PublishedClaimsTests
             mix => mix.Run(V2With(Change.KeepMoreWal))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
         ("If the primary holds a copy's WAL, V2 leaves more replicas unrecovered than V1.5",
             mix => mix.Held.Run(ProtocolVersion.V2)[Measure.NotRecovered] > mix.Held.Run(ProtocolVersion.V15)[Measure.NotRecovered]),
-        ("V2 recommended keeps all five promises", mix => mix.Search(ProtocolVersion.V2Recommended).KeepsAll),
+        ("V2 keeps all five promises with the first three choices",
+            mix => mix.Search(V2With(FourChoices.Stream, FourChoices.Beside, FourChoices.Establish)).KeepsAll),
     ];
 
     [Fact]
