@@ -19,6 +19,7 @@ public sealed class FailingPrimaryTests
 
         Assert.Equal(1, result[StepMeasures.WritePause] / pausesS[(pausesS.Count - 1) / 2], LogHistogram.RelativeError);
         Assert.Equal(failovers.Count, result.CountOf(StepMeasures.NeverResumes).Trials);
+        Assert.Equal(1, result[StepMeasures.DowntimeInFailover] / pausesS.Average(), tolerance: 1e-6);
         MessageAssert.Names(chart.Caption, "Only scenarios with a failover");
     }
 

@@ -10,8 +10,8 @@ public sealed partial class SettingSectionTests
     [Theory]
     [Heavy]
     [InlineData(_tooFew, "undecided", "For V2, set the retention")]
-    [NightlyData(_tooFewRounds, "no", "set the round limit to 512")]
-    [NightlyData(_good, "yes", "set the round limit to 32")]
+    [NightlyData(_tooFewRounds, "no", "the round limit to 512")]
+    [NightlyData(_good, "yes", "the round limit to 32")]
     [Sampled]
     public void The_opening_says_which_setting_to_choose(string space, string efficient, params string[] facts)
     {

@@ -20,6 +20,9 @@ internal static class StepMeasures
     /// <summary>The same for the time without a primary, in which reads wait too.</summary>
     public static Measure ReadPause { get; } = Measure.Median with { Name = "read_pause_s_median", Heading = "read pause, median" };
 
+    public static Measure DowntimeInFailover { get; } =
+        Measure.WithoutWrites with { InTrial = trial => trial.LosesPrimary && trial.IsSettled ? trial.WithoutWritesS : double.NaN };
+
     /// <summary>A share of the scenarios in which a primary fails.</summary>
     public static Measure NeverResumes { get; } =
         Share("never_resumes", "writes never resume", trial => trial.LosesPrimary ? OneIf(trial.HeldBackAtEnd == 1) : double.NaN) with
@@ -60,7 +63,7 @@ internal static class StepMeasures
         LongStop, Measure.NotRecovered, Measure.WalKept,
     ];
 
-    public static List<Measure> All { get; } = [.. InFile, LongerStop, LeftWithoutPrimary];
+    public static List<Measure> All { get; } = [.. InFile, LongerStop, LeftWithoutPrimary, DowntimeInFailover];
 
     private static Measure Share(string name, string heading, Func<FinishedTrial, double> inTrial) =>
         Measure.NotRecovered with { Name = name, Heading = heading, InTrial = inTrial };

@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Comparison;
 /// <summary>A version before a change, and the same or another version after it.</summary>
 internal sealed record VersionPair(ProtocolVersion Before, ProtocolVersion After)
 {
-    public string Label => Before.Name == After.Name ? After.Label : $"{Before.Label} → {After.Label}";
+    public string Label => Before.Name == After.Name ? Before.Label : $"{Before.Label} → {After.Label}";
 }
 
 /// <summary>Counts how the same scenarios end before and after a change. The counts add up in any order.</summary>

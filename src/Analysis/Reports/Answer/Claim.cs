@@ -272,7 +272,7 @@ internal sealed record Claim(string Headline)
     /// <summary>A sentence of its own has room for the numbers of a price.</summary>
     private static string SentenceOn(ProtocolVersion subject, VersionFlaw flaw)
     {
-        var words = flaw.Price is null ? flaw.Words : VerdictText.Clauses([flaw.Price], "");
+        var words = flaw.Price is null ? flaw.Words : flaw.WithNumbers ?? VerdictText.Clauses([flaw.Price], "");
         return $"{subject.Label} {words}.";
     }
 }

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
@@ -157,10 +158,25 @@ internal sealed class HeadToHead
         foreach (var price in allPrices.Where(IsWorthNaming))
         {
             var isUrgent = price.Weight >= Weight.Large || DependsOnHorizon(price);
-            flaws.Add(new(InWords(price), isUrgent, price));
+            flaws.Add(new(InWords(price), isUrgent, price) { WithNumbers = SayDowntimeInFailovers(price) });
         }
 
         return flaws;
+    }
+
+    /// <summary>Scenarios without a failover dilute the mean downtime. Null for another price, or if failovers do not show it.</summary>
+    private string? SayDowntimeInFailovers(Contrast price)
+    {
+        if (price.Measure != Measure.WithoutWrites || price.Rival.Name != Rival.Name)
+        {
+            return null;
+        }
+
+        var measure = StepMeasures.DowntimeInFailover;
+        var ownS = _findings.FirstTrials.AsSwept(Choice)[measure];
+        var rivalS = _findings.FirstTrials.AsSwept(Rival)[measure];
+        var numbers = $"mean {measure.Text(ownS)} vs {measure.Text(rivalS)}";
+        return ownS > rivalS ? $"{measure.More} than {Rival.Label} in scenarios with a failover ({numbers})" : null;
     }
 
     private bool IsWorthNaming(Contrast price)

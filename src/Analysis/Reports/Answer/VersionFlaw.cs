@@ -18,6 +18,9 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
     /// <summary>Whether the flaw is that the version leaves replicas unrecovered.</summary>
     internal bool IsStranding { get; private init; }
 
+    /// <summary>The words for a sentence of its own, if the price's numbers would mislead.</summary>
+    internal string? WithNumbers { get; init; }
+
     /// <summary>Whether we know the flaw from a longer search than the report's.</summary>
     internal bool IsFromLongerSearch { get; private init; }
 
