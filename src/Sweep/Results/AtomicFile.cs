@@ -99,9 +99,11 @@ public sealed class AtomicFile : IDisposable
     }
 
     /// <summary>Removes the temporary files of dead writers only.</summary>
-    internal static void RemoveTemporaries(string folder)
+    internal static void RemoveTemporaries(string folder, Func<string, bool>? isOwnName = null)
     {
-        foreach (string path in PathText.FilesIn(folder, $"{TemporaryPrefix}*{TemporarySuffix}").Where(Writer.IsGone))
+        var temporaries = PathText.FilesIn(folder, $"{TemporaryPrefix}*{TemporarySuffix}");
+        var own = temporaries.Where(path => isOwnName is null || isOwnName(Path.GetFileName(path)));
+        foreach (string path in own.Where(Writer.IsGone))
         {
             BusyFile.Delete(path);
         }

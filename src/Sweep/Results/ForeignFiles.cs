@@ -5,19 +5,20 @@ using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Sweep.Results;
 
-/// <summary>Keeps a sweep out of a folder with someone else's files, which it could overwrite or delete.</summary>
+/// <summary>Keeps a sweep out of a folder in which it could overwrite, delete or misread someone else's file.</summary>
 internal static class ForeignFiles
 {
-    private const string _runRecordPattern = "????????T??????.???Z-*.json";
-
     /// <summary>A subfolder can be a link to an empty disk, which has this entry.</summary>
     private const string _lostAndFound = "lost+found";
+
+    /// <summary>The names of a report's files depend on the results, so any file of these types is at risk.</summary>
+    private static readonly string[] _reportTypes = [".html", ".csv", ".json", ".svg", ".png", ".pdf"];
 
     /// <summary>Whether a sweep has stored parts here. If so, the subfolders are ours even if the config is lost.</summary>
     public static bool HasParts(ResultsLayout layout) =>
         FolderAudit.FindIdentity(layout) is not null || layout.FindRowFiles().Any(HasOurRows);
 
-    /// <summary>The relative path of the first foreign entry in a folder without a config; null if there is none.</summary>
+    /// <summary>The relative path of the first entry at risk in a folder without a config; null if there is none.</summary>
     public static string? Find(ResultsLayout layout)
     {
         string[] folders = [.. layout.Folders, Path.GetDirectoryName(layout.RowsFolder)!, Path.GetDirectoryName(layout.ReceiptsFolder)!];
@@ -27,30 +28,46 @@ internal static class ForeignFiles
             .SelectMany(folder => Directory.GetFileSystemEntries(folder).Order(StringComparer.Ordinal))
             .Select(path => Path.GetRelativePath(layout.Root, path))
             .Except(ownFolders)
-            .FirstOrDefault(path => !IsAllowed(layout, path));
+            .FirstOrDefault(path => IsAtRisk(layout, path));
     }
 
-    /// <summary>Allows the leftovers of a killed run, and hidden files that a sweep never changes, such as <c>.gitignore</c>.</summary>
-    private static bool IsAllowed(ResultsLayout layout, string relativePath)
+    /// <summary>Whether an entry at the top of a results folder belongs to its sweep.</summary>
+    public static bool IsOwn(ResultsLayout layout, string name) =>
+        layout.Owns(name) || name == Path.GetFileName(layout.ReportFolder) || IsOwnTemporary(layout, name);
+
+    private static bool IsAtRisk(ResultsLayout layout, string relativePath)
     {
         string name = Path.GetFileName(relativePath);
-        bool isInSubfolder = name != relativePath;
-        if (PathText.IsSystemFile(name))
+        bool IsNamedLike(string path) => name.Equals(Path.GetFileName(path), StringComparison.OrdinalIgnoreCase);
+        bool EndsWith(string ending) => name.EndsWith(ending, StringComparison.OrdinalIgnoreCase);
+        bool IsIn(string folder) => Path.GetDirectoryName(relativePath) == Path.GetRelativePath(layout.Root, folder);
+        if (name == relativePath)
         {
-            return true;
+            return IsNamedLike(layout.ManifestPath) || IsNamedLike(layout.ConfigLockPath);
         }
 
-        if (!name.StartsWith(AtomicFile.TemporaryPrefix, StringComparison.Ordinal))
+        if (PathText.IsSystemFile(name) || name == _lostAndFound)
         {
-            return isInSubfolder && (name == _lostAndFound || FileSystemName.MatchesSimpleExpression(_runRecordPattern, name));
+            return false;
         }
 
-        if (name.EndsWith(AtomicFile.TemporarySuffix, StringComparison.OrdinalIgnoreCase))
+        if (name.StartsWith(AtomicFile.TemporaryPrefix, StringComparison.Ordinal))
         {
-            return IsOwnTemporary(layout, name);
+            return EndsWith(AtomicFile.TemporarySuffix) ? !IsOwnTemporary(layout, name) : name == OwnFiles.ListName;
         }
 
-        return !isInSubfolder || name != OwnFiles.ListName;
+        if (IsIn(layout.ReportFolder))
+        {
+            return _reportTypes.Any(EndsWith);
+        }
+
+        if (IsIn(layout.CellsFolder))
+        {
+            return EndsWith(".parquet");
+        }
+
+        // Other tools read everything under rows/ as one table.
+        return IsIn(Path.GetDirectoryName(layout.RowsFolder)!) || IsIn(layout.RowsFolder) || IsIn(layout.ReceiptsFolder);
     }
 
     private static bool IsOwnTemporary(ResultsLayout layout, string name)
@@ -58,7 +75,7 @@ internal static class ForeignFiles
         string[] targets =
         [
             Path.GetFileName(layout.ConfigLockPath), Path.GetFileName(layout.ManifestPath), Path.GetFileName(layout.TimeLimitPath),
-            "part-*.parquet", "part-*.json", "progress.*_*_*", _runRecordPattern,
+            "part-*.parquet", "part-*.json", "progress.*_*_*", RunRecord.FilePattern,
         ];
         bool Matches(string pattern) =>
             FileSystemName.MatchesSimpleExpression($"{AtomicFile.TemporaryPrefix}{pattern}{AtomicFile.TemporarySuffix}", name);

@@ -122,7 +122,7 @@ public sealed record ResultsLayout(string Root)
         return null;
     }
 
-    private bool Owns(string relativePath)
+    internal bool Owns(string relativePath)
     {
         string first = relativePath.Split(Path.DirectorySeparatorChar)[0];
         string[] owned =

@@ -12,6 +12,9 @@ namespace WalSweep.Sweep.Results;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunRecord
 {
+    /// <summary>Tells records from the files that users keep beside them.</summary>
+    internal const string FilePattern = "????????T??????.???Z-*.json";
+
     /// <summary>When it began, in UTC.</summary>
     public required DateTime StartedUtc { get; init; }
 
@@ -64,7 +67,7 @@ public sealed record RunRecord
 
     private static string? ProgramVersionOf(ResultsLayout layout, bool isLast) => StorageException.Guard(layout.RunsFolder, () =>
     {
-        string[] runs = Directory.Exists(layout.RunsFolder) ? [.. PathText.FilesIn(layout.RunsFolder, "*.json")] : [];
+        string[] runs = Directory.Exists(layout.RunsFolder) ? [.. PathText.FilesIn(layout.RunsFolder, FilePattern)] : [];
         string? run = isLast ? runs.Max(StringComparer.Ordinal) : runs.Min(StringComparer.Ordinal);
         try
         {

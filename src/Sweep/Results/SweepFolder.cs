@@ -39,7 +39,7 @@ public sealed class SweepFolder : IDisposable
     /// note and a larger count.
     /// </summary>
     /// <exception cref="OtherSweepException">It contains another sweep.</exception>
-    /// <exception cref="ResultsFolderException">It is not a folder, has unrelated files, is not writable, or is in use.</exception>
+    /// <exception cref="ResultsFolderException">It is not a folder, has files in the way, is not writable, or is in use.</exception>
     /// <exception cref="ConfigException">Its copy of the config is damaged.</exception>
     public static SweepFolder Open(string root, SweepConfig config)
     {
@@ -126,17 +126,39 @@ public sealed class SweepFolder : IDisposable
             : config;
     }
 
-    /// <summary>Renames <c>results/quickstart</c> to <c>results/quickstart-1</c>, or the next free number.</summary>
+    /// <summary>Moves <c>results/quickstart</c> to <c>results/quickstart-1</c>, or the next free number. Users' files stay.</summary>
     /// <returns>The new path.</returns>
     internal static string SetAside(string root) => GuardUse(root, () =>
     {
-        FolderLock.Take(new ResultsLayout(root)).Undo();
+        var layout = new ResultsLayout(root);
+        FolderLock.Take(layout).Undo();
         string path = Path.TrimEndingDirectorySeparator(root);
         string aside = Enumerable.Range(1, int.MaxValue).Select(number => string.Create(CultureInfo.InvariantCulture, $"{path}-{number}"))
             .First(free => !Path.Exists(free));
-        BusyFile.Change(path, () => Directory.Move(path, aside));
+        string[] entries = Directory.GetFileSystemEntries(root);
+        string[] own = Array.FindAll(entries, entry => ForeignFiles.IsOwn(layout, Path.GetFileName(entry)));
+        if (own.Length == entries.Length)
+        {
+            BusyFile.Change(path, () => Directory.Move(path, aside));
+        }
+        else
+        {
+            MoveEntries(layout, own, aside);
+        }
+
         return aside;
     });
+
+    /// <summary>The config moves last, so that what a crash leaves behind is still known as the old sweep.</summary>
+    private static void MoveEntries(ResultsLayout layout, string[] entries, string target)
+    {
+        using var taken = FolderLock.Take(layout);
+        FolderFlush.Create(target);
+        foreach (string entry in entries.Except([layout.WriterLockPath]).OrderBy(entry => entry == layout.ConfigLockPath))
+        {
+            BusyFile.Change(entry, () => Directory.Move(entry, Path.Combine(target, Path.GetFileName(entry))));
+        }
+    }
 
     private static SweepConfig? ReadLock(ResultsLayout layout)
     {
@@ -222,7 +244,7 @@ public sealed class SweepFolder : IDisposable
         // Skip cells and report, where another process may be writing: see ReportLock.
         foreach (string folder in Layout.Folders.Where(folder => folder != Layout.CellsFolder && folder != Layout.ReportFolder))
         {
-            AtomicFile.RemoveTemporaries(folder);
+            AtomicFile.RemoveTemporaries(folder, name => folder != Layout.Root || ForeignFiles.IsOwn(Layout, name));
         }
 
         PartSwitch.Recover(Layout, IsShared);
@@ -270,7 +292,7 @@ public sealed class SweepFolder : IDisposable
         }
     }
 
-    /// <summary>A folder without a config may contain only what a sweep has left there.</summary>
+    /// <summary>A folder without a config must contain no file that a sweep would put at risk.</summary>
     private static void CheckContent(ResultsLayout layout, bool isKnown)
     {
         if (isKnown || !Directory.Exists(layout.Root))
@@ -291,7 +313,9 @@ public sealed class SweepFolder : IDisposable
                 $"{layout.Root} has lost its {Path.GetFileName(layout.ConfigLockPath)}. Remove {foreign} too, then run the same config "
                     + $"again: {_partsAreKept}")
             : new ResultsFolderException(
-                FolderProblem.NotEmpty, $"{layout.Root} is not a results folder: it contains \"{foreign}\". Nothing in it was changed.");
+                FolderProblem.NotEmpty,
+                $"{layout.Root} is not a results folder: it contains \"{foreign}\", which a sweep could overwrite, delete or misread. "
+                    + "Nothing in it was changed.");
     }
 
     /// <summary>Rejects a different sweep, unless no part is finished yet.</summary>

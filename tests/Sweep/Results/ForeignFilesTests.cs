@@ -16,14 +16,12 @@ public sealed class ForeignFilesTests : IDisposable
     [InlineData("report/index.html")]
     [InlineData("report/summary.csv", ".lock")]
     [InlineData("report/.files")]
-    [InlineData(".draft.tmp")]
     [InlineData("cells/plane.parquet")]
     [InlineData("runs/.draft.tmp")]
     [InlineData("rows/mine.csv")]
     [InlineData("receipts/shard=00000/part-00000.json")]
     [InlineData("manifest.json")]
     [InlineData("rows/shard=00000/part-00000.parquet")]
-    [InlineData(".manifest.json.backup.tmp")]
     public void Run_shard_and_merge_refuse_a_folder_with_a_foreign_file_and_change_nothing(params string[] files)
     {
         Array.ForEach(files, Write);
@@ -55,12 +53,28 @@ public sealed class ForeignFilesTests : IDisposable
     }
 
     [Fact]
-    public void Files_of_Git_and_the_system_are_allowed_and_kept()
+    public void Files_that_are_not_in_the_way_are_allowed_and_kept()
     {
-        string[] files = [".gitignore", ".git/HEAD", "report/.gitkeep", "report/Thumbs.db", "rows/lost+found/1"];
+        string[] files =
+        [
+            ".gitignore", ".git/HEAD", "report/.gitkeep", "report/Thumbs.db", "rows/lost+found/1", "lost+found/1", "nohup.out",
+            "night.json", ".draft.tmp", ".manifest.json.backup.tmp", "runs/night.log", "runs/night.json", "report/notes.md", "cells/a.sql",
+        ];
         Array.ForEach(files, Write);
         TestCli.Expect(ExitCode.Done, [.. Run, "--no-report"]);
         Assert.All(files, file => Assert.Equal("mine", File.ReadAllText(Path.Combine(Root, file))));
+        Assert.Equal(HostFacts.ProgramVersion, RunRecord.LastProgramVersion(new ResultsLayout(Root)));
+    }
+
+    [Fact]
+    public void Setting_a_sweep_aside_leaves_other_files_in_place()
+    {
+        string[] own = ["config.lock.json", "rows/shard=00000/part-00000.parquet", "report/index.html"];
+        string[] others = ["night.log", "drafts/one.tex"];
+        Array.ForEach([.. own, .. others], Write);
+        string aside = SweepFolder.SetAside(Root);
+        Assert.Equal(own, own.Concat(others).Where(file => File.Exists(Path.Combine(aside, file))));
+        Assert.Equal(others, own.Concat(others).Where(file => File.Exists(Path.Combine(Root, file))));
     }
 
     [Fact]

@@ -82,13 +82,13 @@ public sealed class SweepFolderTests
     }
 
     [Fact]
-    public void A_folder_with_unrelated_files_is_refused_and_left_unchanged()
+    public void A_folder_with_a_file_in_the_way_is_refused_and_left_unchanged()
     {
         using var folder = new TemporaryFolder();
-        File.WriteAllText(folder["thesis.tex"], "");
+        File.WriteAllText(folder["manifest.json"], "");
         var refusal = Assert.Throws<ResultsFolderException>(() => SweepFolder.Open(folder.Path, SmallSweep.Config(Count)));
-        Assert.Contains("contains \"thesis.tex\"", refusal.Message, StringComparison.Ordinal);
-        Assert.Equal([folder["thesis.tex"]], Directory.GetFileSystemEntries(folder.Path));
+        Assert.Contains("contains \"manifest.json\"", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal([folder["manifest.json"]], Directory.GetFileSystemEntries(folder.Path));
     }
 
     [Fact]
