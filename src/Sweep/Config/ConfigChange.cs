@@ -19,6 +19,10 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
     private static readonly string[] _texts =
         [ConfigKeys.Schema, ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Superseded];
 
+    // Objects whose keys are separate settings, unlike those of a distribution.
+    private static readonly string[] _sections =
+        [ConfigKeys.Parameters, ConfigKeys.Weather, ServerSpec.Key, ConfigKeys.Map, $"{ConfigKeys.Map}.{ConfigKeys.At}"];
+
     /// <summary>How a command line spells it.</summary>
     public string[] Arguments => Origin == ProtocolsOption ? [Origin, Value] : ["--set", $"{Path}={Value}"];
 
@@ -43,9 +47,15 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
             root.Remove(ConfigKeys.Superseded);
         }
 
+        var sections = last.Where(change => _sections.Contains(change.Path)).Select(change => (change, change.KeysIn(root))).ToList();
         foreach (var change in last)
         {
             change.Apply(root, errors);
+        }
+
+        foreach (var (change, keysBefore) in sections)
+        {
+            change.WarnOfDropped(keysBefore, change.KeysIn(root), errors);
         }
 
         if (root.Find(ConfigKeys.Name) is { Kind: JsonKind.Text } name && FieldRules.IsName(name.Text)
@@ -74,6 +84,22 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
         if ((Origin == ProtocolsOption ? ChooseVersions(root.Find(Path)?.Items ?? [], errors) : Read(errors)) is { } value)
         {
             Put(parent, keys[^1], value);
+        }
+    }
+
+    private string[] KeysIn(LocatedValue root)
+    {
+        var section = Path.Split('.').Aggregate<string, LocatedValue?>(root, (parent, key) => parent?.Find(key));
+        return section is null ? [] : [.. section.Members.Select(member => member.Key)];
+    }
+
+    private void WarnOfDropped(string[] keysBefore, string[] keysAfter, ErrorList errors)
+    {
+        string dropped = string.Join(", ", keysBefore.Except(keysAfter));
+        if (dropped.Length > 0)
+        {
+            string dotted = $"--set {Path}.{keysAfter.FirstOrDefault("KEY")}=VALUE";
+            errors.Warnings.Add(new(Place, Path, $"this replaces the whole section and drops {dropped}. To change one key, use {dotted}"));
         }
     }
 

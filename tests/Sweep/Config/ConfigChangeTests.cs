@@ -38,6 +38,17 @@ public sealed class ConfigChangeTests
         Assert.Equal(name, Load(changes).Name);
 
     [Fact]
+    public void Replacing_a_section_warns_of_the_dropped_keys() => MessageAssert.Fits(
+        "--set: parameters: …drops catchup_rate, retention_bytes. …--set parameters.replicas=VALUE",
+        Assert.Single(Load("parameters={'replicas':2}").Warnings).ToString());
+
+    [Theory]
+    [InlineData("weather={'outage':'5s'}")]
+    [InlineData("parameters.catchup_rate={'choice':['50k/s','90k/s']}")]
+    [InlineData("parameters={'catchup_rate':'50k/s'}", "parameters.retention_bytes=1GiB")]
+    public void An_override_that_drops_no_setting_gives_no_warning(params string[] changes) => Assert.Empty(Load(changes).Warnings);
+
+    [Fact]
     public void Long_sweep_names_are_truncated_and_stay_distinct()
     {
         string[] names =
