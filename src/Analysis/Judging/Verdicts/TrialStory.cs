@@ -62,7 +62,7 @@ internal static class TrialStory
         return story;
     }
 
-    /// <summary>The outcome in a word or two, for a table. "Caught up" would hide a loss or a failover.</summary>
+    /// <summary>The outcome in a word or two, for a table. "Caught up" would hide a loss, a failover or a rebuild.</summary>
     internal static string Outcome(TrialRow row)
     {
         if (row[RowColumns.LostEntries] > 0)
@@ -75,11 +75,19 @@ internal static class TrialStory
             return "two primaries";
         }
 
-        return WayOf(row) == _failedOver ? _failedOver : Fates.Label(Fates.Of(row));
+        if (WayOf(row) == _failedOver)
+        {
+            return _failedOver;
+        }
+
+        return AlsoRebuilt(row) ? "caught up and rebuilt" : Fates.Label(Fates.Of(row));
     }
 
     /// <summary>Whether the reason is <c>recovered</c> although the trial did not recover: a reason is about the first recovery.</summary>
     internal static bool FailedLater(TrialRow row) => Fates.Of(row) == Fate.NotRecovered && ReasonOf(row) == Cause.Recovered;
+
+    /// <summary>A row's fate is that of the first recovery, so it misses a rebuild after another outage or of another replica.</summary>
+    private static bool AlsoRebuilt(TrialRow row) => Fates.Of(row) == Fate.CaughtUp && row[RowColumns.Rebuilds] > 0;
 
     /// <summary>Such as "V1 and V1.5 lost 3 acknowledged writes". Versions with the same count share a clause.</summary>
     private static List<string> HarmClauses(IReadOnlyList<(string Label, TrialRow Row)> trials, RowColumn column, string verb, string noun)
@@ -146,7 +154,7 @@ internal static class TrialStory
 
         if (fate == Fate.CaughtUp)
         {
-            return WhatDelayedCatchup(row);
+            return AlsoRebuilt(row) ? ", but rebuilt a replica in another recovery" : WhatDelayedCatchup(row);
         }
 
         // A row's reason is about the first recovery, so it does not explain a later failure.

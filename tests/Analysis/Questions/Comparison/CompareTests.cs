@@ -45,6 +45,26 @@ public sealed class CompareTests
     }
 
     [Fact]
+    public void A_rebuild_after_a_catch_up_is_in_the_first_line_and_the_outcome()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["twice.json"], """
+            {
+              "title": "Two outages", "durability": "best_effort", "protocols": ["v2"],
+              "parameters": { "replicas": 1, "write_rate": "2MB/s", "retention_bytes": "64MiB" },
+              "timeline": [
+                { "time": "2s", "fault": "link_down", "node": 1 }, { "time": "9s", "fault": "link_up", "node": 1 },
+                { "time": "60s", "fault": "link_down", "node": 1 }, { "time": "900s", "fault": "link_up", "node": 1 }
+              ],
+              "expect": { "v2": { "path": "catchup", "rebuilds": 1 } }
+            }
+            """);
+        string output = Expect(ExitCode.Done, "compare", folder["twice.json"]).Output;
+        MessageAssert.Fits("V2 caught up in …, but rebuilt a replica in another recovery.", output.Split('\n')[1]);
+        Assert.Matches("Outcome +caught up and rebuilt", output);
+    }
+
+    [Fact]
     public void An_expectation_that_fails_is_named_and_gives_exit_code_4()
     {
         using var folder = new TemporaryFolder();
