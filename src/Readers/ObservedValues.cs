@@ -51,6 +51,9 @@ internal sealed record ObservedValues(
 
     public IReadOnlyList<Alternative> Rivals { get; init; } = [];
 
+    /// <summary>The host and the times of each value; empty if the log has none.</summary>
+    public IReadOnlyList<Period> Periods { get; init; } = [];
+
     /// <summary>Where the value at an index comes from, such as "line 7" or "lines 7 to 9"; null if unknown.</summary>
     public Func<int, string?> LinesOf { get; init; } = _ => null;
 }

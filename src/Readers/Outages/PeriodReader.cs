@@ -285,6 +285,7 @@ internal sealed class PeriodReader
         return new(outages.ConvertAll(outage => outage.LengthS), _columns.Name, choice, notes, [.. first])
         {
             Rivals = [.. rows.Rivals, .. _columns.Rivals, .. _repairs.RivalsAmong(_periods.Count), .. _cells.RivalsFor(outages), .. hosts],
+            Periods = outages,
             LinesOf = index => outages[index].LinesText,
         };
     }

@@ -91,6 +91,7 @@ internal sealed class SeriesReader
         return new ObservedValues(outages.ConvertAll(outage => outage.LengthS), Name, choice, notes, [.. first])
         {
             Rivals = [.. changes, .. RivalsOn(found, choice), .. _rivals, .. outages.Count < found.Outages.Count ? _hosts.EachSource : []],
+            Periods = outages,
             LinesOf = index => outages[index].LinesText,
         };
     }

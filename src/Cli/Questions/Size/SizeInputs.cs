@@ -169,8 +169,11 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         }
 
         var trials = new OutageTrials(request.Cluster);
-        var answer = About(trials, trials.Size(new(outageS)).Bytes, trials.WriteBytesPerS * outageS);
-        return new($"{answer.Text} for {outages}", answer.Numbers[0], tooLong);
+        Answer For(double lengthS) => About(trials, trials.Size(new(lengthS)).Bytes, trials.WriteBytesPerS * lengthS);
+
+        // Readings are compared by the outages themselves, but an offer shows the size that its command gives.
+        var withBacklogS = DecidingS(request, log with { Values = new CarriedBacklog(trials).LengthsOf(log) });
+        return new($"{For(withBacklogS).Text} for {outages}", For(outageS).Numbers[0], tooLong);
     }
 
     /// <summary>Null if the history is too short, or its rates are out of range.</summary>

@@ -133,7 +133,7 @@ internal sealed class SizeVerb : Verb
             return;
         }
 
-        var outagesS = log?.Values ?? [request.OutageS];
+        var outagesS = log is null ? [request.OutageS] : new CarriedBacklog(trials).LengthsOf(log);
         var outages = Interruption.Run(stop => SizedOutages.Of(trials, outagesS, request.Threads, stop));
         var steadyLog = log is not null && trials.Cluster.History is null
             ? new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!))
@@ -150,7 +150,7 @@ internal sealed class SizeVerb : Verb
             SizingJson.AddAdvice(json, advice, answer.Deciding);
         }
 
-        NameDecidingLines(inputs, answer.Deciding, trials, streams);
+        NameDecidingLines(inputs, outagesS, answer.Deciding, trials, streams);
         var clusterAnswer = new ClusterAnswer(advice, answer, today) { Understood = inputs.Understood };
         Give(request, clusterAnswer, json, streams);
         if (request.SavePath is not null && answer.Deciding is not null && clusterAnswer.Finding == SizeFinding.CopyIsFaster)
@@ -243,12 +243,16 @@ internal sealed class SizeVerb : Verb
         lines.Concat(inputs.Warnings).ToList().ForEach(streams.Say);
     }
 
-    private static void NameDecidingLines(SizeInputs inputs, SizedOutage? deciding, OutageTrials trials, Streams streams)
+    private static void NameDecidingLines(
+        SizeInputs inputs, List<double> outagesS, SizedOutage? deciding, OutageTrials trials, Streams streams)
     {
-        if (deciding is { } logged && inputs.Log?.Values.IndexOf(logged.LengthS) is >= 0 and var index
-            && inputs.Log.LinesOf(index) is { } lines)
+        if (deciding is { } logged && outagesS.IndexOf(logged.LengthS) is >= 0 and var index && inputs.Log?.LinesOf(index) is { } lines)
         {
-            streams.Say($"The outage of {SizeText.Duration(logged.LengthS)} in {lines} decides the size.");
+            var ownS = inputs.Log.Values[index];
+            var carried = logged.LengthS > ownS
+                ? $" It begins before the previous catch-up ends, so it counts as {SizeText.Duration(logged.LengthS)}."
+                : "";
+            streams.Say($"The outage of {SizeText.Duration(ownS)} in {lines} decides the size.{carried}");
         }
 
         if (inputs.History is { } history)
