@@ -15,12 +15,16 @@ internal sealed class RowRemarks(LogTable table)
     public IEnumerable<string> Notes =>
         _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{SubjectOf(pair.Value)} left out: {pair.Key}.")
             .Concat(_mended.Select(pair => $"{SubjectOf(pair.Value)} read without {pair.Key}."))
-            .Concat(UnreadWarnings);
+            .Concat(UnreadWarnings).Concat(UnreadLineWarnings);
 
     public long LeftOut { get; private set; }
 
     private IEnumerable<string> UnreadWarnings =>
         table.Unread.Names.Count == 0 ? [] : [$"Warning: these {table.Unread.Kind} were not read: {QuotedText.OfAll(table.Unread.Names)}."];
+
+    private IEnumerable<string> UnreadLineWarnings => table.UnreadLines is [var first, .., var last]
+        ? [$"Warning: lines {first} to {last} were not read, because they have other columns. To read them, put them in their own file."]
+        : [];
 
     public string Account(long used) => (used, LeftOut) switch
     {

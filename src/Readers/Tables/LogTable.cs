@@ -46,6 +46,9 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>The parts of the file that hold data, but are not offered as its table. The kind is a plural noun.</summary>
     public (string Kind, IReadOnlyList<string> Names) Unread { get; init; } = ("", []);
 
+    /// <inheritdoc cref="TableHead.UnreadLines"/>
+    public IReadOnlyList<int> UnreadLines => Head.UnreadLines;
+
     public ColumnChoice Choice { get; set; } = new();
 
     protected TableHead Head { get; } = head;

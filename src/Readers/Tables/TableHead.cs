@@ -7,6 +7,12 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
 
     private const int _mostTitleRows = 50;
 
+    /// <summary>One row that looks like data may be a title with a date.</summary>
+    private const int _leastEarlierRows = 2;
+
+    /// <summary>The lines above the table that look like its data, but are not read.</summary>
+    public IReadOnlyList<int> UnreadLines { get; init; } = [];
+
     /// <summary>Finds the header, preferably one with the given names, among a file's first rows (at least one).</summary>
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
@@ -26,7 +32,8 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var (headerLine, cells) = header < 0 ? (0, []) : rows[header];
         var first = header < 0 ? Math.Max(0, rows.FindIndex(row => row.Cells.Length == width)) : header + 1;
         var dataLine = first < rows.Count ? rows[first].LineNumber : int.MaxValue;
-        return new(cells, headerLine, dataLine, Math.Max(width, cells.Length), [.. rows.Skip(first).Select(row => row.Cells)]);
+        TableHead head = new(cells, headerLine, dataLine, Math.Max(width, cells.Length), [.. rows.Skip(first).Select(row => row.Cells)]);
+        return head.WithEarlierRows(rows);
     }
 
     /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>
@@ -36,6 +43,42 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var wanted = names.Where(name => !LogTable.IsNumber(name, out var number) || number > width).ToList();
         return wanted.Count == 0 ? -1
             : rows.Take(_mostTitleRows).ToList().FindIndex(row => wanted.TrueForAll(name => LogTable.Find(row.Cells, name) != -1));
+    }
+
+    private static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
+
+    /// <summary>Whether a row has the same kind of value where the other has its first, and more after it.</summary>
+    private static bool IsLike(string[] cells, string[] data)
+    {
+        var column = Array.FindIndex(data, IsValue);
+        return cells.Skip(column + 1).Any(IsValue) && CellText.KindOf(cells[column]) == CellText.KindOf(data[column]);
+    }
+
+    /// <summary>A logger may append a recording with more or fewer columns. If the names agree, all recordings are one table.</summary>
+    private TableHead WithEarlierRows(List<(int LineNumber, string[] Cells)> rows)
+    {
+        if (Rows.FirstOrDefault(cells => cells.Any(IsValue)) is not { } usual)
+        {
+            return this;
+        }
+
+        var earlier = rows.FindAll(row => row.LineNumber < DataLine && row.LineNumber != HeaderLine && IsLike(row.Cells, usual));
+        if (earlier.Count < _leastEarlierRows)
+        {
+            return this;
+        }
+
+        var headers = rows.Zip(rows.Skip(1)).Where(pair => !pair.First.Cells.Any(IsValue) && IsLike(pair.Second.Cells, usual))
+            .Select(pair => pair.First).ToList();
+        var widest = headers.Select(header => header.Cells).MaxBy(cells => cells.Length) ?? [];
+        var areAlike = headers.Count > 1 && headers.TrueForAll(header => widest.AsSpan().StartsWith(header.Cells));
+        if (!areAlike || headers[0].LineNumber > earlier[0].LineNumber)
+        {
+            return this with { UnreadLines = earlier.ConvertAll(row => row.LineNumber) };
+        }
+
+        var data = rows.Select(row => row.Cells).Where(cells => IsLike(cells, usual));
+        return new(widest, headers[0].LineNumber, earlier[0].LineNumber, widest.Length, [.. data]);
     }
 
     /// <summary>Titles above the header have fewer cells, or more empty ones. −1 if data come first.</summary>
