@@ -29,6 +29,13 @@ public sealed class RecordingTests : IDisposable
         Assert.Contains("Warning: lines 3 to 12 were not read", reply.Errors, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Names_of_groups_are_not_the_header()
+    {
+        var table = Table("time,read,writ", 20, row => $"{At(10 * row)},{700 + row},{9_000_000 + (row % 7)}");
+        AssertGives(549e6, _files.Writes($"{_title}system,dsk/sda,\n{table}", "--outage 60s"));
+    }
+
     private static string Later() =>
         _title + Table("time,read,writ,usr", 80, row => $"{At(600 + (10 * row))},{800 + row},{1_000_000 + (row % 7)},2.5");
 }

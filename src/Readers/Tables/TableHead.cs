@@ -81,6 +81,10 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         return new(widest, headers[0].LineNumber, earlier[0].LineNumber, widest.Length, [.. data]);
     }
 
+    /// <summary>The name of a group of columns is followed by empty cells, and the row below names every column.</summary>
+    private static bool NamesGroupsOf(string[] above, string[] cells) => above.SkipWhile(cell => cell.Length == 0).Contains("")
+        && Array.TrueForAll(cells, cell => !CellText.IsMissing(cell) && char.IsLetter(cell[0]));
+
     /// <summary>Titles above the header have fewer cells, or more empty ones. −1 if data come first.</summary>
     private static int FindHeader(List<(int LineNumber, string[] Cells)> rows, int width)
     {
@@ -102,7 +106,8 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
             // A title in a narrow table is a single cell, so the last name before the data is the header. "<1m" and "n/a" are not names.
             var name = Array.Find(cells, cell => cell.Length > 0)!;
             var followsTitle = header >= 0 && Filled(rows[header].Cells) == 1 && char.IsLetter(name[0]) && !CellText.IsMissing(name);
-            header = header < 0 || followsTitle ? index : header;
+            var followsGroups = header >= 0 && header == index - 1 && NamesGroupsOf(rows[header].Cells, cells);
+            header = header < 0 || followsTitle || followsGroups ? index : header;
         }
 
         return header;
