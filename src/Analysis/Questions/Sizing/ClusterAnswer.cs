@@ -50,6 +50,10 @@ internal sealed class ClusterAnswer
             Decision = Decision?.LoweredNoFurtherThan(advice.Unit.RoundUp(Copy.RetentionBytes ?? 0), RoomBytes);
             Faster = outages is null ? null : FasterCopy.Find(advice, Copy, outages);
         }
+        else if (outages?.Deciding is { } deciding && Decision?.Action is SizeAction.Raise or SizeAction.NoSize)
+        {
+            Faster = FasterCopy.FindForSystem(advice, deciding);
+        }
 
         ForSystem = advice.System is { } system
             ? new(advice, system, Decision, outages, today) { RoomBytes = Disk?.RoomBytes, Slots = Slots }
@@ -93,7 +97,10 @@ internal sealed class ClusterAnswer
     private bool CopyNeedsMore => Copy?.NeedsMoreThan(Decision) == true;
 
     /// <summary>Whether the opening puts the outage's size second. Its details, such as other settings, then stay on that line.</summary>
-    private bool OpeningHasDetails => _hasDetails && Finding is SizeFinding.CopyIsFaster or SizeFinding.CopyNeedsMore;
+    private bool OpeningHasDetails => _hasDetails && (AdvisesCopy || Finding == SizeFinding.CopyNeedsMore);
+
+    /// <summary>For a real server, a faster copy is only pointed out, and the lines to paste still avoid it.</summary>
+    private bool AdvisesCopy => Finding == SizeFinding.CopyIsFaster && ForSystem is null;
 
     private string Today => ForSystem?.Today ?? $"today's {_today?.Text}";
 
@@ -128,7 +135,7 @@ internal sealed class ClusterAnswer
         assumed[^1] += Disk?.Assumption;
 
         // A second setting adds its own lines. After a faster copy, the rest is only about the slower way.
-        var mostLines = Finding == SizeFinding.CopyIsFaster ? _shortLines : _mostLines + (Slots is null ? 0 : 2);
+        var mostLines = AdvisesCopy ? _shortLines : _mostLines + (Slots is null ? 0 : 2);
         while (actions.Count + prose.Count + assumed.Length > mostLines)
         {
             // Nothing is left out: the two shortest neighbours share a line.
@@ -139,6 +146,11 @@ internal sealed class ClusterAnswer
 
         var count = actions.Count + prose.Count + assumed.Length;
         string[] gap = count == mostLines || (count == _shortLines && ForSystem is null) ? [] : [""];
+        if (ForSystem is not null && Faster is not null)
+        {
+            actions.Insert(0, $"{Faster.Times(Advice)} You need the size below only to avoid the copy.");
+        }
+
         return [.. actions, .. prose, .. gap, .. assumed];
     }
 
@@ -168,7 +180,7 @@ internal sealed class ClusterAnswer
         var details = OpeningHasDetails ? $" {_sentences[0]}" : "";
         switch (Finding)
         {
-            case SizeFinding.CopyIsFaster:
+            case SizeFinding.CopyIsFaster when AdvisesCopy:
                 var forCopy = Faster!.Lines(Advice, Copy!, _today);
                 return OpeningHasDetails ? [.. forCopy, ActionToAvoidCopy(Decision!) + details] : forCopy;
             case SizeFinding.CopyNeedsMore:

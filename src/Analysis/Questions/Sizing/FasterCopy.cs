@@ -47,12 +47,30 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         return new(caughtUp, recoveryS, bestBytes, KeepsToday: recoveryTodayS is not null);
     }
 
+    /// <summary>After a copy, a real server replays what was written meanwhile, as after an outage of that length.</summary>
+    public static FasterCopy? FindForSystem(ClusterAdvice advice, SizedOutage caughtUp)
+    {
+        if (advice.Trials.Cluster.VolumeSize is null || advice.Copy is not { } copy)
+        {
+            return null;
+        }
+
+        var afterCopy = advice.Worst(copy.TimeS);
+        var recoveryS = copy.TimeS + afterCopy.CatchUpS;
+        var isFaster = double.IsFinite(afterCopy.Bytes) && IsMuchFaster(recoveryS, caughtUp);
+        return isFaster ? new(caughtUp, recoveryS, afterCopy.Bytes, KeepsToday: false) : null;
+    }
+
+    public string Times(ClusterAdvice advice)
+    {
+        var guess = advice.Trials.Cluster.RebuildRate is null ? ", if the guess of --rebuild-rate is right" : "";
+        return $"A copy is faster than a catch-up{guess}: after an outage of {SizeText.Duration(Outage.LengthS)}, "
+            + $"the replica is back in {SizeText.Duration(RecoveryS)} instead of {SizeText.Duration(Outage.CatchUpS)}.";
+    }
+
     /// <summary>The two times, and then what to keep.</summary>
     public string[] Lines(ClusterAdvice advice, CopyAdvice copy, KeptToday? today)
     {
-        var guess = advice.Trials.Cluster.RebuildRate is null ? ", if the guess of --rebuild-rate is right" : "";
-        var times = $"A copy is faster than a catch-up{guess}: after an outage of {SizeText.Duration(Outage.LengthS)}, "
-            + $"the replica is back in {SizeText.Duration(RecoveryS)} instead of {SizeText.Duration(Outage.CatchUpS)}.";
         var best = advice.Unit.Text(BestBytes);
         var keep = today switch
         {
@@ -63,7 +81,7 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         };
         var deviceBytes = Math.Max(copy.DeviceBytes, KeepsToday ? 0 : CopyAdvice.DeviceMargin * BestBytes);
         var device = copy.ExceedsDevice(deviceBytes) ? $" The WAL device must hold {advice.Unit.Text(deviceBytes)} for that." : "";
-        return [times, keep + device];
+        return [Times(advice), keep + device];
     }
 
     private static SizedOutage? WithManyRounds(OutageTrials trials, SizedOutage? uncovered) => uncovered is { } outage
@@ -75,7 +93,9 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
     {
         var copied = trials.Run(caughtUp, retentionBytes);
         var recoveryS = copied.WorstRecoveryS;
-        var isMuchFaster = caughtUp.CatchUpS >= Math.Max(_leastTimesFaster * recoveryS, recoveryS + _leastSavedS);
-        return copied is { Ended: Ending.Completed, Rebuilds: 1 } && isMuchFaster ? recoveryS : null;
+        return copied is { Ended: Ending.Completed, Rebuilds: 1 } && IsMuchFaster(recoveryS, caughtUp) ? recoveryS : null;
     }
+
+    private static bool IsMuchFaster(double recoveryS, SizedOutage caughtUp) =>
+        caughtUp.CatchUpS >= Math.Max(_leastTimesFaster * recoveryS, recoveryS + _leastSavedS);
 }
