@@ -7,6 +7,9 @@ internal sealed record NeededSetting(string Name, string Value, string Default)
 {
     /// <summary>The value that it replaces, within a sentence.</summary>
     public string Before { get; init; } = $"default {Default}";
+
+    /// <summary>Whether the user gave the server's value, which then takes the place of the default.</summary>
+    public bool IsKnown { get; init; }
 }
 
 /// <summary>Finds the settings whose defaults would defeat an advised retention.</summary>
@@ -23,7 +26,7 @@ internal static class OtherLimits
             ? [.. OfBuffer(system, retentionBytes, outage.CatchUpS, copy), .. OfTime(system, outage.LengthS + trials.ReconnectS)]
             : [.. OfConfig(trials, outage, retentionBytes, copy?.Bytes ?? 0, isDecimal, today)];
 
-    /// <summary>The limit on a replica's output buffer, if its default would end the catch-up or the copy.</summary>
+    /// <summary>The limit on a replica's output buffer, if it would end the catch-up or the copy.</summary>
     public static IEnumerable<NeededSetting> OfBuffer(
         SystemProfile system, double retentionBytes, double catchUpS, (double Bytes, double TimeS)? copy)
     {
@@ -38,10 +41,11 @@ internal static class OtherLimits
             || copyBytes > limit.HardBytes || (copyBytes > limit.SoftBytes && copyS > limit.SoftS))
         {
             var hardBytes = Math.Max(limit.HardBytes, Math.Max(2 * retentionBytes, copyBytes));
-            yield return new(
-                limit.Setting,
-                $"{system.ValueFor(hardBytes)} 0 0",
-                $"{system.ValueFor(limit.HardBytes)}, or {system.ValueFor(limit.SoftBytes)} for {SizeText.Duration(limit.SoftS)}");
+            var value = $"{(double.IsFinite(hardBytes) ? system.ValueFor(hardBytes) : "0")} 0 0";
+            var before = limit.Today
+                ?? $"{system.ValueFor(limit.HardBytes)}, or {system.ValueFor(limit.SoftBytes)} for {SizeText.Duration(limit.SoftS)}";
+            var setting = new NeededSetting(limit.Setting, value, before);
+            yield return limit.Today is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }
     }
 

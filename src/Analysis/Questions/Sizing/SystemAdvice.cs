@@ -122,7 +122,12 @@ internal sealed class SystemAdvice(
                 + $"If you set a limit, raise maxmemory by {system.ValueFor(more)}, or keys may be evicted and writes refused.";
         }
 
-        if (OtherSettings is [_, ..] settings)
+        foreach (var known in OtherSettings.Where(setting => setting.IsKnown))
+        {
+            yield return $"Your {known.Name} ({known.Default}) is too low.";
+        }
+
+        if (OtherSettings.FindAll(setting => !setting.IsKnown) is [_, ..] settings)
         {
             var each = settings.Select(setting => $"The default of {setting.Name} ({setting.Default}) is too low. ");
             yield return $"{string.Concat(each)}Skip {(settings.Count == 1 ? "that line" : "either line")} if yours is higher already.";
@@ -135,13 +140,14 @@ internal sealed class SystemAdvice(
         if (advice.Copy is var (bytes, timeS))
         {
             var copy = $"A copy of the volume takes {SizeText.Duration(timeS)}, and {advice.CopySize(bytes)} is written meanwhile.";
+            var whose = system.BufferLimit?.Today is null ? "the default" : "your";
             yield return system.Store switch
             {
                 LogStore.Segments => $"{copy} pg_basebackup streams that itself. {NewStandby(bytes / advice.Trials.ReplayBytesPerS)}",
                 LogStore.Memory => $"{copy} That waits in memory beyond maxmemory, "
                     + (OtherLimits.OfBuffer(system, 0, 0, advice.Copy).Any()
                         ? $"and the copy starts over if it exceeds {system.BufferLimit!.Setting}."
-                        : $"within the default {system.BufferLimit!.Setting}."),
+                        : $"within {whose} {system.BufferLimit!.Setting}."),
                 _ => $"{copy} The joining node queues that, so it needs the disk space.",
             };
         }

@@ -18,8 +18,12 @@ internal enum LogStore
     RingFile,
 }
 
-/// <summary>A setting whose default disconnects a replica that is HardBytes behind, or SoftBytes for SoftS seconds.</summary>
-internal sealed record BufferLimit(string Setting, double HardBytes, double SoftBytes, double SoftS);
+/// <summary>A setting that disconnects a replica that is HardBytes behind, or SoftBytes for SoftS seconds.</summary>
+internal sealed record BufferLimit(string Setting, double HardBytes, double SoftBytes, double SoftS)
+{
+    /// <summary>The user's value as typed; null for the default.</summary>
+    public string? Today { get; init; }
+}
 
 /// <summary>
 /// A real server: its behaviour in the model, and its config syntax. Each acts like V1.5 with best effort: it keeps a fixed amount of

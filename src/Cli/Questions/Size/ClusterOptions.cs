@@ -53,11 +53,12 @@ internal sealed partial class ClusterOptions
     /// <exception cref="UsageException">A value is wrong, or the options contradict each other.</exception>
     public ClusterNumbers Read(ParseResult result)
     {
-        var retentions = result.GetValue(Retention) ?? [];
-        var profile = ReadSystem(result) is { } named ? SettingsReader.ServerOf(named, retentions) : null;
+        var (named, retentions) = SettingsReader.TakeBufferLimit(ReadSystem(result), result.GetValue(Retention) ?? []);
+        var profile = named is null ? null : SettingsReader.ServerOf(named, retentions);
         if (retentions.Length > 1 && profile?.SlotSetting is null)
         {
-            throw new UsageException("Give --retention once. Only PostgreSQL 13 and later have a second setting.");
+            throw new UsageException(
+                "Give --retention once. Repeat it only for PostgreSQL's max_slot_wal_keep_size or Redis' client-output-buffer-limit.");
         }
 
         if (result.GetValue(WriteRate) is { } rate && ZeroRate().IsMatch(rate))

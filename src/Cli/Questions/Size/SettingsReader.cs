@@ -8,6 +8,30 @@ namespace WalSweep.Cli;
 /// <summary>Reads <c>--retention</c> for a real server: a bare value, or a line of its config.</summary>
 internal static partial class SettingsReader
 {
+    private const string _bufferSetting = "client-output-buffer-limit";
+
+    /// <summary>The server with the user's limit on a replica's buffer, and the other lines.</summary>
+    public static (SystemProfile? System, string[] Others) TakeBufferLimit(SystemProfile? system, string[] lines)
+    {
+        var given = Array.FindAll(lines, line => Split(line).Name == _bufferSetting);
+        if (system?.BufferLimit is not { } limit || given.Length == 0)
+        {
+            return (system, lines);
+        }
+
+        var parts = ReplicaLimits().Match(Split(given[0]).Value).Groups;
+        if (given.Length > 1 || system.BytesOf(parts["hard"].Value) is not { } hard || system.BytesOf(parts["soft"].Value) is not { } soft)
+        {
+            throw new UsageException(
+                $"--retention: expected one line such as '{limit.Setting} 256mb 64mb 60', found {QuotedText.OfAll(given)}");
+        }
+
+        static double OrNoLimit(double bytes) => bytes == 0 ? double.PositiveInfinity : bytes;
+        var softS = double.Parse(parts["seconds"].Value, CultureInfo.InvariantCulture);
+        var today = new BufferLimit(limit.Setting, OrNoLimit(hard), OrNoLimit(soft), softS) { Today = parts["all"].Value };
+        return (system with { BufferLimit = today }, Array.FindAll(lines, line => line != given[0]));
+    }
+
     /// <summary>The server that the lines are from. Only PostgreSQL 12 and older have wal_keep_segments.</summary>
     public static SystemProfile ServerOf(SystemProfile system, string[] lines) =>
         system.Store == LogStore.Segments && lines.Any(line => Split(line).Name == SystemProfile.SegmentsSetting)
@@ -88,6 +112,9 @@ internal static partial class SettingsReader
 
     [GeneratedRegex(@"^\s*(?<name>[A-Za-z][A-Za-z_.-]*)(\s*[=:]|\s)(?<value>[^#]*)(#.*)?$")]
     private static partial Regex ConfigLine();
+
+    [GeneratedRegex(@"\b(replica|slave)\s+(?<all>(?<hard>\S+)\s+(?<soft>\S+)\s+(?<seconds>[0-9]{1,10}))(\s|$)", RegexOptions.IgnoreCase)]
+    private static partial Regex ReplicaLimits();
 
     [GeneratedRegex("^(?<count>[0-9]{1,10}) ?segments?$", RegexOptions.IgnoreCase)]
     private static partial Regex Segments();

@@ -72,8 +72,9 @@ internal sealed class SizeOptions
             AsJson = result.GetValue(_json),
             Threads = SweepArguments.OrAllProcessors(result.GetValue(_threads)),
         };
-        RequireOneQuestion(
-            request, request.Retention is not null || request.Cluster.DiskBytes is not null || _cluster.AsksAboutRebuild(result));
+        var hasOnlyBufferLimit = request.Cluster is { System.BufferLimit: not null, Settings.Size: null };
+        var hasSize = request.Retention is not null && !hasOnlyBufferLimit;
+        RequireOneQuestion(request, hasSize || request.Cluster.DiskBytes is not null || _cluster.AsksAboutRebuild(result));
         RejectUnusedOptions(result, request);
         return request;
     }

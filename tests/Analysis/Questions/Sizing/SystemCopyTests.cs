@@ -16,4 +16,24 @@ public sealed class SystemCopyTests
         Assert.StartsWith("A copy is faster than a catch-up:", Answer(options, "3GB"), StringComparison.Ordinal);
         Assert.DoesNotContain("A copy is faster", Answer(options, "1TB"), StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("replica 300mb 100mb 30", "replica 954mb 0 0")]
+    [InlineData("replica 4gb 100mb 30", "replica 4096mb 0 0")]
+    [InlineData("replica 0 100mb 30", "replica 0 0 0")]
+    [InlineData("replica 2gb 1gb 30", "within your client-output-buffer-limit")]
+    [InlineData("normal 0 0 0 slave 0 0 0 pubsub 33554432 8388608 60", "within your client-output-buffer-limit")]
+    public void The_buffer_limit_of_today_replaces_the_default(string limit, string expected)
+    {
+        const string Options = "--system redis --write-rate 5MB/s --outage 5s --volume 10GB --rebuild-rate 100MB/s --retention 50mb";
+        var answer = Answer(Options, "--retention", $"client-output-buffer-limit {limit}");
+        Assert.Contains(expected, answer, StringComparison.Ordinal);
+        Assert.DoesNotContain("default", answer, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_incomplete_buffer_limit_is_refused() => Assert.Contains(
+        "expected one line such as",
+        Refusal("--system redis --write-rate 5MB/s --outage 5s --retention", "client-output-buffer-limit replica 1gb"),
+        StringComparison.Ordinal);
 }
