@@ -13,14 +13,24 @@ internal static class Tables
 {
     private const string _save = "--save";
 
+    /// <summary>These only print something, and run no benchmark.</summary>
+    private static readonly string[] _queries = ["--help", "--version", "--info", "--list"];
+
     /// <summary>Runs what BenchmarkDotNet's arguments ask for.</summary>
-    /// <returns>0, or 1 if a benchmark failed; its table is then not saved.</returns>
+    /// <returns>0, or 1 if no benchmark ran or one failed. A failed table is not saved.</returns>
     public static int Run(string[] arguments)
     {
         // Wide enough for the longest name of a version.
         var config = DefaultConfig.Instance.WithSummaryStyle(SummaryStyle.Default.WithMaxParameterColumnWidth(40));
         var summaries = BenchmarkSwitcher.FromAssembly(typeof(Tables).Assembly)
             .Run([.. arguments.Where(argument => argument != _save)], config).ToList();
+        var isQuery = arguments.Any(argument => _queries.Contains(argument.Split('=')[0], StringComparer.OrdinalIgnoreCase));
+        if (!isQuery && summaries.All(summary => summary.Reports.IsEmpty))
+        {
+            Console.Error.WriteLine("No benchmark ran. To see their names, use --list flat.");
+            return 1;
+        }
+
         var isSound = true;
         foreach (var summary in summaries)
         {
