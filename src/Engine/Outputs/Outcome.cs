@@ -20,7 +20,7 @@ public struct Outcome
     /// <summary>Whether every step followed a rule evaluated in time, and the trial ended in a declared state.</summary>
     public bool Explicit;
 
-    /// <summary>Whether the first recovery rebuilt although a catch-up was possible and faster.</summary>
+    /// <summary>Whether the first recovery rebuilt although the missed WAL fitted the retention, and a catch-up was faster.</summary>
     public bool NeedlessRebuild;
 
     /// <summary>Gap of the first replica to leave InSync when it was reachable again, in entries, or NaN.</summary>

@@ -22,14 +22,16 @@ public sealed class InFlightAgreementTests
         Assert.Superset(mustOccur, RequireAgreement(name, firstSeed: 0, wanted: 100));
     }
 
-    /// <summary>Its leaving stops the commits, and so lifts the limit on writes in flight.</summary>
+    /// <summary>Its leaving stops the commits, and so ends the limit on writes in flight. The writes then outrun its replay.</summary>
     [Theory]
-    [InlineData("v2")]
-    [InlineData("v2_recommended")]
-    public void A_replica_that_starts_lagging_is_judged_by_the_rate_before_the_trial(string name)
+    [InlineData("v2_3", 712_026UL)]
+    [InlineData("v2_recommended", 981UL)]
+    public void Both_simulators_judge_a_replica_that_starts_lagging_by_the_offered_rate(string name, ulong seed)
     {
-        var scenario = WithSmallDevice(GridScenarios.Draw(981, ProtocolVersion.V2Recommended), new GridRandom(~981UL));
-        Assert.True(MixAgreementTests.Compare((ProtocolVersion.Find(name)!, scenario)).Outcome?.NeedlessRebuild);
+        var version = ProtocolVersion.Find(name)!;
+        var scenario = WithSmallDevice(GridScenarios.Draw(seed, version), new GridRandom(~seed));
+        var outcome = MixAgreementTests.Compare((version, scenario)).Outcome!.Value;
+        Assert.Equal((RecoveryPath.Rebuild, false), (outcome.Path, outcome.NeedlessRebuild));
     }
 
     /// <summary>Returns what happened in the compared scenarios.</summary>

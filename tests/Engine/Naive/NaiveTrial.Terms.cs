@@ -318,7 +318,6 @@ internal sealed partial class NaiveTrial
         r.StartsOutOfSync = false;
         r.NextRecovery = new Recovery();
         NoteReachableAgain(r.NextRecovery);
-        r.NextRecovery.Admitted = _admittedBeforeTrial;
         if (needsRebuild)
         {
             r.Node.BaseClaims = r.Position;

@@ -10,7 +10,6 @@ internal sealed partial class NaiveTrial
     private readonly IReadOnlyList<Fault> _timeline;
     private readonly long[] _faultTicks;
     private readonly long _start;
-    private readonly double _admittedBeforeTrial;
     private readonly Node[] _nodes;
     private readonly List<Term> _terms = [];
     private readonly HeadHistory _course;
@@ -48,7 +47,6 @@ internal sealed partial class NaiveTrial
         _primary = _nodes[0];
         _limitsInFlight = parameters.Durability != Durability.BestEffort && !parameters.IsUncorrected;
         var admitted = Math.Min(_clientRate, _limitsInFlight ? LimitInFlight(_clientRate, parameters.RoundTrip) : _noLimit);
-        _admittedBeforeTrial = admitted;
         _volume = new Volume(parameters, _start, 0, 0, admitted) { Offered = parameters.WriteRate, Admitted = admitted };
         _terms.Add(new Term(0, 0, _primary, _primary.Content!.CopyUpTo(0), double.NegativeInfinity, _volume));
         _replicas = [.. _nodes.Skip(1).Select(node => new Replica(node) { StreamedFrom = _volume })];

@@ -64,6 +64,22 @@ public class WalDeviceTests
     }
 
     /// <summary>
+    /// Of 1,000 writes per second, 666 fit the device while commits wait for a replica. V1 excludes those that start lagging. With none
+    /// left to wait for, all 1,000 are admitted, so a replay of 800 per second would never end.
+    /// </summary>
+    [Theory]
+    [InlineData(1, 800, true)]
+    [InlineData(2, 800, false)]
+    [InlineData(2, 1200, true)]
+    public void A_rebuild_at_the_start_is_needless_only_if_a_replay_outruns_the_writes(int lagging, double replayPerS, bool isNeedless)
+    {
+        var p = Spike(entries: 2).Parameters with { Replicas = 2, CatchupRatePerS = replayPerS, RebuildTail = RebuildTail.Streamed };
+        Fault[] timeline = [.. Enumerable.Range(1, lagging).Select(node => new Fault(0, FaultKind.StartsLagging, node, 2))];
+        var outcome = new TestScenario(p, timeline).Run(ProtocolVersion.V1);
+        Assert.Equal((RecoveryPath.Rebuild, isNeedless), (outcome.Path, outcome.NeedlessRebuild));
+    }
+
+    /// <summary>
     /// A replaced primary takes writes until its device is full, or until 1,024 are in flight. Each entry that it did not take adds one to
     /// its backlog. Its successor retains too little WAL to fill any of these devices.
     /// </summary>

@@ -132,5 +132,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             NoteRebuildCause(node, excluded ? Cause.DegradedExcluded : Cause.NotRetained);
         }
+
+        JudgeNeedlessAtStart();
     }
 }

@@ -101,21 +101,46 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var backlog = Branchless.Max(0, Math.Floor(head) - replica.Position.Value);
         _s.Outcome.BacklogEntries = backlog;
 
-        // gap/(c − w) < S/b + (L + w·S/b)/(c − w), multiplied out, because a division would decide ties by its
-        // rounding.
-        var copyS = _s.Parameters.CopyBytesAfter(Branchless.Max(0, head - replica.MissesFromLsn))
-            / (TScope.AllRules ? _s.HighestRebuildBytesPerS : _s.Parameters.RebuildRateBytesPerS);
-        var replayedMeanwhile = StreamsBesideCopy
-            ? (replica.CatchupWhenReachable - replica.AdmittedWhenReachable) * copyS
-            : _s.SnapshotLagEntries + (replica.CatchupWhenReachable * copyS);
-        _s.NeedlessIfRebuilt = replica.DiskValid && replica.Position.Value >= replica.PayloadMarkWhenReachable
-            && backlog <= _s.KeepEntries && replica.CatchupWhenReachable > replica.AdmittedWhenReachable && backlog < replayedMeanwhile;
+        var copyS = FastestCopyS(in replica, head);
+        _s.NeedlessIfRebuilt = IsCatchupFaster(in replica, backlog, copyS, replica.AdmittedWhenReachable);
 
         var behind = StreamsBesideCopy ? double.NegativeInfinity : _s.SnapshotLagEntries + (_s.HighestCatchupPerS * copyS);
         _s.Best.Begin(atS, head, replica.Position.Value, CouldCatchUp(in replica, backlog), _s.HighestCatchupPerS, copyS, behind);
         if (atS <= _s.HeadMotion.SinceS)
         {
             FollowBestFrom(atS, replica.AdmittedWhenReachable);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double FastestCopyS(in Replica replica, double head) =>
+        _s.Parameters.CopyBytesAfter(Branchless.Max(0, head - replica.MissesFromLsn))
+        / (TScope.AllRules ? _s.HighestRebuildBytesPerS : _s.Parameters.RebuildRateBytesPerS);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsCatchupFaster(in Replica replica, double backlog, double copyS, double admittedPerS)
+    {
+        // gap/(c − w) < S/b + (L + w·S/b)/(c − w), multiplied out, because a division would decide ties by its
+        // rounding.
+        var replayedMeanwhile = StreamsBesideCopy
+            ? (replica.CatchupWhenReachable - admittedPerS) * copyS
+            : _s.SnapshotLagEntries + (replica.CatchupWhenReachable * copyS);
+        return replica.DiskValid && replica.Position.Value >= replica.PayloadMarkWhenReachable
+            && backlog <= _s.KeepEntries && replica.CatchupWhenReachable > admittedPerS && backlog < replayedMeanwhile;
+    }
+
+    /// <summary>
+    /// If commits no longer wait for the replicas that start out of sync, the limit on writes in flight ends. The first recovery is then
+    /// judged by the offered rate, not by the limited one from before the trial.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void JudgeNeedlessAtStart()
+    {
+        if (WatchesInFlight && !WaitsForReplicas)
+        {
+            ref var first = ref _s.Replicas[_s.FirstReplica];
+            var copyS = FastestCopyS(in first, _s.HeadEntries);
+            _s.NeedlessIfRebuilt = IsCatchupFaster(in first, _s.Outcome.BacklogEntries, copyS, _s.OfferedPerS);
         }
     }
 
