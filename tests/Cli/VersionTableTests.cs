@@ -24,7 +24,7 @@ public sealed class VersionTableTests
         rebuilt by accident                           85 %     4.0 %       0 %
         not recovered                                5.0 %     5.0 %       0 %
         every step by a rule                          10 %      75 %     100 %
-        rebuilt needlessly, with WAL still kept       45 %     0.2 %       0 %
+        rebuilt needlessly (gap fits retention)       45 %     0.2 %       0 %
         recovery, median                          6.87 min    412 ms         –
         recovery, p99                               1.03 h   1.5 min         –
         recovery, longest                           1.94 h    1.94 h         –
@@ -46,7 +46,7 @@ public sealed class VersionTableTests
         };
         Assert.Contains(
             """
-            rebuilt needlessly, with WAL still kept        45 %     0.2 %       0 %
+            rebuilt needlessly (gap fits retention)        45 %     0.2 %       0 %
             acknowledged writes lost (sync_quorum)        1,200         0         0
             entries lost                              3,456,789         0         0
             discarded writes come back                       17         0         0

@@ -10,6 +10,9 @@ internal static class CorrectedMeanings
     public const string BestRecovery = "The fastest possible first recovery, by catch-up or rebuild, with the WAL that this version kept. "
         + "Keeping more WAL or pacing writes can beat it.";
 
+    public const string NeedlessRebuild = "The first recovery copied the volume, although the missed WAL fitted the retention and a "
+        + "replay was faster. That WAL may be gone: V1, a timer or a smaller WAL device keeps less than the retention.";
+
     public const string WalPinned = "WAL kept beyond the checkpoint window, integrated over time. Includes what V2 always keeps.";
 
     public const string WalPinnedInCell = "WAL kept beyond the checkpoint window, integrated over time and summed over all trials.";
@@ -17,6 +20,8 @@ internal static class CorrectedMeanings
     private static readonly Dictionary<string, string> _released = new()
     {
         [BestRecovery] = "The shortest time in which any protocol could have made the first recovery, by catching up or by a rebuild.",
+        [NeedlessRebuild] =
+            "Rebuilt although catching up was faster: the first recovery copied the volume although the missed WAL was still kept.",
         [WalPinned] = "WAL kept for recovering replicas beyond what is kept anyway, summed over time.",
         [WalPinnedInCell] = "WAL kept for recovering replicas beyond what is kept anyway, summed over time and over all trials.",
         [Space.VolumeParameters.CatchupRate.Meaning] =

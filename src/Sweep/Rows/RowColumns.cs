@@ -149,9 +149,7 @@ public static class RowColumns
         "explicit", "Every step by a rule: each rule was checked in time, and the trial did not end just because time or events ran out.");
 
     /// <summary>Whether a rebuild took longer than catching up.</summary>
-    public static readonly RowColumn NeedlessRebuild = Flag(
-        "needless_rebuild",
-        "Rebuilt although catching up was faster: the first recovery copied the volume although the missed WAL was still kept.");
+    public static readonly RowColumn NeedlessRebuild = Flag("needless_rebuild", CorrectedMeanings.NeedlessRebuild);
 
     /// <summary>Catch-ups begun.</summary>
     public static readonly RowColumn Catchups = Count("catchups", ColumnType.Int32, "Attempts to catch up that began with a backlog.");

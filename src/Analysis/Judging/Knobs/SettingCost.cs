@@ -19,7 +19,7 @@ internal sealed record SettingCost(
 
     /// <summary>
     /// Rebuilt or not recovered. Without this cost the smallest retention would look best, because a rebuild is needless only if the
-    /// WAL was still kept.
+    /// missed WAL fitted the retention.
     /// </summary>
     internal static SettingCost NotCaughtUp { get; } = ForShare("not_caught_up", "not caught up", costs => costs.Trials - costs.CaughtUp);
 

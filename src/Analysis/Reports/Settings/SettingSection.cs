@@ -13,7 +13,8 @@ internal static class SettingSection
     private static readonly string[] _guide =
     [
         "A setting that is too tight rebuilds more and gives up catch-ups. One that is too loose keeps more WAL.",
-        "WAL pinned is what is kept beyond the checkpoint window. Needless: rebuilt although replaying the kept WAL was faster.",
+        "WAL pinned is what is kept beyond the checkpoint window.",
+        "A rebuild is needless if the missed WAL fitted the retention, and a replay was faster.",
         "Recovery is the median over all scenarios that had something to recover from. Where most never recover it says never.",
         SettingWords.Efficiency,
         "No higher: at most 1 percentage point, a tenth of the WAL pinned or a quarter of the time more.",

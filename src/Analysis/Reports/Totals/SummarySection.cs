@@ -27,7 +27,7 @@ internal static class SummarySection
                 (new ReportColumn(Fates.Column(outcome), Fates.Label(outcome), BeginsGroup: outcome == Fates.All[0]) { Fate = outcome },
                     (Func<ProtocolSummary, ReportCell>)(line => Share(line, line.Fates[outcome])))),
             { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.ExplicitCount) },
-            { "needless_rebuilds", "rebuilt needlessly, with WAL still kept", line => Share(line, line.NeedlessRebuildCount) },
+            { "needless_rebuilds", "rebuilt needlessly (gap fits retention)", line => Share(line, line.NeedlessRebuildCount) },
             {
                 new ReportColumn("with_losses", Safety($"acknowledged writes lost ({VersionMeasure.ModesText(modes)})"), BeginsGroup: true),
                 line => TableCells.Count(line.LossCount)
