@@ -15,18 +15,68 @@ public sealed class RecordingTests : IDisposable
     [InlineData("time,read,writ", "", 10)]
     [InlineData("time,read,writ", "", 60)]
     [InlineData("time,read,writ,usr,idl", ",3.5,1.5", 10)]
+    [InlineData("time,read,writ,idl,usr", ",3.5,1.5", 10)]
     public void An_appended_recording_does_not_hide_the_first(string header, string more, int count)
     {
         var first = Table(header, count, row => $"{At(10 * row)},{700 + row},{9_000_000 + (row % 7)}{more}");
         AssertGives(549e6, _files.Writes(_title + first + Later(), "--outage 60s"));
     }
 
-    [Fact]
-    public void Earlier_rows_with_other_columns_are_named()
+    /// <summary>300 rows are more than the sample from which the header is chosen.</summary>
+    [Theory]
+    [InlineData("time,writ", "{0}", 80)]
+    [InlineData("time,writ,read,usr", "{0},700,2.5", 80)]
+    [InlineData("time,usr,idl,read,writ", "2.5,1.5,700,{0}", 80)]
+    [InlineData("time,usr,idl,read,writ", "2.5,1.5,700,{0}", 5)]
+    [InlineData("time,usr,idl,read,writ", "2.5,1.5,700,{0}", 300)]
+    public void Each_recording_is_read_by_its_own_header(string header, string cells, int quietRows)
     {
-        var first = Table("time,writ", 10, row => $"{At(10 * row)},9000000");
+        string Busy(int fromS) => _title + Table(header, 10, row =>
+            $"{At(fromS + (10 * row))},{string.Format(CultureInfo.InvariantCulture, cells, 9_000_000 + (row % 7))}");
+        const string Options = "--outage 60s --writes-column writ";
+        AssertGives(549e6, _files.Writes(Busy(fromS: 0) + Later(quietRows), Options));
+        AssertGives(549e6, _files.Writes(Later(quietRows) + Busy(fromS: 4000), Options));
+    }
+
+    [Fact]
+    public void Earlier_rows_whose_header_has_nothing_in_common_are_named()
+    {
+        var first = Table("when,written", 10, row => $"{At(10 * row)},9000000");
         var reply = _files.Writes(_title + first + Later(), "--outage 60s");
         Assert.Contains("Warning: lines 3 to 12 were not read", reply.Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_recording_that_cannot_be_matched_by_names_is_refused()
+    {
+        var twoDisks = Table("time,usr,read,writ,read,writ", 10, row => $"{At(4000 + (10 * row))},2.5,700,1000,700,9000000");
+        var reply = _files.Writes(Later() + twoDisks, "--outage 60s --writes-column writ");
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        MessageAssert.InOrder(reply.Errors, "83", "put each recording in its own file");
+    }
+
+    [Fact]
+    public void An_export_of_sysstat_may_gain_a_column()
+    {
+        const string Start = "# hostname;interval;timestamp;DEV;tps";
+        var before = Table($"{Start};wkB/s;await", 20, row => $"db;10;{At(10 * row)} UTC;sda;9.5;{1000 + row}.5;0.5");
+        var after = Table($"{Start};dkB/s;wkB/s;await", 10, row => $"db;10;{At(200 + (10 * row))} UTC;sda;9.5;0.5;{8789 + row}.5;0.5");
+        AssertGives(549e6, _files.Writes(before + after, "--outage 60s"));
+    }
+
+    [Fact]
+    public void Appended_JSON_of_iostat_is_read_without_the_reports_since_the_boot()
+    {
+        static string Report(int atS, int kibPerS) => FormattableString.Invariant(
+            $$"""{ "timestamp": "{{At(atS)}}", "disk": [{ "disk_device": "sda", "wkB/s": {{kibPerS}}.5 }] }""");
+        static string Recording(int fromS, int kibPerS)
+        {
+            var reports = Enumerable.Range(0, 20).Select(row => Report(fromS + (10 * row), row == 0 ? 90_000 : kibPerS + row));
+            return $$"""{ "sysstat": { "hosts": [{ "nodename": "db", "statistics": [{{string.Join(",\n", reports)}}] }] } }""";
+        }
+
+        var file = _files.Save($"{Recording(0, 1000)}\n{Recording(200, 8789)}\n", "iostat.json");
+        AssertGives(549e6, Size("--outage 60s", "--writes", file));
     }
 
     [Fact]
@@ -36,6 +86,6 @@ public sealed class RecordingTests : IDisposable
         AssertGives(549e6, _files.Writes($"{_title}system,dsk/sda,\n{table}", "--outage 60s"));
     }
 
-    private static string Later() =>
-        _title + Table("time,read,writ,usr", 80, row => $"{At(600 + (10 * row))},{800 + row},{1_000_000 + (row % 7)},2.5");
+    private static string Later(int rows = 80) =>
+        _title + Table("time,read,writ,usr", rows, row => $"{At(600 + (10 * row))},{800 + row},{1_000_000 + (row % 7)},2.5");
 }

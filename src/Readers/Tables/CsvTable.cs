@@ -49,11 +49,12 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
             throw new LogException(0, "cannot tell where the columns end; align them under one line of names, or put commas between them");
         }
 
-        return new CsvTable(path, encoding, delimiter, TableHead.Of(rows, names)) { HasPointDecimals = delimiter == ',', HasTotals = true };
+        var head = TableHead.Of(rows, names).WithAllRecordings(rows);
+        return new CsvTable(path, encoding, delimiter, head) { HasPointDecimals = delimiter == ',', HasTotals = true };
     }
 
     public override LogRows Open(IReadOnlyCollection<int> columns) =>
-        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Head.DataLine);
+        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Head.DataLine) { Header = Header };
 
     // Lines may differ in length, because many tables have titles above and notes below.
     private static SepReader Split(TextReader text, char delimiter) =>
@@ -107,14 +108,21 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
     /// <summary>The field in which NUL bytes within the line end. The text before them is a row that the crash cut off.</summary>
     private int _first;
 
+    /// <summary>That of the current recording; null if it is the header's.</summary>
+    private ColumnOrder? _order;
+
+    /// <summary>The rows of a recording with other columns are put into this order.</summary>
+    public string[] Header { get; init; } = [];
+
     // Sep starts at 2 if there is no header.
     public override int LineNumber => reader.Current.RowIndex == 0 ? 1 : reader.Current.LineNumberFrom;
 
-    public override int Count => reader.Current.ColCount - _first;
+    public override int Count => _order?.Width ?? FieldCount;
 
-    public override ReadOnlySpan<char> this[int column] => column >= Count ? []
-        : Damage is not null ? WithoutNuls(reader.Current[_first + column].Span, isLast: column == Count - 1)
-        : reader.Current[_first + column].Span.Trim();
+    public override ReadOnlySpan<char> this[int column] =>
+        _order is null ? Field(column) : Field(column < _order.Width ? _order.PlaceOf(column) : -1);
+
+    private int FieldCount => reader.Current.ColCount - _first;
 
     /// <summary>
     /// A row whose quotes all enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
@@ -142,6 +150,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
                     : start > 0 ? _nuls + (row.Span[..start].Trim('\0') is [_, ..] cut ? $", and without {QuotedText.Of($"{cut}")}" : "")
                     : $"{_nuls}, which may have cut off the last value";
                 EndsInNuls = Damage is not null && row.Span.TrimEnd(' ') is [.., '\0'];
+                FollowHeader();
                 if (LineNumber >= firstLine && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
                 {
                     return true;
@@ -153,6 +162,28 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
         catch (NotSupportedException)
         {
             throw new LogException(LineNumber + 1, "a row is longer than 16 million characters; close the quote that opens in it");
+        }
+    }
+
+    private ReadOnlySpan<char> Field(int place) => place < 0 || place >= FieldCount ? []
+        : Damage is not null ? WithoutNuls(reader.Current[_first + place].Span, isLast: place == FieldCount - 1)
+        : reader.Current[_first + place].Span.Trim();
+
+    private void FollowHeader()
+    {
+        // Nearly every row of data has a field that starts with a digit, so this is all that it costs.
+        for (var place = 0; place < FieldCount; place++)
+        {
+            if (Header.Length == 0 || Field(place) is [>= '0' and <= '9', ..])
+            {
+                return;
+            }
+        }
+
+        string[] cells = [.. Enumerable.Range(0, FieldCount).Select(place => Field(place).ToString())];
+        if (ColumnOrder.IsHeader(cells, Header))
+        {
+            _order = ColumnOrder.Of(cells, LineNumber, Header);
         }
     }
 

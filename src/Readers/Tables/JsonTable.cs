@@ -106,8 +106,9 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         var others = parts.Where(part => part.Holds != JsonTokenType.EndArray).Select(part => part.Path).Except(lists)
             .Where(part => !lists.Exists(list => list.StartsWith(part + '.', StringComparison.Ordinal)));
 
-        // More tokens after the first object mean JSON Lines.
-        return tokens.MoveNext() || lists.Count == 0 ? null : (lists, others.ToList());
+        // More tokens after the first object mean JSON Lines, or another recording of sysstat.
+        var isJsonLines = tokens.MoveNext() && lists is not [SysstatTable.JsonList];
+        return isJsonLines || lists.Count == 0 ? null : (lists, others.ToList());
     }
 
     [GeneratedRegex("""^(\s|//.*\n|```.*\n)*(\{\s*["}/]|\[\s*([\[{"\]/]|-?[0-9.]+\s*(,|\]\s*$)))""")]

@@ -11,19 +11,19 @@ internal static class SysstatTable
     /// <summary>Rates that <c>sadf -j</c> names without the "/s" that they have everywhere else.</summary>
     private static readonly string[] _rates = ["bread", "bwrtn", "bdscd", "rd_sec", "wr_sec", "dc_sec", "rkB", "wkB", "dkB"];
 
-    /// <summary>Each activity has its own header, which is repeated after a restart. It is named by its first two columns.</summary>
+    /// <summary>Each activity has its own header, which is repeated after a restart. An update of sysstat may add columns.</summary>
     public static OrDoubt<LogTable> ReadText(IEnumerable<(int LineNumber, string Text)> lines, ColumnChoice choice)
     {
-        static string NameOf(string[] header) => string.Join(' ', header.Skip(3).Take(2));
         var split = lines.Select(line => (line.LineNumber, Cells: line.Text.TrimStart('#', ' ').Split(';')));
         var headers = split.Where(row => row.Cells is [_, "interval", ..]).DistinctBy(row => string.Join(';', row.Cells)).ToList();
         var named = choice.Names.Count > 0 || choice.Sheet is not null
             ? headers.FindAll(header => TableHead.FindNamed([header], choice.Names) == 0)
             : headers.FindAll(header => _rates.Any(rate => header.Cells.Contains(rate + "/s")));
-        var activities = (named.Count > 0 ? named : headers).ConvertAll(header => NameOf(header.Cells));
+        var offered = (named.Count > 0 ? named : headers).DistinctBy(header => NameOf(header.Cells)).ToList();
+        var activities = offered.ConvertAll(header => NameOf(header.Cells));
         return TableFile.OpenSheet(choice, activities, "activities", name =>
         {
-            var (line, header) = headers.Find(one => NameOf(one.Cells) == name);
+            var (line, header) = offered.Find(one => NameOf(one.Cells) == name);
             return ListedTable.Under(header, line, RowsUnder(header, split), hasPointDecimals: false);
         });
     }
@@ -44,19 +44,23 @@ internal static class SysstatTable
         throw new LogException(0, "the file has no figures for disks; export them with iostat -d or sadf -j -- -d");
     }
 
+    /// <summary>An activity is named by its first two columns.</summary>
+    private static string NameOf(string[] header) => string.Join(' ', header.Skip(3).Take(2));
+
     private static IEnumerable<(int, string[])> RowsUnder(string[] header, IEnumerable<(int LineNumber, string[] Cells)> lines)
     {
-        var isUnderHeader = false;
+        var (isUnderHeader, order) = (false, default(ColumnOrder));
         foreach (var (number, cells) in lines)
         {
             // Restarts and comments have an interval of −1.
             if (cells is [_, "interval", ..])
             {
-                isUnderHeader = cells.SequenceEqual(header);
+                isUnderHeader = NameOf(cells) == NameOf(header);
+                order = isUnderHeader ? ColumnOrder.Of(cells, number, header) : null;
             }
             else if (isUnderHeader && cells is not [_, "-1", ..])
             {
-                yield return (number, cells);
+                yield return (number, order?.Arrange(cells) ?? cells);
             }
         }
     }
@@ -73,11 +77,12 @@ internal static class SysstatTable
                 if (tokens.Depth <= _partDepth)
                 {
                     part = key;
+                    reports = key == "statistics" ? 0 : reports;
                 }
             }
             else if (tokens.Kind is JsonTokenType.String or JsonTokenType.Number && (part == wanted || part is "nodename" or "timestamp"))
             {
-                // The first report of iostat covers the whole time since the boot, so its figures are left out.
+                // In each recording, the first report of iostat covers the whole time since the boot, so it is left out.
                 reports += key == "timestamp" ? 1 : 0;
                 var isSinceBoot = reports == 1 && tokens.Kind == JsonTokenType.Number;
                 var name = _rates.Contains(key) ? key + "/s" : key;

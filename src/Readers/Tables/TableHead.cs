@@ -45,9 +45,30 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
             : rows.Take(_mostTitleRows).ToList().FindIndex(row => wanted.TrueForAll(name => LogTable.Find(row.Cells, name) != -1));
     }
 
+    /// <summary>For a reader that follows the <see cref="ColumnOrder"/> of each recording, even of those above the header.</summary>
+    public TableHead WithAllRecordings(List<(int LineNumber, string[] Cells)> rows)
+    {
+        var headers = rows.FindAll(row => ColumnOrder.IsHeader(row.Cells, Header));
+        var hasEarlier = UnreadLines.Count > 0 && headers.Count > 0 && headers[0].LineNumber < UnreadLines[0];
+        var dataLine = hasEarlier ? UnreadLines[0] : DataLine;
+        var (order, isRearranged, sample) = (default(ColumnOrder), false, new List<string[]>());
+        foreach (var (line, cells) in rows)
+        {
+            order = headers.Exists(header => header.LineNumber == line) ? ColumnOrder.Of(cells, line, Header) : order;
+            if (line >= dataLine && cells.Any(IsValue))
+            {
+                isRearranged |= order is not null;
+                sample.Add(order?.Arrange(cells) ?? cells);
+            }
+        }
+
+        var unreadLines = hasEarlier ? [] : UnreadLines;
+        return isRearranged ? new(Header, HeaderLine, dataLine, Header.Length, sample) { UnreadLines = unreadLines } : this;
+    }
+
     private static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
 
-    /// <summary>Whether a row has the same kind of value where the other has its first, and more after it.</summary>
+    /// <summary>Whether a row looks like a row of data: it has the same kind of first value in the same column, and more values.</summary>
     private static bool IsLike(string[] cells, string[] data)
     {
         var column = Array.FindIndex(data, IsValue);
@@ -81,7 +102,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         return new(widest, headers[0].LineNumber, earlier[0].LineNumber, widest.Length, [.. data]);
     }
 
-    /// <summary>The name of a group of columns is followed by empty cells, and the row below names every column.</summary>
+    /// <summary>Whether the row above only names groups of columns, as dstat's does. An empty cell continues a group.</summary>
     private static bool NamesGroupsOf(string[] above, string[] cells) => above.SkipWhile(cell => cell.Length == 0).Contains("")
         && Array.TrueForAll(cells, cell => !CellText.IsMissing(cell) && char.IsLetter(cell[0]));
 
