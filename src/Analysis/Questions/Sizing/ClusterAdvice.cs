@@ -136,10 +136,12 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             ? $" That is thanks to the checkpoint window of {SizeText.Exact(kept)}, which is always kept (--checkpoint-window)."
             : "";
         var time = $"{(lastsS == LongestS ? "at least " : "")}{SizeText.Duration(lastsS)}";
-        if (System?.TimeLimit is var (limit, defaultS) && lastsS > defaultS)
+        if (System?.TimeLimit is var (limit, defaultS) && lastsS > (System.TimeLimitTodayS ?? defaultS))
         {
-            return $"{Subject(today)} lasts {time} while another replica is connected. "
-                + $"Otherwise {limit} frees it, by default after {SizeText.Duration(defaultS)}.";
+            var when = System.TimeLimitTodayS is { } todayS
+                ? $" after {SizeText.Duration(todayS)}"
+                : $", by default after {SizeText.Duration(defaultS)}";
+            return $"{Subject(today)} lasts {time} while another replica is connected. Otherwise {limit} frees it{when}.";
         }
 
         string[] timeLimits = [VolumeParameters.RetentionTime.Key, RecoveryParameters.ReservationTtl.Key];

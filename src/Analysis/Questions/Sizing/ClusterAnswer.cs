@@ -148,7 +148,8 @@ internal sealed class ClusterAnswer
         string[] gap = count == mostLines || (count == _shortLines && ForSystem is null) ? [] : [""];
         if (ForSystem is not null && Faster is not null)
         {
-            actions.Insert(0, $"{Faster.Times(Advice)} You need the size below only to avoid the copy.");
+            var offersSize = Decision?.Action != SizeAction.NoSize;
+            actions.Insert(0, Faster.Times(Advice) + (offersSize ? " You need the size below only to avoid the copy." : ""));
         }
 
         return [.. actions, .. prose, .. gap, .. assumed];

@@ -52,9 +52,11 @@ internal static class OtherLimits
     private static IEnumerable<NeededSetting> OfTime(SystemProfile system, double awayS)
     {
         var neededS = Math.Ceiling(awayS * (1 + system.Headroom));
-        if (system.TimeLimit is var (name, defaultS) && neededS > defaultS)
+        if (system.TimeLimit is var (name, defaultS) && neededS > (system.TimeLimitTodayS ?? defaultS))
         {
-            yield return new(name, neededS.ToString("0", CultureInfo.InvariantCulture), defaultS.ToString(CultureInfo.InvariantCulture));
+            var before = (system.TimeLimitTodayS ?? defaultS).ToString(CultureInfo.InvariantCulture);
+            var setting = new NeededSetting(name, neededS.ToString("0", CultureInfo.InvariantCulture), before);
+            yield return system.TimeLimitTodayS is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }
     }
 

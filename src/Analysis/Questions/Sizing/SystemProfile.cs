@@ -83,6 +83,9 @@ internal sealed partial record SystemProfile
     /// <summary>A setting in seconds after which it drops the log, and its default.</summary>
     public (string Setting, double DefaultS)? TimeLimit { get; init; }
 
+    /// <summary>The user's value of <see cref="TimeLimit"/>; +∞ for no limit, and null for the default.</summary>
+    public double? TimeLimitTodayS { get; init; }
+
     public BufferLimit? BufferLimit { get; init; }
 
     public required string NoHelp { get; init; }

@@ -53,12 +53,13 @@ internal sealed partial class ClusterOptions
     /// <exception cref="UsageException">A value is wrong, or the options contradict each other.</exception>
     public ClusterNumbers Read(ParseResult result)
     {
-        var (named, retentions) = SettingsReader.TakeBufferLimit(ReadSystem(result), result.GetValue(Retention) ?? []);
+        var (named, retentions) = SettingsReader.TakeOtherLimits(ReadSystem(result), result.GetValue(Retention) ?? []);
         var profile = named is null ? null : SettingsReader.ServerOf(named, retentions);
         if (retentions.Length > 1 && profile?.SlotSetting is null)
         {
             throw new UsageException(
-                "Give --retention once. Repeat it only for PostgreSQL's max_slot_wal_keep_size or Redis' client-output-buffer-limit.");
+                "Give --retention once. Repeat it only for PostgreSQL's max_slot_wal_keep_size, "
+                + "or for Redis' client-output-buffer-limit and repl-backlog-ttl.");
         }
 
         if (result.GetValue(WriteRate) is { } rate && ZeroRate().IsMatch(rate))

@@ -10,26 +10,22 @@ internal static partial class SettingsReader
 {
     private const string _bufferSetting = "client-output-buffer-limit";
 
-    /// <summary>The server with the user's limit on a replica's buffer, and the other lines.</summary>
-    public static (SystemProfile? System, string[] Others) TakeBufferLimit(SystemProfile? system, string[] lines)
+    /// <summary>The server with the user's limits on a replica's buffer and on the log's age, and the other lines.</summary>
+    public static (SystemProfile? System, string[] Others) TakeOtherLimits(SystemProfile? system, string[] lines)
     {
-        var given = Array.FindAll(lines, line => Split(line).Name == _bufferSetting);
-        if (system?.BufferLimit is not { } limit || given.Length == 0)
+        if (system is not { BufferLimit: not null, TimeLimit.Setting: var timeSetting })
         {
             return (system, lines);
         }
 
-        var parts = ReplicaLimits().Match(Split(given[0]).Value).Groups;
-        if (given.Length > 1 || system.BytesOf(parts["hard"].Value) is not { } hard || system.BytesOf(parts["soft"].Value) is not { } soft)
+        var ofBuffer = Array.FindAll(lines, line => Split(line).Name == _bufferSetting);
+        var ofTime = Array.FindAll(lines, line => Split(line).Name == timeSetting);
+        var today = system with
         {
-            throw new UsageException(
-                $"--retention: expected one line such as '{limit.Setting} 256mb 64mb 60', found {QuotedText.OfAll(given)}");
-        }
-
-        static double OrNoLimit(double bytes) => bytes == 0 ? double.PositiveInfinity : bytes;
-        var softS = double.Parse(parts["seconds"].Value, CultureInfo.InvariantCulture);
-        var today = new BufferLimit(limit.Setting, OrNoLimit(hard), OrNoLimit(soft), softS) { Today = parts["all"].Value };
-        return (system with { BufferLimit = today }, Array.FindAll(lines, line => line != given[0]));
+            BufferLimit = ofBuffer.Length == 0 ? system.BufferLimit : BufferLimitOf(system, ofBuffer),
+            TimeLimitTodayS = ofTime.Length == 0 ? null : TimeLimitOf(timeSetting, ofTime),
+        };
+        return (today, Array.FindAll(lines, line => !ofBuffer.Contains(line) && !ofTime.Contains(line)));
     }
 
     /// <summary>The server that the lines are from. Only PostgreSQL 12 and older have wal_keep_segments.</summary>
@@ -60,12 +56,35 @@ internal static partial class SettingsReader
             else
             {
                 var expected = system.SlotSetting is { } slots ? $"{system.Setting} or {slots}, each once" : system.Setting;
+                expected += system.TimeLimit is var (timeSetting, _) ? $", {timeSetting} or {_bufferSetting}" : "";
                 throw new UsageException($"--retention: expected the name {expected}; found {QuotedText.Of(name ?? value)}");
             }
         }
 
         return settings;
     }
+
+    /// <summary>redis.conf has a line for each class of clients. Only that of replicas matters.</summary>
+    private static BufferLimit BufferLimitOf(SystemProfile system, string[] lines)
+    {
+        var setting = system.BufferLimit!.Setting;
+        var matches = lines.Select(line => ReplicaLimits().Match(Split(line).Value)).Where(match => match.Success).ToList();
+        if (matches is not [{ Groups: var parts }]
+            || system.BytesOf(parts["hard"].Value) is not { } hard || system.BytesOf(parts["soft"].Value) is not { } soft)
+        {
+            throw new UsageException($"--retention: expected one line such as '{setting} 256mb 64mb 60', found {QuotedText.OfAll(lines)}");
+        }
+
+        var softS = double.Parse(parts["seconds"].Value, CultureInfo.InvariantCulture);
+        return new(setting, OrNoLimit(hard), OrNoLimit(soft), softS) { Today = parts["all"].Value };
+    }
+
+    private static double TimeLimitOf(string setting, string[] lines) =>
+        lines is [var only] && int.TryParse(Split(only).Value, NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
+            ? OrNoLimit(seconds)
+            : throw new UsageException($"--retention: expected one line such as '{setting} 3600', found {QuotedText.OfAll(lines)}");
+
+    private static double OrNoLimit(double limit) => limit == 0 ? double.PositiveInfinity : limit;
 
     private static ServerSettings OfBareValue(SystemProfile system, string value)
     {

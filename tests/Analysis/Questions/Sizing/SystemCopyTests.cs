@@ -32,6 +32,34 @@ public sealed class SystemCopyTests
     }
 
     [Fact]
+    public void Of_the_three_buffer_limits_in_a_config_that_of_replicas_counts()
+    {
+        const string Options = "--system redis --write-rate 5MB/s --outage 5s --volume 10GB --rebuild-rate 100MB/s --retention 50mb";
+        string[] classes = ["normal 0 0 0", "replica 300mb 100mb 30", "pubsub 32mb 8mb 60"];
+        var answer = Answer(Options, [.. classes.SelectMany(limit => new[] { "--retention", $"client-output-buffer-limit {limit}" })]);
+        MessageAssert.InOrder(answer, "replica 954mb 0 0", "(300mb 100mb 30) is too low");
+    }
+
+    [Theory]
+    [InlineData("5000", true)]
+    [InlineData("86400", false)]
+    [InlineData("0", false)]
+    public void The_backlog_ttl_of_today_replaces_the_default(string seconds, bool isTooLow)
+    {
+        var answer = Answer("--system redis --write-rate 1kB/s --outage 2h --retention", $"repl-backlog-ttl {seconds}");
+        Assert.Equal(isTooLow, answer.Contains("repl-backlog-ttl", StringComparison.Ordinal));
+        Assert.Equal(isTooLow, answer.Contains($"Your repl-backlog-ttl ({seconds}) is too low", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_faster_copy_promises_no_size_if_none_fits_the_disk()
+    {
+        var answer = Answer("--system postgres --write-rate 4MB/s --catchup-rate 6MB/s --outage 2h --volume 3GB --disk 10GB");
+        MessageAssert.InOrder(answer, "A copy is faster", "No size will do");
+        Assert.DoesNotContain("the size below", answer, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void An_incomplete_buffer_limit_is_refused() => Assert.Contains(
         "expected one line such as",
         Refusal("--system redis --write-rate 5MB/s --outage 5s --retention", "client-output-buffer-limit replica 1gb"),
