@@ -36,7 +36,8 @@ internal sealed class HostColumns
          "body", "author", "user", "result", "code", "latency"];
 
     private readonly LogTable _table;
-    private readonly Numbering _hosts, _known, _sources;
+    private readonly Numbering _hosts, _known, _sources, _replicas;
+    private readonly List<int> _replicaOfHost = [];
     private readonly int[] _free, _unused, _nearlyAlwaysFilled, _unclear = [];
 
     /// <summary>Ignores the <paramref name="used"/> columns. The ID of a period may name an incident; that of an event cannot.</summary>
@@ -65,6 +66,7 @@ internal sealed class HostColumns
 
         var processes = Named(_processWords).Where(column => !table.NameOf(column).Any(char.IsAsciiDigit) && !MayBeState(column));
         var given = table.Choice.Host;
+        int[] standIns = [];
         if (given.Count > 0)
         {
             hosts = [.. given.Where(name => name != ColumnChoice.None).Select(name => table.Require(name, "host"))];
@@ -81,6 +83,7 @@ internal sealed class HostColumns
                 _free.Where(column => table.WordsOf(column) is ["id" or "key" or "uuid" or "nr" or "no" or "number" or "ref"]).ToArray();
             HasRowIds = arePeriods && services.Length + incidents.Length == 0 && ids.Length > 0;
             hosts = [.. hosts.Union(HasRowIds ? ids : [])];
+            standIns = [.. hosts.Except(services).Except(groups)];
             var rest = _free.Intersect(table.Columns).Except(hosts).Except(arePeriods ? ids : [])
                 .Where(column => !table.IsNamed(column, [.. _incidentWords, "url", "link"]));
             _unclear = [.. (services.Length > 0 ? places : rest.Where(MayNameHost)).Union(processes).Except(hosts)];
@@ -88,6 +91,7 @@ internal sealed class HostColumns
 
         int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
         (_hosts, _known, _sources) = (new(hosts, arePeriods), new(known, arePeriods), new([.. known.Union(_unclear)], arePeriods));
+        _replicas = new([.. hosts.Except(standIns)], arePeriods);
         _nearlyAlwaysFilled =
             Array.FindAll(hosts, column => 4 * table.SampleOf(column).Count(cell => IsPlaceholder(cell)) < table.SampleCount);
     }
@@ -107,7 +111,19 @@ internal sealed class HostColumns
     public bool LacksHost(LogRows row) => _nearlyAlwaysFilled is [var first, ..] && IsPlaceholder(row[first])
         && Array.TrueForAll(_nearlyAlwaysFilled, column => IsPlaceholder(row[column]));
 
-    public int HostOf(LogRows row) => _hosts.Of(row);
+    public int HostOf(LogRows row)
+    {
+        var host = _hosts.Of(row);
+        if (host == _replicaOfHost.Count)
+        {
+            _replicaOfHost.Add(_replicas.Of(row));
+        }
+
+        return host;
+    }
+
+    /// <inheritdoc cref="ObservedValues.ReplicaOf"/>
+    public int ReplicaOf(int host) => _replicaOfHost[host];
 
     public int SourceOf(LogRows row)
     {

@@ -286,6 +286,7 @@ internal sealed class PeriodReader
         {
             Rivals = [.. rows.Rivals, .. _columns.Rivals, .. _repairs.RivalsAmong(_periods.Count), .. _cells.RivalsFor(outages), .. hosts],
             Periods = outages,
+            ReplicaOf = host => _hosts!.ReplicaOf(host),
             LinesOf = index => outages[index].LinesText,
         };
     }

@@ -92,6 +92,7 @@ internal sealed class SeriesReader
         {
             Rivals = [.. changes, .. RivalsOn(found, choice), .. _rivals, .. outages.Count < found.Outages.Count ? _hosts.EachSource : []],
             Periods = outages,
+            ReplicaOf = host => (_hosts.ReplicaOf(host / _states.Length) * _states.Length) + (host % _states.Length),
             LinesOf = index => outages[index].LinesText,
         };
     }

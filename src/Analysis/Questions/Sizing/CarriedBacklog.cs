@@ -3,10 +3,18 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>An outage that begins before its host has caught up counts as longer, by the seconds of writes still to replay.</summary>
+/// <summary>
+/// An outage that begins before its host has caught up counts as longer. Its backlog is all that was written since the host was last in
+/// sync, less what it replayed between the outages.
+/// </summary>
 internal sealed class CarriedBacklog(OutageTrials trials)
 {
-    private readonly Dictionary<int, double> _busiestRates = [];
+    /// <summary>More are merged into one. That can only overstate the backlog, and keeps the time linear in the log's length.</summary>
+    private const int _mostSpells = 16;
+
+    private readonly BusiestWrites _writes = new(trials.Cluster.History, trials.WriteBytesPerS);
+
+    private List<(double ShorterS, double LongerS)> BurstLengths => field ??= _writes.LengthsAbove(trials.ReplayBytesPerS);
 
     /// <summary>For each outage of a log, the length of a single outage that leaves the same backlog.</summary>
     public List<double> LengthsOf(ObservedValues log)
@@ -20,48 +28,60 @@ internal sealed class CarriedBacklog(OutageTrials trials)
 
         var periods = log.Periods;
         var timed = Enumerable.Range(0, periods.Count).Where(index => periods[index].Host >= 0);
-        foreach (var host in timed.GroupBy(index => periods[index].Host))
+        foreach (var replica in timed.GroupBy(index => log.ReplicaOf(periods[index].Host)))
         {
-            var inOrder = host.OrderBy(index => periods[index].StartTicks).ToList();
+            var inOrder = replica.OrderBy(index => periods[index].StartTicks).ToList();
+            List<Spell> spells = [];
             foreach (var (last, next) in inOrder.Zip(inOrder.Skip(1)))
             {
+                // The longest outages end in a copy. Rows that overlap but were not joined are from different hosts.
                 var gapS = Period.SecondsOf(periods[next].StartTicks - periods[last].EndTicks);
-                lengthsS[next] += LeftAfter(lengthsS[last], gapS);
+                var startsAfresh = lengthsS[last] > WeatherParameters.Outage.Max || gapS < 0;
+                spells = startsAfresh ? [] : StillBehind(spells, log.Values[last], gapS);
+                lengthsS[next] = LengthWith(spells, log.Values[next]);
             }
         }
 
         return lengthsS;
     }
 
-    private double LeftAfter(double outageS, double gapS)
+    /// <summary>The spells that may outlast one more outage and the gap after it.</summary>
+    private List<Spell> StillBehind(List<Spell> spells, double outageS, double gapS)
     {
-        // The longest outages end in a copy. Rows that overlap but were not joined are from different hosts.
-        if (outageS > WeatherParameters.Outage.Max || gapS < 0)
-        {
-            return 0;
-        }
-
-        var waitS = Math.Min(gapS, trials.ReconnectS);
-        var gainPerS = (trials.ReplayBytesPerS / WriteRateOver(outageS + gapS)) - 1;
-        return Math.Max(0, outageS + waitS - (gainPerS * (gapS - waitS)));
+        var replayedBytes = trials.ReplayBytesPerS * Math.Max(0, gapS - trials.ReconnectS);
+        var longer = spells.Append(default).Select(spell => new Spell(spell.LengthS + outageS + gapS, spell.ReplayedBytes + replayedBytes));
+        List<Spell> behind = [.. longer.Where(spell => BacklogAfter(spell, 0) > 0)];
+        return behind.Count <= _mostSpells ? behind : [new(0, -behind.Max(spell => BacklogAfter(spell, 0)))];
     }
 
-    /// <summary>The highest mean rate over such a time. Rounding it down to a power of 2 saves searching the history each time.</summary>
-    private double WriteRateOver(double timeS)
+    private double LengthWith(List<Spell> spells, double outageS)
     {
-        if (trials.Cluster.History is not { } history || timeS >= history.SpanS)
+        if (spells.Count == 0)
         {
-            return trials.WriteBytesPerS;
+            return outageS;
         }
 
-        var exponent = Math.ILogB(Math.Max(1, timeS));
-        if (!_busiestRates.TryGetValue(exponent, out var rate))
-        {
-            var roundedS = Math.ScaleB(1, exponent);
-            rate = history.BytesIn(history.BusiestStart(roundedS), roundedS) / roundedS;
-            _busiestRates[exponent] = rate;
-        }
-
-        return rate;
+        var backlogBytes = spells.Max(spell => PeakAfter(spell, outageS + trials.ReconnectS));
+        return Math.Max(outageS, _writes.TimeFor(backlogBytes) - trials.ReconnectS);
     }
+
+    /// <summary>A burst that outruns the replay raises the backlog further after the host is back.</summary>
+    private double PeakAfter(Spell spell, double awayS)
+    {
+        var peakBytes = BacklogAfter(spell, awayS);
+        foreach (var (shorterS, longerS) in BurstLengths)
+        {
+            peakBytes = Math.Max(peakBytes, BacklogAfter(spell, awayS + longerS) - (trials.ReplayBytesPerS * shorterS));
+        }
+
+        return peakBytes;
+    }
+
+    private double BacklogAfter(Spell spell, double awayS) => _writes.MostIn(spell.LengthS + awayS) - spell.ReplayedBytes;
+
+    /// <summary>
+    /// The time from an earlier outage's start until now, if the host was behind throughout. With bursts of writes, any earlier outage
+    /// can be the one that leaves the largest backlog.
+    /// </summary>
+    private readonly record struct Spell(double LengthS, double ReplayedBytes);
 }

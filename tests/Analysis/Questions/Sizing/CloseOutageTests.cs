@@ -17,6 +17,58 @@ public sealed class CloseOutageTests : IDisposable
     public void Backlogs_add_up_for_each_host(string host, double bytes) =>
         AssertGives(bytes, _files.Outages($"host,start,end\n{host},{At(411)},{At(711)}\ndb1,{At(0)},{At(400)}\n"));
 
+    [Theory]
+    [InlineData("id", "1", "2", 1324e6)]
+    [InlineData("incident", "INC-1", "INC-2", 1324e6)]
+    [InlineData("cluster,incident", "east,INC-1", "east,INC-2", 1324e6)]
+    [InlineData("cluster,incident", "east,INC-1", "west,INC-2", 802e6)]
+    [InlineData("service", "billing", "search", 802e6)]
+    public void The_name_of_an_incident_does_not_make_it_another_hosts(string columns, string first, string second, double bytes) =>
+        AssertGives(bytes, _files.Outages($"{columns},start,end\n{first},{At(0)},{At(400)}\n{second},{At(411)},{At(711)}\n"));
+
+    /// <summary>Each outage adds 2 MB/s × 100 s. In each gap of 11 s, the replay gains 10 s × 8 MB/s, and the wait loses 2 MB.</summary>
+    [Fact]
+    public void Backlogs_add_up_over_a_long_series_of_outages()
+    {
+        var log = Table("start,end", 50, row => $"{At(111 * row)},{At((111 * row) + 100)}");
+        AssertGives(202e6 + (49 * 122e6), _files.Outages(log, "--catchup-rate 10MB/s"));
+    }
+
+    /// <summary>The bursts are further apart than an outage lasts, but a series of outages can take in several.</summary>
+    [Fact]
+    [Sampled]
+    public void With_bursts_of_writes_the_timeline_of_the_log_confirms_the_size()
+    {
+        const int StepS = 20, BurstS = 60, QuietPerS = 250, BurstPerS = 25_000, ReplayPerS = 12_000, Periods = 12;
+        var random = new Random(TestSample.Seed + 37);
+        for (int index = 0; index < TestSample.Size(small: 2, full: 60); index++)
+        {
+            var (log, outages) = DrawLog(random);
+            int periodS = StepS * random.Next(47, 90);
+            int RateAt(int timeS) => timeS % periodS < BurstS ? BurstPerS : QuietPerS;
+            int rows = Periods * periodS / StepS;
+            var writes = Table("time,write_bytes_per_sec", rows, row => $"{At(StepS * row)},{RateAt(StepS * row) * _entryBytes}");
+            double bytes = SizeCalls.Bytes(
+                $"--protocol v1_5 --threads 1 --target 99.99% --catchup-rate {ReplayPerS * _entryBytes}B/s",
+                "--writes", _files.Save(writes, "writes.csv"), "--outages", _files.Save(log));
+
+            var isTight = false;
+            for (int shiftS = 0; shiftS < periodS; shiftS += StepS)
+            {
+                var changes = Enumerable.Range(0, (int)(outages[^1].TimeS + periodS) / StepS).Select(step => StepS * step)
+                    .Where(atS => atS == 0 || RateAt(atS + shiftS) != RateAt(atS + shiftS - StepS))
+                    .Select(atS => new Fault(atS, FaultKind.WriteRate, 0, RateAt(atS + shiftS)));
+                Fault[] timeline = [.. outages.Concat(changes).OrderBy(fault => fault.TimeS)];
+                var cluster = ClusterFor(timeline, QuietPerS, ReplayPerS, reconnectS: 1);
+                var story = $"{bytes} B for bursts every {periodS} s, shifted by {shiftS} s, and\n{log}";
+                Assert.True(CatchesUp(ProtocolVersion.V15, cluster with { RetentionBytes = bytes }, timeline), $"Too little: {story}");
+                isTight |= !CatchesUp(ProtocolVersion.V15, cluster with { RetentionBytes = 0.4 * bytes }, timeline);
+            }
+
+            Assert.True(isTight, $"Too much: {bytes} B for bursts every {periodS} s, and\n{log}");
+        }
+    }
+
     [Fact]
     public void Backlogs_add_up_with_a_write_history()
     {
@@ -44,22 +96,25 @@ public sealed class CloseOutageTests : IDisposable
             var (log, timeline) = DrawLog(random);
             options += $" --write-rate {writes * _entryBytes}B/s --catchup-rate {replay * _entryBytes}B/s";
             double bytes = SizeCalls.Bytes(options, "--outages", _files.Save(log));
-            var cluster = ScenarioParameters.For(timeline, defaults => defaults with
-            {
-                Replicas = 1,
-                Durability = Durability.BestEffort,
-                WriteRatePerS = writes,
-                CatchupRatePerS = replay,
-                ReconnectIntervalS = reconnectS,
-                RetentionTimeS = double.PositiveInfinity,
-                ReservationTtlS = double.PositiveInfinity,
-                WalCapacityBytes = 1L << 46,
-            });
+            var cluster = ClusterFor(timeline, writes, replay, reconnectS);
             var story = $"{options} gives {bytes} B for\n{log}";
             Assert.True(CatchesUp(version, cluster with { RetentionBytes = bytes }, timeline), $"Too little: {story}");
             Assert.False(CatchesUp(version, cluster with { RetentionBytes = 0.6 * bytes }, timeline), $"Too much: {story}");
         }
     }
+
+    private static ScenarioParameters ClusterFor(Fault[] timeline, double writesPerS, double replayPerS, double reconnectS) =>
+        ScenarioParameters.For(timeline, defaults => defaults with
+        {
+            Replicas = 1,
+            Durability = Durability.BestEffort,
+            WriteRatePerS = writesPerS,
+            CatchupRatePerS = replayPerS,
+            ReconnectIntervalS = reconnectS,
+            RetentionTimeS = double.PositiveInfinity,
+            ReservationTtlS = double.PositiveInfinity,
+            WalCapacityBytes = 1L << 46,
+        });
 
     private static (string Log, Fault[] Timeline) DrawLog(Random random)
     {
