@@ -8,20 +8,29 @@ internal static class ChoiceHint
     private const string _setOption = "--set";
     private const int _digitsInGroup = 3;
 
-    /// <summary>The choice as it is written in the value's place; null if the value is no such list.</summary>
+    /// <inheritdoc cref="For(LocatedValue, Func{string, bool})"/>
     public static string? For(UnitKind unit, LocatedValue value)
     {
-        string[] items = value.Text.Split(',', StringSplitOptions.TrimEntries);
         bool IsValue(string item) => item == Units.None || Units.WrittenAs(unit).Any(kind => Quantity.TryParse(item, kind, out _));
-        if (items.Length == 1 || !items.All(IsValue) || MayBeOneNumber(unit, items) || value.Path.EndsWith(']'))
+        return MayBeOneNumber(unit, ItemsOf(value)) ? null : For(value, IsValue);
+    }
+
+    /// <summary>The end of an error message, with the choice as it is written in the value's place; null if it is no such list.</summary>
+    public static string? For(LocatedValue value, Func<string, bool> isValue)
+    {
+        string[] items = ItemsOf(value);
+        if (items.Length == 1 || !items.All(isValue) || value.Path.EndsWith(']'))
         {
             return null;
         }
 
         var written = items.Select(item => double.TryParse(item, CultureInfo.InvariantCulture, out _) ? item : $"\"{item}\"");
         string choice = $"{{\"{SpecReader.Choice}\": [{string.Join(", ", written)}]}}";
-        return value.Place.File == _setOption ? $"{_setOption} \"{value.Path}={choice.Replace('"', '\'')}\"" : choice;
+        string typed = value.Place.File == _setOption ? $"{_setOption} \"{value.Path}={choice.Replace('"', '\'')}\"" : choice;
+        return $"; to draw one of these values, write {typed}";
     }
+
+    private static string[] ItemsOf(LocatedValue value) => value.Text.Split(',', StringSplitOptions.TrimEntries);
 
     /// <summary>Such as 10,000 or 0,5.</summary>
     private static bool MayBeOneNumber(UnitKind unit, string[] items)

@@ -21,7 +21,10 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
 
     // Objects whose keys are separate settings, unlike those of a distribution.
     private static readonly string[] _sections =
-        [ConfigKeys.Parameters, ConfigKeys.Weather, ServerSpec.Key, ConfigKeys.Map, $"{ConfigKeys.Map}.{ConfigKeys.At}"];
+    [
+        ConfigKeys.Parameters, ConfigKeys.Weather, ServerSpec.Key, ConfigKeys.Map, $"{ConfigKeys.Map}.{ConfigKeys.At}",
+        ConfigKeys.BoundaryCharts, $"{ConfigKeys.BoundaryCharts}.{ConfigKeys.Parameters}",
+    ];
 
     /// <summary>How a command line spells it.</summary>
     public string[] Arguments => Origin == ProtocolsOption ? [Origin, Value] : ["--set", $"{Path}={Value}"];

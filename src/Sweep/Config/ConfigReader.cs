@@ -169,9 +169,12 @@ public sealed class ConfigReader
     private DurabilitySpec ReadDurability()
     {
         var fallback = new DurabilitySpec(default(Durability));
-        if (_root.Find(ConfigKeys.Durability) is not { Kind: JsonKind.Object } given)
+        var given = _root.Find(ConfigKeys.Durability);
+        if (given is not { Kind: JsonKind.Object })
         {
-            return _errors.ReadDurability(_root.Find(ConfigKeys.Durability)) is { } mode ? new(mode) : fallback;
+            static bool IsMode(string word) => ConfigKeys.DurabilityModes.Any(mode => mode.Word == word);
+            var hint = given is { Kind: JsonKind.Text } ? ChoiceHint.For(given, IsMode) : null;
+            return _errors.ReadDurability(given, hint ?? "") is { } mode ? new(mode) : fallback;
         }
 
         if (!_errors.CheckKeys(given, [SpecReader.Choice], required: [SpecReader.Choice])

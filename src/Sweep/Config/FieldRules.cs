@@ -117,7 +117,7 @@ internal static class FieldRules
     }
 
     /// <summary>Returns the default if the value is absent, and null if it is invalid.</summary>
-    public static Durability? ReadDurability(this ErrorList errors, LocatedValue? given)
+    public static Durability? ReadDurability(this ErrorList errors, LocatedValue? given, string hint = "")
     {
         if (given is null)
         {
@@ -132,7 +132,7 @@ internal static class FieldRules
             }
         }
 
-        errors.AddExpected(given, DescribeDurability);
+        errors.AddExpected(given, DescribeDurability, hint);
         return null;
     }
 }

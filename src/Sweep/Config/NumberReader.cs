@@ -74,7 +74,7 @@ internal sealed class NumberReader(ErrorList errors)
         _ when Units.Words(unit).Length > 0 => "",
         JsonKind.Number when Units.NeedsUnit(unit) => " without a unit",
         JsonKind.Array => $"; to draw a value write {{\"{SpecReader.Choice}\": […]}} or {{\"uniform\": [from, to]}}",
-        JsonKind.Text when ChoiceHint.For(unit, value) is { } choice => $"; to draw one of these values, write {choice}",
+        JsonKind.Text when ChoiceHint.For(unit, value) is { } hint => hint,
         JsonKind.Text when value.Text == Units.None => "; \"none\" can only be the whole value or one of a choice, and only of a limit",
         JsonKind.Text when !Units.NeedsUnit(unit) && Units.TryParse(value.Text, unit, out _) => "; leave out the quotes",
         JsonKind.Text when Units.WrittenAs(unit).Select(kind => Units.Nearest(value.Text, kind)).OfType<string>()

@@ -7,6 +7,7 @@ public sealed class ChoiceHintTests
     [InlineData("parameters.write_rate", "1MB/s,2k/s", "{'choice': ['1MB/s', '2k/s']}")]
     [InlineData("parameters.replicas", "1,2", "{'choice': [1, 2]}")]
     [InlineData("weather.restart_probability", "0.1,0.5", "{'choice': [0.1, 0.5]}")]
+    [InlineData("durability", "best_effort,sync_all", "{'choice': ['best_effort', 'sync_all']}")]
     public void A_list_with_commas_gets_a_choice_that_works(string key, string list, string choice)
     {
         Assert.EndsWith($"--set \"{key}={choice}\"", ErrorOf(key, list), StringComparison.Ordinal);
