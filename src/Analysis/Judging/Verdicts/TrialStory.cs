@@ -154,7 +154,7 @@ internal static class TrialStory
 
         if (fate == Fate.CaughtUp)
         {
-            return AlsoRebuilt(row) ? ", but rebuilt a replica in another recovery" : WhatDelayedCatchup(row);
+            return AlsoRebuilt(row) ? ", but also needed a rebuild" : WhatDelayedCatchup(row);
         }
 
         // A row's reason is about the first recovery, so it does not explain a later failure.

@@ -60,7 +60,7 @@ public sealed class CompareTests
             }
             """);
         string output = Expect(ExitCode.Done, "compare", folder["twice.json"]).Output;
-        MessageAssert.Fits("V2 caught up in …, but rebuilt a replica in another recovery.", output.Split('\n')[1]);
+        MessageAssert.Fits("V2 caught up in …, but also needed a rebuild.", output.Split('\n')[1]);
         Assert.Matches("Outcome +caught up and rebuilt", output);
     }
 
