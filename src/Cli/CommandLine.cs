@@ -140,7 +140,13 @@ public static class CommandLine
         var root = new RootCommand($"Simulates how WAL replicas recover from outages, and compares the protocol versions {versions}.");
         foreach (var verb in verbs)
         {
-            root.Add(verb.Build(streams));
+            var command = verb.Build(streams);
+            if (verb.TakesSweepId)
+            {
+                SweepIdOption.AddTo(command, streams);
+            }
+
+            root.Add(command);
         }
 
         var help = root.Options.OfType<HelpOption>().Single();

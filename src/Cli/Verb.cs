@@ -14,6 +14,9 @@ internal abstract class Verb
     /// <summary>The exit code when a disk or a folder fails.</summary>
     public virtual int StorageFailureCode => ExitCode.Usage;
 
+    /// <summary>Whether reports suggest it for their own sweep. It then has <see cref="SweepIdOption"/>.</summary>
+    public virtual bool TakesSweepId => false;
+
     /// <summary>The first sentence of the command's description appears in the main help.</summary>
     public abstract Command Build(Streams streams);
 

@@ -62,7 +62,7 @@ public sealed class QuotingTests
         Assert.Equal(["--out", folder["R&D"]], WordsOf($"walsweep {advice}"));
     }
 
-    /// <summary>A page is the same on all systems, so it cannot quote. Its commands contain no text of the user but these names.</summary>
+    /// <summary>A page is the same on all systems, so its stored commands must contain no text of the user but these names.</summary>
     [Fact]
     public void Valid_sweep_and_version_names_need_no_quotes()
     {
@@ -77,7 +77,7 @@ public sealed class QuotingTests
     }
 
     /// <summary>The arguments that the program would get.</summary>
-    private static string[] WordsOf(string command, string shell = "sh")
+    internal static string[] WordsOf(string command, string shell = "sh")
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["typed"], $"walsweep() {{ printf '%s\\0' \"$@\" >words; }}\n{command}");

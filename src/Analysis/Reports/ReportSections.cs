@@ -139,7 +139,7 @@ internal static class ReportSections
 
     private static ReportSection Reproduce(SweepFindings findings)
     {
-        var (config, folder) = (findings.Config, findings.UsualFolder);
+        var (config, commands) = (findings.Config, findings.Commands);
         (string Name, string Text, string Value)[] facts =
         [
             ("name", config.Name, config.Name),
@@ -178,12 +178,12 @@ internal static class ReportSections
             [
                 .. ofOthers.Length > 0
                     ? Array.Empty<ReportCommand>()
-                    : [new("Run the sweep again", $"walsweep run {folder}/config.lock.json --out {folder}-again")],
-                new("Write this report again, with all figures as PNG too", $"walsweep report {folder} --png"),
-                new("Print the tables", $"walsweep analyze {folder}"),
+                    : [new("Run the sweep again", SweepCommands.LineOf(commands.RunChanged("again")))],
+                commands.Of("Write this report again, with all figures as PNG too", "report", commands.Folder, "--png"),
+                commands.Of("Print the tables", "analyze", commands.Folder),
                 .. config.Protocols.Where(version => version.IsBuiltIn).OrderBy(ProtocolList.ReadingPlaceOf).TakeLast(1)
                     .Select(version => new ReportCommand(
-                        "Follow one scenario event by event", $"walsweep replay {folder} --scenario 0 --protocol {version.Name}")),
+                        "Follow one scenario event by event", $"{commands.Replay} --scenario 0 --protocol {version.Name}")),
             ],
         };
     }

@@ -64,7 +64,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             Finding = answer.Sentences[0],
             Cautions = cautions,
             Numbers = answer.Table,
-            Recommendations = answer.Recommendations.ConvertAll(advice => advice.OnPage(findings.UsualFolder)),
+            Recommendations = answer.Recommendations.ConvertAll(advice => advice.OnPage(findings.Commands)),
             Verdict = answer.Json(),
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,

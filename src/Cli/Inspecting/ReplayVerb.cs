@@ -19,6 +19,8 @@ internal sealed class ReplayVerb : Verb
 
     public override string Example => "walsweep replay results/regions --scenario 4711 --protocol v2";
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var source = ReplayArguments.Source();

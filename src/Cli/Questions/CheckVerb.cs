@@ -23,6 +23,8 @@ internal sealed class CheckVerb : Verb
 
     public override string Example => "walsweep check --protocols v2,v2_recommended --durability sync_all --out found";
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var path = new Argument<string>("CONFIG")

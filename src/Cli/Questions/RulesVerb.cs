@@ -24,6 +24,8 @@ internal sealed class RulesVerb : Verb
 
     public override string Example => "walsweep rules boundaries --from v1_5 --to v2_amended --out plan";
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };

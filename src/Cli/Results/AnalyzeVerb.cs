@@ -34,6 +34,8 @@ internal sealed class AnalyzeVerb : Verb
 
     public override string Example => "walsweep analyze results/regions --format md";
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var folder = SweepArguments.Folder();

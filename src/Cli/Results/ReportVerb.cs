@@ -16,6 +16,8 @@ internal sealed class ReportVerb : Verb
 
     public override string Example => "walsweep report results/regions";
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var folder = SweepArguments.Folder();

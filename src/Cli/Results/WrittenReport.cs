@@ -88,8 +88,8 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     {
         // The new folder is named after this one, which "." and ".." do not allow.
         var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
-        var folder = root.EndsWith('.') ? Path.GetFullPath(root) : root;
-        string CommandOf(Recommendation advice) => advice.CommandFor(folder) is [_, .. var words] ? CommandText.Of(words) : "";
+        var commands = new SweepCommands(Sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
+        string CommandOf(Recommendation advice) => advice.CommandFor(commands) is [_, .. var words] ? CommandText.Of(words) : "";
         return Answer?.Lines(streams.Width, streams.OutputIsTerminal, CommandOf) ?? [];
     }
 

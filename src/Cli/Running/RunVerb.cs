@@ -21,6 +21,8 @@ internal sealed class RunVerb : Verb
     /// <summary>When the disk fails, finished parts are kept and the same command resumes.</summary>
     public override int StorageFailureCode => ExitCode.Incomplete;
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var config = new ConfigArguments(SweepArguments.Config());

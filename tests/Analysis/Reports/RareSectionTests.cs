@@ -51,7 +51,7 @@ public sealed class RareSectionTests : IDisposable
         foreach (var (purpose, line) in section.Commands)
         {
             var words = line.Split(' ').Skip(1)
-                .Select(word => word.Replace(findings.UsualFolder, _folder["out"], StringComparison.Ordinal));
+                .Select(word => word.Replace(findings.Commands.Folder, _folder["out"], StringComparison.Ordinal));
             var expected = purpose.Split(' ')[1] switch
             {
                 "lost" => @"\nlost_entries +[1-9]",

@@ -97,7 +97,7 @@ public sealed class RecommendationTests
             """,
             scenarios: 600).ToSet!;
         MessageAssert.InOrder(advice.Text, "set the retention time to 1 h. Gain: mean recovery time");
-        Assert.Contains("parameters.retention_time=1h", advice.CommandFor("x"));
+        Assert.Contains("parameters.retention_time=1h", advice.CommandFor(new(Configs.With("\"seed\": 1"), "x")));
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class RecommendationTests
         File.WriteAllBytes(folder["x/config.lock.json"], ConfigLock.Write(sweep.Findings.Config));
 
         Assert.Equal(2, sweep.Opening.Recommendations.Count);
-        foreach (var command in sweep.Opening.Recommendations.Select(advice => advice.CommandFor(folder["x"])))
+        foreach (var command in sweep.Opening.Recommendations.Select(advice => advice.CommandFor(new(sweep.Findings.Config, folder["x"]))))
         {
             TestCli.Expect(ExitCode.Done, [.. command[1..], "--no-report"]);
             var versions = StoredRows.Of(command[^1], ["protocol", "path"]).GroupBy(row => row["protocol"]);
@@ -140,7 +140,7 @@ public sealed class RecommendationTests
     public void A_shipped_sweep_answers_in_24_lines(string name)
     {
         using var sweep = new JudgedSweep(name, "--count", "5000");
-        var lines = sweep.Opening.Lines(120, isTerminal: true, advice => advice.OnPage($"results/{name}").Line);
+        var lines = sweep.Opening.Lines(120, isTerminal: true, advice => advice.OnPage(sweep.Findings.Commands).Line);
         Assert.True(lines.Count <= 22, string.Join('\n', lines));
     }
 

@@ -13,9 +13,12 @@ internal static class PointerData
 {
     private const int _steps = 20;
 
-    /// <summary><paramref name="shown"/> has, for each position of the switches, the indexes of the views that it shows.</summary>
+    /// <summary>
+    /// <paramref name="shown"/> has, for each position of the switches, the indexes of the views that it shows. <paramref name="replay"/>
+    /// is the start of the command that replays a point.
+    /// </summary>
     internal static JsonObject Of(
-        IReadOnlyList<(ClusterMap Map, List<ClusterPanel> Panels)> views, List<int[]> shown, string folder, CancellationToken stop)
+        IReadOnlyList<(ClusterMap Map, List<ClusterPanel> Panels)> views, List<int[]> shown, string replay, CancellationToken stop)
     {
         static double[] Lattice(MapAxis axis) =>
             [.. Enumerable.Range(0, _steps + 1).Select(step => axis.RoundValueAt((double)step / _steps)).Distinct()];
@@ -47,7 +50,7 @@ internal static class PointerData
             ["shown"] = List(shown, indexes => List(indexes, index => index)),
             ["views"] = List(views, view => new JsonObject
             {
-                ["command"] = string.Join(' ', ["walsweep", "replay", folder, .. view.Map.Arguments]),
+                ["command"] = string.Join(' ', [replay, .. view.Map.Arguments]),
                 ["retention"] = NumberText.Bytes(view.Map.RetentionBytes),
                 ["labels"] = List(view.Panels, panel => Html.Shown(panel.Version.Label)),
                 ["panels"] = List(view.Panels, panel => List(PointsOf(panel).Chunk(across.Length), Row)),

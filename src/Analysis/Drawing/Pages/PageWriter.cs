@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Pages;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PageWriter
 {
-    private static readonly string _script = Read("page.js") + Read("cluster-map.js");
+    private static readonly string _script = Read("commands.js") + Read("page.js") + Read("cluster-map.js");
 
     /// <summary>Writes the page.</summary>
     /// <exception cref="ArgumentException">

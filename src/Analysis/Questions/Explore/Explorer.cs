@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Timeline;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Readers.Files;
@@ -128,9 +129,11 @@ internal sealed class Explorer(
     {
         var sample = tab.Sample!;
         var changed = sample.Config;
-        string folder = $"results/{changed.Name}-explored";
-        var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count)
-            .SelectMany(change => change.Arguments);
+        var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count).SelectMany(change => change.Arguments);
+        string[] changes = [.. sets, "--count", Invariant(sample.Count)];
+
+        // With a folder for each sweep, the command that replays a scenario cannot find an earlier sweep there.
+        string folder = $"results/{changed.Name}-explored-{SweepCommands.TagOf(config, changes)}";
         var cluster = PageMaps.ClusterOf(changed, request);
         MapAxis[] own = cluster is null ? [] : [cluster.Across, cluster.Up];
         var axes = sample.Axes.Select(axis => (axis.Key, axis.Axis.Label)).Union(own.Select(axis => (axis.Parameter.Key, axis.Axis.Label)));
@@ -156,7 +159,7 @@ internal sealed class Explorer(
                 (request.From > 0 || sample.Count == request.Count ? sample.CutOff(stop) : [])
                     .Concat(changed.Warnings.Except(config.Warnings).Select(warning => $"{warning.Path}: {warning.Message}")),
                 warning => warning),
-            ["run"] = command(["run", word, .. sets, "--count", Invariant(sample.Count), "--out", folder]),
+            ["run"] = command(["run", word, .. changes, "--out", folder]),
         };
         if (cluster is not null && PointOf(cluster, request) is var (across, up))
         {

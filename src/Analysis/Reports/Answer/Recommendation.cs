@@ -12,8 +12,8 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What to build, or what to set on the version as it is. An answer has at most one of each.</summary>
 /// <param name="Action">What to do.</param>
 /// <param name="Effect">Sentences on its condition, its gain and its price.</param>
-/// <param name="CommandFor">The words of a command that tries it, given the results folder. Empty if no command can.</param>
-internal sealed record Recommendation(string Action, List<string> Effect, Func<string, string[]> CommandFor)
+/// <param name="CommandFor">The words of a command that tries it. Empty if no command can.</param>
+internal sealed record Recommendation(string Action, List<string> Effect, Func<SweepCommands, string[]> CommandFor)
 {
     /// <summary>Trying a recommendation must not take another night.</summary>
     private const long _mostScenariosToTry = 1_000_000;
@@ -30,8 +30,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
 
     internal string Text => string.Join(' ', Effect.Prepend(Action));
 
-    /// <summary>The page is the same on every system, so its command is always quoted for a POSIX shell.</summary>
-    internal ReportCommand OnPage(string folder) => new(Text, string.Join(' ', CommandFor(folder).Select(ShellText.QuoteForPosix)));
+    internal ReportCommand OnPage(SweepCommands commands) => new(Text, SweepCommands.LineOf(CommandFor(commands)));
 
     /// <summary>Null if no design is shown to be better than the sweep's own.</summary>
     internal static Recommendation? ToBuild(SweepFindings findings, Claim claim)
@@ -152,10 +151,10 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
     }
 
     /// <summary>A longer search for a flaw than the report's. Only its own program can check another program's protocol.</summary>
-    private static Func<string, string[]> Check(ProtocolVersion version) => folder =>
-        version.IsBuiltIn ? ["walsweep", "check", LockIn(folder), "--protocols", version.Name, "--random", "400k"] : [];
+    private static Func<SweepCommands, string[]> Check(ProtocolVersion version) => commands =>
+        version.IsBuiltIn ? commands.Words("check", commands.Lock, "--protocols", version.Name, "--random", "400k") : [];
 
-    private static Func<string, string[]> RunWith(SweepFindings findings, List<Move> moves, string suffix)
+    private static Func<SweepCommands, string[]> RunWith(SweepFindings findings, List<Move> moves, string suffix)
     {
         var version = findings.LimitStudy!.Version;
         var isOverruled = version is Variant variant && moves.Exists(move => variant.Settings.ContainsKey(move.Setting));
@@ -169,7 +168,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
     }
 
     /// <summary>The config does not know a new variant, so the command spells it out.</summary>
-    private static Func<string, string[]> RunInstead(SweepFindings findings, ProtocolVersion today, ProtocolVersion design, string suffix)
+    private static Func<SweepCommands, string[]> RunInstead(
+        SweepFindings findings, ProtocolVersion today, ProtocolVersion design, string suffix)
     {
         string[] versions = design is Variant variant
             ? ["--set", $"{ConfigKeys.Protocols}=[{ConfigLock.ToJson(variant, withLabel: false).ToJsonString()}]"]
@@ -177,11 +177,9 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<s
         return Run(findings, versions, suffix);
     }
 
-    private static Func<string, string[]> Run(SweepFindings findings, IEnumerable<string> changes, string suffix)
+    private static Func<SweepCommands, string[]> Run(SweepFindings findings, IEnumerable<string> changes, string suffix)
     {
         string[] fewer = findings.Config.Count > _mostScenariosToTry ? ["--count", $"{_mostScenariosToTry}"] : [];
-        return folder => ["walsweep", "run", LockIn(folder), .. changes, .. fewer, "--out", $"{folder}-{suffix}"];
+        return commands => commands.RunChanged(suffix, [.. changes, .. fewer]);
     }
-
-    private static string LockIn(string folder) => $"{folder}/config.lock.json";
 }

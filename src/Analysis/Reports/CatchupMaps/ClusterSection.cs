@@ -118,7 +118,7 @@ internal sealed class ClusterSection
             : ("side by side", -1)));
         var pointer = new Lazy<JsonObject>(() => findings.Extra.Saved.GetOrSimulate(
             "the map's hover texts", findings.Config, $"{InputsOf(findings.Config)}",
-            () => PointerData.Of(maps.Views, maps._shown, findings.UsualFolder, findings.Extra.Stop)));
+            () => PointerData.Of(maps.Views, maps._shown, findings.Commands.Replay, findings.Extra.Stop)));
         return section with
         {
             Paragraphs = [.. maps.Shortfalls()],
@@ -127,8 +127,9 @@ internal sealed class ClusterSection
             Tables = [maps.Table()],
             Commands =
             [
-                new("Draw it over other axes, or for another cluster",
-                    $"walsweep report {findings.UsualFolder} --across outage --up volume_bytes --at write_rate=20k/s"),
+                findings.Commands.Of(
+                    "Draw it over other axes, or for another cluster", "report", findings.Commands.Folder,
+                    "--across", "outage", "--up", "volume_bytes", "--at", "write_rate=20k/s"),
             ],
         };
     }

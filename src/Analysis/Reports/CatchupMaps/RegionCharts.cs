@@ -156,6 +156,6 @@ internal sealed class RegionCharts
         var hasExamples = panel.IsOverWriteBytes && panel.Sampled.Count > 0;
         return !hasExamples && panel.Cells.All.Total == _findings.Scenarios && _map?.Counts is { } counts
             ? MapFigures.HoverTexts(_findings, counts, panel.Version)
-            : PanelText.HoverTexts(panel, _findings.UsualFolder);
+            : PanelText.HoverTexts(panel, _findings.Commands.Replay);
     }
 }

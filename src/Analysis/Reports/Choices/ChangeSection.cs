@@ -27,7 +27,7 @@ internal static class ChangeSection
 
         var (name, recommended) = (choices.Version.Label, choices.Recommended);
         string[][] rows = [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
-        var checkedVersion = recommended.IsVariant ? "" : $" --protocols {recommended.Name}";
+        string[] search = [.. recommended.IsVariant ? [] : new[] { "--protocols", recommended.Name }, "--random", "400k"];
         var versions = ProtocolList.InOrder([.. new[] { choices.WithNeeded, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
             new ReportConfig(
@@ -47,7 +47,7 @@ internal static class ChangeSection
             ],
             Remarks = [$"{FourChoices.Condition} {Outcome(choices)}", _throttle],
             Configs = [file],
-            Commands = [new("Search longer for a flaw", $"walsweep check {findings.UsualPathOf(file)}{checkedVersion} --random 400k")],
+            Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
         };
     }
 

@@ -47,7 +47,7 @@ internal static class StepSection
             ],
             Tables = [Table(chart.Table, rows)],
             Configs = [file],
-            Commands = [new("Run the steps as a sweep, with its own safety test", $"walsweep run {findings.UsualPathOf(file)}")],
+            Commands = [findings.Commands.RunSaved("Run the steps as a sweep, with its own safety test", file)],
         };
     }
 

@@ -40,7 +40,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>The hover line with the command that replays a cell's typical scenario. Its values are scenario numbers.</summary>
     internal CellField ReplayField(int protocolIndex) => new(
-        "typical", $"walsweep replay {UsualFolder} --scenario ", $" --protocol {Config.Protocols[protocolIndex].Name}", IsCommand: true,
+        "typical", $"{Commands.Replay} --scenario ", $" --protocol {Config.Protocols[protocolIndex].Name}", IsCommand: true,
         TypicalScenarios.Has(Config.Protocols[protocolIndex]) ? Typical.None : "");
 
     /// <summary>A cell's value for <see cref="ReplayField"/>; empty if it has no typical scenario.</summary>
@@ -157,13 +157,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal string NameAndProgress =>
         IsComplete ? Config.Name : $"{Config.Name} ({NumberText.Count(Scenarios)} of {NumberText.Count(Config.Count)} scenarios done)";
 
-    /// <summary>
-    /// The default results folder. The report names it even if the results are elsewhere, so that a sweep always gives the same bytes.
-    /// </summary>
-    internal string UsualFolder => $"results/{Config.Name}";
-
-    /// <summary>The path of one of the report's files, in <see cref="UsualFolder"/>.</summary>
-    internal string UsualPathOf(ReportConfig file) => $"{UsualFolder}/report/{file.FileName}";
+    internal SweepCommands Commands => SweepCommands.OnPage(Config);
 
     private List<BoundaryVerdict> JudgeBoundaries()
     {

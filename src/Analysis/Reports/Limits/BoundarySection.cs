@@ -150,7 +150,7 @@ internal static class BoundarySection
                 + (leftOut == 0 ? "" : $" Their trials are long, so {NumberText.Count(leftOut)} more were not run."),
             ],
             Configs = file is null ? [] : [file],
-            Commands = file is null ? [] : [new("Run the charts' scenarios as a sweep", $"walsweep run {findings.UsualPathOf(file)}")],
+            Commands = file is null ? [] : [findings.Commands.RunSaved("Run the charts' scenarios as a sweep", file)],
         };
     }
 

@@ -26,7 +26,7 @@ internal static class PromiseSection
             return safety is null ? null : new(Id, Question) { Paragraphs = [$"No sequence of faults was tried: {safety.Obstacle}."] };
         }
 
-        var config = $"{findings.UsualFolder}/config.lock.json";
+        var commands = findings.Commands;
         var sequences =
             from promise in Promises.InOrder
             from same in check.Versions.GroupBy(one => Finding(one, promise), one => one.Version.Label)
@@ -43,9 +43,9 @@ internal static class PromiseSection
             Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands =
             [
-                new("Try every sequence of up to four steps", $"walsweep check {config} --out found"),
+                commands.Of("Try every sequence of up to four steps", "check", commands.Lock, "--out", "found"),
                 .. findings.Versions.Where(one => one.Origin == ProtocolVersion.V15).Take(1)
-                    .Select(_ => new ReportCommand("Find the rules that would make V1.5 safe", $"walsweep rules {config} --out plan")),
+                    .Select(_ => commands.Of("Find the rules that would make V1.5 safe", "rules", commands.Lock, "--out", "plan")),
             ],
         };
     }

@@ -120,12 +120,13 @@ internal static class RareSection
 
     private static ReportCommand Replay(SweepFindings findings, FailureLine line)
     {
-        var source = line.IsInTest ? $"{findings.UsualFolder}/report/{SafetyTestSection.Id}.json" : findings.UsualFolder;
+        var commands = findings.Commands;
+        var source = line.IsInTest ? commands.InReport($"{SafetyTestSection.Id}.json") : commands.Folder;
         var scenarios = NumberText.Counted(line.Cases.Count, "scenario") + (line.IsInTest ? _inTest : "");
         var first = string.Join(", ", line.Cases.First) + (line.Cases.Count > FailureCases.FirstCount ? ", …" : "");
-        return new(
+        return commands.Of(
             $"{WhatFailed(line)} in {scenarios} ({first}). In the worst, it {WorstOf(line)}",
-            FormattableString.Invariant($"walsweep replay {source} --scenario {line.Cases.Worst} --protocol {line.Version.Name}"));
+            "replay", source, "--scenario", FormattableString.Invariant($"{line.Cases.Worst}"), "--protocol", line.Version.Name);
     }
 
     /// <summary>The sweep and its test have a file each, because their scenario numbers are replayed from different configs.</summary>

@@ -63,7 +63,8 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
         Assert.All(kinds, kind => Assert.Equal(NumberText.Percent(CountOf(kind) / CountOf("scenarios")), ValueOf(kind)));
         if (!isOfDifferences)
         {
-            Assert.Matches($"^walsweep replay results/maps --scenario \\d+ --protocol {(name == "V2" ? "v2" : "v1_5")}$", lines[^1]);
+            var version = name == "V2" ? "v2" : "v1_5";
+            Assert.Matches($@"^walsweep replay \S+ --sweep-id \w+ --scenario \d+ --protocol {version}$", lines[^1]);
         }
     }
 

@@ -32,10 +32,9 @@ public sealed class SettingPageTests(Browser browser) : IClassFixture<Browser>
                 await opened.Page.Locator(":is(.opening, #knobs) figure svg:visible")
                     .EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
             Assert.Equal(0, await opened.Page.Locator(":is(.opening, #knobs) .grid").CountAsync());
-            Assert.Contains(
-                "walsweep replay results/knob --scenario ",
+            MessageAssert.InOrder(
                 await opened.Page.Locator($"#frontier{suffix}-figure .knob-efficient title").First.TextContentAsync(),
-                StringComparison.Ordinal);
+                $"walsweep replay {folder["out"]} --sweep-id ", " --scenario ");
         }
     }
 

@@ -129,6 +129,22 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
+    public void The_command_that_replays_a_scenario_names_a_folder_that_only_its_own_sweep_gets()
+    {
+        var (explorer, _) = Of("quickstart");
+        string FolderWith(string retention)
+        {
+            var head = Frame(explorer, $"count=1&scenario=0&retention_bytes={retention}").Head;
+            var folder = ((string)head["run"]!).Split("--out ")[1];
+            Assert.EndsWith($"replay {folder} --scenario 0", (string)head["replay"]!, StringComparison.Ordinal);
+            return folder;
+        }
+
+        Assert.Equal(FolderWith("1GiB"), FolderWith("1GiB"));
+        Assert.NotEqual(FolderWith("1GiB"), FolderWith("2GiB"));
+    }
+
+    [Fact]
     public void Dots_are_placed_on_the_axes_of_the_config()
     {
         var (explorer, config) = Of("quickstart");

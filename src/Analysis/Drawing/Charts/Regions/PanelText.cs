@@ -30,13 +30,13 @@ internal static class PanelText
         return $"{panel.Version.Label}, {(isShort ? "" : "retention ")}{Of(retention)}{kept}";
     }
 
-    /// <summary><paramref name="folder"/> is the results folder, for the command that replays a cell's scenario.</summary>
-    internal static CellGrid HoverTexts(RegionPanel panel, string folder)
+    /// <summary><paramref name="replay"/> is the start of the command that replays a cell's scenario.</summary>
+    internal static CellGrid HoverTexts(RegionPanel panel, string replay)
     {
         CellField[] fields =
         [
             new("scenarios") { JoinsLine = true }, new("caught up"), new("rebuilt") { JoinsLine = true }, new("not recovered"),
-            new("typical", $"walsweep replay {folder} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
+            new("typical", $"{replay} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
         ];
         var cells = panel.Cells.WithLargeCells();
         var examples = new Lazy<string?[,]>(() => Examples(panel, cells));

@@ -1,0 +1,53 @@
+using System.Security.Cryptography;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>
+/// The commands that a report suggests for its own sweep. Each has the sweep's id, so it fails if <paramref name="Folder"/> holds
+/// another sweep.
+/// </summary>
+internal sealed record SweepCommands(SweepConfig Config, string Folder)
+{
+    internal const string IdOption = "--sweep-id";
+
+    private const int _tagBytes = 2;
+
+    internal string Lock => $"{Folder}/{ConfigLock.FileName}";
+
+    /// <summary>The start of a command that replays one of the sweep's trials.</summary>
+    internal string Replay => LineOf(Words("replay", Folder));
+
+    /// <summary>The page has the same bytes in every folder, so it names the default one. Its script fills in the real one.</summary>
+    internal static SweepCommands OnPage(SweepConfig config) => new(config, $"results/{config.Name}");
+
+    /// <summary>The page is the same on every system, so its commands are always quoted for a POSIX shell.</summary>
+    internal static string LineOf(IEnumerable<string> words) => string.Join(' ', words.Select(ShellText.QuoteForPosix));
+
+    /// <summary>A few hex digits for a folder's name. Another sweep gets other digits, so it does not find its folder taken.</summary>
+    internal static string TagOf(SweepConfig sweep, IEnumerable<string> changes)
+    {
+        var identity = FormattableString.Invariant($"{ConfigLock.Digest(sweep)} {sweep.Count} {string.Join(' ', changes)}");
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(identity)), 0, _tagBytes);
+    }
+
+    internal string InReport(string fileName) => $"{Folder}/report/{fileName}";
+
+    /// <summary><paramref name="source"/> is the folder, or a config in it.</summary>
+    internal string[] Words(string verb, string source, params IEnumerable<string> options) =>
+        ["walsweep", verb, source, IdOption, ConfigLock.ShortDigest(Config), .. options];
+
+    internal ReportCommand Of(string purpose, string verb, string source, params IEnumerable<string> options) =>
+        new(purpose, LineOf(Words(verb, source, options)));
+
+    /// <summary>Runs the sweep with some changes, in a new folder beside its own.</summary>
+    internal string[] RunChanged(string suffix, params string[] changes) =>
+        Words("run", Lock, [.. changes, "--out", $"{Folder}-{suffix}-{TagOf(Config, changes)}"]);
+
+    /// <summary>Runs a sweep that the report has saved, in a new folder beside its own.</summary>
+    internal ReportCommand RunSaved(string purpose, ReportConfig file) => Of(
+        purpose, "run", InReport(file.FileName),
+        "--out", $"{Folder}-{Path.GetFileNameWithoutExtension(file.FileName)}-{TagOf(file.Sweep, [])}");
+}
