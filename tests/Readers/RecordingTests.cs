@@ -56,6 +56,29 @@ public sealed class RecordingTests : IDisposable
     }
 
     [Fact]
+    public void A_recording_of_other_figures_in_the_same_places_is_refused()
+    {
+        var network = Table("time,recv,send", 10, row => $"{At(4000 + (10 * row))},700,9000000");
+        MessageAssert.InOrder(_files.Writes(Later() + network, "--outage 60s").Errors, "83", "put each recording in its own file");
+    }
+
+    [Theory]
+    [InlineData("Time,Read,Writ,Usr")]
+    [InlineData("time,read,written,usr")]
+    public void A_column_that_keeps_its_place_may_change_its_name(string header)
+    {
+        var busy = Table(header, 10, row => $"{At(1400 + (10 * row))},700,{9_000_000 + (row % 7)},2.5");
+        AssertGives(549e6, _files.Writes(Later() + busy, "--outage 60s --writes-column writ"));
+    }
+
+    [Fact]
+    public void A_table_of_totals_below_a_log_is_no_recording()
+    {
+        var log = Table("host,duration_s,cause,ticket", 12, row => $"db{row % 2},{89 + row},net,T{row}");
+        AssertGives(202e6, _files.Outages($"{log},,host,duration_s\n,,db0,564\n,,db1,570\n"));
+    }
+
+    [Fact]
     public void An_export_of_sysstat_may_gain_a_column()
     {
         const string Start = "# hostname;interval;timestamp;DEV;tps";

@@ -3,37 +3,50 @@ namespace WalSweep.Readers;
 /// <summary>A logger may append a recording with other columns. Its rows are then put into the order of the table's header.</summary>
 internal sealed class ColumnOrder
 {
-    /// <summary>A row that shares only one name with the header may be a title, or a host called "time".</summary>
-    private const int _leastSharedNames = 2;
+    private static readonly string[] _timeNames = ["time", "timestamp", "epoch"];
+    private static readonly StringComparer _anyCase = StringComparer.OrdinalIgnoreCase;
 
     private readonly int[] _places;
 
     private ColumnOrder(int[] places) => _places = places;
 
-    /// <summary>Whether a row without any value is the header of a recording.</summary>
-    public static bool IsHeader(string[] cells, string[] header) =>
-        cells.Intersect(header).Count(name => name.Length > 0) >= _leastSharedNames
-        && Array.TrueForAll(cells, cell => CellText.KindOf(cell) == CellKind.Text);
+    public int Width => _places.Length;
 
-    /// <summary>Null if the columns are in the header's order, apart from more or fewer at the end.</summary>
+    /// <summary>The name of a logger's time column; null if the header is no logger's.</summary>
+    public static string? TimeNameOf(string[] header) => Array.Find(header, name => _timeNames.Contains(name, _anyCase));
+
+    /// <summary>Whether a row is the header of a recording. Unlike a legend or a table of totals, it names the time column.</summary>
+    public static bool IsHeader(string[] cells, string[] header) => TimeNameOf(header) is { } time && cells.Contains(time, _anyCase)
+        && cells.Count(cell => cell.Length > 0) > 1 && Array.TrueForAll(cells, cell => CellText.KindOf(cell) == CellKind.Text);
+
+    /// <summary>Whether two headers have nothing in common but the time.</summary>
+    public static bool AreUnrelated(string[] recording, string[] header) => SharedNames(recording, header).Count == 1;
+
+    /// <summary>Null if no column has moved. A column with another name in the same place counts as renamed.</summary>
     /// <exception cref="LogException">A name is not enough to find a column.</exception>
     public static ColumnOrder? Of(string[] recording, int line, string[] header)
     {
-        if (recording.Zip(header).All(names => names.First == names.Second || names.First == "" || names.Second == ""))
+        var shared = SharedNames(recording, header);
+        if (shared.TrueForAll(name => PlaceIn(recording, name) == PlaceIn(header, name)))
         {
             return null;
         }
 
-        bool IsAmbiguous(string name) => name != "" && (recording.Count(name) > 1 || header.Count(name) > 1);
-        return recording.Intersect(header).Any(IsAmbiguous)
-            ? throw new LogException(line, "a recording with other columns begins here; put each recording in its own file")
-            : new(Array.ConvertAll(header, name => name == "" ? -1 : Array.IndexOf(recording, name)));
+        var isAmbiguous = shared.Exists(name => recording.Count(name, _anyCase) > 1 || header.Count(name, _anyCase) > 1);
+        return isAmbiguous ? throw Refusal(line) : new(Array.ConvertAll(header, name => PlaceIn(recording, name)));
     }
 
-    public int Width => _places.Length;
+    public static LogException Refusal(int line) =>
+        new(line, "a recording with other columns begins here; put each recording in its own file");
 
     /// <summary>Where the recording has a column of the header; −1 if it lacks it.</summary>
-    public int PlaceOf(int column) => _places[column];
+    public int PlaceOf(int column) => column < Width ? _places[column] : -1;
 
     public string[] Arrange(string[] cells) => Array.ConvertAll(_places, place => cells.ElementAtOrDefault(place) ?? "");
+
+    private static int PlaceIn(string[] names, string name) =>
+        name.Length == 0 ? -1 : Array.FindIndex(names, other => _anyCase.Equals(other, name));
+
+    private static List<string> SharedNames(string[] recording, string[] header) =>
+        [.. recording.Intersect(header, _anyCase).Where(name => name.Length > 0)];
 }

@@ -54,7 +54,7 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
     }
 
     public override LogRows Open(IReadOnlyCollection<int> columns) =>
-        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Head.DataLine) { Header = Header };
+        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Header, Head.DataLine);
 
     // Lines may differ in length, because many tables have titles above and notes below.
     private static SepReader Split(TextReader text, char delimiter) =>
@@ -86,7 +86,7 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
     private static List<(int LineNumber, string[] Cells)> ReadSample(string head, char delimiter, bool isWhole)
     {
         var sample = new List<(int, string[])>();
-        using var rows = new CsvRows(Split(new StringReader(head), delimiter), delimiter);
+        using var rows = new CsvRows(Split(new StringReader(head), delimiter), delimiter, header: []);
         try
         {
             sample.AddRange(rows.ReadSample());
@@ -100,27 +100,27 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
     }
 }
 
-/// <summary>Rows of a CSV file. Quoted fields may contain line breaks.</summary>
-internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 1) : LogRows(reader)
+/// <summary>Rows of a CSV file. Quoted fields may contain line breaks. Columns are in the order of the header.</summary>
+internal sealed class CsvRows(SepReader reader, char delimiter, string[] header, int firstLine = 1) : LogRows(reader)
 {
     private const string _nuls = "the NUL bytes that a crash left there";
+
+    private readonly string? _timeName = ColumnOrder.TimeNameOf(header);
 
     /// <summary>The field in which NUL bytes within the line end. The text before them is a row that the crash cut off.</summary>
     private int _first;
 
-    /// <summary>That of the current recording; null if it is the header's.</summary>
+    /// <summary>The current recording's order of columns; null if it matches the header.</summary>
     private ColumnOrder? _order;
 
-    /// <summary>The rows of a recording with other columns are put into this order.</summary>
-    public string[] Header { get; init; } = [];
+    private bool _hasData;
 
     // Sep starts at 2 if there is no header.
     public override int LineNumber => reader.Current.RowIndex == 0 ? 1 : reader.Current.LineNumberFrom;
 
     public override int Count => _order?.Width ?? FieldCount;
 
-    public override ReadOnlySpan<char> this[int column] =>
-        _order is null ? Field(column) : Field(column < _order.Width ? _order.PlaceOf(column) : -1);
+    public override ReadOnlySpan<char> this[int column] => Field(_order?.PlaceOf(column) ?? column);
 
     private int FieldCount => reader.Current.ColCount - _first;
 
@@ -150,7 +150,11 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
                     : start > 0 ? _nuls + (row.Span[..start].Trim('\0') is [_, ..] cut ? $", and without {QuotedText.Of($"{cut}")}" : "")
                     : $"{_nuls}, which may have cut off the last value";
                 EndsInNuls = Damage is not null && row.Span.TrimEnd(' ') is [.., '\0'];
-                FollowHeader();
+                if (_timeName is not null)
+                {
+                    FollowHeader();
+                }
+
                 if (LineNumber >= firstLine && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
                 {
                     return true;
@@ -165,26 +169,46 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
         }
     }
 
-    private ReadOnlySpan<char> Field(int place) => place < 0 || place >= FieldCount ? []
-        : Damage is not null ? WithoutNuls(reader.Current[_first + place].Span, isLast: place == FieldCount - 1)
-        : reader.Current[_first + place].Span.Trim();
+    private ReadOnlySpan<char> Field(int place)
+    {
+        if (place < 0 || place >= FieldCount)
+        {
+            return [];
+        }
 
+        var text = reader.Current[_first + place].Span;
+        return Damage is null ? text.Trim() : WithoutNuls(text, isLast: place == FieldCount - 1);
+    }
+
+    /// <summary>If the row is the header of a recording, its order of columns applies from here on.</summary>
     private void FollowHeader()
     {
-        // Nearly every row of data has a field that starts with a digit, so this is all that it costs.
+        var namesTime = false;
         for (var place = 0; place < FieldCount; place++)
         {
-            if (Header.Length == 0 || Field(place) is [>= '0' and <= '9', ..])
+            var text = Field(place);
+            if (text is [>= '0' and <= '9', ..])
             {
+                _hasData |= LineNumber >= firstLine;
                 return;
             }
+
+            namesTime |= text.Equals(_timeName, StringComparison.OrdinalIgnoreCase);
         }
 
-        string[] cells = [.. Enumerable.Range(0, FieldCount).Select(place => Field(place).ToString())];
-        if (ColumnOrder.IsHeader(cells, Header))
+        string[] cells = namesTime ? [.. Enumerable.Range(0, FieldCount).Select(place => Field(place).ToString())] : [];
+        if (!ColumnOrder.IsHeader(cells, header))
         {
-            _order = ColumnOrder.Of(cells, LineNumber, Header);
+            return;
         }
+
+        // Above the data, such a row is a title or has the units.
+        if (_hasData && ColumnOrder.AreUnrelated(cells, header))
+        {
+            throw ColumnOrder.Refusal(LineNumber);
+        }
+
+        _order = ColumnOrder.Of(cells, LineNumber, header);
     }
 
     private static bool IsDecoration(ReadOnlySpan<char> line) =>

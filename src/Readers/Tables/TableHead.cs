@@ -48,7 +48,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     /// <summary>For a reader that follows the <see cref="ColumnOrder"/> of each recording, even of those above the header.</summary>
     public TableHead WithAllRecordings(List<(int LineNumber, string[] Cells)> rows)
     {
-        var headers = rows.FindAll(row => ColumnOrder.IsHeader(row.Cells, Header));
+        var headers = rows.FindAll(row => ColumnOrder.IsHeader(row.Cells, Header) && !ColumnOrder.AreUnrelated(row.Cells, Header));
         var hasEarlier = UnreadLines.Count > 0 && headers.Count > 0 && headers[0].LineNumber < UnreadLines[0];
         var dataLine = hasEarlier ? UnreadLines[0] : DataLine;
         var (order, isRearranged, sample) = (default(ColumnOrder), false, new List<string[]>());
