@@ -54,7 +54,7 @@ internal sealed record ObservedValues(
     /// <summary>The host and the times of each value; empty if the log has none.</summary>
     public IReadOnlyList<Period> Periods { get; init; } = [];
 
-    /// <summary>The same number for all hosts of <see cref="Periods"/> that only an incident's name or a row's ID tells apart.</summary>
+    /// <summary>Maps a host to its replica. Hosts that differ only in an incident or a row's ID are one replica.</summary>
     public Func<int, int> ReplicaOf { get; init; } = host => host;
 
     /// <summary>Where the value at an index comes from, such as "line 7" or "lines 7 to 9"; null if unknown.</summary>

@@ -4,84 +4,120 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>
-/// An outage that begins before its host has caught up counts as longer. Its backlog is all that was written since the host was last in
-/// sync, less what it replayed between the outages.
+/// The backlog that a replica still has when a logged outage begins: all that was written since it was last in sync, less what it has
+/// replayed between its outages.
 /// </summary>
-internal sealed class CarriedBacklog(OutageTrials trials)
+internal sealed class CarriedBacklog
 {
-    /// <summary>More are merged into one. That can only overstate the backlog, and keeps the time linear in the log's length.</summary>
-    private const int _mostSpells = 16;
+    /// <summary>How far back to look for an outage that a burst of writes has prolonged. It keeps the time linear.</summary>
+    private const int _recentOutages = 16;
 
-    private readonly BusiestWrites _writes = new(trials.Cluster.History, trials.WriteBytesPerS);
+    private const int _none = -1;
 
-    private List<(double ShorterS, double LongerS)> BurstLengths => field ??= _writes.LengthsAbove(trials.ReplayBytesPerS);
+    private readonly OutageTrials _trials;
+    private readonly ObservedValues _log;
+    private readonly Link[] _links;
 
-    /// <summary>For each outage of a log, the length of a single outage that leaves the same backlog.</summary>
-    public List<double> LengthsOf(ObservedValues log)
+    public CarriedBacklog(OutageTrials trials, ObservedValues log)
     {
-        List<double> lengthsS = [.. log.Values];
+        (_trials, _log) = (trials, log);
+        _links = [.. Enumerable.Range(0, log.Values.Count).Select(Alone)];
         if (trials.ReplayBytesPerS <= trials.WriteBytesPerS)
         {
             // Not even one outage ends by replay alone.
-            return lengthsS;
+            return;
         }
 
         var periods = log.Periods;
         var timed = Enumerable.Range(0, periods.Count).Where(index => periods[index].Host >= 0);
         foreach (var replica in timed.GroupBy(index => log.ReplicaOf(periods[index].Host)))
         {
-            var inOrder = replica.OrderBy(index => periods[index].StartTicks).ToList();
-            List<Spell> spells = [];
-            foreach (var (last, next) in inOrder.Zip(inOrder.Skip(1)))
-            {
-                // The longest outages end in a copy. Rows that overlap but were not joined are from different hosts.
-                var gapS = Period.SecondsOf(periods[next].StartTicks - periods[last].EndTicks);
-                var startsAfresh = lengthsS[last] > WeatherParameters.Outage.Max || gapS < 0;
-                spells = startsAfresh ? [] : StillBehind(spells, log.Values[last], gapS);
-                lengthsS[next] = LengthWith(spells, log.Values[next]);
-            }
+            Chain(replica.OrderBy(index => periods[index].StartTicks));
         }
-
-        return lengthsS;
     }
-
-    /// <summary>The spells that may outlast one more outage and the gap after it.</summary>
-    private List<Spell> StillBehind(List<Spell> spells, double outageS, double gapS)
-    {
-        var replayedBytes = trials.ReplayBytesPerS * Math.Max(0, gapS - trials.ReconnectS);
-        var longer = spells.Append(default).Select(spell => new Spell(spell.LengthS + outageS + gapS, spell.ReplayedBytes + replayedBytes));
-        List<Spell> behind = [.. longer.Where(spell => BacklogAfter(spell, 0) > 0)];
-        return behind.Count <= _mostSpells ? behind : [new(0, -behind.Max(spell => BacklogAfter(spell, 0)))];
-    }
-
-    private double LengthWith(List<Spell> spells, double outageS)
-    {
-        if (spells.Count == 0)
-        {
-            return outageS;
-        }
-
-        var backlogBytes = spells.Max(spell => PeakAfter(spell, outageS + trials.ReconnectS));
-        return Math.Max(outageS, _writes.TimeFor(backlogBytes) - trials.ReconnectS);
-    }
-
-    /// <summary>A burst that outruns the replay raises the backlog further after the host is back.</summary>
-    private double PeakAfter(Spell spell, double awayS)
-    {
-        var peakBytes = BacklogAfter(spell, awayS);
-        foreach (var (shorterS, longerS) in BurstLengths)
-        {
-            peakBytes = Math.Max(peakBytes, BacklogAfter(spell, awayS + longerS) - (trials.ReplayBytesPerS * shorterS));
-        }
-
-        return peakBytes;
-    }
-
-    private double BacklogAfter(Spell spell, double awayS) => _writes.MostIn(spell.LengthS + awayS) - spell.ReplayedBytes;
 
     /// <summary>
-    /// The time from an earlier outage's start until now, if the host was behind throughout. With bursts of writes, any earlier outage
-    /// can be the one that leaves the largest backlog.
+    /// The outages' lengths. With steady writes, each includes the time in which its carried backlog was written. With a history that
+    /// backlog depends on the start: see <see cref="BytesAt"/>.
     /// </summary>
-    private readonly record struct Spell(double LengthS, double ReplayedBytes);
+    public List<double> LengthsS() =>
+        _trials.Cluster.History is null ? [.. Enumerable.Range(0, _links.Length).Select(SteadyLengthS)] : _log.Values;
+
+    /// <summary>The backlog of an outage that begins at this time of the write history.</summary>
+    public double BytesAt(int index, double startS)
+    {
+        var (history, own) = (_trials.Cluster.History!, _links[index]);
+        double Since(Link earlier)
+        {
+            // The history repeats, also backwards.
+            var timeS = own.StartS - earlier.StartS;
+            var fromS = startS - timeS + (Math.Ceiling(timeS / history.SpanS) * history.SpanS);
+            return history.BytesIn(fromS, timeS) - (own.ReplayedBytes - earlier.ReplayedBytes);
+        }
+
+        var bytes = Math.Max(0, Since(_links[own.First]));
+        var previous = own.Previous;
+        for (var count = 0; count < _recentOutages && previous != _none; count++)
+        {
+            bytes = Math.Max(bytes, Since(_links[previous]));
+            previous = _links[previous].Previous;
+        }
+
+        return bytes;
+    }
+
+    private static Link Alone(int index) => new(_none, index, StartS: 0, ReplayedBytes: 0);
+
+    /// <summary>Links the outages of one replica, which are in the order of their starts.</summary>
+    private void Chain(IEnumerable<int> outages)
+    {
+        var last = _none;
+        foreach (var next in outages)
+        {
+            if (last == _none)
+            {
+                last = next;
+                continue;
+            }
+
+            var (before, period) = (_log.Periods[last], _log.Periods[next]);
+            if (period.EndTicks <= before.EndTicks)
+            {
+                // A row within another is about another host, or the same outage.
+                continue;
+            }
+
+            // The longest outages end in a copy, which leaves no backlog.
+            if (SteadyLengthS(last) <= WeatherParameters.Outage.Max)
+            {
+                _links[next] = After(last, next, Period.SecondsOf(period.StartTicks - before.EndTicks));
+            }
+
+            last = next;
+        }
+    }
+
+    private Link After(int last, int next, double gapS)
+    {
+        var before = _links[last];
+        var replayedBytes = _trials.ReplayBytesPerS * Math.Max(0, gapS - _trials.ReconnectS);
+        var link = new Link(last, before.First, before.StartS + _log.Values[last] + gapS, before.ReplayedBytes + replayedBytes);
+        return SteadyBytes(link) > 0 ? link : link with { First = next };
+    }
+
+    private double SteadyBytes(Link link)
+    {
+        var first = _links[link.First];
+        return (_trials.WriteBytesPerS * (link.StartS - first.StartS)) - (link.ReplayedBytes - first.ReplayedBytes);
+    }
+
+    private double SteadyLengthS(int index) =>
+        _log.Values[index] + (_links[index].First == index ? 0 : SteadyBytes(_links[index]) / _trials.WriteBytesPerS);
+
+    /// <summary>An outage's place among those of its replica.</summary>
+    /// <param name="Previous">The outage before it.</param>
+    /// <param name="First">The last outage, up to this one, that began in sync at the mean write rate.</param>
+    /// <param name="StartS">The time since the chain began.</param>
+    /// <param name="ReplayedBytes">What the replica could have replayed in that time.</param>
+    private readonly record struct Link(int Previous, int First, double StartS, double ReplayedBytes);
 }

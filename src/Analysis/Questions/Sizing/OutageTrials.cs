@@ -6,6 +6,9 @@ namespace WalSweep.Analysis.Sizing;
 /// <summary>An outage, with its start time if there is a write history.</summary>
 internal readonly record struct SizedOutage(double LengthS, double StartS = 0)
 {
+    /// <summary>With a write history and a log: its place in the log, and the backlog that earlier outages have left.</summary>
+    public (int Index, double CarriedBytes)? Logged { get; init; }
+
     /// <summary>The retention that it needs, with headroom; +∞ if none helps.</summary>
     public double Bytes { get; init; }
 
@@ -112,11 +115,15 @@ internal sealed class OutageTrials
             : outage with { Bytes = bytes, CatchUpS = search.CatchUpS, HeldBackS = search.BlockedS, Obstacle = search.Obstacle };
     }
 
+    /// <summary>With a write history, the backlog when the replica is back.</summary>
+    public double MissedBytes(SizedOutage outage) =>
+        Cluster.History!.BytesIn(outage.StartS, outage.LengthS + ReconnectS) + (outage.Logged?.CarriedBytes ?? 0);
+
     /// <summary>The largest backlog by formula, fast enough to rank many start times.</summary>
     public double Estimate(SizedOutage outage)
     {
         var history = Cluster.History!;
-        var missed = history.BytesIn(outage.StartS, outage.LengthS + ReconnectS);
+        var missed = MissedBytes(outage);
         return outage.IsTooLong ? double.PositiveInfinity
             : ReplayBytesPerS >= history.Peak.BytesPerS || ReplayBytesPerS <= history.MeanPerS ? missed
             : CatchUp(outage, ReplayBytesPerS, _steps / 10).Select(step => step.Backlog).Append(missed).Max();
@@ -135,7 +142,7 @@ internal sealed class OutageTrials
         var steps = CatchUp(outage, replayBytesPerS, _steps).ToList();
         return
         [
-            Rate(0, history.BytesIn(outage.StartS, awayS) / awayS), down, up,
+            Rate(0, MissedBytes(outage) / awayS), down, up,
             .. steps.Select(step => Rate(up.TimeS + step.FromS, step.BytesPerS)),
             Rate(up.TimeS + steps[^1].ToS, steps[^1].Backlog > 0 ? history.MeanPerS : 0),
         ];
@@ -157,7 +164,7 @@ internal sealed class OutageTrials
         SizedOutage outage, double replayPerS, int steps)
     {
         var (history, backS) = (Cluster.History!, outage.StartS + outage.LengthS + ReconnectS);
-        var (timeS, backlog) = (0.0, history.BytesIn(outage.StartS, outage.LengthS + ReconnectS));
+        var (timeS, backlog) = (0.0, MissedBytes(outage));
         for (var step = 0; step == 0 || (backlog > 0 && step < _mostSteps); step++)
         {
             var leastS = Math.Max(backlog / replayPerS, timeS) / steps;

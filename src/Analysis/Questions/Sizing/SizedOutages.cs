@@ -36,12 +36,13 @@ internal sealed class SizedOutages
             .MaxBy(outage => outage!.Value.LengthS);
 
     /// <summary>Solves each outage. With a history of writes, each may begin at any moment of it.</summary>
-    public static SizedOutages Of(OutageTrials trials, IReadOnlyList<double> outagesS, int threads, CancellationToken stop = default)
+    public static SizedOutages Of(
+        OutageTrials trials, IReadOnlyList<double> outagesS, int threads, CarriedBacklog? carried = null, CancellationToken stop = default)
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
         var outages = trials.Cluster.History is null
             ? [.. outagesS.Select(lengthS => new SizedOutage(lengthS))]
-            : Starts(trials, outagesS, options);
+            : Starts(trials, outagesS, carried, options);
         var tolerance = outages.Length > _coarseAboveOutages ? 1.0 / 512 : trials.Cluster.History is null ? 0 : 1e-5;
         if (outages is [var only])
         {
@@ -82,18 +83,23 @@ internal sealed class SizedOutages
         };
     }
 
-    private static SizedOutage[] Starts(OutageTrials trials, IReadOnlyList<double> outagesS, ParallelOptions options)
+    private static SizedOutage[] Starts(
+        OutageTrials trials, IReadOnlyList<double> outagesS, CarriedBacklog? carried, ParallelOptions options)
     {
-        var (history, lengthsS) = (trials.Cluster.History!, outagesS.Order().ToArray());
+        var history = trials.Cluster.History!;
+        var byLength = Enumerable.Range(0, outagesS.Count).OrderBy(index => outagesS[index]).ToArray();
+        SizedOutage WithBacklog(SizedOutage outage, int index) =>
+            carried is null ? outage : outage with { Logged = (index, carried.BytesAt(index, outage.StartS)) };
         SizedOutage[] Ranked(bool atSamples)
         {
             var ranked = new SizedOutage[_rankedStarts];
             InParallel.For(ranked.Length, options, index =>
             {
                 // An outage longer than the history wraps around.
-                var lengthS = lengthsS[(int)((index + 0.5) * lengthsS.Length / ranked.Length)];
+                var logged = byLength[(int)((index + 0.5) * byLength.Length / ranked.Length)];
+                var lengthS = outagesS[logged];
                 var startS = index * _goldenRatio % 1 * (lengthS <= history.SpanS ? history.SpanS - lengthS : history.SpanS);
-                var outage = new SizedOutage(lengthS, atSamples ? history.SampleBefore(startS) : startS);
+                var outage = WithBacklog(new(lengthS, atSamples ? history.SampleBefore(startS) : startS), logged);
                 ranked[index] = outage with { Bytes = trials.Estimate(outage) };
             });
             return [.. ranked.OrderBy(outage => outage.Bytes).Chunk(_rankedStarts / _simulatedStarts).Select(chunk => chunk[^1])];
@@ -102,7 +108,8 @@ internal sealed class SizedOutages
         // The timing of writes between samples is unknown. So at each rank, take the worse of starting at any moment and starting at a
         // sample.
         SizedOutage[] chosen = [.. Ranked(atSamples: false).Zip(Ranked(atSamples: true), (any, at) => any.Bytes > at.Bytes ? any : at)];
-        var worst = LikelyWorstStarts(trials, lengthsS[^1]).Append(chosen[^1]).Select(outage => trials.Size(outage)).ToList();
+        var ofLongest = LikelyWorstStarts(trials, outagesS[byLength[^1]]).Select(outage => WithBacklog(outage, byLength[^1]));
+        var worst = ofLongest.Append(chosen[^1]).Select(outage => trials.Size(outage)).ToList();
         chosen[^1] = worst.Find(outage => outage.Bytes >= worst.Max(other => other.Bytes) * (1 - 1e-5));
         return chosen;
     }

@@ -172,7 +172,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         Answer For(double lengthS) => About(trials, trials.Size(new(lengthS)).Bytes, trials.WriteBytesPerS * lengthS);
 
         // Readings are compared by the outages themselves, but an offer shows the size that its command gives.
-        var withBacklogS = DecidingS(request, log with { Values = new CarriedBacklog(trials).LengthsOf(log) });
+        var withBacklogS = DecidingS(request, log with { Values = new CarriedBacklog(trials, log).LengthsS() });
         return new($"{For(withBacklogS).Text} for {outages}", For(outageS).Numbers[0], tooLong);
     }
 

@@ -133,8 +133,9 @@ internal sealed class SizeVerb : Verb
             return;
         }
 
-        var outagesS = log is null ? [request.OutageS] : new CarriedBacklog(trials).LengthsOf(log);
-        var outages = Interruption.Run(stop => SizedOutages.Of(trials, outagesS, request.Threads, stop));
+        var carried = log is null ? null : new CarriedBacklog(trials, log);
+        var outagesS = carried?.LengthsS() ?? [request.OutageS];
+        var outages = Interruption.Run(stop => SizedOutages.Of(trials, outagesS, request.Threads, carried, stop));
         var steadyLog = log is not null && trials.Cluster.History is null
             ? new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!))
             : null;
@@ -246,12 +247,17 @@ internal sealed class SizeVerb : Verb
     private static void NameDecidingLines(
         SizeInputs inputs, List<double> outagesS, SizedOutage? deciding, OutageTrials trials, Streams streams)
     {
-        if (deciding is { } logged && outagesS.IndexOf(logged.LengthS) is >= 0 and var index && inputs.Log?.LinesOf(index) is { } lines)
+        var index = deciding is null ? -1 : deciding.Value.Logged?.Index ?? outagesS.IndexOf(deciding.Value.LengthS);
+        if (deciding is { } logged && index >= 0 && inputs.Log?.LinesOf(index) is { } lines)
         {
+            const string Early = " It begins before the previous catch-up ends";
             var ownS = inputs.Log.Values[index];
-            var carried = logged.LengthS > ownS
-                ? $" It begins before the previous catch-up ends, so it counts as {SizeText.Duration(logged.LengthS)}."
-                : "";
+            var carried = logged switch
+            {
+                { Logged.CarriedBytes: > 0 } => $"{Early}, so their backlogs add up.",
+                _ when logged.LengthS > ownS => $"{Early}, so it counts as {SizeText.Duration(logged.LengthS)}.",
+                _ => "",
+            };
             streams.Say($"The outage of {SizeText.Duration(ownS)} in {lines} decides the size.{carried}");
         }
 

@@ -23,8 +23,22 @@ public sealed class CloseOutageTests : IDisposable
     [InlineData("cluster,incident", "east,INC-1", "east,INC-2", 1324e6)]
     [InlineData("cluster,incident", "east,INC-1", "west,INC-2", 802e6)]
     [InlineData("service", "billing", "search", 802e6)]
-    public void The_name_of_an_incident_does_not_make_it_another_hosts(string columns, string first, string second, double bytes) =>
+    public void Backlogs_add_up_across_incidents(string columns, string first, string second, double bytes) =>
         AssertGives(bytes, _files.Outages($"{columns},start,end\n{first},{At(0)},{At(400)}\n{second},{At(411)},{At(711)}\n"));
+
+    [Fact]
+    public void A_row_within_an_outage_does_not_hide_its_backlog() =>
+        AssertGives(1324e6, _files.Outages($"id,start,end\n1,{At(0)},{At(400)}\n2,{At(50)},{At(60)}\n3,{At(411)},{At(711)}\n"));
+
+    /// <summary>The burst is in fewer than 1 % of the starts, so it must neither raise nor lower the size.</summary>
+    [Fact]
+    [Heavy]
+    public void A_rare_burst_does_not_change_the_carried_backlog()
+    {
+        var rates = Table("time,write_bytes_per_sec", 10_000, row => $"{At(60 * row)},{(row == 5000 ? 400_000_000 : 2_000_000)}");
+        var log = _files.Save($"start,end\n{At(0)},{At(400)}\n{At(411)},{At(711)}\n");
+        AssertGives(1324e6, Size("--threads 1 --catchup-rate 10MB/s", "--writes", _files.Save(rates, "writes.csv"), "--outages", log));
+    }
 
     /// <summary>Each outage adds 2 MB/s × 100 s. In each gap of 11 s, the replay gains 10 s × 8 MB/s, and the wait loses 2 MB.</summary>
     [Fact]
@@ -62,7 +76,7 @@ public sealed class CloseOutageTests : IDisposable
                 var cluster = ClusterFor(timeline, QuietPerS, ReplayPerS, reconnectS: 1);
                 var story = $"{bytes} B for bursts every {periodS} s, shifted by {shiftS} s, and\n{log}";
                 Assert.True(CatchesUp(ProtocolVersion.V15, cluster with { RetentionBytes = bytes }, timeline), $"Too little: {story}");
-                isTight |= !CatchesUp(ProtocolVersion.V15, cluster with { RetentionBytes = 0.4 * bytes }, timeline);
+                isTight |= !CatchesUp(ProtocolVersion.V15, cluster with { RetentionBytes = 0.6 * bytes }, timeline);
             }
 
             Assert.True(isTight, $"Too much: {bytes} B for bursts every {periodS} s, and\n{log}");
