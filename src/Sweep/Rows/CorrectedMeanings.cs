@@ -11,7 +11,7 @@ internal static class CorrectedMeanings
         + "Keeping more WAL or pacing writes can beat it.";
 
     public const string NeedlessRebuild = "The first recovery copied the volume, although the missed WAL fitted the retention and a "
-        + "replay was faster. That WAL may be gone: V1, a timer or a smaller WAL device keeps less than the retention.";
+        + "replay was faster. This holds even if V1, a timer or a small WAL device had already dropped that WAL.";
 
     public const string WalPinned = "WAL kept beyond the checkpoint window, integrated over time. Includes what V2 always keeps.";
 

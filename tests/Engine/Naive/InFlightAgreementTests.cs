@@ -22,7 +22,7 @@ public sealed class InFlightAgreementTests
         Assert.Superset(mustOccur, RequireAgreement(name, firstSeed: 0, wanted: 100));
     }
 
-    /// <summary>Its leaving stops the commits, and so ends the limit on writes in flight. The writes then outrun its replay.</summary>
+    /// <summary>The lagging replica stops commits, which ends the in-flight limit. The writes then outrun its replay.</summary>
     [Theory]
     [InlineData("v2_3", 712_026UL)]
     [InlineData("v2_recommended", 981UL)]
