@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 
@@ -11,91 +12,66 @@ namespace WalSweep.Cli;
 /// </summary>
 internal static class SweepIdOption
 {
-    private const int _idLength = 12;
-
     // Limits of the search for the right folder.
     private const int _mostFoldersRead = 200, _mostSuggestions = 3;
 
     /// <summary>Makes a command check its first argument before it does anything else.</summary>
     public static void AddTo(Command command, Streams streams)
     {
-        var option = CommandSyntax
-            .TextOption(SweepCommands.IdOption, "ID", "Fails unless the results folder holds this sweep. A report's commands have it.")
-            .Expecting($"the {_idLength} hex digits from a report's command", id => id.Length == _idLength && id.All(char.IsAsciiHexDigit));
+        var option = CommandSyntax.ParsedOption(
+            SweepId.Option, "ID", "Fails unless the results folder holds this sweep. Reports add it to their commands.",
+            "the id from a report's command, such as 5e8e292d-1000", SweepId.Parse);
         var action = (SynchronousCommandLineAction)command.Action!;
         command.Add(option);
         command.SetAction(call =>
         {
-            var source = call.GetResult(command.Arguments[0])?.Tokens is [var first, ..] ? first.Value : null;
-            var code = call.GetValue(option) is { } id ? Check(call, FolderOf(source), id.ToLowerInvariant(), streams) : ExitCode.Done;
+            var code = call.GetValue(option) is { } id ? Check(call, id, streams) : ExitCode.Done;
             return code == ExitCode.Done ? action.Invoke(call) : code;
         });
     }
 
-    /// <summary>A report's command names its results folder, that folder's config, or a config beside the page.</summary>
-    private static string FolderOf(string? source)
+    private static int Check(ParseResult call, SweepId id, Streams streams)
     {
-        if (Directory.Exists(source))
-        {
-            return source;
-        }
-
-        var parent = Path.GetDirectoryName(source) ?? "";
-        if (Path.GetFileName(source) == ConfigLock.FileName)
-        {
-            return parent;
-        }
-
-        var isConfig = Path.GetExtension(source) == ".json";
-        if (isConfig && Path.GetFileName(parent) == "report")
-        {
-            return Path.GetDirectoryName(parent)!;
-        }
-
-        return source is not null && !isConfig && ShippedConfigs.FindFile(source) is null
-            ? source
-            : throw new UsageException($"{SweepCommands.IdOption}: checks a results folder, but this command names none. Leave it out.");
-    }
-
-    private static int Check(ParseResult call, string folder, string id, Streams streams)
-    {
-        var layout = new ResultsLayout(folder.Length == 0 ? "." : folder);
-        var found = IdOf(layout);
-        if (found == id)
+        var source = Source.In(call);
+        var found = IdOf(source.Folder);
+        if (found is { } own && own.Covers(id))
         {
             return ExitCode.Done;
         }
 
-        var problem = found is not null ? $"holds another sweep ({found})"
-            : Path.Exists(layout.Root) ? "is not a results folder"
-            : "does not exist";
-        streams.Say($"This command is for the sweep {id}, but {layout.Root} {problem}.");
-        List<string> commands = folder.Length == 0 ? [] : [.. FoldersWith(id, folder).Select(right => CommandWith(call, folder, right))];
+        var problem = found switch
+        {
+            null => Path.Exists(source.Folder) ? "is not a results folder" : "does not exist",
+            { } shorter when shorter.Digits == id.Digits => $"has only {NumberText.Counted(shorter.Count, "scenario")} of it",
+            _ => $"holds another sweep ({found})",
+        };
+        streams.Say($"This command is for the sweep {id}, but {source.Folder} {problem}.");
+        List<string> commands = [.. FoldersWith(id, source).Select(folder => CommandWith(call, source, folder))];
         streams.Say(commands.Count > 0
             ? ["Did you mean this?", .. commands]
-            : [$"In the command, replace {layout.Root} with the --out folder of that sweep."]);
+            : [$"In the command, replace {source.Folder} with the --out folder of that sweep."]);
         return found is null ? ExitCode.Usage : ExitCode.OtherSweep;
     }
 
     /// <summary>Null if it is no results folder.</summary>
-    private static string? IdOf(ResultsLayout layout) =>
-        SweepFolder.ReadLocked(layout) is { } config ? ConfigLock.ShortDigest(config) : null;
+    private static SweepId? IdOf(string folder) => SweepFolder.ReadLocked(new(folder)) is { } config ? SweepId.Of(config) : null;
 
-    /// <summary>Looks at the current folder, in it, in <c>results</c>, and beside the wrong folder.</summary>
-    private static IEnumerable<string> FoldersWith(string id, string wrong)
+    /// <summary>Looks at the current folder and its parent, then in it, in <c>results</c>, and beside the wrong folder.</summary>
+    private static IEnumerable<string> FoldersWith(SweepId id, Source wrong)
     {
-        string?[] parents = [".", "results", Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wrong))];
+        string?[] parents = [".", "results", Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wrong.Folder))];
         var children = parents.Where(Directory.Exists)
             .SelectMany(parent => Directory.EnumerateDirectories(parent!, "*", new EnumerationOptions()).Order(StringComparer.Ordinal));
-        var folders = children.Prepend(".").Select(Path.GetFullPath).Distinct().Where(PathSuggestion.IsResults);
+        var folders = children.Prepend("..").Prepend(".").Select(Path.GetFullPath).Distinct()
+            .Where(folder => PathSuggestion.IsResults(folder) && Path.Exists(folder + wrong.File));
         return folders.Take(_mostFoldersRead).Where(folder => Holds(folder, id)).Take(_mostSuggestions).Select(AsTyped);
     }
 
-    private static bool Holds(string folder, string id)
+    private static bool Holds(string folder, SweepId id)
     {
         try
         {
-            return IdOf(new(folder)) == id;
+            return IdOf(folder)?.Covers(id) == true;
         }
         catch (Exception failure) when (failure is ConfigException or ResultsFolderException or StorageException)
         {
@@ -112,19 +88,51 @@ internal static class SweepIdOption
     }
 
     /// <summary>Changes the first argument, and the name of a new folder that is derived from it.</summary>
-    private static string CommandWith(ParseResult call, string wrong, string right)
+    private static string CommandWith(ParseResult call, Source wrong, string folder)
     {
         var words = call.Tokens.Select(token => token.Value).ToList();
-        var source = call.GetResult(call.CommandResult.Command.Arguments[0])!.Tokens[0];
-        for (var at = 1; at < words.Count; at++)
+        words[words.IndexOf(wrong.Typed, 1)] = folder + wrong.File;
+        var output = words.IndexOf("--out") + 1;
+        if (output > 0 && words[output].StartsWith($"{wrong.Folder}-", StringComparison.Ordinal))
         {
-            var isDerived = words[at - 1] == "--out" && words[at].StartsWith($"{wrong}-", StringComparison.Ordinal);
-            if (isDerived || ReferenceEquals(call.Tokens[at], source))
-            {
-                words[at] = right + words[at][wrong.Length..];
-            }
+            words[output] = folder + words[output][wrong.Folder.Length..];
         }
 
         return CommandText.Of(words);
+    }
+
+    /// <summary>A command's first argument: a results folder, or a config in it. <paramref name="File"/> follows the folder.</summary>
+    private sealed record Source(string Typed, string Folder, string File)
+    {
+        /// <exception cref="UsageException">It is neither.</exception>
+        public static Source In(ParseResult call)
+        {
+            if (call.GetResult(call.CommandResult.Command.Arguments[0])?.Tokens is not [{ Value: var typed }])
+            {
+                throw NoFolder();
+            }
+
+            var isConfig = Path.GetExtension(typed) == ".json" || ShippedConfigs.FindFile(typed) is not null;
+            if (Directory.Exists(typed) || !isConfig)
+            {
+                return new(typed, typed, "");
+            }
+
+            var name = Path.GetFileName(typed);
+            var parent = ParentOf(typed);
+            if (name == ConfigLock.FileName)
+            {
+                return new(typed, parent, $"/{name}");
+            }
+
+            var isBesidePage = Path.GetFileName(Path.GetFullPath(parent)) == "report";
+            return isBesidePage ? new(typed, ParentOf(parent), $"/report/{name}") : throw NoFolder();
+        }
+
+        private static string ParentOf(string path) =>
+            Path.GetDirectoryName(Path.GetFileName(path) is "." or ".." ? Path.GetFullPath(path) : path) is [_, ..] parent ? parent : ".";
+
+        private static UsageException NoFolder() =>
+            new($"{SweepId.Option}: checks a results folder, but this command names none. Leave it out.");
     }
 }

@@ -32,6 +32,7 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
     {
         if (SweepFolder.ReadLocked(layout) is { } config)
         {
+            config.StoredMap = config.Map;
             config.Map = map.Length == 0 ? config.Map : ConfigReader.LoadRecord(layout.ConfigLockPath, map).Map;
             return config;
         }

@@ -72,6 +72,14 @@ public static class ConfigLock
         return Convert.ToHexStringLower(SHA256.HashData(Write(determining)));
     }
 
+    /// <summary>Also covers the keys that choose the report's own scenarios: the folder's map, and the boundary charts.</summary>
+    internal static string DigestWithCharts(SweepConfig config)
+    {
+        var charts = config.BoundaryCharts is { } own ? OnOneLine(ToJson(own)) : "";
+        var map = OnOneLine(ToJson(config.StoredMap ?? config.Map));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Digest(config)} {map} {charts}")));
+    }
+
     internal static bool IsDefault(SpaceSpecs specs, ParameterDefinition definition) =>
         Write(specs[definition], definition.Unit) == Write(definition.Default, definition.Unit);
 

@@ -73,6 +73,9 @@ public sealed class SweepConfig
     /// <summary>The cluster and the axes of the report's first map.</summary>
     internal MapChoice Map { get; set; } = MapChoice.Default;
 
+    /// <summary>The map of the results folder, if one report is drawn with another <see cref="Map"/>.</summary>
+    internal MapChoice? StoredMap { get; set; }
+
     /// <summary>Whether reports and explore leave out the versions that V2.3 replaces. The rows and their tables keep them.</summary>
     internal bool HidesSuperseded { get; init; }
 

@@ -155,7 +155,7 @@ public sealed partial class SettingSectionTests
         using var output = new MemoryStream();
         var grid = Assert.Single(SvgWriter.WriteForPage(_section.Figures[1].Wide, output));
         Assert.Equal(
-            ("typical", $"walsweep replay results/knobs --sweep-id {ConfigLock.ShortDigest(_config)} --scenario ", " --protocol v2"),
+            ("typical", $"walsweep replay results/knobs --sweep-id {SweepId.Of(_config)} --scenario ", " --protocol v2"),
             (grid.Fields[^1].Label, grid.Fields[^1].Before, grid.Fields[^1].After));
         var source = _config.CreateSource();
         var (timeline, varied, named) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount], 0);

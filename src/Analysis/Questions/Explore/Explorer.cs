@@ -106,6 +106,7 @@ internal sealed class Explorer(
             {
                 var changed = Load(request.Changes);
                 tab.Sample = new(changed.With(changed.Shown), tab.Sample);
+                tab.Config = changed;
             }
 
             // If a trial fails or the request is abandoned, the counts are incomplete and must not be continued.
@@ -130,10 +131,10 @@ internal sealed class Explorer(
         var sample = tab.Sample!;
         var changed = sample.Config;
         var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count).SelectMany(change => change.Arguments);
-        string[] changes = [.. sets, "--count", Invariant(sample.Count)];
+        string folder = $"results/{changed.Name}-explored-{SweepCommands.TagOf(config, sets)}";
 
-        // With a folder for each sweep, the command that replays a scenario cannot find an earlier sweep there.
-        string folder = $"results/{changed.Name}-explored-{SweepCommands.TagOf(config, changes)}";
+        // The count grows while the user watches, so the id asks for none.
+        string[] Replay() => ["replay", folder, SweepId.Option, $"{SweepId.Of(tab.Config!) with { Count = 1 }}"];
         var cluster = PageMaps.ClusterOf(changed, request);
         MapAxis[] own = cluster is null ? [] : [cluster.Across, cluster.Up];
         var axes = sample.Axes.Select(axis => (axis.Key, axis.Axis.Label)).Union(own.Select(axis => (axis.Parameter.Key, axis.Axis.Label)));
@@ -159,7 +160,7 @@ internal sealed class Explorer(
                 (request.From > 0 || sample.Count == request.Count ? sample.CutOff(stop) : [])
                     .Concat(changed.Warnings.Except(config.Warnings).Select(warning => $"{warning.Path}: {warning.Message}")),
                 warning => warning),
-            ["run"] = command(["run", word, .. changes, "--out", folder]),
+            ["run"] = command(["run", word, .. sets, "--count", Invariant(sample.Count), "--out", folder]),
         };
         if (cluster is not null && PointOf(cluster, request) is var (across, up))
         {
@@ -169,7 +170,7 @@ internal sealed class Explorer(
             frame["sentence"] = $"With {cluster.Across.Words(across)} and {cluster.Up.Words(up)}: {string.Join(' ', story)}";
             frame["replay"] = command(
             [
-                "replay", folder, .. cluster.Arguments, .. ClusterMap.ArgumentsOf(cluster.Across.Parameter, across),
+                .. Replay(), .. cluster.Arguments, .. ClusterMap.ArgumentsOf(cluster.Across.Parameter, across),
                 .. ClusterMap.ArgumentsOf(cluster.Up.Parameter, up),
             ]);
         }
@@ -178,7 +179,7 @@ internal sealed class Explorer(
             var (dot, sentence) = sample.Inspect(scenario, x, y, stop);
             frame["marked"] = cluster is null ? List([0, 2], at => (dot[at] | (dot[at + 1] << 8)) / (double)DotAxis.Outside) : null;
             frame["sentence"] = sentence;
-            frame["replay"] = command(["replay", folder, "--scenario", Invariant(scenario)]);
+            frame["replay"] = command([.. Replay(), "--scenario", Invariant(scenario)]);
         }
 
         return frame;

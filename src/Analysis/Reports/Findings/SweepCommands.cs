@@ -11,8 +11,6 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record SweepCommands(SweepConfig Config, string Folder)
 {
-    internal const string IdOption = "--sweep-id";
-
     private const int _tagBytes = 2;
 
     internal string Lock => $"{Folder}/{ConfigLock.FileName}";
@@ -37,7 +35,7 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
 
     /// <summary><paramref name="source"/> is the folder, or a config in it.</summary>
     internal string[] Words(string verb, string source, params IEnumerable<string> options) =>
-        ["walsweep", verb, source, IdOption, ConfigLock.ShortDigest(Config), .. options];
+        ["walsweep", verb, source, SweepId.Option, $"{SweepId.Of(Config)}", .. options];
 
     internal ReportCommand Of(string purpose, string verb, string source, params IEnumerable<string> options) =>
         new(purpose, LineOf(Words(verb, source, options)));

@@ -219,7 +219,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
         Assert.All(fates, fate =>
             Assert.Equal(NumberText.Percent(CountOf(fate) / CountOf("scenarios")), lines[Array.IndexOf(lines, fate) + 1]));
-        Assert.Matches(@"^walsweep replay \S+ --sweep-id \w+ --scenario \d+ --protocol v2$", lines[^1]);
+        Assert.Matches(@"^walsweep replay \S+ --sweep-id \S+ --scenario \d+ --protocol v2$", lines[^1]);
     }
 
     private static async Task<string[]> Shown(OpenPage opened, string parts) => await opened.Page.EvaluateAsync<string[]>(

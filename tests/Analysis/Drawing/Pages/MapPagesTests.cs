@@ -64,7 +64,7 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
         if (!isOfDifferences)
         {
             var version = name == "V2" ? "v2" : "v1_5";
-            Assert.Matches($@"^walsweep replay \S+ --sweep-id \w+ --scenario \d+ --protocol {version}$", lines[^1]);
+            Assert.Matches($@"^walsweep replay \S+ --sweep-id \S+ --scenario \d+ --protocol {version}$", lines[^1]);
         }
     }
 

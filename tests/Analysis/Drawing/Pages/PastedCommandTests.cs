@@ -42,6 +42,20 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     }
 
     [BrowserFact]
+    public async Task The_page_of_an_advised_sweep_names_its_own_folder()
+    {
+        using var folder = new TemporaryFolder();
+        Copy(sweeps.Own, folder["x"]);
+        var advice = QuotingTests.WordsOf(AdviceIn(sweeps.OwnAnswer).Replace(sweeps.Own, folder["x"], StringComparison.Ordinal));
+        Expect(ExitCode.Done, [.. advice, "--no-slides"]);
+
+        var commands = (await CommandsOfPageAsync(advice[^1])).ConvertAll(line => QuotingTests.WordsOf(line));
+
+        Assert.All(commands, words => Assert.StartsWith(advice[^1], words[1], StringComparison.Ordinal));
+        AssertWorksOnOwnSweep(commands[0], folder);
+    }
+
+    [BrowserFact]
     public async Task A_page_outside_its_results_folder_keeps_the_default_folder()
     {
         using var folder = new TemporaryFolder();
@@ -114,11 +128,42 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     }
 
     [Theory]
-    [InlineData("check --sweep-id 0123456789ab", "this command names none")]
-    [InlineData("run regions --sweep-id 0123456789ab", "this command names none")]
-    [InlineData("run mine.json --sweep-id 0123456789ab", "this command names none")]
-    [InlineData("analyze nowhere --sweep-id 0123456789ab", "replace nowhere with")]
-    [InlineData("analyze nowhere --sweep-id 0123", "12 hex digits")]
+    [InlineData("count=100", "has only 100 scenarios of it")]
+    [InlineData("map.at.volume_bytes=1GiB", "holds another sweep")]
+    [InlineData("boundary_charts.count=300", "holds another sweep")]
+    public void A_folder_with_fewer_scenarios_or_other_charts_is_refused(string change, string message)
+    {
+        using var folder = new TemporaryFolder();
+        Expect(ExitCode.Done, "run", new ResultsLayout(sweeps.Own).ConfigLockPath, "--set", change, "--out", folder["x"], "--no-report");
+        MessageAssert.InOrder(Expect(ExitCode.OtherSweep, "analyze", folder["x"], "--sweep-id", sweeps.OwnId).Errors, message);
+    }
+
+    [Fact]
+    public void A_report_over_other_axes_keeps_the_id_of_its_folder()
+    {
+        using var folder = new TemporaryFolder();
+        Copy(sweeps.Own, folder["x"]);
+        Expect(ExitCode.Done, "report", folder["x"], "--no-slides", "--at", "volume_bytes=1GiB");
+        Assert.All(StoredCommandsOf(folder["x"]), line => MessageAssert.InOrder(line, $"--sweep-id {sweeps.OwnId}"));
+    }
+
+    [Fact]
+    public void A_folder_that_lacks_the_commands_file_is_not_suggested()
+    {
+        using var folder = new TemporaryFolder();
+        Copy(sweeps.Own, folder["a"]);
+        Copy(sweeps.Own, folder["b"]);
+        File.Delete(folder["a/report/steps.json"]);
+        var errors = Expect(ExitCode.Usage, "run", folder["gone/report/steps.json"], "--sweep-id", sweeps.OwnId).Errors;
+        MessageAssert.InOrder(errors, $"Did you mean this?\nwalsweep run {ShellText.Quote($"{folder["b"]}/report/steps.json")}");
+    }
+
+    [Theory]
+    [InlineData("check --sweep-id 01234567-9", "this command names none")]
+    [InlineData("run regions --sweep-id 01234567-9", "this command names none")]
+    [InlineData("run mine.json --sweep-id 01234567-9", "this command names none")]
+    [InlineData("analyze nowhere --sweep-id 01234567-9", "replace nowhere with")]
+    [InlineData("analyze nowhere --sweep-id 0123", "the id from a report's command")]
     public void An_id_that_cannot_be_checked_is_a_usage_error(string command, string message) =>
         MessageAssert.InOrder(Expect(ExitCode.Usage, command.Split(' ')).Errors, message);
 
@@ -223,7 +268,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
         public string OwnAnswer { get; }
 
-        public string OwnId => ConfigLock.ShortDigest(ConfigReader.Load(new ResultsLayout(Own).ConfigLockPath));
+        public string OwnId => $"{SweepId.Of(ConfigReader.Load(new ResultsLayout(Own).ConfigLockPath))}";
 
         public void Dispose() => _folder.Dispose();
     }

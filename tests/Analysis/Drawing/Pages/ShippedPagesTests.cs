@@ -31,7 +31,7 @@ public sealed class ShippedPagesTests(Browser browser) : IClassFixture<Browser>
             bool hasMarks = figure == "knobs-pairs";
             string[] lines = await CardAsync(opened, figure, panel, "V2", hasMarks ? _marks : null);
             Assert.Matches(hasMarks ? "^efficient$" : "^(efficient|beaten by another)$", ValueOf(lines, "setting"));
-            Assert.Matches(@"^walsweep replay \S+ --sweep-id \w+ --scenario \d+ --protocol v2$", lines[^1]);
+            Assert.Matches(@"^walsweep replay \S+ --sweep-id \S+ --scenario \d+ --protocol v2$", lines[^1]);
             axes.Add((LabelOf(lines[1]), LabelOf(lines[2])));
         }
 

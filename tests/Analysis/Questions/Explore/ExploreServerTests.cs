@@ -129,19 +129,24 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
-    public void The_command_that_replays_a_scenario_names_a_folder_that_only_its_own_sweep_gets()
+    public void The_command_that_replays_a_scenario_works_only_on_the_sweep_that_was_shown()
     {
+        using var folder = new TemporaryFolder();
         var (explorer, _) = Of("quickstart");
-        string FolderWith(string retention)
+        (string[] Run, string[] Replay) CommandsWith(string retention)
         {
-            var head = Frame(explorer, $"count=1&scenario=0&retention_bytes={retention}").Head;
-            var folder = ((string)head["run"]!).Split("--out ")[1];
-            Assert.EndsWith($"replay {folder} --scenario 0", (string)head["replay"]!, StringComparison.Ordinal);
-            return folder;
+            var head = Frame(explorer, $"count=1&scenario=0&x=write_rate&y=outage&retention_bytes={retention}").Head;
+            string[] WordsOf(string name) => [.. ((string)head[name]!).Split(' ').SkipWhile(word => word != name)];
+            return (WordsOf("run"), WordsOf("replay"));
         }
 
-        Assert.Equal(FolderWith("1GiB"), FolderWith("1GiB"));
-        Assert.NotEqual(FolderWith("1GiB"), FolderWith("2GiB"));
+        var (shown, other) = (CommandsWith("1GiB"), CommandsWith("2GiB"));
+        Assert.Equal(shown.Run[^1], shown.Replay[1]);
+        Assert.NotEqual(shown.Run[^1], other.Run[^1]);
+
+        TestCli.Expect(ExitCode.Done, [.. shown.Run[..^1], folder.Path, "--no-report"]);
+        TestCli.Expect(ExitCode.Done, ["replay", folder.Path, .. shown.Replay[2..]]);
+        TestCli.Expect(ExitCode.OtherSweep, ["replay", folder.Path, .. other.Replay[2..]]);
     }
 
     [Fact]

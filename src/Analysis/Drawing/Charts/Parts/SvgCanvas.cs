@@ -215,7 +215,8 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     {
         if (!string.IsNullOrEmpty(tooltip))
         {
-            xml.WriteElementString("title", DisplayText.Clean(tooltip));
+            // It may end in a command, which must not be cut off.
+            xml.WriteElementString("title", DisplayText.Clean(tooltip, 2 * DisplayText.MaxLength));
         }
     }
 
