@@ -7,11 +7,14 @@ internal sealed class BoundaryFigure : Figure
 {
     private const double _findingStepPx = 18;
 
+    /// <summary>The advice names every setting in its title, which takes many lines on a phone.</summary>
+    private const int _mostTitleLines = 12;
+
     private readonly IReadOnlyList<BoundaryRow> _rows;
     private readonly HashSet<string> _named = [];
 
     internal BoundaryFigure(string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, FigureShape shape)
-        : base(name, title, subtitle, shape, mostTitleLines: 6)
+        : base(name, title, subtitle, shape, _mostTitleLines)
     {
         _rows = rows;
         List<Action<ICanvas>> parts = [];
@@ -19,7 +22,7 @@ internal sealed class BoundaryFigure : Figure
         foreach (var row in rows)
         {
             var finding = row.Title == title ? "" : DisplayText.Clean(row.Title);
-            var lines = DisplayText.Wrap(finding, InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 5);
+            var lines = DisplayText.Wrap(finding, InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, _mostTitleLines);
             var firstLinePx = topPx + _findingStepPx;
             parts.Add(canvas =>
             {
