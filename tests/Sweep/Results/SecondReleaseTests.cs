@@ -9,12 +9,13 @@ public sealed class SecondReleaseTests
     private const string Single = "counts-9";
     private const string Bundled = "bundled";
 
+    /// <summary>The bundled sweep varies only the outage, so its first figure is a curve instead of a map.</summary>
     [Theory]
     [Heavy]
-    [InlineData(Single, "600")]
-    [NightlyData(Bundled, "67109864")]
+    [InlineData(Single, "600", "Maps over")]
+    [NightlyData(Bundled, "67109864", "The share that catches up")]
     [Sampled]
-    public void The_report_on_a_Release_2_folder_covers_all_scenarios_and_says_what_is_missing(string name, string scenarios)
+    public void The_report_on_a_Release_2_folder_covers_all_scenarios_and_says_what_is_missing(string name, string scenarios, string figure)
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
@@ -22,7 +23,7 @@ public sealed class SecondReleaseTests
         Assert.Contains($"\nv2,{scenarios},", File.ReadAllText(folder["report/summary.csv"]), StringComparison.Ordinal);
         MessageAssert.Names(File.ReadAllText(folder["report/index.html"]), "lacks V2's boundaries");
         Assert.False(File.Exists(folder["report/v2-boundaries.csv"]));
-        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "Maps over");
+        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), figure);
     }
 
     /// <summary>This lets machines with Release 2 and with this version share one sweep.</summary>

@@ -79,8 +79,11 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         await CheckSlidesAsync(opened, folder["out/report"]);
         await CheckSafetyOnPhoneAsync(opened);
+
+        // The page has only the charts of the deck, even unfolded. Every boundary has a slide.
         await opened.UnfoldAsync();
-        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 11);
+        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), 3, 4);
+        Assert.InRange(Directory.GetFiles(folder["out/report"], "slide-boundary-*.png").Length, boundaries, 13);
     }
 
     /// <summary>The headline, the map, one table and the advice each take the whole width, with room between them.</summary>
