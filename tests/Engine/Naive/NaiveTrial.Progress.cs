@@ -106,11 +106,16 @@ internal sealed partial class NaiveTrial
     }
 
     /// <summary>After every event: each byte that is left to copy admits its share of the budget that is left.</summary>
-    private void SpreadBudgets()
+    private void SpreadBudgets(bool isCopyRateNew)
     {
         foreach (var r in _p.PacesCopiesByProgress && !_p.StreamsBesideCopies ? _replicas.Where(r => r.Copying) : [])
         {
             var (bytesLeft, budgetLeft) = (r.BytesToCopy - r.CopiedBytes, (_partOfRoom * Room) - (_volume.Head - r.HeadAtCopyStart));
+            if (bytesLeft <= 0 && r.WriteLimit == _volume.Admitted && !isCopyRateNew)
+            {
+                continue;
+            }
+
             r.WriteLimit = Room != 0 && bytesLeft > 0 ? Math.Max(0, budgetLeft) * _copyBytesPerTick / bytesLeft : _noLimit;
             Note(r.WriteLimit == 0, "budget used up");
             Note(Room == 0, "copy without room");

@@ -9,9 +9,9 @@ internal sealed partial class NaiveTrial
 
     private void UpdateRates()
     {
-        var copying = _replicas.Count(r => r.Copying);
+        var (copying, bytesPerTickBefore) = (_replicas.Count(r => r.Copying), _copyBytesPerTick);
         _copyBytesPerTick = copying == 0 ? 0 : _grid.Divide(_rebuildRate, copying, "a share of rebuild_rate");
-        SpreadBudgets();
+        SpreadBudgets(isCopyRateNew: _copyBytesPerTick != bytesPerTickBefore);
         var tailBefore = _volume.Tail;
         _volume.Tail = Math.Max(_volume.Tail, LowestKept());
         UpdateFull(jumped: _volume.Tail > tailBefore);

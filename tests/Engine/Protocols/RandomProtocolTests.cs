@@ -101,9 +101,8 @@ public class RandomProtocolTests(ITestOutputHelper output)
         Assert.True(outcome is { LostEntries: >= 0 and < double.PositiveInfinity, LeakedEntries: >= 0 and < double.PositiveInfinity });
         var unwatched = Simulation.Run(RandomProtocol.Version, scenario.Scenario, ref state);
         Assert.True(NaiveAgreementTests.AreEqual(in outcome, in unwatched), "the outcome is different without an observer");
-        var isComparable = outcome.BlockedS == 0 && outcome.RecoveryS >= 0 && outcome.BestRecoveryS >= 0;
-        Assert.False(isComparable && outcome.RecoveryS < outcome.BestRecoveryS * (1 - 1e-9), "faster than best_recovery_s");
-        return isComparable;
+        BestRecoveryBound.Check(in outcome, scenario, RandomProtocol.Version);
+        return outcome.BlockedS == 0 && outcome.RecoveryS >= 0 && outcome.BestRecoveryS >= 0;
     }
 
     /// <summary>The best recovery is known only for the first one of a trial. These rules hold for every replay.</summary>

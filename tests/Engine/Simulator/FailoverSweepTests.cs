@@ -27,6 +27,18 @@ public class FailoverSweepTests(ITestOutputHelper output)
     [Fact]
     public void Invariants_hold_in_a_small_sample_of_random_failovers() => Assert.Empty(Sweep(_seed, _scenariosPerPart / 4).Failures);
 
+    /// <summary>The new primary was promoted halfway through its own rebuild, so it has no WAL older than its term.</summary>
+    [Fact]
+    public void A_copy_from_a_new_primarys_tail_can_beat_the_best_recovery()
+    {
+        var scenarios = new RandomFailovers(503_174_714);
+        var scenario = Enumerable.Range(0, 433).Select(_ => scenarios.Next()).ToList()[^1];
+        var version = ProtocolVersion.Find("v2_no_lineage_promotion")!;
+        var outcome = scenario.Run(version);
+        Assert.True(BestRecoveryBound.IsBeaten(in outcome));
+        BestRecoveryBound.Check(in outcome, scenario, version);
+    }
+
     [Fact]
     [Heavy]
     public void Invariants_hold_in_random_failovers_and_V2_never_loses_or_leaks_synchronous_writes()
@@ -66,6 +78,7 @@ public class FailoverSweepTests(ITestOutputHelper output)
                     var outcome = RandomSweepTests.Watch(scenario, version, ref state);
                     RandomSweepTests.CheckOutcome(in outcome, in scenario.Parameters);
                     CheckSafety(in outcome, version, scenario.Parameters.Durability);
+                    BestRecoveryBound.Check(in outcome, scenario, version);
                     part.Tallies[version].Count(in outcome, scenario.Parameters.Durability);
                 }
                 catch (Exception violation) when (violation is ModelViolationException or Xunit.Sdk.XunitException)
@@ -84,7 +97,6 @@ public class FailoverSweepTests(ITestOutputHelper output)
         Assert.True(outcome.LostEntries >= 0 && outcome.LeakedEntries >= 0 && outcome.UnavailableS >= 0, "a measure is negative");
         Assert.True(double.IsFinite(outcome.LostEntries) && double.IsFinite(outcome.LeakedEntries), "infinitely many entries");
         Assert.True(!outcome.Explicit || Causes.IsExplicit(outcome.Reason), $"explicit by {outcome.Reason}");
-        Assert.False(outcome.BlockedS == 0 && outcome.RecoveryS < outcome.BestRecoveryS * (1 - 1e-9), "faster than best_recovery_s");
         Assert.True(outcome.UnavailableS <= outcome.EndS * (1 + 1e-9), "unavailable for longer than the trial");
         if (!_unsafe.Contains(version) && durability != Durability.BestEffort)
         {
