@@ -71,6 +71,14 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         ? LaterThan(other) - other.LaterThan(this)
         : (Measures[measure].Value - other.Measures[measure].Value) * (measure == "caught_up" ? -1 : 1);
 
+    /// <summary>How many trials a mean leaves out, because they never settle.</summary>
+    public int LeftOutOf(string measure) => measure switch
+    {
+        "blocked_s_mean" or "without_writes_s_mean" => rows.Count(row => !Settles(row)),
+        "test_without_writes_s_mean" => testRows.Count(row => !Settles(row)),
+        _ => 0,
+    };
+
     /// <summary>Whether a third of the unrecovered trials end in one of these ways.</summary>
     public bool OftenEnds(params string[] endings) => 3 * rows.Count(row => endings.Contains(row["ended"])) > rows.Count(Fails);
 

@@ -132,7 +132,10 @@ internal sealed partial class VerdictChecker
                 (true, false) => 2,
                 _ => large && TopicOf(measure) != "safety" ? 0.01 : 0.001,
             };
-            if (double.IsFinite(mine.Value) && least > ((large ? 2 : 1.1) * most) + gap)
+
+            // A rival's mean looks better for leaving out the trials in which its writes never resume.
+            var isComparable = double.IsFinite(mine.Value) && _recounts[rival].LeftOutOf(measure) <= _recounts[one].LeftOutOf(measure);
+            if (isComparable && least > ((large ? 2 : 1.1) * most) + gap)
             {
                 yield return measure;
             }
