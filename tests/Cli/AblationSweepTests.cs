@@ -23,11 +23,12 @@ public sealed class AblationSweepTests
         var (exitCode, table, _) = RunAt(200, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
-        // Every version that the config lists has a column, unless it is hidden.
-        Assert.Matches(@" +V1 +V1\.5 +V2 ", table);
+        // Every version that the config lists has a line in the terminal and a column on the page, unless it is hidden.
+        var shown = ProtocolVersion.All.Except([ProtocolVersion.V21, ProtocolVersion.V22]).ToList();
+        Assert.All(shown, version => Assert.Contains($"\n{version.Label}  ", table, StringComparison.Ordinal));
         string headings = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)class=\"numbers\".*?</thead>").Value;
         Assert.Equal(
-            ProtocolVersion.All.Except([ProtocolVersion.V21, ProtocolVersion.V22]).Select(version => version.Name),
+            shown.Select(version => version.Name),
             Regex.Matches(headings, "(?<=data-versions=\")[^\"]+").Select(name => name.Value));
         AssertRows(folder["out"]);
         AssertLock(folder["out/config.lock.json"]);

@@ -56,7 +56,7 @@ public sealed class GuessesTests
         var lost = Percent(SafetyTest.ConfigOf(_sweep), "v1_5_built", WorkBudget.Scenarios, one => one.LostEntries > 0);
         AssertSays($"catches up in {Ending(Fate.CaughtUp):0} % of the scenarios");
         AssertSays($"leaves {Ending(Fate.NotRecovered):0.0} % unrecovered");
-        AssertSays($"in {lost:0.0} % of the failovers");
+        AssertSays($"in {lost:0.0} % if the primary fails during an outage");
     }
 
     private static void AssertSays(FormattableString text) =>
