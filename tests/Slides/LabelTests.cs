@@ -83,6 +83,21 @@ public sealed class LabelTests
     }
 
     [Theory]
+    [InlineData(0.02, 0.05)]
+    [InlineData(0.05, 0.02)]
+    [InlineData(0.5, 0.5)]
+    public void The_labels_of_two_dots_on_a_flat_curve_stay_apart(double first, double second)
+    {
+        var axis = new ChartAxis(new("share", "share", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
+        ChartPoint[] dots = [new(0.05, first) { Tooltip = "64 MiB" }, new(0.5, second) { Tooltip = "16 GiB" }];
+        var chart = new Chart(axis, axis, [new("V2", 0, dots)]);
+        chart = chart with { Labels = DotLabels.Of(chart, advised: 0.7) };
+        var labels = DrawnLabel.Of(new Slide("Title", "", new SlideCharts(chart, chart, chart).Draw));
+        Assert.Equal(3, labels.Count(label => label.Text == "16 GiB"));
+        Assert.Empty(DrawnLabel.Faults(labels, Slide.WidthPx, Slide.HeightPx));
+    }
+
+    [Theory]
     [InlineData("map-12MiB.svg")]
     [InlineData("map-64MiB.svg")]
     public void No_mark_covers_a_label_on_the_maps_of_real_servers(string name)

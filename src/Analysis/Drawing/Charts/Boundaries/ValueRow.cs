@@ -16,9 +16,6 @@ internal static class ValueRow
     /// <summary>The axis goes this many times beyond its first and last value.</summary>
     private const double _roomBeside = 1.5;
 
-    /// <summary>The room that a label needs, as shares of the chart.</summary>
-    private const double _labelWidth = 0.28, _labelHeight = 0.12;
-
     /// <summary>A mean time is not drawn for a value that strands this many more replicas than the advised one.</summary>
     private const double _misleadingShare = 0.05;
 
@@ -91,8 +88,7 @@ internal static class ValueRow
         chart = chart with { Series = [.. chart.Series.Select(Dotted)], NamesCurves = false };
 
         var advised = PlaceOf(curve, curve.Value);
-        var dots = chart.Series.SelectMany(line => line.Points).Where(point => point.Tooltip is not null && point.X != advised);
-        List<ChartLabel> labels = [.. dots.Select(dot => LabelOf(chart, dot, advised))];
+        var labels = DotLabels.Of(chart, advised);
         if (isKept && least < most)
         {
             return chart with { Labels = labels };
@@ -128,18 +124,5 @@ internal static class ValueRow
             LabelOf = tick => tick.Value >= values[0] / _roomBeside && tick.Value <= values[^1] * _roomBeside ? tick.Label : "",
             OwnTicks = [.. offScale.Select(point => (PlaceOf(curve, point.At), TextOf(curve, point.At)))],
         };
-    }
-
-    /// <summary>A label goes to the right of its dot, unless the frame or the advised value's line is in the way.</summary>
-    private static ChartLabel LabelOf(Chart chart, ChartPoint dot, double advised)
-    {
-        var at = chart.X.Axis.DrawnAt(dot.X);
-        var obstacleAt = dot.X < advised ? chart.X.Axis.DrawnAt(advised) : 1;
-        var goesLeft = obstacleAt - at < _labelWidth && at > _labelWidth;
-        var points = chart.Series[0].Points;
-        var neighbour = goesLeft ? points.LastOrDefault(point => point.X < dot.X) : points.FirstOrDefault(point => point.X > dot.X);
-        var isCurveAbove = neighbour?.Y > dot.Y;
-        var hasRoomBelow = chart.Y.Axis.DrawnAt(dot.Y) > _labelHeight;
-        return new(dot.X, dot.Y, dot.Tooltip!, goesLeft ? Anchor.End : Anchor.Start) { IsBelow = isCurveAbove && hasRoomBelow };
     }
 }

@@ -89,9 +89,14 @@ internal sealed record ChartLabel(double X, double Y, string Text, Anchor Anchor
 {
     internal const string Style = "curvelabel";
 
+    private const double _linePx = 12;
+
     internal bool IsBelow { get; init; }
 
-    internal PointPx OffsetPx => new(Anchor == Anchor.End ? -4 : 4, IsBelow ? 14 : -7);
+    /// <summary>Whether it is one line higher, to make room for another label.</summary>
+    internal bool IsRaised { get; init; }
+
+    internal PointPx OffsetPx => new(Anchor == Anchor.End ? -4 : 4, (IsBelow ? 14 : -7) - (IsRaised ? _linePx : 0));
 }
 
 /// <summary>An axis with its title and ticks.</summary>
