@@ -69,7 +69,7 @@ internal static class OutageAnswer
     }
 
     private static string WorstOf(ClusterAdvice advice, SizedOutages outages) => outages.Curve.MostShare < 1
-        ? $"No size covers more than {NumberText.Percent(outages.Curve.MostShare)}."
+        ? $"No size covers the worst {NumberText.RarePercent(1 - outages.Curve.MostShare)}."
         : $"The worst case starts at {advice.Trials.Cluster.History!.TimeAt(outages.Deciding(double.MaxValue).StartS)} "
             + $"and needs {advice.Unit.Text(outages.Curve.Sizes[^1])}.";
 

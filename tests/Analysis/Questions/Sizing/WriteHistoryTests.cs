@@ -50,6 +50,16 @@ public sealed class WriteHistoryTests : IDisposable
         Assert.InRange(Bytes($"--outage 6h {options}".Trim(), "--writes", Write(text)), 81e9, 81.03e9);
 
     [Fact]
+    [Heavy]
+    public void The_answer_gives_the_share_of_outages_that_no_size_covers()
+    {
+        using var files = new Readers.SizeFiles();
+        var log = files.Save(Readers.SizeFiles.Table("duration_s", 200, row => $"{(row == 0 ? 40_000_000 : 100)}"));
+        var lines = Lines("--threads 1", "--outages", log, "--writes", Write(Table("time,wal (B/s)", _ => "500000")));
+        Assert.EndsWith("for 99 % of the outages, at any start time. No size covers the worst 0.5 %.", lines[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_answer_summarises_the_history_and_names_the_worst_start()
     {
         var path = Write(Table("time,wal (B/s)", hour => hour == 30 ? "20000000" : "500000"));
