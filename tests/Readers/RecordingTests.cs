@@ -64,11 +64,67 @@ public sealed class RecordingTests : IDisposable
 
     [Theory]
     [InlineData("Time,Read,Writ,Usr")]
-    [InlineData("time,read,written,usr")]
-    public void A_column_that_keeps_its_place_may_change_its_name(string header)
+    [InlineData("time,reads,writ,user")]
+    public void Letter_case_and_the_names_of_unused_columns_may_change(string header)
     {
-        var busy = Table(header, 10, row => $"{At(1400 + (10 * row))},700,{9_000_000 + (row % 7)},2.5");
+        var busy = Table(header, 10, row => $"{At(1400 + (10 * row))},{700 + row},{9_000_000 + (row % 7)},2.5");
         AssertGives(549e6, _files.Writes(Later() + busy, "--outage 60s --writes-column writ"));
+    }
+
+    [Theory]
+    [InlineData("time,write_kB/s", "time,write_MB/s", "")]
+    [InlineData("datetime,write_kB/s", "datetime,write_MB/s", "")]
+    [InlineData("# hostname;interval;timestamp;DEV;tps;wr_sec/s", "# hostname;interval;timestamp;DEV;tps;wkB/s", "db;10;{0} UTC;sda;9.5;")]
+    public void A_recording_in_another_unit_is_refused(string before, string after, string start)
+    {
+        string Recording(string header, int fromS) => Table(header, 30, row =>
+            $"{string.Format(CultureInfo.InvariantCulture, start is "" ? "{0}," : start, At(fromS + (10 * row)))}{900 + row}");
+        var reply = _files.Writes(Recording(before, 0) + Recording(after, 300), "--outage 60s");
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        MessageAssert.InOrder(reply.Errors, "32", "cannot find the column", "put each recording in its own file");
+    }
+
+    /// <summary>Two files that were joined with <c>cat</c>.</summary>
+    [Theory]
+    [InlineData("time", "\uFEFFtime")]
+    [InlineData("time", "\uFEFF\"time\"")]
+    [InlineData("datetime", "datetime")]
+    public void Columns_may_swap_their_places(string first, string second)
+    {
+        var quiet = Table($"{first},read_bytes_per_sec,write_bytes_per_sec", 60, row => $"{At(10 * row)},{700 + row},{1_000_000 + row}");
+        var busy = Table($"{second},write_bytes_per_sec,read_bytes_per_sec", 10, row => $"{At(600 + (10 * row))},9000000,{700 + row}");
+        AssertGives(549e6, _files.Writes(quiet + busy, "--outage 60s"));
+    }
+
+    /// <summary>The second header may lie beyond the titles that are searched, and beyond the sample.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(45)]
+    [InlineData(70)]
+    [InlineData(150)]
+    [InlineData(300)]
+    public void A_wider_recording_may_begin_anywhere(int quietRows)
+    {
+        var busy = Table("time,usr,sys,wai,read,writ,recv", 200, row =>
+            $"{At(600 + (10 * (quietRows + row)))},2.5,1.{row},0.{row},{700 + row},{9_000_000 + (row % 7)},{row}");
+        AssertGives(549e6, _files.Writes(Later(quietRows) + _title + busy, "--outage 60s"));
+    }
+
+    [Fact]
+    public void A_row_of_units_or_of_groups_is_no_recording()
+    {
+        static string Recording(int fromS, int rate) => Table(
+            "epoch,dsk/total,\nepoch,read,writ", 20, row => $"{1_779_156_000 + fromS + (10 * row)},{700 + row},{rate + (row % 7)}");
+        AssertGives(549e6, _files.Writes(Recording(0, 1_000_000) + Recording(200, 9_000_000), "--outage 60s"));
+        var withUnits = Table("time,read,writ\ntime,bytes,bytes", 20, row => $"{At(10 * row)},{700 + row},{9_000_000 + (row % 7)}");
+        AssertGives(549e6, _files.Writes(withUnits, "--outage 60s"));
+    }
+
+    [Fact]
+    public void The_period_of_a_report_is_no_recording()
+    {
+        var log = Table("host,start,end", 12, row => $"db{row % 2},{At(1000 * row)},{At((1000 * row) + 89 + row)}");
+        AssertGives(202e6, _files.Outages($"start,end\n{At(0)},{At(20_000)}\n{log}"));
     }
 
     [Fact]

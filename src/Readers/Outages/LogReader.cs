@@ -32,7 +32,7 @@ internal sealed class LogReader(string path, LogRequest request)
     private static void RefuseWideRows(LogTable table)
     {
         var remarks = new RowRemarks(table);
-        using var row = table.Open([.. table.AllColumns]);
+        using var row = table.Open([], optional: table.AllColumns);
         for (var count = 0; count < TableHead.SampleRows && row.MoveNext(); count++)
         {
             remarks.Admit(row, last: table.Width - 1);

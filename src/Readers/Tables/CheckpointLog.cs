@@ -39,7 +39,7 @@ internal static partial class CheckpointLog
             rows.Add((next.Line, [$"{next.Start:O}", $"{total}"]));
         }
 
-        return ListedTable.Under(["checkpoint time", "cumulative distance (bytes)"], 0, rows, hasPointDecimals: true);
+        return ListedTable.Under(["checkpoint time", "cumulative distance (bytes)"], rows);
     }
 
     /// <summary>IsTimed says whether the timeout began a checkpoint. It is null if the log lacks the line that says so.</summary>

@@ -1,52 +1,47 @@
 namespace WalSweep.Readers;
 
-/// <summary>A logger may append a recording with other columns. Its rows are then put into the order of the table's header.</summary>
+/// <summary>Where the columns of a table are in one of its <see cref="Recordings"/>. Names decide, not places.</summary>
 internal sealed class ColumnOrder
 {
-    private static readonly string[] _timeNames = ["time", "timestamp", "epoch"];
+    private const int _missing = -1;
+
     private static readonly StringComparer _anyCase = StringComparer.OrdinalIgnoreCase;
 
     private readonly int[] _places;
+    private readonly int _ownWidth;
 
-    private ColumnOrder(int[] places) => _places = places;
-
-    public int Width => _places.Length;
-
-    /// <summary>The name of a logger's time column; null if the header is no logger's.</summary>
-    public static string? TimeNameOf(string[] header) => Array.Find(header, name => _timeNames.Contains(name, _anyCase));
-
-    /// <summary>Whether a row is the header of a recording. Unlike a legend or a table of totals, it names the time column.</summary>
-    public static bool IsHeader(string[] cells, string[] header) => TimeNameOf(header) is { } time && cells.Contains(time, _anyCase)
-        && cells.Count(cell => cell.Length > 0) > 1 && Array.TrueForAll(cells, cell => CellText.KindOf(cell) == CellKind.Text);
-
-    /// <summary>Whether two headers have nothing in common but the time.</summary>
-    public static bool AreUnrelated(string[] recording, string[] header) => SharedNames(recording, header).Count == 1;
-
-    /// <summary>Null if no column has moved. A column with another name in the same place counts as renamed.</summary>
-    /// <exception cref="LogException">A name is not enough to find a column.</exception>
-    public static ColumnOrder? Of(string[] recording, int line, string[] header)
+    private ColumnOrder(string[] recording, string[] header)
     {
-        var shared = SharedNames(recording, header);
-        if (shared.TrueForAll(name => PlaceIn(recording, name) == PlaceIn(header, name)))
-        {
-            return null;
-        }
+        var (inRecording, inHeader) = (PlacesByName(recording), PlacesByName(header));
 
-        var isAmbiguous = shared.Exists(name => recording.Count(name, _anyCase) > 1 || header.Count(name, _anyCase) > 1);
-        return isAmbiguous ? throw Refusal(line) : new(Array.ConvertAll(header, name => PlaceIn(recording, name)));
+        // A name that occurs twice, as with two disks, finds its columns only if they have kept their places.
+        int Find(string name, int column) => (inHeader[name].Count(), inRecording[name].Count()) switch
+        {
+            (1, 1) => inRecording[name].First(),
+            _ => inHeader[name].SequenceEqual(inRecording[name]) ? column : _missing,
+        };
+
+        _places = [.. header.Select(Find)];
+        _ownWidth = recording.Length;
+        HasOtherColumns = Enumerable.Range(0, recording.Length).Except(_places).Any(place => recording[place].Length > 0);
     }
 
-    public static LogException Refusal(int line) =>
-        new(line, "a recording with other columns begins here; put each recording in its own file");
+    /// <summary>Whether the recording has columns that match none of the table's. One of them may be a renamed column.</summary>
+    public bool HasOtherColumns { get; }
 
-    /// <summary>Where the recording has a column of the header; −1 if it lacks it.</summary>
-    public int PlaceOf(int column) => column < Width ? _places[column] : -1;
+    /// <summary>Null if the recording has the table's own header.</summary>
+    public static ColumnOrder? Of(string[] recording, string[] header) =>
+        recording.SequenceEqual(header, _anyCase) ? null : new(recording, header);
+
+    public bool Lacks(int column) => PlaceOf(column) == _missing;
+
+    /// <summary>Negative if the recording lacks the column. Fields beyond its own header come after the table's columns.</summary>
+    public int PlaceOf(int column) => column < _places.Length ? _places[column] : _ownWidth + column - _places.Length;
+
+    /// <summary>How many columns a row has that has this many fields in the file.</summary>
+    public int CountOf(int fields) => _places.Length + Math.Max(0, fields - _ownWidth);
 
     public string[] Arrange(string[] cells) => Array.ConvertAll(_places, place => cells.ElementAtOrDefault(place) ?? "");
 
-    private static int PlaceIn(string[] names, string name) =>
-        name.Length == 0 ? -1 : Array.FindIndex(names, other => _anyCase.Equals(other, name));
-
-    private static List<string> SharedNames(string[] recording, string[] header) =>
-        [.. recording.Intersect(header, _anyCase).Where(name => name.Length > 0)];
+    private static ILookup<string, int> PlacesByName(string[] names) => names.Index().ToLookup(one => one.Item, one => one.Index, _anyCase);
 }

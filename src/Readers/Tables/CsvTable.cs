@@ -49,12 +49,11 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
             throw new LogException(0, "cannot tell where the columns end; align them under one line of names, or put commas between them");
         }
 
-        var head = TableHead.Of(rows, names).WithAllRecordings(rows);
-        return new CsvTable(path, encoding, delimiter, head) { HasPointDecimals = delimiter == ',', HasTotals = true };
+        return new CsvTable(path, encoding, delimiter, TableHead.Of(rows, names)) { HasPointDecimals = delimiter == ',', HasTotals = true };
     }
 
-    public override LogRows Open(IReadOnlyCollection<int> columns) =>
-        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Header, Head.DataLine);
+    protected override LogRows OpenRows(IReadOnlyCollection<int> columns) =>
+        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Head.DataLine);
 
     // Lines may differ in length, because many tables have titles above and notes below.
     private static SepReader Split(TextReader text, char delimiter) =>
@@ -86,7 +85,7 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
     private static List<(int LineNumber, string[] Cells)> ReadSample(string head, char delimiter, bool isWhole)
     {
         var sample = new List<(int, string[])>();
-        using var rows = new CsvRows(Split(new StringReader(head), delimiter), delimiter, header: []);
+        using var rows = new CsvRows(Split(new StringReader(head), delimiter), delimiter);
         try
         {
             sample.AddRange(rows.ReadSample());
@@ -100,29 +99,22 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
     }
 }
 
-/// <summary>Rows of a CSV file. Quoted fields may contain line breaks. Columns are in the order of the header.</summary>
-internal sealed class CsvRows(SepReader reader, char delimiter, string[] header, int firstLine = 1) : LogRows(reader)
+/// <summary>Rows of a CSV file. Quoted fields may contain line breaks.</summary>
+internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 1) : LogRows(reader)
 {
     private const string _nuls = "the NUL bytes that a crash left there";
-
-    private readonly string? _timeName = ColumnOrder.TimeNameOf(header);
 
     /// <summary>The field in which NUL bytes within the line end. The text before them is a row that the crash cut off.</summary>
     private int _first;
 
-    /// <summary>The current recording's order of columns; null if it matches the header.</summary>
-    private ColumnOrder? _order;
-
-    private bool _hasData;
-
     // Sep starts at 2 if there is no header.
     public override int LineNumber => reader.Current.RowIndex == 0 ? 1 : reader.Current.LineNumberFrom;
 
-    public override int Count => _order?.Width ?? FieldCount;
+    public override int Count => reader.Current.ColCount - _first;
 
-    public override ReadOnlySpan<char> this[int column] => Field(_order?.PlaceOf(column) ?? column);
-
-    private int FieldCount => reader.Current.ColCount - _first;
+    public override ReadOnlySpan<char> this[int column] => column >= Count ? []
+        : Damage is not null ? WithoutNuls(reader.Current[_first + column].Span, isLast: column == Count - 1)
+        : reader.Current[_first + column].Span.Trim();
 
     /// <summary>
     /// A row whose quotes all enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
@@ -150,11 +142,6 @@ internal sealed class CsvRows(SepReader reader, char delimiter, string[] header,
                     : start > 0 ? _nuls + (row.Span[..start].Trim('\0') is [_, ..] cut ? $", and without {QuotedText.Of($"{cut}")}" : "")
                     : $"{_nuls}, which may have cut off the last value";
                 EndsInNuls = Damage is not null && row.Span.TrimEnd(' ') is [.., '\0'];
-                if (_timeName is not null)
-                {
-                    FollowHeader();
-                }
-
                 if (LineNumber >= firstLine && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
                 {
                     return true;
@@ -167,48 +154,6 @@ internal sealed class CsvRows(SepReader reader, char delimiter, string[] header,
         {
             throw new LogException(LineNumber + 1, "a row is longer than 16 million characters; close the quote that opens in it");
         }
-    }
-
-    private ReadOnlySpan<char> Field(int place)
-    {
-        if (place < 0 || place >= FieldCount)
-        {
-            return [];
-        }
-
-        var text = reader.Current[_first + place].Span;
-        return Damage is null ? text.Trim() : WithoutNuls(text, isLast: place == FieldCount - 1);
-    }
-
-    /// <summary>If the row is the header of a recording, its order of columns applies from here on.</summary>
-    private void FollowHeader()
-    {
-        var namesTime = false;
-        for (var place = 0; place < FieldCount; place++)
-        {
-            var text = Field(place);
-            if (text is [>= '0' and <= '9', ..])
-            {
-                _hasData |= LineNumber >= firstLine;
-                return;
-            }
-
-            namesTime |= text.Equals(_timeName, StringComparison.OrdinalIgnoreCase);
-        }
-
-        string[] cells = namesTime ? [.. Enumerable.Range(0, FieldCount).Select(place => Field(place).ToString())] : [];
-        if (!ColumnOrder.IsHeader(cells, header))
-        {
-            return;
-        }
-
-        // Above the data, such a row is a title or has the units.
-        if (_hasData && ColumnOrder.AreUnrelated(cells, header))
-        {
-            throw ColumnOrder.Refusal(LineNumber);
-        }
-
-        _order = ColumnOrder.Of(cells, LineNumber, header);
     }
 
     private static bool IsDecoration(ReadOnlySpan<char> line) =>

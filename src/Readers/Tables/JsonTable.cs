@@ -32,7 +32,7 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         return TableFile.OpenSheet(choice, lists, "lists", list => ReadList(path, encoding, list, others));
     }
 
-    public override LogRows Open(IReadOnlyCollection<int> wanted) => new JsonRows(new(path, encoding), list, columns);
+    protected override LogRows OpenRows(IReadOnlyCollection<int> wanted) => new JsonRows(new(path, encoding), list, columns);
 
     /// <summary>Reads the whole file once, since a key may be missing from the first records.</summary>
     private static JsonTable ReadList(string path, Encoding encoding, string? list, List<string> unread)

@@ -53,7 +53,12 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     protected TableHead Head { get; } = head;
 
-    public abstract LogRows Open(IReadOnlyCollection<int> columns);
+    /// <summary>Only these columns may be read. A recording in the file need not have the <paramref name="optional"/> ones.</summary>
+    public LogRows Open(IReadOnlyCollection<int> columns, params IEnumerable<int> optional)
+    {
+        var rows = OpenRows([.. columns, .. optional]);
+        return Head.Recordings is { } recordings ? new RecordingRows(rows, recordings, columns) : rows;
+    }
 
     public LogRows OpenSample() => new SampleRows(this);
 
@@ -207,6 +212,8 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public static bool IsNumber(string name, out int number) =>
         int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number > 0;
 
+    protected abstract LogRows OpenRows(IReadOnlyCollection<int> columns);
+
     protected virtual IReadOnlyList<string> ReadSample(int column) => [.. Head.Rows.Select(row => column < row.Length ? row[column] : "")];
 
     private static string NumberOf(int column) => (column + 1).ToString(CultureInfo.InvariantCulture);
@@ -284,9 +291,11 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
     {
         for (var count = 0; count < TableHead.SampleRows && MoveNext(); count++)
         {
-            yield return (LineNumber, [.. Enumerable.Range(0, Count).Select(column => this[column].ToString())]);
+            yield return (LineNumber, Cells());
         }
     }
+
+    public string[] Cells() => [.. Enumerable.Range(0, Count).Select(column => this[column].ToString())];
 
     public void Dispose() => source?.Dispose();
 }

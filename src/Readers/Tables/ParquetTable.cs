@@ -27,7 +27,7 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
         return new(file, file.Fields, file.Reader.RowGroups.ToList().FindIndex(group => group.RowCount > 0));
     }
 
-    public override LogRows Open(IReadOnlyCollection<int> columns) => new Rows(this, columns);
+    protected override LogRows OpenRows(IReadOnlyCollection<int> columns) => new Rows(this, columns);
 
     public override bool MayHaveWords(int column) => fields[column].ClrType == typeof(ReadOnlyMemory<char>);
 

@@ -19,12 +19,11 @@ internal static class SysstatTable
         var named = choice.Names.Count > 0 || choice.Sheet is not null
             ? headers.FindAll(header => TableHead.FindNamed([header], choice.Names) == 0)
             : headers.FindAll(header => _rates.Any(rate => header.Cells.Contains(rate + "/s")));
-        var offered = (named.Count > 0 ? named : headers).DistinctBy(header => NameOf(header.Cells)).ToList();
-        var activities = offered.ConvertAll(header => NameOf(header.Cells));
+        var activities = (named.Count > 0 ? named : headers).Select(header => NameOf(header.Cells)).Distinct().ToList();
         return TableFile.OpenSheet(choice, activities, "activities", name =>
         {
-            var (line, header) = offered.Find(one => NameOf(one.Cells) == name);
-            return ListedTable.Under(header, line, RowsUnder(header, split), hasPointDecimals: false);
+            var rows = RowsOf(name, split);
+            return new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], choice.Names)) { HasPointDecimals = false };
         });
     }
 
@@ -37,7 +36,7 @@ internal static class SysstatTable
             var rows = RowsOf(part, path, encoding, columns);
             if (rows.LastOrDefault().Cells is not null)
             {
-                return ListedTable.Under([.. columns.Names], 0, rows, hasPointDecimals: true);
+                return ListedTable.Under([.. columns.Names], rows);
             }
         }
 
@@ -47,20 +46,19 @@ internal static class SysstatTable
     /// <summary>An activity is named by its first two columns.</summary>
     private static string NameOf(string[] header) => string.Join(' ', header.Skip(3).Take(2));
 
-    private static IEnumerable<(int, string[])> RowsUnder(string[] header, IEnumerable<(int LineNumber, string[] Cells)> lines)
+    /// <summary>The rows of an activity, with its header at the top and wherever that changes.</summary>
+    private static IEnumerable<(int, string[])> RowsOf(string activity, IEnumerable<(int LineNumber, string[] Cells)> lines)
     {
-        var (isUnderHeader, order) = (false, default(ColumnOrder));
+        var (isWanted, header) = (false, Array.Empty<string>());
         foreach (var (number, cells) in lines)
         {
-            // Restarts and comments have an interval of −1.
-            if (cells is [_, "interval", ..])
+            var isHeader = cells is [_, "interval", ..];
+            var isRestartOrComment = cells is [_, "-1", ..];
+            isWanted = isHeader ? NameOf(cells) == activity : isWanted;
+            if (isWanted && !isRestartOrComment && !cells.SequenceEqual(header))
             {
-                isUnderHeader = NameOf(cells) == NameOf(header);
-                order = isUnderHeader ? ColumnOrder.Of(cells, number, header) : null;
-            }
-            else if (isUnderHeader && cells is not [_, "-1", ..])
-            {
-                yield return (number, order?.Arrange(cells) ?? cells);
+                header = isHeader ? cells : header;
+                yield return (number, cells);
             }
         }
     }

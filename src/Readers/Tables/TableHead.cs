@@ -13,8 +13,26 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     /// <summary>The lines above the table that look like its data, but are not read.</summary>
     public IReadOnlyList<int> UnreadLines { get; init; } = [];
 
+    /// <summary>How to know the headers further down; null if the table cannot have any.</summary>
+    public Recordings? Recordings { get; init; }
+
     /// <summary>Finds the header, preferably one with the given names, among a file's first rows (at least one).</summary>
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
+    {
+        var head = Recordings.HeadOf(rows, names) ?? WithOneHeader(rows, names);
+        return head with { UnreadLines = head.EarlierData(rows) };
+    }
+
+    /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>
+    public static int FindNamed(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
+    {
+        var width = rows.Count > 0 ? rows.Max(row => row.Cells.Length) : int.MaxValue;
+        var wanted = names.Where(name => !LogTable.IsNumber(name, out var number) || number > width).ToList();
+        return wanted.Count == 0 ? -1
+            : rows.Take(_mostTitleRows).ToList().FindIndex(row => wanted.TrueForAll(name => LogTable.Find(row.Cells, name) != -1));
+    }
+
+    private static TableHead WithOneHeader(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var width = rows.GroupBy(row => row.Cells.Length).MaxBy(group => group.Count())!.Key;
         var named = FindNamed(rows, names);
@@ -32,38 +50,11 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var (headerLine, cells) = header < 0 ? (0, []) : rows[header];
         var first = header < 0 ? Math.Max(0, rows.FindIndex(row => row.Cells.Length == width)) : header + 1;
         var dataLine = first < rows.Count ? rows[first].LineNumber : int.MaxValue;
-        TableHead head = new(cells, headerLine, dataLine, Math.Max(width, cells.Length), [.. rows.Skip(first).Select(row => row.Cells)]);
-        return head.WithEarlierRows(rows);
-    }
-
-    /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>
-    public static int FindNamed(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
-    {
-        var width = rows.Count > 0 ? rows.Max(row => row.Cells.Length) : int.MaxValue;
-        var wanted = names.Where(name => !LogTable.IsNumber(name, out var number) || number > width).ToList();
-        return wanted.Count == 0 ? -1
-            : rows.Take(_mostTitleRows).ToList().FindIndex(row => wanted.TrueForAll(name => LogTable.Find(row.Cells, name) != -1));
-    }
-
-    /// <summary>For a reader that follows the <see cref="ColumnOrder"/> of each recording, even of those above the header.</summary>
-    public TableHead WithAllRecordings(List<(int LineNumber, string[] Cells)> rows)
-    {
-        var headers = rows.FindAll(row => ColumnOrder.IsHeader(row.Cells, Header) && !ColumnOrder.AreUnrelated(row.Cells, Header));
-        var hasEarlier = UnreadLines.Count > 0 && headers.Count > 0 && headers[0].LineNumber < UnreadLines[0];
-        var dataLine = hasEarlier ? UnreadLines[0] : DataLine;
-        var (order, isRearranged, sample) = (default(ColumnOrder), false, new List<string[]>());
-        foreach (var (line, cells) in rows)
+        var sample = rows[first..].ConvertAll(row => row.Cells);
+        return new(cells, headerLine, dataLine, Math.Max(width, cells.Length), sample)
         {
-            order = headers.Exists(header => header.LineNumber == line) ? ColumnOrder.Of(cells, line, Header) : order;
-            if (line >= dataLine && cells.Any(IsValue))
-            {
-                isRearranged |= order is not null;
-                sample.Add(order?.Arrange(cells) ?? cells);
-            }
-        }
-
-        var unreadLines = hasEarlier ? [] : UnreadLines;
-        return isRearranged ? new(Header, HeaderLine, dataLine, Header.Length, sample) { UnreadLines = unreadLines } : this;
+            Recordings = Recordings.Under(cells, sample.Find(row => row.Any(IsValue)) ?? []),
+        };
     }
 
     private static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
@@ -73,33 +64,6 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     {
         var column = Array.FindIndex(data, IsValue);
         return cells.Skip(column + 1).Any(IsValue) && CellText.KindOf(cells[column]) == CellText.KindOf(data[column]);
-    }
-
-    /// <summary>A logger may append a recording with more or fewer columns. If the names agree, all recordings are one table.</summary>
-    private TableHead WithEarlierRows(List<(int LineNumber, string[] Cells)> rows)
-    {
-        if (Rows.FirstOrDefault(cells => cells.Any(IsValue)) is not { } usual)
-        {
-            return this;
-        }
-
-        var earlier = rows.FindAll(row => row.LineNumber < DataLine && row.LineNumber != HeaderLine && IsLike(row.Cells, usual));
-        if (earlier.Count < _leastEarlierRows)
-        {
-            return this;
-        }
-
-        var headers = rows.Zip(rows.Skip(1)).Where(pair => !pair.First.Cells.Any(IsValue) && IsLike(pair.Second.Cells, usual))
-            .Select(pair => pair.First).ToList();
-        var widest = headers.Select(header => header.Cells).MaxBy(cells => cells.Length) ?? [];
-        var areAlike = headers.Count > 1 && headers.TrueForAll(header => widest.AsSpan().StartsWith(header.Cells));
-        if (!areAlike || headers[0].LineNumber > earlier[0].LineNumber)
-        {
-            return this with { UnreadLines = earlier.ConvertAll(row => row.LineNumber) };
-        }
-
-        var data = rows.Select(row => row.Cells).Where(cells => IsLike(cells, usual));
-        return new(widest, headers[0].LineNumber, earlier[0].LineNumber, widest.Length, [.. data]);
     }
 
     /// <summary>Whether the row above only names groups of columns, as dstat's does. An empty cell continues a group.</summary>
@@ -132,5 +96,16 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         }
 
         return header;
+    }
+
+    private List<int> EarlierData(List<(int LineNumber, string[] Cells)> rows)
+    {
+        if (Rows.FirstOrDefault(cells => cells.Any(IsValue)) is not { } usual)
+        {
+            return [];
+        }
+
+        var earlier = rows.FindAll(row => row.LineNumber < DataLine && row.LineNumber != HeaderLine && IsLike(row.Cells, usual));
+        return earlier.Count < _leastEarlierRows ? [] : earlier.ConvertAll(row => row.LineNumber);
     }
 }

@@ -237,7 +237,7 @@ internal sealed class WriteColumns(LogTable table)
             .ThenByDescending(one => table.WordsOf(one.Column).Intersect(["wal", "disk", "total", "out"]).Count()).ToList();
 
         // If a column names both the writes and a unit, only columns with a unit compete with it, unless they name something else. In a
-        // wide table, only the columns of the best rank compete.
+        // wide table or beside dstat's "writ", only the columns of the best rank compete.
         var (best, bestRank) = ranked.FirstOrDefault();
         var isNamed = bestRank == Rank.WritesWithUnit;
         ranked.RemoveAll(one => isNamed && one.Rank == Rank.Unit
@@ -246,7 +246,7 @@ internal sealed class WriteColumns(LogTable table)
         {
             Rank.WritesWithUnit => ranked.Count(one => one.Rank == Rank.Unit) > 3 ? Rank.WritesWithUnit : Rank.Unit,
             Rank.Other => Rank.Other,
-            > Rank.Unknown when ranked.Count(one => one.Rank == Rank.Unknown) > 3 => Rank.Hint,
+            > Rank.Unknown when ranked.Count(one => one.Rank == Rank.Unknown) > 3 || table.NameOf(best) == "writ" => Rank.Hint,
             _ => Rank.Unknown,
         };
         return [.. ranked.Where(one => one.Rank >= least).Select(one => one.Column)];

@@ -33,7 +33,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         var optional = new[] { source.Units, Intervals?.Column }.OfType<int>();
         int[] used = [.. source.Time.Columns, .. source.Values, .. selection.Columns, .. optional];
         var (isDayFirst, last) = (times.IsDayFirst ?? true, used.Max());
-        foreach (var row in table.Open([.. used, .. others]))
+        foreach (var row in table.Open(used, optional: others))
         {
             if ((selection.WhyFiltered(row) ?? WhyNoSegment(row)) is { } reason)
             {
