@@ -74,6 +74,8 @@ internal sealed class HostColumns
         }
         else if (hosts.Length > 0)
         {
+            // A URL that never recurs is probably that of an incident's page.
+            standIns = Array.FindAll(hosts, column => table.IsNamed(column, ["url"]) && table.CountValues(column) == table.SampleCount);
             (hosts, _unclear) = ([.. hosts.Union(groups)], [.. places.Union(processes).Except(hosts)]);
         }
         else

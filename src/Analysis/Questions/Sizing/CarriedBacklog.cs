@@ -9,14 +9,14 @@ namespace WalSweep.Analysis.Sizing;
 /// </summary>
 internal sealed class CarriedBacklog
 {
-    /// <summary>How far back to look for an outage that a burst of writes has prolonged. It keeps the time linear.</summary>
-    private const int _recentOutages = 16;
-
     private const int _none = -1;
 
     private readonly OutageTrials _trials;
     private readonly ObservedValues _log;
     private readonly Link[] _links;
+
+    /// <summary>The outages that may carry a backlog or leave one, replica by replica and in the order of their starts.</summary>
+    private readonly List<int> _chained = [];
 
     public CarriedBacklog(OutageTrials trials, ObservedValues log)
     {
@@ -47,26 +47,39 @@ internal sealed class CarriedBacklog
     public double BytesAt(int index, double startS)
     {
         var (history, own) = (_trials.Cluster.History!, _links[index]);
-        double Since(Link earlier)
+        double ReplayedSince(int place) => own.ReplayedBytes - _links[_chained[place]].ReplayedBytes;
+        double WrittenSince(int place)
         {
             // The history repeats, also backwards.
-            var timeS = own.StartS - earlier.StartS;
+            var timeS = own.StartS - _links[_chained[place]].StartS;
             var fromS = startS - timeS + (Math.Ceiling(timeS / history.SpanS) * history.SpanS);
-            return history.BytesIn(fromS, timeS) - (own.ReplayedBytes - earlier.ReplayedBytes);
+            return history.BytesIn(fromS, timeS);
         }
 
-        var bytes = Math.Max(0, Since(_links[own.First]));
-        var previous = own.Previous;
-        for (var count = 0; count < _recentOutages && previous != _none; count++)
+        // Of all earlier outages, the one that gives the largest backlog is the last that began in sync. No outage in a range has more
+        // writes after it than the first, or less replay than the last. That rules out most ranges.
+        var mostBytes = 0.0;
+        void Search(int first, int last, double writtenBytes)
         {
-            bytes = Math.Max(bytes, Since(_links[previous]));
-            previous = _links[previous].Previous;
+            mostBytes = Math.Max(mostBytes, writtenBytes - ReplayedSince(first));
+            if (first < last && writtenBytes - ReplayedSince(last) > mostBytes)
+            {
+                var middle = (first + last) / 2;
+                Search(middle + 1, last, WrittenSince(middle + 1));
+                Search(first, middle, writtenBytes);
+            }
         }
 
-        return bytes;
+        if (own.Earlier > 0)
+        {
+            var first = own.Place - own.Earlier;
+            Search(first, own.Place - 1, WrittenSince(first));
+        }
+
+        return mostBytes;
     }
 
-    private static Link Alone(int index) => new(_none, index, StartS: 0, ReplayedBytes: 0);
+    private static Link Alone(int index) => new(Place: _none, Earlier: 0, index, StartS: 0, ReplayedBytes: 0);
 
     /// <summary>Links the outages of one replica, which are in the order of their starts.</summary>
     private void Chain(IEnumerable<int> outages)
@@ -74,34 +87,30 @@ internal sealed class CarriedBacklog
         var last = _none;
         foreach (var next in outages)
         {
-            if (last == _none)
+            // An outage that lies within the previous one adds no backlog.
+            if (last != _none && _log.Periods[next].EndTicks <= _log.Periods[last].EndTicks)
             {
-                last = next;
-                continue;
-            }
-
-            var (before, period) = (_log.Periods[last], _log.Periods[next]);
-            if (period.EndTicks <= before.EndTicks)
-            {
-                // A row within another is about another host, or the same outage.
                 continue;
             }
 
             // The longest outages end in a copy, which leaves no backlog.
-            if (SteadyLengthS(last) <= WeatherParameters.Outage.Max)
+            if (last != _none && SteadyLengthS(last) <= WeatherParameters.Outage.Max)
             {
-                _links[next] = After(last, next, Period.SecondsOf(period.StartTicks - before.EndTicks));
+                _links[next] = After(last, next);
             }
 
+            _chained.Add(next);
             last = next;
         }
     }
 
-    private Link After(int last, int next, double gapS)
+    private Link After(int last, int next)
     {
         var before = _links[last];
+        var gapS = Period.SecondsOf(_log.Periods[next].StartTicks - _log.Periods[last].EndTicks);
         var replayedBytes = _trials.ReplayBytesPerS * Math.Max(0, gapS - _trials.ReconnectS);
-        var link = new Link(last, before.First, before.StartS + _log.Values[last] + gapS, before.ReplayedBytes + replayedBytes);
+        var startS = before.StartS + _log.Values[last] + gapS;
+        var link = new Link(_chained.Count, before.Earlier + 1, before.First, startS, before.ReplayedBytes + replayedBytes);
         return SteadyBytes(link) > 0 ? link : link with { First = next };
     }
 
@@ -115,9 +124,10 @@ internal sealed class CarriedBacklog
         _log.Values[index] + (_links[index].First == index ? 0 : SteadyBytes(_links[index]) / _trials.WriteBytesPerS);
 
     /// <summary>An outage's place among those of its replica.</summary>
-    /// <param name="Previous">The outage before it.</param>
+    /// <param name="Place">Its index in <see cref="_chained"/>, if it has earlier outages.</param>
+    /// <param name="Earlier">How many outages before it may have left a backlog.</param>
     /// <param name="First">The last outage, up to this one, that began in sync at the mean write rate.</param>
     /// <param name="StartS">The time since the chain began.</param>
     /// <param name="ReplayedBytes">What the replica could have replayed in that time.</param>
-    private readonly record struct Link(int Previous, int First, double StartS, double ReplayedBytes);
+    private readonly record struct Link(int Place, int Earlier, int First, double StartS, double ReplayedBytes);
 }

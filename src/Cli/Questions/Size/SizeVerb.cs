@@ -254,8 +254,8 @@ internal sealed class SizeVerb : Verb
             var ownS = inputs.Log.Values[index];
             var carried = logged switch
             {
-                { Logged.CarriedBytes: > 0 } => $"{Early}, so their backlogs add up.",
-                _ when logged.LengthS > ownS => $"{Early}, so it counts as {SizeText.Duration(logged.LengthS)}.",
+                { Logged.CarriedBytes: > 0 } => $"{Early}, so the remaining backlog is added.",
+                _ when logged.LengthS > ownS => $"{Early}, so it needs as much WAL as one of {SizeText.Duration(logged.LengthS)}.",
                 _ => "",
             };
             streams.Say($"The outage of {SizeText.Duration(ownS)} in {lines} decides the size.{carried}");

@@ -22,6 +22,7 @@ public sealed class CloseOutageTests : IDisposable
     [InlineData("incident", "INC-1", "INC-2", 1324e6)]
     [InlineData("cluster,incident", "east,INC-1", "east,INC-2", 1324e6)]
     [InlineData("cluster,incident", "east,INC-1", "west,INC-2", 802e6)]
+    [InlineData("id,url", "1,https://status.example/1", "2,https://status.example/2", 1324e6)]
     [InlineData("service", "billing", "search", 802e6)]
     public void Backlogs_add_up_across_incidents(string columns, string first, string second, double bytes) =>
         AssertGives(bytes, _files.Outages($"{columns},start,end\n{first},{At(0)},{At(400)}\n{second},{At(411)},{At(711)}\n"));
@@ -46,6 +47,20 @@ public sealed class CloseOutageTests : IDisposable
     {
         var log = Table("start,end", 50, row => $"{At(111 * row)},{At((111 * row) + 100)}");
         AssertGives(202e6 + (49 * 122e6), _files.Outages(log, "--catchup-rate 10MB/s"));
+    }
+
+    /// <summary>
+    /// At the mean rate, each gap is long enough to catch up. In the busy hours, each outage adds 20 MB/s × 60 s. The replay then gains
+    /// 29 s × 10 MB/s in each gap of 30 s, and the wait loses 20 MB.
+    /// </summary>
+    [Fact]
+    [Heavy]
+    public void Backlogs_add_up_over_a_long_series_in_the_busy_hours()
+    {
+        var rates = Table("time,write_bytes_per_sec", 1440, row => $"{At(60 * row)},{(row is >= 600 and < 780 ? 20_000_000 : 1_000_000)}");
+        var log = _files.Save(Table("start,end", 60, row => $"{At(90 * row)},{At((90 * row) + 60)}"));
+        const string Options = "--protocol v1_5 --threads 1 --target 99.99% --catchup-rate 30MB/s";
+        AssertGives(1220e6 + (59 * 930e6), Size(Options, "--writes", _files.Save(rates, "writes.csv"), "--outages", log));
     }
 
     /// <summary>The bursts are further apart than an outage lasts, but a series of outages can take in several.</summary>
