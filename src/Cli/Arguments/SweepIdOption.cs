@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using System.CommandLine.Parsing;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -42,15 +43,21 @@ internal static class SweepIdOption
         var problem = found switch
         {
             null => Path.Exists(source.Folder) ? "is not a results folder" : "does not exist",
-            { } shorter when shorter.Digits == id.Digits => $"has only {NumberText.Counted(shorter.Count, "scenario")} of it",
+            { } shorter when shorter.Digits == id.Digits => $"has only {NumberText.Count(shorter.Count)} of its scenarios",
             _ => $"holds another sweep ({found})",
         };
         streams.Say($"This command is for the sweep {id}, but {source.Folder} {problem}.");
         List<string> commands = [.. FoldersWith(id, source).Select(folder => CommandWith(call, source, folder))];
-        streams.Say(commands.Count > 0
-            ? ["Did you mean this?", .. commands]
-            : [$"In the command, replace {source.Folder} with the --out folder of that sweep."]);
+        streams.Say(commands.Count > 0 ? ["Did you mean this?", .. commands] : Advice(source.Folder, holdsSweep: found is not null));
         return found is null ? ExitCode.Usage : ExitCode.OtherSweep;
+    }
+
+    /// <summary>The folder may be the right one, with a new map or new boundary charts.</summary>
+    private static List<string> Advice(string folder, bool holdsSweep)
+    {
+        var replace = $"In the command, replace {folder} with the --out folder of that sweep.";
+        var renew = $"If you have changed its config, get a report with new commands: {CommandText.Of("report", folder)}";
+        return holdsSweep ? [replace, renew] : [replace];
     }
 
     /// <summary>Null if it is no results folder.</summary>
@@ -80,7 +87,7 @@ internal static class SweepIdOption
         }
     }
 
-    /// <summary>A relative path, unless it begins like an option, or with a dot: a new folder cannot be named after ".".</summary>
+    /// <summary>Prefers a relative path. But "-x" would be read as an option, and "." has no name to add a suffix to.</summary>
     private static string AsTyped(string fullPath)
     {
         var relative = Path.GetRelativePath(".", fullPath);
@@ -91,7 +98,7 @@ internal static class SweepIdOption
     private static string CommandWith(ParseResult call, Source wrong, string folder)
     {
         var words = call.Tokens.Select(token => token.Value).ToList();
-        words[words.IndexOf(wrong.Typed, 1)] = folder + wrong.File;
+        words[call.Tokens.Index().First(token => ReferenceEquals(token.Item, wrong.Token)).Index] = folder + wrong.File;
         var output = words.IndexOf("--out") + 1;
         if (output > 0 && words[output].StartsWith($"{wrong.Folder}-", StringComparison.Ordinal))
         {
@@ -101,13 +108,16 @@ internal static class SweepIdOption
         return CommandText.Of(words);
     }
 
-    /// <summary>A command's first argument: a results folder, or a config in it. <paramref name="File"/> follows the folder.</summary>
-    private sealed record Source(string Typed, string Folder, string File)
+    /// <summary>
+    /// A command's first argument: a results folder, or a config in it. <paramref name="File"/> is the rest of the path, such as
+    /// <c>/config.lock.json</c>.
+    /// </summary>
+    private sealed record Source(Token Token, string Folder, string File)
     {
         /// <exception cref="UsageException">It is neither.</exception>
         public static Source In(ParseResult call)
         {
-            if (call.GetResult(call.CommandResult.Command.Arguments[0])?.Tokens is not [{ Value: var typed }])
+            if (call.GetResult(call.CommandResult.Command.Arguments[0])?.Tokens is not [{ Value: var typed } token])
             {
                 throw NoFolder();
             }
@@ -115,24 +125,24 @@ internal static class SweepIdOption
             var isConfig = Path.GetExtension(typed) == ".json" || ShippedConfigs.FindFile(typed) is not null;
             if (Directory.Exists(typed) || !isConfig)
             {
-                return new(typed, typed, "");
+                return new(token, typed, "");
             }
 
             var name = Path.GetFileName(typed);
             var parent = ParentOf(typed);
             if (name == ConfigLock.FileName)
             {
-                return new(typed, parent, $"/{name}");
+                return new(token, parent, $"/{name}");
             }
 
-            var isBesidePage = Path.GetFileName(Path.GetFullPath(parent)) == "report";
-            return isBesidePage ? new(typed, ParentOf(parent), $"/report/{name}") : throw NoFolder();
+            var isBesidePage = Path.GetExtension(name) == ".json" && Path.GetFileName(Path.GetFullPath(parent)) == "report";
+            return isBesidePage ? new(token, ParentOf(parent), $"/report/{name}") : throw NoFolder();
         }
 
         private static string ParentOf(string path) =>
             Path.GetDirectoryName(Path.GetFileName(path) is "." or ".." ? Path.GetFullPath(path) : path) is [_, ..] parent ? parent : ".";
 
         private static UsageException NoFolder() =>
-            new($"{SweepId.Option}: checks a results folder, but this command names none. Leave it out.");
+            new($"{SweepId.Option}: this command names no results folder to check. Give the folder, or leave the option out.");
     }
 }

@@ -72,7 +72,7 @@ public static class ConfigLock
         return Convert.ToHexStringLower(SHA256.HashData(Write(determining)));
     }
 
-    /// <summary>Also covers the keys that choose the report's own scenarios: the folder's map, and the boundary charts.</summary>
+    /// <summary>A digest that also covers the map and the boundary charts, because a report's commands depend on them.</summary>
     internal static string DigestWithCharts(SweepConfig config)
     {
         var charts = config.BoundaryCharts is { } own ? OnOneLine(ToJson(own)) : "";

@@ -133,7 +133,7 @@ internal sealed class Explorer(
         var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count).SelectMany(change => change.Arguments);
         string folder = $"results/{changed.Name}-explored-{SweepCommands.TagOf(config, sets)}";
 
-        // The count grows while the user watches, so the id asks for none.
+        // Users may edit the count of the run, so the id accepts any count.
         string[] Replay() => ["replay", folder, SweepId.Option, $"{SweepId.Of(tab.Config!) with { Count = 1 }}"];
         var cluster = PageMaps.ClusterOf(changed, request);
         MapAxis[] own = cluster is null ? [] : [cluster.Across, cluster.Up];
@@ -160,7 +160,7 @@ internal sealed class Explorer(
                 (request.From > 0 || sample.Count == request.Count ? sample.CutOff(stop) : [])
                     .Concat(changed.Warnings.Except(config.Warnings).Select(warning => $"{warning.Path}: {warning.Message}")),
                 warning => warning),
-            ["run"] = command(["run", word, .. sets, "--count", Invariant(sample.Count), "--out", folder]),
+            ["run"] = command(["run", word, .. sets, "--count", Invariant(request.Count), "--out", folder]),
         };
         if (cluster is not null && PointOf(cluster, request) is var (across, up))
         {

@@ -13,6 +13,9 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
 {
     private const int _tagBytes = 2;
 
+    /// <summary>Those that are finished. The commands then still work if the sweep is ended where it stopped.</summary>
+    internal long Scenarios { get; init; } = Config.Count;
+
     internal string Lock => $"{Folder}/{ConfigLock.FileName}";
 
     /// <summary>The start of a command that replays one of the sweep's trials.</summary>
@@ -35,14 +38,17 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
 
     /// <summary><paramref name="source"/> is the folder, or a config in it.</summary>
     internal string[] Words(string verb, string source, params IEnumerable<string> options) =>
-        ["walsweep", verb, source, SweepId.Option, $"{SweepId.Of(Config)}", .. options];
+        ["walsweep", verb, source, SweepId.Option, $"{SweepId.Of(Config) with { Count = Scenarios }}", .. options];
 
     internal ReportCommand Of(string purpose, string verb, string source, params IEnumerable<string> options) =>
         new(purpose, LineOf(Words(verb, source, options)));
 
-    /// <summary>Runs the sweep with some changes, in a new folder beside its own.</summary>
+    /// <summary>A new folder beside the sweep's own. No other sweep's command writes to it.</summary>
+    internal string Beside(string suffix, params string[] changes) => $"{Folder}-{suffix}-{TagOf(Config, changes)}";
+
+    /// <summary>Runs the sweep with some changes.</summary>
     internal string[] RunChanged(string suffix, params string[] changes) =>
-        Words("run", Lock, [.. changes, "--out", $"{Folder}-{suffix}-{TagOf(Config, changes)}"]);
+        Words("run", Lock, [.. changes, "--out", Beside(suffix, changes)]);
 
     /// <summary>Runs a sweep that the report has saved, in a new folder beside its own.</summary>
     internal ReportCommand RunSaved(string purpose, ReportConfig file) => Of(

@@ -156,7 +156,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal string NameAndProgress =>
         IsComplete ? Config.Name : $"{Config.Name} ({NumberText.Count(Scenarios)} of {NumberText.Count(Config.Count)} scenarios done)";
 
-    internal SweepCommands Commands => SweepCommands.OnPage(Config);
+    internal SweepCommands Commands => SweepCommands.OnPage(Config) with { Scenarios = Scenarios };
 
     private List<BoundaryVerdict> JudgeBoundaries()
     {

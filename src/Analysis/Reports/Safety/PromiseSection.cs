@@ -43,9 +43,9 @@ internal static class PromiseSection
             Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands =
             [
-                commands.Of("Try every sequence of up to four steps", "check", commands.Lock, "--out", "found"),
-                .. findings.Versions.Where(one => one.Origin == ProtocolVersion.V15).Take(1)
-                    .Select(_ => commands.Of("Find the rules that would make V1.5 safe", "rules", commands.Lock, "--out", "plan")),
+                commands.Of("Try every sequence of up to four steps", "check", commands.Lock, "--out", commands.Beside("found")),
+                .. findings.Versions.Where(one => one.Origin == ProtocolVersion.V15).Take(1).Select(_ =>
+                    commands.Of("Find the rules that would make V1.5 safe", "rules", commands.Lock, "--out", commands.Beside("plan"))),
             ],
         };
     }

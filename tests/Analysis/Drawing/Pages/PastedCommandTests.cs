@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;
@@ -38,7 +39,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
         // These take tens of seconds.
         var slow = TestSample.IsFull ? [] : kinds.Where(words => words[0] == "rules" || words[^1] == "--png");
-        Assert.All(kinds.Except(slow), words => AssertWorksOnOwnSweep(words, folder));
+        Assert.All(kinds.Except(slow), AssertWorksOnOwnSweep);
     }
 
     [BrowserFact]
@@ -52,7 +53,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         var commands = (await CommandsOfPageAsync(advice[^1])).ConvertAll(line => QuotingTests.WordsOf(line));
 
         Assert.All(commands, words => Assert.StartsWith(advice[^1], words[1], StringComparison.Ordinal));
-        AssertWorksOnOwnSweep(commands[0], folder);
+        AssertWorksOnOwnSweep(commands[0]);
     }
 
     [BrowserFact]
@@ -81,6 +82,33 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         }
 
         Assert.Equal(before, TemporaryFolder.HashesOf(sweeps.Parent));
+    }
+
+    [Fact]
+    public void The_commands_of_two_sweeps_never_write_to_one_folder()
+    {
+        static List<string> OutputsOf(string root) =>
+            [.. StoredCommandsOf(root).SelectMany(line => line.Split(" --out ").Skip(1))];
+        Assert.Contains(OutputsOf(sweeps.Own), output => output.StartsWith("results/x-found-", StringComparison.Ordinal));
+        Assert.Empty(OutputsOf(sweeps.Own).Intersect(OutputsOf(sweeps.Other)));
+    }
+
+    [Fact]
+    public void The_id_of_an_unfinished_sweep_counts_its_finished_scenarios()
+    {
+        var config = ConfigReader.Load(ShippedConfigs.PathOf("quickstart"));
+        var findings = new SimulatedFindings(config, 50).Findings;
+        Assert.EndsWith($"--sweep-id {SweepId.Of(config.EndingAt(50))}", findings.Commands.Replay, StringComparison.Ordinal);
+    }
+
+    [PosixFact]
+    public void A_suggestion_changes_the_folder_and_not_an_equal_word()
+    {
+        using var folder = new TemporaryFolder();
+        Copy(sweeps.Own, folder["moved"]);
+        using var refused = Walsweep.StartInFolder(folder.Path, ["replay", "--sweep-id", sweeps.OwnId, "--scenario", "5", "5"]);
+        Assert.Equal(ExitCode.Usage, refused.WaitForExit());
+        MessageAssert.InOrder(refused.Errors, "--scenario 5 moved");
     }
 
     [PosixFact]
@@ -128,9 +156,9 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     }
 
     [Theory]
-    [InlineData("count=100", "has only 100 scenarios of it")]
+    [InlineData("count=100", "has only 100 of its scenarios")]
     [InlineData("map.at.volume_bytes=1GiB", "holds another sweep")]
-    [InlineData("boundary_charts.count=300", "holds another sweep")]
+    [InlineData("boundary_charts.count=300", "with new commands: walsweep report")]
     public void A_folder_with_fewer_scenarios_or_other_charts_is_refused(string change, string message)
     {
         using var folder = new TemporaryFolder();
@@ -159,9 +187,9 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     }
 
     [Theory]
-    [InlineData("check --sweep-id 01234567-9", "this command names none")]
-    [InlineData("run regions --sweep-id 01234567-9", "this command names none")]
-    [InlineData("run mine.json --sweep-id 01234567-9", "this command names none")]
+    [InlineData("check --sweep-id 01234567-9", "names no results folder")]
+    [InlineData("run regions --sweep-id 01234567-9", "names no results folder")]
+    [InlineData("run mine.json --sweep-id 01234567-9", "names no results folder")]
     [InlineData("analyze nowhere --sweep-id 01234567-9", "replace nowhere with")]
     [InlineData("analyze nowhere --sweep-id 0123", "the id from a report's command")]
     public void An_id_that_cannot_be_checked_is_a_usage_error(string command, string message) =>
@@ -195,10 +223,10 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         }
     }
 
-    private static void AssertWorksOnOwnSweep(string[] words, TemporaryFolder folder)
+    private static void AssertWorksOnOwnSweep(string[] words)
     {
-        // The test runs in this process, so relative folders become absolute. And it asks for the shortest searches.
-        words = Array.ConvertAll(words, word => word switch { "found" or "plan" => folder[word], "400k" => "1", _ => word });
+        // The shortest searches are enough.
+        words = Array.ConvertAll(words, word => word == "400k" ? "1" : word);
         string[] quickly = words[0] switch
         {
             "run" => ["--no-report"],
