@@ -88,7 +88,8 @@ public sealed class RecordingTests : IDisposable
     [Theory]
     [InlineData("time", "\uFEFFtime")]
     [InlineData("time", "\uFEFF\"time\"")]
-    [InlineData("datetime", "datetime")]
+    [InlineData("time", "timestamp")]
+    [InlineData("sampled_at", "sampled_at")]
     public void Columns_may_swap_their_places(string first, string second)
     {
         var quiet = Table($"{first},read_bytes_per_sec,write_bytes_per_sec", 60, row => $"{At(10 * row)},{700 + row},{1_000_000 + row}");
@@ -98,7 +99,7 @@ public sealed class RecordingTests : IDisposable
 
     /// <summary>The second header may lie beyond the titles that are searched, and beyond the sample.</summary>
     [Theory]
-    [InlineData(1)]
+    [InlineData(3)]
     [InlineData(45)]
     [InlineData(70)]
     [InlineData(150)]
@@ -117,15 +118,48 @@ public sealed class RecordingTests : IDisposable
             "epoch,dsk/total,\nepoch,read,writ", 20, row => $"{1_779_156_000 + fromS + (10 * row)},{700 + row},{rate + (row % 7)}");
         AssertGives(549e6, _files.Writes(Recording(0, 1_000_000) + Recording(200, 9_000_000), "--outage 60s"));
         var withUnits = Table("time,read,writ\ntime,bytes,bytes", 20, row => $"{At(10 * row)},{700 + row},{9_000_000 + (row % 7)}");
-        AssertGives(549e6, _files.Writes(withUnits, "--outage 60s"));
+        var withTypes = Table("time,writ\ntimestamp,bigint", 20, row => $"{At(200 + (10 * row))},{1_000_000 + row}");
+        AssertGives(549e6, _files.Writes(withUnits + withTypes, "--outage 60s"));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(4)]
+    public void The_periods_of_a_report_are_no_recording(int count)
+    {
+        var periods = Table("start,end", count, row => $"{At(20_000 * row)},{At(20_000 * (row + 1))}");
+        var log = Table("host,start,end", 12, row => $"db{row % 2},{At(1000 * row)},{At((1000 * row) + 89 + row)}");
+        AssertGives(202e6, _files.Outages(periods + log));
+    }
+
+    [Theory]
+    [InlineData("host,time,version,interval", "db,{0},12.5,10")]
+    [InlineData("time,peak", "{0},50000000")]
+    public void A_summary_with_a_time_is_no_recording(string header, string cells)
+    {
+        var summary = $"{header}\n{string.Format(CultureInfo.InvariantCulture, cells, At(0))}\n";
+        var table = Table("time,read,writ", 20, row => $"{At(10 * row)},{700 + row},{9_000_000 + (row % 7)}");
+        AssertGives(549e6, _files.Writes(summary + table, "--outage 60s"));
+        AssertGives(549e6, _files.Writes(table + summary, "--outage 60s"));
     }
 
     [Fact]
-    public void The_period_of_a_report_is_no_recording()
+    public void A_row_of_placeholders_is_no_header()
     {
-        var log = Table("host,start,end", 12, row => $"db{row % 2},{At(1000 * row)},{At((1000 * row) + 89 + row)}");
-        AssertGives(202e6, _files.Outages($"start,end\n{At(0)},{At(20_000)}\n{log}"));
+        var table = Table("trigger,time,writ", 20, row => row == 9 ? (FormattableString)$"time,n/a,n/a" : $"wal,{At(10 * row)},9000000");
+        AssertGives(549e6, _files.Writes(table, "--outage 60s"));
     }
+
+    [Fact]
+    public void A_recording_may_begin_with_an_empty_value()
+    {
+        var busy = Table($"time,writ\n{At(0)},", 10, row => $"{At(10 + (10 * row))},{9_000_000 + (row % 7)}");
+        AssertGives(549e6, _files.Writes(busy + Later(), "--outage 60s"));
+    }
+
+    [Fact]
+    public void An_earlier_recording_of_one_row_is_named() =>
+        MessageAssert.InOrder(_files.Writes($"time,writ\n{At(0)},9000000\n{Later()}", "--outage 60s").Errors, "line 2 was not read");
 
     [Fact]
     public void A_table_of_totals_below_a_log_is_no_recording()

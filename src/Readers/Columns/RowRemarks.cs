@@ -22,9 +22,13 @@ internal sealed class RowRemarks(LogTable table)
     private IEnumerable<string> UnreadWarnings =>
         table.Unread.Names.Count == 0 ? [] : [$"Warning: these {table.Unread.Kind} were not read: {QuotedText.OfAll(table.Unread.Names)}."];
 
-    private IEnumerable<string> UnreadLineWarnings => table.UnreadLines is [var first, .., var last]
-        ? [$"Warning: lines {first} to {last} were not read, because they have other columns. To read them, put them in their own file."]
-        : [];
+    private IEnumerable<string> UnreadLineWarnings => table.UnreadLines switch
+    {
+        [var only] => [$"Warning: line {only} was not read, because it has other columns."],
+        [var first, .., var last] =>
+            [$"Warning: lines {first} to {last} were not read, because they have other columns. To read them, put them in their own file."],
+        _ => [],
+    };
 
     public string Account(long used) => (used, LeftOut) switch
     {

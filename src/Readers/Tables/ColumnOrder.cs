@@ -18,6 +18,7 @@ internal sealed class ColumnOrder
         int Find(string name, int column) => (inHeader[name].Count(), inRecording[name].Count()) switch
         {
             (1, 1) => inRecording[name].First(),
+            (1, 0) when Recordings.NamesTime(name) && Recordings.NamesTime(recording.ElementAtOrDefault(column)) => column,
             _ => inHeader[name].SequenceEqual(inRecording[name]) ? column : _missing,
         };
 

@@ -57,7 +57,7 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public LogRows Open(IReadOnlyCollection<int> columns, params IEnumerable<int> optional)
     {
         var rows = OpenRows([.. columns, .. optional]);
-        return Head.Recordings is { } recordings ? new RecordingRows(rows, recordings, columns) : rows;
+        return Head.MayHaveRecordings ? new RecordingRows(rows, Head, columns) : rows;
     }
 
     public LogRows OpenSample() => new SampleRows(this);

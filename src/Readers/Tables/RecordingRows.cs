@@ -4,12 +4,13 @@ namespace WalSweep.Readers;
 /// The rows of all <see cref="Recordings"/>, with the columns in the table's order. It refuses a recording that may have one of the
 /// <paramref name="needed"/> columns under another name, because that may mean another unit or measure.
 /// </summary>
-internal sealed class RecordingRows(LogRows rows, Recordings recordings, IReadOnlyCollection<int> needed) : LogRows(rows)
+internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyCollection<int> needed) : LogRows(rows)
 {
-    private ColumnOrder? _order = recordings.First is { Cells: var first } ? ColumnOrder.Of(first, recordings.Header) : null;
+    private readonly bool _isFromLogger = Recordings.IsLoggerHeader(head.Header);
 
-    /// <summary>The line of the last header, until the first row of data under it; then null.</summary>
-    private int? _headerLine = recordings.First?.LineNumber ?? 0;
+    private ColumnOrder? _order = head.FirstHeader is { } first ? ColumnOrder.Of(first, head.Header) : null;
+    private int _headerLine = head.DataLine - 1;
+    private long _rowsUnderHeader;
 
     public override int LineNumber => rows.LineNumber;
 
@@ -21,7 +22,7 @@ internal sealed class RecordingRows(LogRows rows, Recordings recordings, IReadOn
     {
         while (rows.MoveNext())
         {
-            // A copy of the table's own header stays a row, which the readers know and report.
+            // A repeat of the table's own header is passed on. The readers skip it and say so.
             if (!TakeHeader() || _order is null)
             {
                 (Damage, EndsInNuls) = (rows.Damage, rows.EndsInNuls);
@@ -38,14 +39,14 @@ internal sealed class RecordingRows(LogRows rows, Recordings recordings, IReadOn
         // This sees every row, so it stops at the first value.
         for (var place = 0; place < rows.Count; place++)
         {
-            var cell = rows[place];
+            var cell = Recordings.NameIn(rows[place]);
             if (cell is [>= '0' and <= '9', ..])
             {
-                RequireNeededColumns();
+                CountRow();
                 return false;
             }
 
-            if (recordings.NamesTime(Recordings.NameIn(cell)))
+            if (_isFromLogger ? Recordings.NamesTime(cell) : cell.Equals(head.Header[0], StringComparison.OrdinalIgnoreCase))
             {
                 return TakeHeader(Recordings.NamesIn(rows.Cells()));
             }
@@ -56,26 +57,27 @@ internal sealed class RecordingRows(LogRows rows, Recordings recordings, IReadOn
 
     private bool TakeHeader(string[] names)
     {
-        // Right under a header, a row that has only the time in common with it gives the units.
-        var hasUnits = _headerLine is not null && names.Intersect(recordings.Header, StringComparer.OrdinalIgnoreCase).Count() <= 1;
-        if (hasUnits || !recordings.IsHeader(names))
+        // Right below a header, a row that shares only the time column's name gives the units.
+        var givesUnits = _rowsUnderHeader == 0 && !Recordings.AreRelated(names, head.Header);
+        var isHeader = _isFromLogger ? Recordings.IsLoggerHeader(names) : Recordings.HaveSameNames(names, head.Header);
+        if (givesUnits || !isHeader)
         {
             return false;
         }
 
-        (_order, _headerLine) = (ColumnOrder.Of(names, recordings.Header), LineNumber);
+        (_order, _headerLine, _rowsUnderHeader) = (ColumnOrder.Of(names, head.Header), LineNumber, 0);
         return true;
     }
 
-    private void RequireNeededColumns()
+    private void CountRow()
     {
-        if (_headerLine is { } line && _order is { HasOtherColumns: true } && needed.Where(_order.Lacks).ToList() is [var column, ..])
+        _rowsUnderHeader++;
+        if (_rowsUnderHeader == Recordings.LeastRows && _order is { HasOtherColumns: true }
+            && needed.Where(_order.Lacks).ToList() is [var column, ..])
         {
-            var name = QuotedText.Of(recordings.Header[column]);
+            var name = QuotedText.Of(head.Header[column]);
             throw new LogException(
-                line, $"cannot find the column {name} in the recording that begins here; put each recording in its own file");
+                _headerLine, $"cannot find the column {name} in the recording that begins here; put each recording in its own file");
         }
-
-        _headerLine = null;
     }
 }

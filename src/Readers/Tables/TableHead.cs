@@ -7,20 +7,23 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
 
     private const int _mostTitleRows = 50;
 
-    /// <summary>One row that looks like data may be a title with a date.</summary>
+    /// <summary>One row that looks like data may be a title with a date, unless it is under a logger's header.</summary>
     private const int _leastEarlierRows = 2;
 
     /// <summary>The lines above the table that look like its data, but are not read.</summary>
     public IReadOnlyList<int> UnreadLines { get; init; } = [];
 
-    /// <summary>How to know the headers further down; null if the table cannot have any.</summary>
-    public Recordings? Recordings { get; init; }
+    /// <summary>Whether the header is a row of the file, so that more headers may follow.</summary>
+    public bool MayHaveRecordings { get; init; }
+
+    /// <summary>The header of the first of several <see cref="Recordings"/>; null if that is the table's.</summary>
+    public string[]? FirstHeader { get; init; }
 
     /// <summary>Finds the header, preferably one with the given names, among a file's first rows (at least one).</summary>
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var head = Recordings.HeadOf(rows, names) ?? WithOneHeader(rows, names);
-        return head with { UnreadLines = head.EarlierData(rows) };
+        return head with { UnreadLines = head.EarlierData(rows), MayHaveRecordings = head.Header.Length > 1 };
     }
 
     /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>
@@ -50,11 +53,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var (headerLine, cells) = header < 0 ? (0, []) : rows[header];
         var first = header < 0 ? Math.Max(0, rows.FindIndex(row => row.Cells.Length == width)) : header + 1;
         var dataLine = first < rows.Count ? rows[first].LineNumber : int.MaxValue;
-        var sample = rows[first..].ConvertAll(row => row.Cells);
-        return new(cells, headerLine, dataLine, Math.Max(width, cells.Length), sample)
-        {
-            Recordings = Recordings.Under(cells, sample.Find(row => row.Any(IsValue)) ?? []),
-        };
+        return new(cells, headerLine, dataLine, Math.Max(width, cells.Length), [.. rows.Skip(first).Select(row => row.Cells)]);
     }
 
     private static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
@@ -106,6 +105,8 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         }
 
         var earlier = rows.FindAll(row => row.LineNumber < DataLine && row.LineNumber != HeaderLine && IsLike(row.Cells, usual));
-        return earlier.Count < _leastEarlierRows ? [] : earlier.ConvertAll(row => row.LineNumber);
+        var areData = earlier.Count >= _leastEarlierRows
+            || (earlier is [var only] && rows.Exists(row => row.LineNumber == only.LineNumber - 1 && Recordings.IsLoggerHeader(row.Cells)));
+        return areData ? earlier.ConvertAll(row => row.LineNumber) : [];
     }
 }

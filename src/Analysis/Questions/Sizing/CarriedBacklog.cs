@@ -56,8 +56,8 @@ internal sealed class CarriedBacklog
             return history.BytesIn(fromS, timeS);
         }
 
-        // Of all earlier outages, the one that gives the largest backlog is the last that began in sync. No outage in a range has more
-        // writes after it than the first, or less replay than the last. That rules out most ranges.
+        // The backlog is the largest value of writes minus replay since any earlier outage. For a range of outages, that cannot exceed
+        // the writes since its first minus the replay since its last. This rules out most ranges, unless the replay only just keeps up.
         var mostBytes = 0.0;
         void Search(int first, int last, double writtenBytes)
         {
@@ -124,7 +124,7 @@ internal sealed class CarriedBacklog
         _log.Values[index] + (_links[index].First == index ? 0 : SteadyBytes(_links[index]) / _trials.WriteBytesPerS);
 
     /// <summary>An outage's place among those of its replica.</summary>
-    /// <param name="Place">Its index in <see cref="_chained"/>, if it has earlier outages.</param>
+    /// <param name="Place">Its index in <see cref="_chained"/>, if it has earlier outages; otherwise −1.</param>
     /// <param name="Earlier">How many outages before it may have left a backlog.</param>
     /// <param name="First">The last outage, up to this one, that began in sync at the mean write rate.</param>
     /// <param name="StartS">The time since the chain began.</param>

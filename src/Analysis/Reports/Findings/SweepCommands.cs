@@ -13,7 +13,7 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
 {
     private const int _tagBytes = 2;
 
-    /// <summary>Those that are finished. The commands then still work if the sweep is ended where it stopped.</summary>
+    /// <summary>The number of finished scenarios, so that the commands still work if the sweep is ended where it stopped.</summary>
     internal long Scenarios { get; init; } = Config.Count;
 
     internal string Lock => $"{Folder}/{ConfigLock.FileName}";
