@@ -36,6 +36,14 @@ public sealed class BreakEvenAgreementTests(ITestOutputHelper output)
         RequireAgreement(first, count, GridMixes.DrawWithBreakEven, []);
     }
 
+    /// <summary>Payloads are lost up to the replica's last entry. Then the primary restarts with fewer entries.</summary>
+    [Fact]
+    public void A_replica_that_is_ahead_of_a_new_term_has_no_gap_whose_payloads_could_be_lost()
+    {
+        var outcome = MixAgreementTests.Compare(GridMixes.DrawRecommended(735_702_262)).Outcome!.Value;
+        Assert.Equal((0, true), (outcome.BacklogEntries, outcome.NeedlessRebuild));
+    }
+
     private void RequireAgreement(int first, int count, Func<ulong, (ProtocolVersion, GridScenario)> draw, string[] mustOccur)
     {
         var results = InParallel.Map(Enumerable.Range(first, count).ToArray(), seed => MixAgreementTests.Compare(draw((ulong)seed)));

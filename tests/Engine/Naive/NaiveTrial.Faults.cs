@@ -314,8 +314,8 @@ internal sealed partial class NaiveTrial
     {
         recovery.JudgedAt = _now;
         recovery.HighestAdmittedWhenJudged = _volume.Admitted;
-        recovery.Backlog = Math.Max(0, Math.Floor(recovery.HeadWhenReachable) - r.Position);
-        recovery.Position = r.Position;
+        recovery.Position = recovery.PositionWhenJoined ?? r.Position;
+        recovery.Backlog = Math.Max(0, Math.Floor(recovery.HeadWhenReachable) - recovery.Position);
         recovery.Tail = recovery.TailOfNewTerm ?? _volume.Tail;
         recovery.DiskValid = r.DiskValid;
         recovery.BytesToCopy = _p.BytesToCopy(Math.Max(0, recovery.HeadWhenReachable - r.MissesFrom));

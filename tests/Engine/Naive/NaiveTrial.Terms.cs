@@ -177,6 +177,7 @@ internal sealed partial class NaiveTrial
         if (IsReachable(r) && r.Recovery is { ReachableAgain: null } recovery)
         {
             recovery.TailOfNewTerm = _volume.Tail;
+            recovery.PositionWhenJoined = r.Position;
         }
 
         if (r.State is ReplicaState.NeedsRebuild or ReplicaState.Degraded)

@@ -32,6 +32,9 @@ internal sealed class Recovery
     /// <summary>Where the tail was when the new term began that made the node reachable; null: no term did.</summary>
     public double? TailOfNewTerm { get; set; }
 
+    /// <summary>A replica is reachable again when it joins a term, before a pinned position is set back (docs/model.md §25).</summary>
+    public double? PositionWhenJoined { get; set; }
+
     /// <summary>Whether its disk held something valid.</summary>
     public bool DiskValid { get; set; }
 
