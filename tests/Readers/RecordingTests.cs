@@ -67,7 +67,7 @@ public sealed class RecordingTests : IDisposable
     [InlineData("time,reads,writ,user")]
     public void Letter_case_and_the_names_of_unused_columns_may_change(string header)
     {
-        var busy = Table(header, 10, row => $"{At(1400 + (10 * row))},{700 + row},{9_000_000 + (row % 7)},2.5");
+        var busy = Table(header, 10, row => $"{At(1400 + (10 * row))},700,{9_000_000 + (row % 7)},2.5");
         AssertGives(549e6, _files.Writes(Later() + busy, "--outage 60s --writes-column writ"));
     }
 

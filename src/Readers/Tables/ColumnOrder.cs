@@ -1,6 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>Where the columns of a table are in one of its <see cref="Recordings"/>. Names decide, not places.</summary>
+/// <summary>Where the columns of a table are in one of its <see cref="Recordings"/>.</summary>
 internal sealed class ColumnOrder
 {
     private const int _missing = -1;

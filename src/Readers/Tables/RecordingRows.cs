@@ -48,14 +48,14 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
 
             if (_isFromLogger ? Recordings.NamesTime(cell) : cell.Equals(head.Header[0], StringComparison.OrdinalIgnoreCase))
             {
-                return TakeHeader(Recordings.NamesIn(rows.Cells()));
+                return BeginRecording(Recordings.NamesIn(rows.Cells()));
             }
         }
 
         return false;
     }
 
-    private bool TakeHeader(string[] names)
+    private bool BeginRecording(string[] names)
     {
         // Right below a header, a row that shares only the time column's name gives the units.
         var givesUnits = _rowsUnderHeader == 0 && !Recordings.AreRelated(names, head.Header);

@@ -91,7 +91,7 @@ internal static class Recordings
         all.Where(other => !narrow.Header.Except(other.Header, _anyCase).Any()).Prepend(narrow).MaxBy(other => other.Header.Length)!;
 
     /// <summary>A title may have one value, such as its date.</summary>
-    private static bool IsData(string[] cells) => cells.Where(cell => CellText.KindOf(cell) != CellKind.Text).Skip(1).Any();
+    private static bool IsData(string[] cells) => cells.Count(TableHead.IsValue) > 1;
 
     private sealed record Recording(int Line, string[] Header, List<string[]> Rows)
     {

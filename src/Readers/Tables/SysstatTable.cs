@@ -22,7 +22,7 @@ internal static class SysstatTable
         var activities = (named.Count > 0 ? named : headers).Select(header => NameOf(header.Cells)).Distinct().ToList();
         return TableFile.OpenSheet(choice, activities, "activities", name =>
         {
-            var rows = RowsOf(name, split);
+            var rows = RowsOfActivity(name, split);
             return new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], choice.Names)) { HasPointDecimals = false };
         });
     }
@@ -47,7 +47,7 @@ internal static class SysstatTable
     private static string NameOf(string[] header) => string.Join(' ', header.Skip(3).Take(2));
 
     /// <summary>The rows of an activity, with its header at the top and wherever that changes.</summary>
-    private static IEnumerable<(int, string[])> RowsOf(string activity, IEnumerable<(int LineNumber, string[] Cells)> lines)
+    private static IEnumerable<(int, string[])> RowsOfActivity(string activity, IEnumerable<(int LineNumber, string[] Cells)> lines)
     {
         var (isWanted, header) = (false, Array.Empty<string>());
         foreach (var (number, cells) in lines)

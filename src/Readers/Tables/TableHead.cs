@@ -35,6 +35,8 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
             : rows.Take(_mostTitleRows).ToList().FindIndex(row => wanted.TrueForAll(name => LogTable.Find(row.Cells, name) != -1));
     }
 
+    public static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
+
     private static TableHead WithOneHeader(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var width = rows.GroupBy(row => row.Cells.Length).MaxBy(group => group.Count())!.Key;
@@ -42,7 +44,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var header = named >= 0 ? named : FindHeader(rows, width);
 
         // After a logger has gained columns, most rows are wider than its first header.
-        var start = rows.FindIndex(row => row.Cells.Any(cell => CellText.KindOf(cell) != CellKind.Text));
+        var start = rows.FindIndex(row => row.Cells.Any(IsValue));
         var narrow = start > 0 ? rows[start].Cells.Length : 0;
         if (narrow > 1 && narrow < width && FindHeader(rows, narrow) == start - 1
             && (header < 0 || rows[header].Cells.AsSpan().StartsWith(rows[start - 1].Cells)))
@@ -55,8 +57,6 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
         var dataLine = first < rows.Count ? rows[first].LineNumber : int.MaxValue;
         return new(cells, headerLine, dataLine, Math.Max(width, cells.Length), [.. rows.Skip(first).Select(row => row.Cells)]);
     }
-
-    private static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
 
     /// <summary>Whether a row looks like a row of data: it has the same kind of first value in the same column, and more values.</summary>
     private static bool IsLike(string[] cells, string[] data)
@@ -82,7 +82,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
                 continue;
             }
 
-            if (cells.Any(cell => CellText.KindOf(cell) != CellKind.Text))
+            if (cells.Any(IsValue))
             {
                 break;
             }

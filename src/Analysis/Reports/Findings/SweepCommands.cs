@@ -44,14 +44,15 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
         new(purpose, LineOf(Words(verb, source, options)));
 
     /// <summary>A new folder beside the sweep's own. No other sweep's command writes to it.</summary>
-    internal string Beside(string suffix, params string[] changes) => $"{Folder}-{suffix}-{TagOf(Config, changes)}";
+    internal string Beside(string suffix, params string[] changes) => Beside(suffix, Config, changes);
 
     /// <summary>Runs the sweep with some changes.</summary>
     internal string[] RunChanged(string suffix, params string[] changes) =>
         Words("run", Lock, [.. changes, "--out", Beside(suffix, changes)]);
 
     /// <summary>Runs a sweep that the report has saved, in a new folder beside its own.</summary>
-    internal ReportCommand RunSaved(string purpose, ReportConfig file) => Of(
-        purpose, "run", InReport(file.FileName),
-        "--out", $"{Folder}-{Path.GetFileNameWithoutExtension(file.FileName)}-{TagOf(file.Sweep, [])}");
+    internal ReportCommand RunSaved(string purpose, ReportConfig file) =>
+        Of(purpose, "run", InReport(file.FileName), "--out", Beside(Path.GetFileNameWithoutExtension(file.FileName), file.Sweep, []));
+
+    private string Beside(string suffix, SweepConfig sweep, string[] changes) => $"{Folder}-{suffix}-{TagOf(sweep, changes)}";
 }

@@ -158,6 +158,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     [Theory]
     [InlineData("count=100", "has only 100 of its scenarios")]
     [InlineData("map.at.volume_bytes=1GiB", "holds another sweep")]
+    [InlineData("boundary_charts.count=300", "holds another sweep")]
     [InlineData("boundary_charts.count=300", "with new commands: walsweep report")]
     public void A_folder_with_fewer_scenarios_or_other_charts_is_refused(string change, string message)
     {

@@ -129,6 +129,15 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
+    public void The_command_to_run_has_the_final_count_from_the_first_frame_on()
+    {
+        var (explorer, _) = Of("quickstart");
+        var head = Frame(explorer, "count=100000").Head;
+        Assert.InRange((int)head["count"]!, 1, 99_999);
+        Assert.Contains("--count 100000 ", (string)head["run"]!, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_command_that_replays_a_scenario_works_only_on_the_sweep_that_was_shown()
     {
         using var folder = new TemporaryFolder();
