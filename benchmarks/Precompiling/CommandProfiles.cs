@@ -15,6 +15,7 @@ internal static class CommandProfiles
         ["run", "regions"],
         ["size", "--write-rate", "500kB/s", "--outage", "40s"],
         ["plot", "results/regions"],
+        ["report", "results/regions", "--compare", "catchup_rate=50MB/s,100MB/s"],
     ];
 
     private static string Project => Path.Combine(Repository.Root, "src", "Cli");

@@ -26,6 +26,9 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
     internal int CaptionLines { get; init; } = 2;
 
+    /// <summary>A slide that is not part of a PDF may be taller than usual.</summary>
+    internal SKSizeI Size { get; init; } = new(WidthPx, HeightPx);
+
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
     internal static byte[] ToPdf(string title, IEnumerable<Slide> slides) =>
         ToPdf(title, new(WidthPx, HeightPx), slides.Select(slide => (Action<SKCanvas>)slide.DrawOn));
@@ -51,7 +54,9 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
         return file.ToArray();
     }
 
-    internal byte[] ToPng() => ToPng(new(WidthPx, HeightPx), DrawOn);
+    internal byte[] ToPng() => ToPng(Size, DrawOn);
+
+    internal byte[] ToSvg() => PlotSvg.Of(new(Size.Width, Size.Height), DrawOn);
 
     internal static byte[] ToPng(SKSizeI size, Action<SKCanvas> draw)
     {
@@ -78,7 +83,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
         var origin = Analysis.Text.DisplayText.Clean(Origin);
         var footer = SlideTheme.Origin.ShrunkTo(origin, WidthPx - (2 * MarginPx), _smallestOriginPx);
-        footer.Draw(canvas, footer.Fitting(origin, WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
+        footer.Draw(canvas, footer.Fitting(origin, WidthPx - (2 * MarginPx)), MarginPx, Size.Height - 26);
         Body(canvas, new SKRect(MarginPx, top + 24, WidthPx - MarginPx, DrawCaption(canvas)));
     }
 
@@ -92,7 +97,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
         }
 
         var (lines, linePx) = (text.Length == 0 ? [] : font.Wrap(text, WidthPx - (2 * MarginPx), CaptionLines), 1.35f * font.SizePx);
-        var top = HeightPx - MarginPx - (lines.Count * linePx);
+        var top = Size.Height - MarginPx - (lines.Count * linePx);
         foreach (var (index, line) in lines.Index())
         {
             font.Draw(canvas, line, MarginPx, top + (index * linePx) + font.SizePx);

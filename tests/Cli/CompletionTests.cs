@@ -18,7 +18,7 @@ public sealed class CompletionTests
             ("walsweep re", "report replay"),
             ("walsweep --v", "--version"),
             ("walsweep run quick", "quickstart"),
-            ("walsweep run --co", "--count"),
+            ("walsweep run --co", "--count --compare"),
             ("walsweep run quickstart --out ", "results"),
             ("walsweep run quickstart --out = res", "results"),
             ("walsweep run quickstart --threads ", ""),

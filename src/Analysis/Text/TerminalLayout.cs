@@ -4,8 +4,9 @@ namespace WalSweep.Analysis.Text;
 /// <remarks>Numbers are aligned right and never wrap. <paramref name="headings"/> may be empty.</remarks>
 internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> rows, bool[] isNumber)
 {
-    private const string _gap = "   ";
     private const string _hanging = "  ";
+
+    private string Gap { get; init; } = "   ";
 
     /// <summary>Whether text wraps to a quarter of the terminal if all columns then fit side by side.</summary>
     internal bool PrefersOneBlock { get; init; }
@@ -39,6 +40,15 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
     {
         List<string> lines = [.. Blocks(width)];
         return isTerminal && lines.Exists(line => line.Length > width) ? rows.SelectMany(row => Stacked(row, width)) : lines;
+    }
+
+    /// <summary>All columns side by side, closer together if need be. Only headings wrap. Null if that is too wide.</summary>
+    internal List<string>? InOneBlock(int width)
+    {
+        List<int> all = [.. Enumerable.Range(0, isNumber.Length)];
+        int[] narrowest = [.. all.Select(column => Width(column, headingLimit: 0, textLimit: int.MaxValue))];
+        TerminalLayout[] layouts = [this, new(headings, rows, isNumber) { Gap = "  " }];
+        return Array.Find(layouts, layout => layout.Total(narrowest) <= width)?.Block(all, width).ToList();
     }
 
     /// <summary>A row's first cell, with the others indented below it.</summary>
@@ -83,7 +93,7 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
         return blocks.SelectMany(block => Block(block, width).Prepend("")).Skip(1);
     }
 
-    private static int Total(int[] widths) => widths.Sum() + (_gap.Length * (widths.Length - 1));
+    private int Total(int[] widths) => widths.Sum() + (Gap.Length * (widths.Length - 1));
 
     private IEnumerable<string> Block(List<int> columns, int width)
     {
@@ -111,7 +121,7 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
         IEnumerable<string> Row(List<string>[] cells, bool isHeading)
         {
             var height = cells.Max(cell => cell.Count);
-            return Enumerable.Range(0, height).Select(line => string.Join(_gap, cells.Select((cell, place) =>
+            return Enumerable.Range(0, height).Select(line => string.Join(Gap, cells.Select((cell, place) =>
             {
                 var text = cell.ElementAtOrDefault(isHeading ? line - height + cell.Count : line) ?? "";
                 return isNumber[columns[place]] ? text.PadLeft(widths[place]) : text.PadRight(widths[place]);

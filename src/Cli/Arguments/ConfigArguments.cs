@@ -28,6 +28,9 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>False if the command has other arguments for versions.</summary>
     public bool HasProtocols { get; init; } = true;
 
+    /// <summary>Null if the command has no <c>--compare</c>.</summary>
+    public CompareOption? Compare { get; init; }
+
     /// <summary>The group of shipped configs that wins if several have the name.</summary>
     public string PreferredGroup { get; init; } = ShippedConfigs.Sweeps;
 
@@ -54,6 +57,10 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
 
         command.Add(_set);
+        if (Compare is not null)
+        {
+            command.Add(Compare);
+        }
     }
 
     public string PathIn(ParseResult call)
@@ -79,15 +86,22 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <inheritdoc cref="Load"/>
     public SweepToRun LoadToRun(ParseResult call, string? folder, Streams streams)
     {
-        var (today, notice) = new StoredValues(folder).Load(stored => Read(call, stored));
+        var changes = ChangesIn(call);
+        SweepConfig ReadWithComparedValues(StoredSpecs? stored)
+        {
+            changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, () => Read(call, stored)) ?? []];
+            return Read(call, changes, stored);
+        }
+
+        var (today, notice) = new StoredValues(folder).Load(ReadWithComparedValues);
         string root = RunVerb.FolderFor(today.Name, folder);
-        var sweep = new SweepToRun(today, root, ChangesIn(call).Any(change => change.Origin != _countOption) ? root : PathIn(call));
+        var sweep = new SweepToRun(today, root, changes.Any(change => change.Origin != _countOption) ? root : PathIn(call));
         if (notice is not null)
         {
             streams.Say(notice);
             sweep = sweep with { Origin = root };
         }
-        else if (EarlierConfig.Find(PathIn(call), ChangesIn(call), today, new ResultsLayout(root)) is { } earlier)
+        else if (EarlierConfig.Find(PathIn(call), changes, today, new ResultsLayout(root)) is { } earlier)
         {
             streams.Say(earlier.Notice);
             sweep = new SweepToRun(earlier.Config, root, Origin: root);
@@ -100,13 +114,16 @@ internal sealed class ConfigArguments(Argument<string> path)
             sweep = new SweepToRun(kept, root, Origin: root);
         }
 
-        streams.Warn(sweep.Config.Warnings);
-        foreach (string warning in UnworkableClusters.Warnings(sweep.Config))
-        {
-            streams.Say($"warning: {warning}");
-        }
+        var question = ComparisonReader.Read(sweep.Config, Compare?.WordsIn(call) ?? []);
+        Warn(sweep.Config, streams);
+        return sweep with { Question = question };
+    }
 
-        return sweep;
+    /// <summary>Prints a config's warnings, and those on clusters that can never recover.</summary>
+    public static void Warn(SweepConfig config, Streams streams)
+    {
+        streams.Warn(config.Warnings);
+        streams.Say(UnworkableClusters.Warnings(config).Select(warning => $"warning: {warning}"));
     }
 
     public ConfigChange[] ChangesIn(ParseResult call) =>
@@ -188,4 +205,8 @@ internal sealed class ConfigArguments(Argument<string> path)
 /// <param name="Config">The sweep.</param>
 /// <param name="Root">Its results folder.</param>
 /// <param name="Origin">The path from which to replay a failed trial: the config, or the folder if the sweep differs from it.</param>
-internal sealed record SweepToRun(SweepConfig Config, string Root, string Origin);
+internal sealed record SweepToRun(SweepConfig Config, string Root, string Origin)
+{
+    /// <summary>What to compare instead of writing the report; null for the report.</summary>
+    public ComparisonQuestion? Question { get; init; }
+}

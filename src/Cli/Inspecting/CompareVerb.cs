@@ -31,7 +31,8 @@ internal sealed class CompareVerb : Verb
         var protocols = ConfigArguments.ProtocolsOption(
             $"[default: {string.Join(", ", ProtocolVersion.Generations)} and any other that the scenario names]");
         var config = TextOption("--config", "CONFIG", "Takes the versions from a sweep's config, including its variants.");
-        const string Purpose = "Runs scripted scenarios under each version, side by side. Exits with 4 if an expectation fails.";
+        const string Purpose = "Runs scripted scenarios under each version, side by side. Exits with 4 if an expectation fails. "
+            + "To compare the values of a setting, use run or report with --compare.";
         var command = new Command(Name, Purpose) { scenarios, protocols, config, folder };
         scenarios.Validators.Add(result =>
         {

@@ -14,6 +14,9 @@ internal sealed class AnswerFolder(string folder, Streams streams)
 
     private const int _largestListBytes = 1 << 20;
 
+    /// <summary>Whether it prints the path of each file that it writes.</summary>
+    public bool ListsFiles { get; init; } = true;
+
     private string ListPath => Path.Combine(folder, ListName);
 
     private List<string> Lines => field ??= ReadList();
@@ -53,12 +56,22 @@ internal sealed class AnswerFolder(string folder, Streams streams)
         AtomicFile.Write(ListPath, Encoding.UTF8.GetBytes(string.Concat(Lines.Select(one => $"{one}\n"))));
         if (!isForeign || SkippedFiles.Try(() => SetAside(path)))
         {
-            OutputFile.Write(path, content, streams);
+            OutputFile.Write(path, content, streams, ListsFiles);
         }
     }
 
     /// <summary>Whether the file is there, just as walsweep wrote it.</summary>
     public bool IsOurs(string name) => LineOfFile(name) is { } line && Lines.Contains(line);
+
+    /// <exception cref="StorageException">It cannot be removed.</exception>
+    public void RemoveIfOurs(string name)
+    {
+        var path = Path.Combine(folder, name);
+        if (IsOurs(name))
+        {
+            SkippedFiles.Try(() => StorageException.Guard(path, () => BusyFile.Delete(path)));
+        }
+    }
 
     private static void Create(string folder) => StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using WalSweep.Analysis.Reports;
 
 namespace WalSweep.Cli;
 
@@ -9,11 +8,9 @@ internal static class Browser
     // Detached from the terminal, so that Ctrl-C does not kill the browser and its output stays hidden.
     private const string _inBackground = "command -v \"$0\" >/dev/null || exit 1; \"$0\" \"$1\" </dev/null >/dev/null 2>&1 &";
 
-    /// <summary>Opens the report, or prints its path if there is no desktop.</summary>
-    public static void Open(ReportFiles files, Streams streams)
+    /// <summary>Opens a page, or prints its path if there is no desktop.</summary>
+    public static void Open(string page, Streams streams)
     {
-        // The page is written last.
-        string page = files.Paths[^1];
         if (streams.OpenPage?.Invoke(Path.GetFullPath(page)) is not true)
         {
             streams.Say($"There is no desktop here. Open {page} in a browser.");

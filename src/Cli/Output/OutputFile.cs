@@ -46,10 +46,10 @@ internal static class OutputFile
 
     /// <summary>Writes a file, creating its folder if needed, and prints its path.</summary>
     /// <exception cref="StorageException">It cannot be written.</exception>
-    public static void Write(string path, byte[] content, Streams streams)
+    public static void Write(string path, byte[] content, Streams streams, bool isListed = true)
     {
         Prepare(path);
-        if (SkippedFiles.Try(() => AtomicFile.Write(path, content)))
+        if (SkippedFiles.Try(() => AtomicFile.Write(path, content)) && isListed)
         {
             streams.Say($"wrote {path}");
         }

@@ -64,7 +64,7 @@ internal static class PngPictures
     }
 
     /// <summary>The error message, or null on success. Catches any library failure, such as a missing native file.</summary>
-    private static string? ProblemOf(Action act)
+    public static string? ProblemOf(Action act)
     {
         try
         {

@@ -5,6 +5,7 @@ using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
@@ -29,9 +30,20 @@ internal sealed class ReportVerb : Verb
         var threads = SweepArguments.Threads();
         var map = new MapOptions("Gives that cluster another value");
         const string Purpose = "Regenerates a sweep's report and cells. If it is unfinished, uses the finished parts and exits with 3.";
-        var command = new Command(Name, Purpose) { folder, map.Across, map.Up, map.At, figure, open, noSlides, png, verbose, threads };
+        var compare = new CompareOption();
+        var command = new Command(Name, Purpose)
+        {
+            folder, compare, map.Across, map.Up, map.At, figure, open, noSlides, png, verbose, threads,
+        };
+        Option[] ofReportOnly = [figure, map.Across, map.Up, map.At];
         command.Validators.Add(result =>
         {
+            var compares = result.GetResult(compare)?.Tokens.Any(word => word.Value != Units.None) == true;
+            if (compares && Array.Find(ofReportOnly, option => result.GetResult(option) is not null) is { } other)
+            {
+                result.AddError($"{other.Name}: works with the report, not with {compare.Name}");
+            }
+
             if (result.GetValue(figure) is not null && result.GetValue(png))
             {
                 result.AddError("--png: works with the files of the report, not with --figure");
@@ -50,6 +62,17 @@ internal sealed class ReportVerb : Verb
                 Map = map.ChangesIn(result),
                 Threads = SweepArguments.OrAllProcessors(result.GetValue(threads)),
             };
+            var asksForReport = Array.Exists(ofReportOnly, option => result.GetResult(option) is not null);
+            var question = asksForReport ? null : ComparisonReader.Read(StoredSweep.ConfigOf(layout), compare.WordsIn(result));
+            if (question is not null)
+            {
+                var listedValues = compare.ChangesIn(result, () => StoredSweep.ConfigOf(layout));
+                ConfigArguments.Warn(ConfigReader.LoadRecord(layout.ConfigLockPath, listedValues), streams);
+                var comparison = new WrittenComparison(layout, question, request, streams);
+                comparison.Reserve();
+                return Interruption.Run(stop => comparison.Write(result.GetValue(open), stop));
+            }
+
             return result.GetValue(figure) is { } name
                 ? InParallel.Within(request.Threads, () => Draw(layout, name, request.Map, streams))
                 : Write(layout, request, result.GetValue(open), streams);
@@ -71,7 +94,7 @@ internal sealed class ReportVerb : Verb
         int exitCode = written.Conclude(streams);
         if (open)
         {
-            Browser.Open(written.Files!, streams);
+            Browser.Open(written.Page, streams);
         }
 
         return exitCode;

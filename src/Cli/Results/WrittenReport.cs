@@ -18,6 +18,9 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
     private const int _mostThreadsForCells = 4;
 
+    /// <summary>The page is written last.</summary>
+    public string Page => Files!.Paths[^1];
+
     /// <summary>Writes the cells, and the report if requested. Waits if another process is writing them.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static WrittenReport Write(ResultsLayout layout, ReportRequest request, Streams streams, CancellationToken stop) =>
@@ -113,8 +116,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
                 FileLink.Say("Slides: ", slides, "", streams);
             }
 
-            // The page is written last.
-            FileLink.Say("Report: ", Files.Paths[^1], $" ({NumberText.Counted(Files.Paths.Count, "file")})", streams);
+            FileLink.Say("Report: ", Page, $" ({NumberText.Counted(Files.Paths.Count, "file")})", streams);
         }
 
         return Sweep.CheckFinished(Files is null ? "the cells cover" : "the report covers", streams);

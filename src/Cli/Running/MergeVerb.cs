@@ -1,6 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 
@@ -86,7 +87,11 @@ internal sealed class MergeVerb : Verb
             runner.MendManifest(audit);
         }
 
-        return WrittenReport.Write(new ResultsLayout(root), request, streams, stop).Conclude(streams);
+        var results = new ResultsLayout(root);
+        var question = request.Report ? ComparisonReader.Read(StoredSweep.ConfigOf(results), words: []) : null;
+        return question is null
+            ? WrittenReport.Write(results, request, streams, stop).Conclude(streams)
+            : new WrittenComparison(results, question, request, streams).Write(open: false, stop);
     }
 
     /// <summary>Counts of an earlier release cannot be added to today's.</summary>

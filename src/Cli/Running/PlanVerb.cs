@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
@@ -20,7 +21,7 @@ internal sealed class PlanVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var config = new ConfigArguments(SweepArguments.Config());
+        var config = new ConfigArguments(SweepArguments.Config()) { Compare = new() };
         var folder = SweepArguments.Out();
         var threads = SweepArguments.Threads();
         var command = new Command(Name, "Estimates the time and disk space a run still needs. Takes a few seconds.") { folder, threads };
@@ -38,9 +39,13 @@ internal sealed class PlanVerb : Verb
         var (config, root, origin) = sweep;
         var options = new RunOptions { Origin = origin, Threads = threads, CreateTally = () => new SweepTally(config) };
         var audit = Audit(root, config, streams);
+        double? ComparisonS() => sweep.Question is null
+            ? null
+            : Math.Ceiling(InParallel.Within(threads, () => ValueComparison.EstimateS(config, sweep.Question)));
         if (audit.IsComplete)
         {
             streams.Give("Nothing to simulate: all scenarios are done");
+            streams.Give(ComparisonS() is { } timeS ? [$"The comparison takes about {NumberText.Duration(timeS)}"] : []);
             return ExitCode.Done;
         }
 
@@ -50,7 +55,7 @@ internal sealed class PlanVerb : Verb
         var (needed, there) = SweepEstimate.InWords(estimate.Bytes, free);
         string threadCount = NumberText.Counted(estimate.Threads, "thread");
         double trialsPerS = estimate.ScenariosPerS * config.Protocols.Count / estimate.Threads;
-        double reportS = Math.Ceiling(ExtraTrials.EstimateS(config, trialsPerS, estimate.Threads));
+        double reportS = ComparisonS() ?? Math.Ceiling(ExtraTrials.EstimateS(config, trialsPerS, estimate.Threads));
         streams.GiveFacts(
         [
             ("scenarios", $"{NumberText.Count(estimate.Scenarios)} × {string.Join(", ", config.Protocols)}"),
@@ -58,7 +63,7 @@ internal sealed class PlanVerb : Verb
             ("bytes", $"about {needed} of {there} free on the disk of {root}"),
             ("rate", $"{NumberText.Rate(estimate.ScenariosPerS)} scenarios on {threadCount}, without writing to disk"),
             ("time", $"about {NumberText.Duration(estimate.ElapsedS + reportS)}"),
-            ("report", $"about {NumberText.Duration(reportS)} of that time"),
+            (sweep.Question is null ? "report" : "compare", $"about {NumberText.Duration(reportS)} of that time"),
         ]);
         if (estimate.Bytes > free)
         {

@@ -25,7 +25,7 @@ internal sealed class RunVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var config = new ConfigArguments(SweepArguments.Config());
+        var config = new ConfigArguments(SweepArguments.Config()) { Compare = new() };
         var folder = SweepArguments.Out();
         var threads = SweepArguments.Threads();
         var noReport = new Option<bool>("--no-report") { Description = "Writes only the rows and cells, without a summary or report." };
@@ -124,7 +124,7 @@ internal sealed class RunVerb : Verb
     {
         var (config, root, origin) = sweep;
         using var interruption = new Interruption();
-        var headStart = request.Report.Report ? HeadStart.In(new(root)) : null;
+        var headStart = request.Report.Report && sweep.Question is null ? HeadStart.In(new(root)) : null;
         var options = new RunOptions
         {
             Origin = origin,
@@ -138,18 +138,25 @@ internal sealed class RunVerb : Verb
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request, streams));
         request = request with { Report = request.Report with { Threads = request.Threads, Start = headStart } };
+        if (request.Report.Report && sweep.Question is not null)
+        {
+            request = request with { Comparison = new(new(root), sweep.Question, request.Report, streams) };
+            request.Comparison.Reserve();
+        }
+
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
+        Task? Begin(SweepConfig final) => request.Comparison?.Begin(final, ending.Token) ?? headStart?.Begin(final, ending.Token);
 
         // The report begins beside the sweep only if threads are not limited, and the final count is known. It waits for a folder that
         // exists, which can change the config, and for a long sweep, which the disk may be too small for.
         bool beginsEarly = request.Threads >= InParallel.Threads && request.Duration is null;
         bool beginsAtOnce = beginsEarly && !Path.Exists(root) && config.Count <= _mostScenariosOfShortSweep;
-        var early = beginsAtOnce ? headStart?.Begin(config.SimulatedBy(Simulation.ModelVersion), ending.Token) : null;
+        var early = beginsAtOnce ? Begin(config.SimulatedBy(Simulation.ModelVersion)) : null;
         try
         {
             var (runner, audit) = canStartOver ? start.OpenOrSetAside(streams) : start.Open();
             using var folder = runner.Folder;
-            early ??= beginsEarly && !audit.IsComplete ? headStart?.Begin(folder.Config, ending.Token) : null;
+            early ??= beginsEarly && !audit.IsComplete ? Begin(folder.Config) : null;
             return Run(runner, audit, request with { SharesCores = early is not null }, streams, interruption.Token);
         }
         finally
@@ -178,6 +185,11 @@ internal sealed class RunVerb : Verb
         }
 
         using var ended = request.Duration is null || audit.IsComplete ? null : EndWhereItIs(runner, streams);
+        if (request.Comparison is not null)
+        {
+            return request.Comparison.Write(request.Open, stop);
+        }
+
         var written = WrittenReport.Write(runner.Folder.Layout, request.Report, streams, stop);
         int exitCode;
         try
@@ -192,7 +204,7 @@ internal sealed class RunVerb : Verb
 
         if (request.Open)
         {
-            Browser.Open(written.Files!, streams);
+            Browser.Open(written.Page, streams);
         }
 
         return exitCode;
@@ -289,5 +301,8 @@ internal sealed class RunVerb : Verb
     private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration)
     {
         public bool SharesCores { get; init; }
+
+        /// <summary>Null unless a comparison takes the place of the report.</summary>
+        public WrittenComparison? Comparison { get; init; }
     }
 }

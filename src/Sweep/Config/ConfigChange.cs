@@ -17,7 +17,7 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
 
     // Changing these keys does not change the sweep.
     private static readonly string[] _texts =
-        [ConfigKeys.Schema, ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Superseded];
+        [ConfigKeys.Schema, ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Superseded, ConfigKeys.Compare];
 
     // Objects whose keys are separate settings, unlike those of a distribution.
     private static readonly string[] _sections =
@@ -138,8 +138,7 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
         var text = Value.Trim();
         if (text is not ['{' or '[' or '"', ..])
         {
-            var isNumber = !_texts.Contains(Path) && text.Length > 0 && char.IsAsciiDigit(text[^1])
-                && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+            var isNumber = !_texts.Contains(Path) && IsNumber(text);
             return new(isNumber ? JsonKind.Number : JsonKind.Text, Place, text);
         }
 
@@ -158,10 +157,18 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
         }
     }
 
+    /// <summary>Whether a word of a command line stands for a JSON number.</summary>
+    internal static bool IsNumber(string text) =>
+        text.Length > 0 && char.IsAsciiDigit(text[^1]) && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+
     /// <summary>Appends the settings to the name: quickstart-retention_bytes-1gib.</summary>
     private static string NameOf(string name, IEnumerable<ConfigChange> settings)
     {
-        var words = settings.SelectMany(change => Words(WithoutSection(change.Path)).Concat(Words(change.Value)));
+        // Whoever lists values to compare did not type "choice", and the "/s" of each would only be noise.
+        static string[] WordsOfValue(ConfigChange change) => change.Origin == CompareTerm.Option
+            ? Words(change.Value.Replace("/s\"", "\"", StringComparison.Ordinal).Replace('.', '_'))[1..]
+            : Words(change.Value);
+        var words = settings.SelectMany(change => Words(WithoutSection(change.Path)).Concat(WordsOfValue(change)));
         var whole = string.Join('-', words.Prepend(name));
         if (whole.Length <= FieldRules.LongestName)
         {

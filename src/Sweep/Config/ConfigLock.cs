@@ -59,7 +59,7 @@ public static class ConfigLock
     {
         var determining = Everything(config, definition => !isNew(definition) || !IsDefault(config.Specs, definition));
         string[] ofReport = [ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.BoundaryCharts, ConfigKeys.Superseded];
-        foreach (var key in ofReport.Concat([ConfigKeys.Map, ConfigKeys.Count]))
+        foreach (var key in ofReport.Concat([ConfigKeys.Map, ConfigKeys.Compare, ConfigKeys.Count]))
         {
             determining.Remove(key);
         }
@@ -126,6 +126,7 @@ public static class ConfigLock
 
     private static JsonObject Everything(SweepConfig config, Func<ParameterDefinition, bool> isWanted) => WithoutNulls(
         (ConfigKeys.BoundaryCharts, config.BoundaryCharts is { } charts ? ToJson(charts) : null),
+        (ConfigKeys.Compare, config.Compare.Count > 0 ? List(config.Compare, term => term.ToString()) : null),
         (ConfigKeys.Count, config.Count),
         (ConfigKeys.Durability, ToJson(config.Durability)),
         (ConfigKeys.Map, config.Map != MapChoice.Default ? ToJson(config.Map) : null),

@@ -133,8 +133,25 @@ public sealed class ConfigReader
             HidesSuperseded = ReadSuperseded(),
             BoundaryCharts = ReadBoundaryCharts(specs, protocols),
             Map = ReadMap(specs, protocols),
+            Compare = CompareTerm.ReadAll(_root.Find(ConfigKeys.Compare), _errors),
+            TypedChoices = Path.GetFileName(_root.Place.File) == ConfigLock.FileName ? [] : ReadTypedChoices(),
             Warnings = _errors.Warnings,
         };
+    }
+
+    private Dictionary<ParameterDefinition, string[]> ReadTypedChoices()
+    {
+        Dictionary<ParameterDefinition, string[]> typed = [];
+        foreach (var parameter in ParameterSpace.All)
+        {
+            if (_root.Find(parameter.SectionKey)?.Find(parameter.Key)?.Find(SpecReader.Choice) is { } choice)
+            {
+                var values = choice.Find(SpecReader.Values) ?? choice;
+                typed[parameter] = [.. values.Items.Select(value => value.Text)];
+            }
+        }
+
+        return typed;
     }
 
     /// <summary>A variant's settings must also suit each volume of a server's list.</summary>

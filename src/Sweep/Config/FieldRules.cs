@@ -154,6 +154,7 @@ internal static class ConfigKeys
     public const string Rounds = "rounds";
     public const string Durability = "durability";
     public const string Rows = "rows";
+    public const string Compare = "compare";
     public const string Parameters = "parameters";
     public const string Weather = "weather";
     public const string AllRows = "all";
@@ -165,7 +166,7 @@ internal static class ConfigKeys
     public static readonly string[] All =
         [
             Schema, Name, Title, Note, Seed, Count, Protocols, Superseded, Durability, Rows, Parameters, Weather, BoundaryCharts, Map,
-            ServerSpec.Key,
+            Compare, ServerSpec.Key,
         ];
 
     public static readonly DurabilityWord[] DurabilityModes =

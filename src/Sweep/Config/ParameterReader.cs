@@ -79,7 +79,7 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
             given,
             [.. ParameterSpace.All.Select(definition => definition.Key)],
             elsewhere: key => key == ConfigKeys.Durability
-                ? "; to compare durability modes, run two sweeps"
+                ? "; to compare durability modes, use --compare durability"
                 : ParameterHint.For(key, ParameterSpace.All, ParameterSpace.All));
         foreach (var (key, place, value) in given.Members)
         {

@@ -48,6 +48,9 @@ internal static class SchemaWriter
                 "Which nodes must hold a write before it is acknowledged. A choice of modes is drawn in each scenario. "
                     + "Default sync_quorum.",
                 AnyOf(Mode(), Form(SpecReader.Choice, Choice(Mode)))),
+            [ConfigKeys.Compare] = Described(
+                "One or two keys whose values are compared in a table, instead of the report. A key can list them: \"replicas=1,2,3\".",
+                List(AnyOf(OneOf(CompareTerm.Keys), Pattern("^[a-z_.]+=.+,.+$")), most: CompareTerm.MostKeys)),
             [ConfigKeys.Rows] = Described(
                 "Rows to store: those of all scenarios (the default), or of every k-th.",
                 AnyOf(Constant(ConfigKeys.AllRows), Form(ConfigKeys.Every, Whole("k", 1, SweepConfig.MaxCount)))),

@@ -70,6 +70,12 @@ public sealed class SweepConfig
     /// <summary>Null if the charts of V2's boundaries show the sweep's own scenarios.</summary>
     internal BoundaryCharts? BoundaryCharts { get; init; }
 
+    /// <summary>What the sweep compares instead of writing a report; empty for a report.</summary>
+    internal IReadOnlyList<CompareTerm> Compare { get; init; } = [];
+
+    /// <summary>The values of each "choice" as the user typed them. A lock file has them in base units, and so gives none.</summary>
+    internal Dictionary<ParameterDefinition, string[]> TypedChoices { get; init; } = [];
+
     /// <summary>The cluster and the axes of the report's first map.</summary>
     internal MapChoice Map { get; set; } = MapChoice.Default;
 
@@ -152,6 +158,10 @@ public sealed class SweepConfig
     /// <summary>The same sweep under fewer versions.</summary>
     internal SweepConfig With(IReadOnlyList<ProtocolVersion> protocols) =>
         Copy(Name, Title, Count, protocols, RowsEvery, Specs).SimulatedBy(ModelVersion).CountedAs(StoredTally);
+
+    /// <summary>The same seed and versions with other values.</summary>
+    internal SweepConfig With(SpaceSpecs specs, DurabilitySpec durability) =>
+        Copy(Name, Title, Count, Protocols, RowsEvery, specs, durability);
 
     /// <summary>
     /// Another sweep of this one's first scenarios, in which some parameters have other specs. It stores all rows, and has the versions

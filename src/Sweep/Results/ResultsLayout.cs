@@ -38,6 +38,9 @@ public sealed record ResultsLayout(string Root)
     /// <summary>Folder of the report.</summary>
     public string ReportFolder => Path.Combine(Root, "report");
 
+    /// <summary>Folder of the table and slide of <c>--compare</c>.</summary>
+    internal string ComparisonFolder => Path.Combine(Root, "comparison");
+
     /// <summary>Folder of the records of runs.</summary>
     public string RunsFolder => Path.Combine(Root, "runs");
 

@@ -14,7 +14,7 @@ internal static class Html
     private const int _mostCharacters = 20_000;
 
     /// <summary>Elements without an end tag.</summary>
-    private static readonly string[] _void = ["meta", "input"];
+    private static readonly string[] _void = ["meta", "input", "img"];
 
     /// <summary>Escapes what could end a script element. Non-ASCII letters stay unescaped, to keep the page small.</summary>
     private static readonly JsonWriterOptions _json = new() { Encoder = JavaScriptEncoder.Create(UnicodeRanges.All) };

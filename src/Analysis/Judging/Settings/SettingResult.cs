@@ -1,30 +1,58 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Settings;
 
 /// <summary>The result of one version with one value for each setting, over all scenarios of a study.</summary>
-internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)
+internal sealed class SettingResult
 {
     private const double _longQuantile = 0.99;
     private const int _longQuantilePerMille = 990;
     private const double _leastDifferenceS = 1e-6;
 
-    private int _copied;
-    private int _neverBack;
-    private double _backlogBytes;
-    private double _replayTakesLongerS;
-    private double _lostS;
+    private static readonly Measure _copied =
+        Measure.Unweighed("copied", trial => trial.Outcome.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild ? 1 : 0);
 
-    internal TrialSample Sample { get; } = new(scenarios, skipsBestEffort: false, Measure.WithoutPrimary);
+    private static readonly Measure _neverBack =
+        Measure.Unweighed("never_back", trial => double.IsNaN(trial.Outcome.RecoveryS) && trial.Outcome.Path != RecoveryPath.NoGap ? 1 : 0);
 
-    internal ProtocolVersion Version => version;
+    private static readonly Measure _backlogBytes =
+        OfBacklog("backlog_bytes", trial => trial.Outcome.BacklogEntries * trial.Scenario.Parameters.EntryBytes);
+
+    private static readonly Measure _replayTakesLongerS = OfBacklog("replay_takes_longer_s", ReplayMinusCopyS);
+    private static readonly Measure _lostS = OfBacklog("lost_s", LostByWrongPathS);
+
+    private readonly ExperimentResult _result;
+
+    /// <summary>The experiment must be from <see cref="ExperimentFor"/>.</summary>
+    internal SettingResult(IReadOnlyList<double> values, Experiment experiment, ExperimentResult result, CancellationToken stop)
+    {
+        _result = result;
+        Version = experiment.Version;
+        Values = values;
+        if (NotRecoveredShare >= CutOffTrials.LeastShare)
+        {
+            CutOff = CutOffTrials.Of(experiment.Scenarios.Config.CreateSource(Version), Version, result.Count, stop);
+        }
+
+        double[] ascendingS = [.. Sample.RecoveryS.Where(timeS => !double.IsNaN(timeS)).Order()];
+        double TimeAtRank(long rank) => ascendingS[rank - 1];
+
+        var longRank = (int)Math.Ceiling(_longQuantile * ascendingS.Length);
+        var all = new AllRecoveries(ascendingS.Length, (long)result.SumsOf(_neverBack).Sum, result.Count);
+        LongRecoveryS = ascendingS.Length == 0 ? double.NaN : TimeAtRank(longRank);
+        LongOrNeverS = all.Quantile(_longQuantilePerMille, TimeAtRank);
+    }
+
+    internal TrialSample Sample => _result.Pairs!;
+
+    internal ProtocolVersion Version { get; }
 
     /// <summary>A value for each setting of the study.</summary>
-    internal IReadOnlyList<double> Values => values;
+    internal IReadOnlyList<double> Values { get; }
 
     /// <summary>Mean time of completed first recoveries.</summary>
     internal double MeanRecoveryS => Sample[Measure.Mean].Value;
@@ -32,10 +60,10 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     internal Interval RecoveryIntervalS => Sample[Measure.Mean].Interval;
 
     /// <summary>99th percentile of completed first recoveries.</summary>
-    internal double LongRecoveryS { get; private set; }
+    internal double LongRecoveryS { get; }
 
     /// <summary>99th percentile including unrecovered scenarios; ∞ means never.</summary>
-    internal double LongOrNeverS { get; private set; }
+    internal double LongOrNeverS { get; }
 
     /// <summary>Shares of scenarios that recover sooner and later than the baseline, by any amount.</summary>
     internal (double Sooner, double Later) HowOften { get; private set; }
@@ -49,7 +77,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     internal Interval SlowerIntervalS { get; private set; }
 
     /// <summary>Share of the scenarios in which the volume was copied.</summary>
-    internal double CopiedShare => (double)_copied / scenarios;
+    internal double CopiedShare => _result[_copied];
 
     internal double NotRecoveredShare => Sample[Measure.NotRecovered].Value;
 
@@ -57,43 +85,23 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     internal double BlockedS => Sample[Measure.Blocked].Value;
 
     /// <summary>Mean backlog when the replica came back.</summary>
-    internal double BacklogBytes => _backlogBytes / scenarios;
+    internal double BacklogBytes => _result[_backlogBytes];
 
     /// <summary>Mean calculated replay time minus copy time.</summary>
-    internal double ReplayTakesLongerS => _replayTakesLongerS / scenarios;
+    internal double ReplayTakesLongerS => _result[_replayTakesLongerS];
 
     /// <summary>Mean calculated time lost by not taking the faster path.</summary>
-    internal double LostS => _lostS / scenarios;
+    internal double LostS => _result[_lostS];
 
     /// <summary>The share of scenarios that break a promise.</summary>
     internal double ShareOf(Promise promise) => Sample[Measure.For(promise)!].Value;
 
     internal bool LosesPrimary => Sample[Measure.WithoutPrimary.InFiles].Value > 0;
 
-    internal CutOffTrials CutOff { get; private set; }
+    internal CutOffTrials CutOff { get; }
 
-    internal void Run(ScenarioSource source, CancellationToken stop)
-    {
-        var trials = new VersionTrials(source, version, stop);
-        for (var index = 0; index < scenarios; index++)
-        {
-            var trial = trials.Finish(index);
-            Sample.Add(trial);
-            Add(in trial.Outcome, in trials.Parameters);
-        }
-
-        if (NotRecoveredShare >= CutOffTrials.LeastShare)
-        {
-            CutOff = CutOffTrials.Of(source, version, scenarios, stop);
-        }
-
-        double[] ascendingS = [.. Sample.RecoveryS.Where(timeS => !double.IsNaN(timeS)).Order()];
-        double TimeAtRank(long rank) => ascendingS[rank - 1];
-
-        var longRank = (int)Math.Ceiling(_longQuantile * ascendingS.Length);
-        LongRecoveryS = ascendingS.Length == 0 ? double.NaN : TimeAtRank(longRank);
-        LongOrNeverS = new AllRecoveries(ascendingS.Length, _neverBack, scenarios).Quantile(_longQuantilePerMille, TimeAtRank);
-    }
+    internal static Experiment ExperimentFor(ProtocolVersion version, ScenarioSet scenarios) =>
+        new(version, scenarios, [_copied, _neverBack, _backlogBytes, _replayTakesLongerS, _lostS]) { IsPaired = true };
 
     /// <summary>Compares with the baseline: the result for the first value of the first setting.</summary>
     internal void Compare(SettingResult baseline)
@@ -124,7 +132,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     }
 
     /// <summary>Whether every scenario went the same way with another value.</summary>
-    internal bool IsSameAs(SettingResult other) => _copied == other._copied && Sample.IsSameAs(other.Sample);
+    internal bool IsSameAs(SettingResult other) => CopiedShare == other.CopiedShare && Sample.IsSameAs(other.Sample);
 
     /// <summary>A time of NaN means no recovery, and any recovery is sooner than none.</summary>
     private static bool IsSooner(double timeS, double thanS)
@@ -140,30 +148,23 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     private double ShareSoonerThan(SettingResult other)
     {
         var sooner = Sample.RecoveryS.Zip(other.Sample.RecoveryS).Count(times => IsSooner(times.First, times.Second));
-        return (double)sooner / scenarios;
+        return (double)sooner / _result.Count;
     }
 
-    private void Add(in Outcome outcome, in ScenarioParameters parameters)
-    {
-        var isCopied = outcome.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild;
-        var isNeverBack = double.IsNaN(outcome.RecoveryS) && outcome.Path != RecoveryPath.NoGap;
-        _copied += isCopied ? 1 : 0;
-        _neverBack += isNeverBack ? 1 : 0;
-        if (double.IsNaN(outcome.BacklogEntries))
-        {
-            return;
-        }
+    /// <summary>A trial without a backlog counts as 0.</summary>
+    private static Measure OfBacklog(string name, Func<FinishedTrial, double> inTrial) =>
+        Measure.Unweighed(name, trial => double.IsNaN(trial.Outcome.BacklogEntries) ? 0 : inTrial(trial));
 
-        _backlogBytes += outcome.BacklogEntries * parameters.EntryBytes;
-        var replayTakesLongerS = ReplayMinusCopyS(outcome.BacklogEntries, in parameters);
-        _replayTakesLongerS += replayTakesLongerS;
-        _lostS += outcome.Path switch
+    private static double LostByWrongPathS(FinishedTrial trial)
+    {
+        var replayTakesLongerS = ReplayMinusCopyS(trial);
+        return trial.Outcome.Path switch
         {
             RecoveryPath.Catchup => Math.Max(0, replayTakesLongerS),
             RecoveryPath.Rebuild => Math.Max(0, -replayTakesLongerS),
 
             // The replay before the copy was wasted.
-            RecoveryPath.CatchupThenRebuild => Math.Max(0, -replayTakesLongerS) + outcome.CatchupTimeS,
+            RecoveryPath.CatchupThenRebuild => Math.Max(0, -replayTakesLongerS) + trial.Outcome.CatchupTimeS,
             _ => 0,
         };
     }
@@ -171,8 +172,10 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     /// <summary>
     /// Replay time minus copy time, by formula: at the scenario's write rate, without waiting, and independent of the version.
     /// </summary>
-    private static double ReplayMinusCopyS(double backlogEntries, in ScenarioParameters parameters)
+    private static double ReplayMinusCopyS(FinishedTrial trial)
     {
+        ref readonly var parameters = ref trial.Scenario.Parameters;
+        var backlogEntries = trial.Outcome.BacklogEntries;
         var gainsPerS = parameters.CatchupRatePerS - parameters.WriteRatePerS;
         if (gainsPerS <= 0)
         {

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -64,17 +65,8 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
                     + $"{NumberText.Counted(mostScenarios, "scenario")} fit into memory");
         }
 
-        List<SettingResult> results = [];
-        foreach (var version in config.Protocols)
-        {
-            for (var combination = 0; combination < combinations; combination++)
-            {
-                results.Add(new(version, ValuesOf(settings, combination), (int)config.Count));
-            }
-        }
-
-        var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
-        InParallel.For(results.Count, options, index => results[index].Run(ScenariosFor(results[index], config, settings), stop));
+        var values = Enumerable.Range(0, (int)combinations).Select(combination => ValuesOf(settings, combination)).ToList();
+        var results = InParallel.Within(threads, () => Simulate(config, settings, values, stop));
 
         // The first setting changes fastest, so each run of its values begins with their baseline.
         foreach (var (index, result) in results.Index())
@@ -84,6 +76,16 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
         }
 
         return new(config, settings, results);
+    }
+
+    private static SettingResult[] Simulate(
+        SweepConfig config, List<ComparedSetting> settings, List<double[]> combinations, CancellationToken stop)
+    {
+        var sets = combinations.ConvertAll(values => ScenariosFor(values, config, settings));
+        var experiments = config.Protocols.SelectMany(version => sets.Select(set => SettingResult.ExperimentFor(version, set))).ToList();
+        var results = new ExperimentRunner(stop).Run(experiments);
+        SettingResult Finish(int index) => new(combinations[index % combinations.Count], experiments[index], results[index], stop);
+        return InParallel.Map([.. Enumerable.Range(0, results.Length)], Finish, stop);
     }
 
     private static ConfigException Refusal(string path, string problem) => new([new ConfigError(new TextPlace(path), "", problem)]);
@@ -107,16 +109,15 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     /// The scenarios of a config with fixed values in place of its choices. Everything else is drawn as before, and a variant keeps its
     /// own settings.
     /// </summary>
-    private static ScenarioSource ScenariosFor(SettingResult result, SweepConfig config, List<ComparedSetting> settings)
+    private static ScenarioSet ScenariosFor(double[] values, SweepConfig config, List<ComparedSetting> settings)
     {
         Dictionary<ParameterDefinition, ParameterSpec> fixedValues = [];
-        foreach (var (setting, value) in settings.Zip(result.Values))
+        foreach (var (setting, value) in settings.Zip(values))
         {
             fixedValues.Add(setting.Definition, new ConstantSpec(value));
         }
 
-        var specs = config.Specs.With(fixedValues).For(result.Version);
-        return new ScenarioSource(specs, config.Durability, config.Seed);
+        return new(config.With(config.Specs.With(fixedValues), config.Durability), (int)config.Count);
     }
 }
 

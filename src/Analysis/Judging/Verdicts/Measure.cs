@@ -194,6 +194,10 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal bool IsRecoveryTime => Topic == Topic.Time && this != CaughtUp;
 
+    /// <summary>A mean or share that no verdict weighs, and that therefore needs no words.</summary>
+    internal static Measure Unweighed(string name, Func<FinishedTrial, double> inTrial) =>
+        new(name, name, Topic.Recovery, "", "") { InTrial = inTrial };
+
     /// <summary>Some measures, and then the forms in which files have them.</summary>
     internal static Measure[] WithFileForms(params Measure[] measures) => [.. measures.Union(measures.Select(measure => measure.InFiles))];
 

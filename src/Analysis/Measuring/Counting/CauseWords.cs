@@ -14,6 +14,32 @@ internal static class CauseWords
         _ => ("the simulated time ran out", "out_of_time"),
     };
 
+    /// <summary>Short enough for a column of a table.</summary>
+    internal static string Briefly(Cause cause) => cause switch
+    {
+        Cause.NotRetained => "the WAL was gone",
+        Cause.NotConverging => "replay was too slow",
+        Cause.ReservationRefused => "too much WAL to reserve",
+        Cause.ReservationExpired => "the reservation expired",
+        Cause.ReservationRevoked => "the reservation was full",
+        Cause.PayloadLost => "payloads were lost",
+        Cause.HistoryLostMidway => "WAL was dropped midway",
+        Cause.CopyingFaster => "a copy was faster",
+        Cause.BudgetRounds => "too many rounds",
+        Cause.BudgetEntries => "too much to replay",
+        Cause.BudgetTime => "the catch-up time limit",
+        Cause.NoProgress => "replay made no progress",
+        Cause.StaleAddress => "an old address was tried",
+        Cause.WaitingControlPlane => "no order to recover came",
+        Cause.DegradedExcluded => "the replica was excluded",
+        Cause.NoEligibleCandidate => "no node could take over",
+        Cause.Divergent => "the logs had diverged",
+        Cause.BudgetSessions => "too many catch-ups",
+        Cause.RebuildAttempts => "too many rebuilds",
+        Cause.Horizon => "simulated time ran out",
+        _ => Of(cause),
+    };
+
     /// <summary>The clause, to follow "because" or a colon.</summary>
     internal static string Of(Cause cause) => cause switch
     {

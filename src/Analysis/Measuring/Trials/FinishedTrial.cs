@@ -1,3 +1,4 @@
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
@@ -31,6 +32,16 @@ internal sealed class FinishedTrial
     public bool ReachesHorizon => Outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
 
     public double WithoutWritesS => Outcome.UnavailableS + Outcome.BlockedS;
+
+    /// <summary>The longest recovery of any replica. It is 0 if none fell behind, and infinite if one never recovers.</summary>
+    public double SlowestRecoveryS => Fate == Fate.NotRecovered ? double.PositiveInfinity : double.MaxNumber(0, Outcome.WorstRecoveryS);
+
+    public bool LosesDisk => Record.LosesDisk;
+
+    /// <summary>The trial's scenario. Only the trials of <see cref="VersionTrials.FinishRange"/> have it.</summary>
+    public Scenario Scenario => Batch!.ScenarioAt(_index);
+
+    public ScenarioBatch? Batch { private get; init; }
 
     /// <summary>Whether a primary fails in the scenario.</summary>
     public bool LosesPrimary => Record.LosesPrimary;
@@ -91,7 +102,7 @@ internal sealed class FinishedTrial
 }
 
 /// <summary>The contents of a <see cref="FinishedTrial"/>. A struct, because 100,000 objects would slow garbage collection.</summary>
-internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weather)
+internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weather, ReadOnlySpan<Fault> faults)
 {
     public readonly Outcome Outcome = state.Result;
     public readonly ulong CausesSeen = state.CausesSeen;
@@ -103,6 +114,20 @@ internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weat
     public readonly int BrokenPromises = Promises.BrokenIn(in state);
     public readonly Durability Durability = state.Parameters.Durability;
     public readonly Fate Fate = Fates.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);
+    public readonly bool LosesDisk = weather.PrimaryLosses > 0 && HasDiskLoss(faults);
+
+    public static bool HasDiskLoss(ReadOnlySpan<Fault> faults)
+    {
+        foreach (ref readonly var fault in faults)
+        {
+            if (fault.Kind == FaultKind.DiskLoss)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 }
 
 /// <summary>How a trial ends without recovery. Giving up and refusing a copy are decisions by a rule; stalling is not.</summary>

@@ -28,7 +28,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
 
     public ref readonly ScenarioParameters Parameters => ref Drawn.Parameters;
 
-    public bool LosesDisk => Drawn.Faults.Any(fault => fault.Kind == FaultKind.DiskLoss);
+    public bool LosesDisk => TrialRecord.HasDiskLoss(Drawn.Faults);
 
     /// <summary>The whole state at the end of a trial. It is valid until the next call.</summary>
     public ref readonly TrialState Run(long scenario)
@@ -60,7 +60,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
     public FinishedTrial FinishDrawn()
     {
-        _latestRecord[0] = new(in RunDrawn(), Drawn.Weather);
+        _latestRecord[0] = new(in RunDrawn(), Drawn.Weather, Drawn.Faults);
         return _latest.PointAt(_latestRecord, 0);
     }
 
@@ -74,7 +74,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
 
         // The batch only draws and sorts the scenarios, so it needs no room for outcomes.
         var batch = new ScenarioBatch(source, protocolCount: 0, records.Length);
-        var trial = new FinishedTrial();
+        var trial = new FinishedTrial { Batch = batch };
         for (var done = 0L; done < count;)
         {
             var length = (int)Math.Min(count - done, Math.Clamp(done, _shortestBatch, _longestBatch));
@@ -98,8 +98,9 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
 
         foreach (ref readonly var drawn in batch.OrderByGroup())
         {
-            Simulate(batch.ScenarioOf(in drawn), drawn.Scope);
-            records[drawn.Place] = new(in _state, batch.WeatherAt(drawn.Place));
+            var scenario = batch.ScenarioOf(in drawn);
+            Simulate(in scenario, drawn.Scope);
+            records[drawn.Place] = new(in _state, batch.WeatherAt(drawn.Place), scenario.Timeline);
         }
     }
 

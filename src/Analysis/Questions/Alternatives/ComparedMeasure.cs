@@ -1,0 +1,92 @@
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Alternatives;
+
+/// <summary>A column of numbers in a comparison. docs/compare.md defines each.</summary>
+/// <param name="Name">Its name in comparison.csv.</param>
+/// <param name="Heading">Its heading in the table and on the slide.</param>
+/// <param name="Of">Its value in a row. It is NaN if it is left out.</param>
+/// <param name="Format">Spells a value.</param>
+/// <param name="IfZero">The clause for a value of 0 in every row.</param>
+/// <param name="IfEqual">The clause for any other value in every row, with {0} for that value.</param>
+internal sealed record ComparedMeasure(
+    string Name, string Heading, Func<ComparedRow, Measured> Of, Func<double, string> Format, string IfZero, string IfEqual)
+{
+    public const string LeftOutText = "–";
+
+    private static readonly Measured _leftOut = new(double.NaN, new(double.NaN, double.NaN));
+    private static readonly Measure _rebuilt = Measure.Unweighed("rebuilt", trial => trial.Outcome.Rebuilds > 0 ? 1 : 0);
+    private static readonly Measure _failover = Measure.Unweighed("failover", trial => trial.Outcome.Promotions > 0 ? 1 : 0);
+    private static readonly Measure _slowestS = Measure.Unweighed("slowest_s_mean", trial => trial.SlowestRecoveryS);
+
+    public static Measure LostWithAllDisks { get; } =
+        Measure.Unweighed("lost_with_all_disks", trial => trial.Outcome.LostEntries > 0 && !trial.LosesDisk ? 1 : 0);
+
+    public static Measure OutOfEvents { get; } =
+        Measure.Unweighed("out_of_events", trial => trial.Outcome.Ended == Ending.EventBudget ? 1 : 0);
+
+    /// <summary>What the experiments of a comparison measure.</summary>
+    public static IReadOnlyList<Measure> OfTrials { get; } =
+    [
+        StepMeasures.Lost, LostWithAllDisks, OutOfEvents, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck,
+        Measure.WithoutWrites.InFiles, _slowestS, Measure.Sent.InFiles,
+    ];
+
+    public static ComparedMeasure LostWrites { get; } = new(
+        "lost_writes", "lost writes", row => row.WithFailingPrimary?.ShareOf(StepMeasures.Lost) ?? _leftOut, NumberText.RarePercent,
+        "these scenarios lose no write", "{0} of the scenarios lose writes");
+
+    public static ComparedMeasure WithoutWrites { get; } = new(
+        "without_writes_s_mean", "no writes, mean", row => MeanUnless(row, Measure.WithoutWrites.InFiles, Measure.Stuck),
+        NumberText.CountedDuration, "writes never stop", "writes stop for {0} on average");
+
+    public static ComparedMeasure SlowestMean { get; } = new(
+        "slowest_s_mean", "slowest replica, mean", row => MeanUnless(row, _slowestS, Measure.NotRecovered), NumberText.CountedDuration,
+        "no replica falls behind", "the slowest replica takes {0} on average");
+
+    public static ComparedMeasure MostWal { get; } = new(
+        "wal_bytes_max", "WAL, max", row => _leftOut with { Value = row.Result.MostWalBytes }, NumberText.Bytes,
+        "no WAL is kept", "the WAL peaks at {0}");
+
+    public static IReadOnlyList<ComparedMeasure> All { get; } =
+    [
+        LostWrites,
+        new("not_recovered", "not recovered", row => row.Result.ShareOf(Measure.NotRecovered), NumberText.RarePercent,
+            "all replicas recover", "a replica never recovers in {0} of the scenarios"),
+        new("rebuilt", "rebuilt", row => row.Result.ShareOf(_rebuilt), NumberText.RarePercent,
+            "no replica is rebuilt", "{0} of the scenarios have a rebuild"),
+        new("failover", "failover", row => row.Result.ShareOf(_failover), NumberText.RarePercent,
+            "there is no failover", "{0} of the scenarios have a failover"),
+        WithoutWrites,
+        SlowestMean,
+        new("slowest_s_p99", "slowest replica, p99", row => row.Result.SlowestP99S, NumberText.DurationOrNever,
+            "the slowest replica's p99 is 0 s", "the slowest replica's p99 is {0}"),
+        new("sent_bytes_mean", "sent, mean", row => MeanUnless(row, Measure.Sent.InFiles, Measure.NotRecovered), NumberText.Bytes,
+            "recovery sends nothing", "recovery sends {0} on average"),
+        MostWal,
+    ];
+
+    /// <summary>A bare dash would hide the worst rows, so stuck writes show their share.</summary>
+    public string TextOf(ComparedRow row) => IsStuck(row) ? $"{StuckShare(row)}\u00a0stuck" : Format(Of(row).Value);
+
+    /// <summary>What to say if every row reads like this one; null if the value is left out.</summary>
+    public string? ClauseOf(ComparedRow row) => Of(row).Value switch
+    {
+        _ when IsStuck(row) => $"writes stay blocked or slowed in {StuckShare(row)} of the scenarios",
+        double.NaN => null,
+        0 => IfZero,
+        double.PositiveInfinity => IfEqual.Replace("{0}", $"\"{NumberText.Never}\"", StringComparison.Ordinal),
+        _ => IfEqual.Replace("{0}", TextOf(row), StringComparison.Ordinal),
+    };
+
+    /// <summary>A trial that never ends would make a mean grow with the horizon, and a mean of the others would flatter the row.</summary>
+    private static Measured MeanUnless(ComparedRow row, Measure mean, Measure endless) =>
+        row.Result[endless] > 0 ? _leftOut : row.Result.SumsOf(mean).Mean;
+
+    private static string StuckShare(ComparedRow row) => NumberText.Percent(row.Result[Measure.Stuck]);
+
+    private bool IsStuck(ComparedRow row) => this == WithoutWrites && row.Result[Measure.Stuck] > 0;
+}

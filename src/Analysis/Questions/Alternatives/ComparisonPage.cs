@@ -1,0 +1,45 @@
+using System.Xml.Linq;
+using WalSweep.Analysis.Pages;
+
+namespace WalSweep.Analysis.Alternatives;
+
+/// <summary>Writes a comparison as one self-contained page: the table, its notes and the slide.</summary>
+internal static class ComparisonPage
+{
+    public const string FileName = "index.html", PngName = $"{ValueTable.Name}.png", SvgName = $"{ValueTable.Name}.svg";
+
+    private const string _policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
+
+    private const string _ownRules = "main .scroll{margin-bottom:1rem}thead>tr>*{max-width:none}img{width:100%;margin:1.5rem 0 .75rem}";
+
+    /// <summary><paramref name="slideSvg"/> is null without a slide.</summary>
+    public static string Write(ValueComparison comparison, byte[]? slideSvg)
+    {
+        var title = comparison.Question.Title;
+        var head = Html.Of(
+            "head",
+            Html.Of("meta", ("charset", "utf-8")),
+            Html.Of("meta", ("http-equiv", "Content-Security-Policy"), ("content", _policy)),
+            Html.Of("meta", ("name", "viewport"), ("content", "width=device-width, initial-scale=1")),
+            Html.Of("title", title),
+            Html.Own("style", PageWriter.Read("page.css") + _ownRules),
+            Html.Own("style", PageWriter.Read("page-dark.css"), ("media", "screen and (prefers-color-scheme:dark)")));
+        var main = Html.Of(
+            "main",
+            Html.Of("h1", title, ("dir", "auto")),
+            TableWriter.Write(new ValueTable(comparison).ForFiles()),
+            ComparisonNotes.Of(comparison).Select(note => Html.Of("p", note)),
+            slideSvg is null ? null : Figure(slideSvg));
+        return Html.Write(Html.Of("html", ("lang", "en"), head, Html.Of("body", main)));
+    }
+
+    private static XElement Figure(byte[] svg)
+    {
+        static XElement Link(string file) => Html.Of("a", file, ("href", file));
+
+        // Html.Of would cut so long a text.
+        var source = new XAttribute("src", $"data:image/svg+xml;base64,{Convert.ToBase64String(svg)}");
+        var picture = Html.Of("img", source, ("alt", "The table as bars, with a panel for each measure that moves"));
+        return Html.Of("figure", picture, Html.Of("figcaption", ("class", "files"), Link(PngName), Link(SvgName)));
+    }
+}

@@ -1,0 +1,67 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Steps;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Alternatives;
+
+/// <summary>Whether a version keeps acknowledged writes. A sample without a loss does not show that, so the report's search runs.</summary>
+/// <param name="Version">The version or variant.</param>
+/// <param name="Values">The compared values for which it holds. For any other key, it is the worst answer among the values.</param>
+/// <param name="Kept">The answer.</param>
+internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Values, Kept Kept)
+{
+    public static List<SafetyFinding> FindAll(
+        SweepConfig sweep, ComparisonQuestion question, IReadOnlyList<ComparedRow> rows, CancellationToken stop)
+    {
+        // One search covers a range of numbers. A mode, a word or another quorum changes the protocol, and gets a search of its own.
+        List<ComparedKey> apart = [];
+        foreach (var key in question.Keys)
+        {
+            if (key.Parameter != VolumeParameters.Replicas && key.AsChoice() is { } choice)
+            {
+                sweep = sweep.With(sweep.Specs.With(key.Parameter!, choice), sweep.Durability);
+            }
+            else
+            {
+                apart.Add(key);
+            }
+        }
+
+        List<SafetyFinding> findings = [];
+        foreach (var values in (question with { Keys = apart }).Combinations())
+        {
+            var searched = Search(ComparedValue.SetAll(sweep, values), stop);
+            foreach (var version in sweep.Protocols)
+            {
+                var sampled = rows.Where(row => row.Version == version && values.All(row.Values.Contains)).Select(KeptInSample);
+                var found = searched.Versions.Where(result => result.Version == version).Select(result => result.Keeps(Promise.Lost));
+                findings.Add(new(version, values, WorstOf([.. sampled, .. found])));
+            }
+        }
+
+        return findings;
+    }
+
+    private static CheckResult Search(SweepConfig config, CancellationToken stop)
+    {
+        var modes = config.Durability.Modes;
+        var plan = CheckPlan.OfReport(config, config.Protocols, modes[0]) with { Modes = modes };
+        var result = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
+        stop.ThrowIfCancellationRequested();
+        return result;
+    }
+
+    private static Kept KeptInSample(ComparedRow row)
+    {
+        if (row.WithFailingPrimary?[ComparedMeasure.LostWithAllDisks] > 0)
+        {
+            return Kept.No;
+        }
+
+        return row.WithFailingPrimary?[StepMeasures.Lost] > 0 ? Kept.UnlessDiskDies : Kept.Yes;
+    }
+
+    private static Kept WorstOf(List<Kept> answers) => answers.Max() > Kept.Yes ? answers.Max() : answers.Min();
+}

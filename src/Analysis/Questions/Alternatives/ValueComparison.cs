@@ -1,0 +1,137 @@
+using System.Diagnostics;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Alternatives;
+
+/// <summary>The result of <c>--compare</c>: every version with every combination of values, on the same scenarios.</summary>
+/// <param name="Sweep">The sweep, with the versions that are compared, from the oldest to the newest.</param>
+/// <param name="Question">The keys and their values.</param>
+/// <param name="Rows">By version, and then by combination.</param>
+/// <param name="Safety">What the search for harmful faults found.</param>
+internal sealed record ValueComparison(
+    SweepConfig Sweep, ComparisonQuestion Question, IReadOnlyList<ComparedRow> Rows, IReadOnlyList<SafetyFinding> Safety)
+{
+    private const int _usualScenarios = 100_000, _sweptPerCompared = 1_000;
+
+    /// <summary>An estimate times a growing sample, until that takes this long.</summary>
+    private const double _probeS = 0.3;
+
+    /// <summary>Roughly what the search for faults and the slide take.</summary>
+    private const double _otherWorkS = 1;
+
+    public int Scenarios => Rows[0].Result.Count;
+
+    /// <summary>Whether lost writes are counted in the safety test, because no primary fails in the scenarios.</summary>
+    public bool UsesSafetyTest => Rows[0].WithFailingPrimary != Rows[0].Result;
+
+    /// <summary>How many scenarios each row gets, once <paramref name="swept"/> of the sweep's are done.</summary>
+    public static int SizeFor(SweepConfig sweep, long swept) =>
+        (int)Math.Min(sweep.Count, Math.Max(_usualScenarios, swept / _sweptPerCompared));
+
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public static ValueComparison Run(
+        SweepConfig config, ComparisonQuestion question, long swept, ExperimentRunner runner, CancellationToken stop)
+    {
+        var sweep = WithComparedVersions(config);
+        var planned = Plan(sweep, question, SizeFor(sweep, swept), SafetyTest.SizeFor(sweep, swept));
+        var experiments = ExperimentsOf(planned);
+        var results = runner.Run(experiments);
+        ComparedRow Finish(PlannedRow row)
+        {
+            var result = results[experiments.IndexOf(row.Own)];
+            var withFailingPrimary = row.WithFailingPrimary is null ? null : results[experiments.IndexOf(row.WithFailingPrimary)];
+            var mayBeCutOff = result[Measure.NotRecovered] >= CutOffTrials.LeastShare;
+            var cutOff = mayBeCutOff ? CutOffTrials.Of(row.Own.Scenarios.Config, row.Own.Version, result.Count, stop) : default;
+            return new(row.Own.Version, row.Values, result, withFailingPrimary, cutOff);
+        }
+
+        var rows = InParallel.Map(planned, Finish, stop);
+        return new(sweep, question, rows, SafetyFinding.FindAll(sweep, question, rows, stop));
+    }
+
+    /// <summary>Roughly how long <see cref="Run"/> takes for a finished sweep.</summary>
+    public static double EstimateS(SweepConfig config, ComparisonQuestion question)
+    {
+        const int FirstProbe = 20, Growth = 4;
+        var sweep = WithComparedVersions(config);
+        var wanted = SizeFor(sweep, sweep.Count);
+        var testedShare = (double)SafetyTest.SizeFor(sweep, sweep.Count) / wanted;
+        double TimeOf(int scenarios)
+        {
+            var experiments = ExperimentsOf(Plan(sweep, question, scenarios, (int)Math.Ceiling(testedShare * scenarios)));
+            var clock = Stopwatch.StartNew();
+            new ExperimentRunner(CancellationToken.None).Run(experiments);
+            return clock.Elapsed.TotalSeconds;
+        }
+
+        // The first run mostly compiles code.
+        var probed = Math.Min(FirstProbe, wanted);
+        var startS = TimeOf(probed);
+        double probeS;
+        do
+        {
+            probed = Math.Min(Growth * probed, wanted);
+            probeS = TimeOf(probed);
+        }
+        while (probeS < _probeS && probed < wanted);
+
+        return _otherWorkS + startS + (probeS * wanted / probed);
+    }
+
+    /// <summary>Nothing is taken from stored rows, so today's model serves for a folder of any release.</summary>
+    private static SweepConfig WithComparedVersions(SweepConfig config)
+    {
+        var known = config.WithoutRecords().SimulatedBy(Simulation.ModelVersion);
+        var ordered = known.VariantOrder.Count > 0 ? known.InListedOrder : [.. known.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)];
+        return known.With([.. ordered.Intersect(known.Shown)]);
+    }
+
+    private static List<Experiment> ExperimentsOf(List<PlannedRow> rows) =>
+        [.. rows.Select(row => row.Own).Union(rows.Select(row => row.WithFailingPrimary).OfType<Experiment>())];
+
+    private static List<PlannedRow> Plan(SweepConfig sweep, ComparisonQuestion question, int scenarios, int tested)
+    {
+        var combinations = question.Combinations();
+
+        // All rows count their losses in the same way, even if a primary fails in only some of them.
+        var losesPrimary = combinations.Exists(values => SweepTally.CanLosePrimary(ComparedValue.SetAll(sweep, values)));
+        PlannedRow RowOf(ProtocolVersion version, ComparedValue[] values)
+        {
+            var config = ComparedValue.SetAll(sweep.With([version]), values);
+            var own = new Experiment(version, new(config, scenarios), ComparedMeasure.OfTrials);
+            return new(values, own, losesPrimary ? own : SafetyTestOf(config, values, tested));
+        }
+
+        return [.. sweep.Protocols.SelectMany(version => combinations.Select(values => RowOf(version, values)))];
+    }
+
+    private static Experiment? SafetyTestOf(SweepConfig config, ComparedValue[] values, int scenarios)
+    {
+        if (ScenarioSet.SafetyTestOf(config, scenarios) is not { } usual)
+        {
+            return null;
+        }
+
+        // The test has weather of its own, but a row must have the value that it shows.
+        var test = ComparedValue.SetAll(usual.Config, values.Where(value => value.Parameter?.Section == ParameterSection.Weather));
+        var version = test.Protocols[0];
+        var isValid = SpaceRules.Check(test.Specs.For(version)).Count == 0;
+        return isValid ? new(version, usual with { Config = test }, ComparedMeasure.OfTrials) : null;
+    }
+
+    private sealed record PlannedRow(ComparedValue[] Values, Experiment Own, Experiment? WithFailingPrimary);
+}
+
+/// <summary>One version with one value for each key.</summary>
+/// <param name="Version">The version or variant.</param>
+/// <param name="Values">In the order of the keys.</param>
+/// <param name="Result">On the sweep's first scenarios.</param>
+/// <param name="WithFailingPrimary">The same result if primaries fail there, or else the safety test's. Null if that cannot run.</param>
+/// <param name="CutOff">The part of the unrecovered trials that a limit of the simulator ended.</param>
+internal sealed record ComparedRow(
+    ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result, ExperimentResult? WithFailingPrimary, CutOffTrials CutOff);

@@ -1,0 +1,49 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Cli;
+
+/// <summary>The option <c>--compare</c>.</summary>
+internal sealed class CompareOption : Option<string[]>
+{
+    public CompareOption()
+        : base(CompareTerm.Option)
+    {
+        HelpName = "KEY[=v,v]";
+        Description = "Compares values on the same scenarios, such as catchup_rate=50MB/s,100MB/s, instead of writing the report. "
+            + "KEY is a parameter, weather, durability or protocol. Alone, it takes its values from the config. Repeat for a second key.";
+        CompletionSources.Add([.. CompareTerm.Keys]);
+    }
+
+    public string[] WordsIn(ParseResult call) => call.GetValue(this) ?? [];
+
+    /// <summary>
+    /// Makes each list of values a "choice", as <c>--set</c> would. That is a new sweep, which remembers the question for when it is
+    /// resumed or merged. Keys alone change nothing.
+    /// </summary>
+    /// <exception cref="ConfigException">The option is invalid for this sweep.</exception>
+    public ConfigChange[] ChangesIn(ParseResult call, Func<SweepConfig> readSweep)
+    {
+        var words = WordsIn(call);
+        if (!words.Any(word => word.Contains('=', StringComparison.Ordinal)))
+        {
+            return [];
+        }
+
+        var question = ComparisonReader.Read(readSweep(), words)!;
+        var drawn = question.Keys.Where(key => key.IsListed && (key.Parameter is null || key.AsChoice() is not null)).ToList();
+        var title = new ConfigChange(Name, ConfigKeys.Title, JsonValue.Create(question.Title).ToJsonString());
+        var compare = new ConfigChange(Name, ConfigKeys.Compare, ListOf(words.Select(word => JsonValue.Create(word))));
+        return drawn.Count == 0 ? [] : [.. drawn.Select(ChoiceOf), title, compare];
+    }
+
+    private static string ListOf(IEnumerable<JsonNode?> items) => new JsonArray([.. items]).ToJsonString();
+
+    private ConfigChange ChoiceOf(ComparedKey key)
+    {
+        static JsonNode ToJson(ComparedValue value) => ConfigChange.IsNumber(value.Text) ? ((ConstantSpec)value.Spec).Value : value.Text;
+        return new(Name, key.Parameter?.Path ?? key.Name, $$"""{"{{SpecReader.Choice}}": {{ListOf(key.Values.Select(ToJson))}}}""");
+    }
+}

@@ -1,0 +1,129 @@
+using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Text;
+using WalSweep.Slides;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Cli;
+
+/// <summary>Simulates what <c>--compare</c> asks, prints its table, and writes <c>comparison/</c>.</summary>
+internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion question, ReportRequest request, Streams streams)
+{
+    private const int _widestLine = 100;
+    private const string _csvName = $"{ValueTable.Name}.csv";
+
+    private static readonly string[] _pictureNames = [ComparisonPage.PngName, ComparisonPage.SvgName];
+
+    private ExperimentRunner? _runner;
+    private Task<ValueComparison>? _simulation;
+
+    /// <summary>Fails before the work starts if a file cannot be written.</summary>
+    /// <inheritdoc cref="OutputFile.Require"/>
+    public void Reserve() => AnswerFolder.Reserve(layout.ComparisonFolder, [_csvName, ComparisonPage.FileName, .. _pictureNames]);
+
+    /// <summary>Begins to simulate beside the sweep. <see cref="Write"/> then finds the result, or the failure.</summary>
+    public Task Begin(SweepConfig config, CancellationToken stop)
+    {
+        _simulation = InParallel.Begin(() => Simulate(config, swept: config.Count, stop));
+        return _simulation;
+    }
+
+    /// <summary>Also writes the sweep's cells. Returns the exit code.</summary>
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public int Write(bool open, CancellationToken stop)
+    {
+        var sweep = WrittenReport.Write(layout, request with { Report = false }, streams, stop).Sweep;
+        WarnOfOtherPrograms(sweep.Config);
+        var comparison = AwaitResult(sweep, stop);
+        try
+        {
+            WriteFiles(comparison, stop);
+        }
+        finally
+        {
+            // The answer is worth having even if the disk is full.
+            Give(comparison);
+        }
+
+        var page = Path.Combine(layout.ComparisonFolder, ComparisonPage.FileName);
+        FileLink.Say("Comparison: ", page, "", streams);
+        if (open)
+        {
+            Browser.Open(page, streams);
+        }
+
+        return sweep.CheckFinished("its stored rows cover", streams);
+    }
+
+    private void WarnOfOtherPrograms(SweepConfig config)
+    {
+        foreach (var version in config.Protocols.Where(version => version.Record is not null))
+        {
+            streams.Say($"warning: {version.Label} is left out, because only the program that defines it can simulate it.");
+        }
+
+        if (config.ModelVersion != Simulation.ModelVersion)
+        {
+            streams.Say("warning: the comparison uses today's model, but the stored rows are from an earlier one.");
+        }
+    }
+
+    private ValueComparison AwaitResult(StoredSweep sweep, CancellationToken stop)
+    {
+        var swept = sweep.Audit.FinishedScenarios;
+        streams.Say($"Comparing on the first {NumberText.Counted(ValueComparison.SizeFor(sweep.Config, swept), "scenario")}");
+        string Work() => _runner?.DoneShare < 1 ? $"the comparison ({NumberText.Percent(_runner.DoneShare)})" : "short sequences of faults";
+        using var progress = ProgressDisplay.SayWhileWaiting(streams, () => [Work()]);
+        return _simulation?.GetAwaiter().GetResult() ?? Simulate(sweep.Config, swept, stop);
+    }
+
+    private ValueComparison Simulate(SweepConfig config, long swept, CancellationToken stop)
+    {
+        _runner = new(stop);
+        return InParallel.Within(request.Threads, () => ValueComparison.Run(config, question, swept, _runner, stop));
+    }
+
+    private void Give(ValueComparison comparison)
+    {
+        IEnumerable<string> Wrap(string text) => TerminalLayout.Wrap(text, Math.Min(streams.Width, _widestLine));
+        streams.Give(["", .. Wrap(DisplayText.Clean(question.Title)), ""]);
+        streams.Give(new ValueTable(comparison).Lines(streams.Width));
+        streams.Give(["", .. ComparisonNotes.Of(comparison).SelectMany(Wrap)]);
+    }
+
+    private void WriteFiles(ValueComparison comparison, CancellationToken stop)
+    {
+        var pictures = request.Slides ? Draw(comparison) : [];
+        using var taken = ReportLock.Take(layout, () => streams.Say($"Waiting for another process that writes in {layout.Root}"), stop);
+        var folder = new AnswerFolder(layout.ComparisonFolder, streams) { ListsFiles = request.Verbose };
+
+        // After a kill or a full disk, no picture of an earlier question may lie beside the new table.
+        foreach (var name in _pictureNames.Append(ComparisonPage.FileName))
+        {
+            folder.RemoveIfOurs(name);
+        }
+
+        folder.Write(_csvName, OutputFile.BytesOf(new ValueTable(comparison).ForFiles().WriteCsv));
+        foreach (var (name, content) in pictures)
+        {
+            folder.Write(name, content);
+        }
+
+        var page = ComparisonPage.Write(comparison, pictures.GetValueOrDefault(ComparisonPage.SvgName));
+        folder.Write(ComparisonPage.FileName, Encoding.UTF8.GetBytes(page));
+    }
+
+    private Dictionary<string, byte[]> Draw(ValueComparison comparison)
+    {
+        Dictionary<string, byte[]> pictures = [];
+        var problem = PngPictures.ProblemOf(() =>
+        {
+            var slide = ComparisonSlide.Of(comparison);
+            pictures = new() { [ComparisonPage.PngName] = slide.ToPng(), [ComparisonPage.SvgName] = slide.ToSvg() };
+        });
+        streams.Say(problem is null ? [] : [$"The comparison has no slide: {problem}"]);
+        return pictures;
+    }
+}

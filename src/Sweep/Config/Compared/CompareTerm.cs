@@ -1,0 +1,104 @@
+using WalSweep.Readers.Files;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Sweep.Config;
+
+/// <summary>KEY or KEY=VALUE,VALUE,…, from <c>--compare</c> or a config's "compare". The values are not read yet.</summary>
+internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, TextPlace Place)
+{
+    public const string Option = "--compare";
+
+    /// <summary>The key that compares only the versions and variants.</summary>
+    public const string Protocol = "protocol";
+
+    public const int MostKeys = 2;
+
+    public static IReadOnlyList<string> Keys { get; } = [Protocol, ConfigKeys.Durability, .. ParameterSpace.All.Select(one => one.Key)];
+
+    /// <summary>Reads a text or a list of texts, and checks the keys. Keys without values may share a text: "outage,replicas".</summary>
+    public static List<CompareTerm> ReadAll(LocatedValue? given, ErrorList errors)
+    {
+        if (given is null)
+        {
+            return [];
+        }
+
+        List<CompareTerm> terms = [];
+        foreach (var item in given.Kind == JsonKind.Array ? given.Items : [given])
+        {
+            if (item.Kind == JsonKind.Text && item.Text.Length <= FieldRules.LongestText)
+            {
+                terms.AddRange(Split(item.Text, item.Place));
+            }
+            else
+            {
+                errors.AddExpected(item, "a key such as \"replicas\", or a key with a few values such as \"replicas=1,2,3\"");
+            }
+        }
+
+        var keyCount = terms.Count(term => term.Key != Protocol);
+        var repeated = terms.GroupBy(term => term.Key).FirstOrDefault(same => same.Count() > 1);
+        if (terms.Find(term => term.Problem() is not null) is { } wrong)
+        {
+            errors.Add(wrong.Place, given.Path, wrong.Problem()!);
+        }
+        else if (repeated is not null)
+        {
+            errors.Add(given, $"{repeated.Key} is given twice; list its values together, with commas between them");
+        }
+        else if (keyCount > MostKeys)
+        {
+            errors.Add(given, FormattableString.Invariant($"expected one or two keys, found {keyCount}"));
+        }
+
+        return terms;
+    }
+
+    public override string ToString() => Values.Count == 0 ? Key : $"{Key}={string.Join(',', Values)}";
+
+    private static IEnumerable<CompareTerm> Split(string text, TextPlace place)
+    {
+        static string[] Items(string list) => list.Split(',', StringSplitOptions.TrimEntries);
+        var sides = text.Split('=', 2);
+        var keys = Array.ConvertAll(Items(sides[0]), ConfigChange.WithoutSection);
+        var last = new CompareTerm(keys[^1], sides.Length == 2 ? Items(sides[1]) : [], place);
+        return keys[..^1].Select(key => new CompareTerm(key, [], place)).Append(last);
+    }
+
+    private string? Problem()
+    {
+        if (!Keys.Contains(Key))
+        {
+            return $"unknown key {QuotedText.Of(Key)}{HintForUnknownKey()}";
+        }
+
+        if (Key == Protocol && Values.Count > 0)
+        {
+            return $"{Protocol} takes no values; choose the versions with {ConfigChange.ProtocolsOption}";
+        }
+
+        if (Values.Any(value => value.Contains('=', StringComparison.Ordinal) || Keys.Contains(value)))
+        {
+            return $"found another key among the values of {Key}; give each key separately";
+        }
+
+        return Values.Count == 1 ? $"{Key} needs at least two values with commas between them, found {QuotedText.Of(Values[0])}" : null;
+    }
+
+    private string HintForUnknownKey()
+    {
+        if (Key is "version" or "versions" || ProtocolVersion.Find(Key, Variant.Named) is not null)
+        {
+            return $"; to compare versions, use the key {Protocol}, and choose them with {ConfigChange.ProtocolsOption}";
+        }
+
+        if (Rule.All.Any(rule => rule.Name == Key))
+        {
+            return $"; that is a rule, so give each choice a variant under \"{ConfigKeys.Protocols}\", and use the key {Protocol}";
+        }
+
+        return NearestKey.Find(Key, [Protocol, ConfigKeys.Durability]) is { } meant
+            ? $"; did you mean {QuotedText.Of(meant)}?"
+            : ParameterHint.For(Key, ParameterSpace.All, ParameterSpace.All);
+    }
+}

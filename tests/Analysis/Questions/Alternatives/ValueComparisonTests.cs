@@ -1,0 +1,95 @@
+using System.Xml.Linq;
+using WalSweep.Analysis.Alternatives;
+
+namespace WalSweep.Tests.Analysis.Alternatives;
+
+[Heavy]
+public sealed class ValueComparisonTests
+{
+    /// <summary>A copy takes 51 s, in which 200 MiB of WAL are written.</summary>
+    internal const string Cluster = """
+        { "name": "site", "title": "Mine?", "count": 300, "protocols": ["v1_5", "v2"],
+          "weather": { "outage": { "log_uniform": ["100ms", "10min"] }, "restart_probability": 0.5, "correlated_probability": 0.2 } }
+        """;
+
+    [Fact]
+    public void Equal_measures_fold_into_one_line_and_a_tied_default_is_named()
+    {
+        var comparison = Compare("write_rate=1k/s,2k/s", "weather.correlated_probability=0");
+
+        Assert.DoesNotContain("recovered", string.Concat(new ValueTable(comparison).Lines(100)), StringComparison.Ordinal);
+        MessageAssert.InOrder(
+            NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stop", "300 scenarios ran again",
+            "safe? V1.5: no.", "catchup_rate moves with write_rate, because its default is 5 × write_rate.");
+    }
+
+    [Fact]
+    public void No_loss_in_the_sample_does_not_read_as_safe()
+    {
+        var comparison = Compare("durability", "protocols=['v2_recommended']", "weather.primary_losses=1", "weather.outages=0");
+        MessageAssert.InOrder(
+            NotesOf(comparison), "lose no write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
+            "latency of a commit");
+    }
+
+    [Fact]
+    public void Endless_trials_have_no_means_so_no_cell_depends_on_the_horizon()
+    {
+        const string Keys = "wal_capacity_bytes=128MiB,1GiB durability=sync_quorum,best_effort";
+        string[] failovers = ["weather.primary_losses=1", "weather.primary_loss_delay=1min", "weather.disk_loss_probability=0.2"];
+        var soon = Compare(Keys, [.. failovers, "parameters.horizon=2d"]);
+        var late = Compare(Keys, [.. failovers, "parameters.horizon=60d"]);
+
+        var stranding = soon.Rows.First(row => row.Version == ProtocolVersion.V2);
+        MessageAssert.Names(string.Join('|', ComparedMeasure.All.Select(measure => measure.TextOf(stranding))), "|–|never|–|");
+        Assert.Equal(CsvOf(soon), CsvOf(late));
+        Assert.All(new ValueTable(soon).Lines(200), line => Assert.InRange(line.Length, 0, 100));
+    }
+
+    [Fact]
+    public void Stuck_writes_show_their_share_instead_of_a_mean()
+    {
+        var comparison = Compare("replicas=1,2", "weather.address_change_probability=1", "parameters.restart_notice=1h");
+        Assert.Equal(double.NaN, ComparedMeasure.WithoutWrites.Of(comparison.Rows[0]).Value);
+        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.WithoutWrites.TextOf(comparison.Rows[0]));
+    }
+
+    [Fact]
+    public void Trials_that_the_horizon_cuts_off_get_a_warning() =>
+        MessageAssert.InOrder(NotesOf(Compare("volume_bytes=1GiB,500GiB", "parameters.horizon=20min")), "cut off", "raise horizon");
+
+    [Fact]
+    public void A_variant_that_ignores_the_key_is_named_and_its_label_stays_text()
+    {
+        var comparison = Compare(
+            "retention_bytes=8MiB,1GiB",
+            "protocols=['v2', {'name': 'own', 'label': '<b>own', 'of': 'v2', 'parameters': {'retention_bytes': '2GiB'}}]");
+        var svg = ComparisonSlide.Of(comparison).ToSvg();
+        var texts = XElement.Load(new MemoryStream(svg)).Descendants().Select(element => element.Value).ToHashSet();
+
+        MessageAssert.Names(ComparisonPage.Write(comparison, svg), "&lt;b&gt;own has its own retention_bytes");
+        Assert.Superset(new HashSet<string> { "<b>own", "8MiB", "1GiB", "rebuilt" }, texts);
+        Assert.DoesNotContain("failover", texts);
+    }
+
+    [Theory]
+    [InlineData(2_000, 2_000)]
+    [InlineData(50_000_000, 100_000)]
+    [InlineData(250_000_000, 250_000)]
+    public void The_sample_grows_with_a_long_sweep(long count, int compared) =>
+        Assert.Equal(compared, ValueComparison.SizeFor(Changed().EndingAt(count), count));
+
+    internal static SweepConfig Changed(params string[] settings) => ConfigReader.ParseChanged(
+        Cluster, "site.json", [.. settings.Select(one => one.Split('=')).Select(sides => new ConfigChange("--set", sides[0], sides[1]))]);
+
+    internal static ValueComparison Compare(string words, params string[] settings)
+    {
+        var sweep = Changed(settings);
+        return ValueComparison.Run(sweep, ComparisonReader.Read(sweep, words.Split(' '))!, sweep.Count, new(default), default);
+    }
+
+    internal static string CsvOf(ValueComparison comparison) =>
+        Encoding.UTF8.GetString(OutputFile.BytesOf(new ValueTable(comparison).ForFiles().WriteCsv));
+
+    private static string NotesOf(ValueComparison comparison) => string.Join('\n', ComparisonNotes.Of(comparison));
+}

@@ -1,0 +1,93 @@
+using WalSweep.Tests.Analysis.Alternatives;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Cli;
+
+/// <summary><c>--compare</c>: what it stores, what it leaves alone, and what it refuses.</summary>
+public sealed class CompareOptionTests : IDisposable
+{
+    private const string _rates = "catchup_rate=50MB/s,7.5MB/s";
+
+    private readonly TemporaryFolder _folder = new();
+
+    private string[] Run => ["run", ConfigFiles.Write(_folder, ValueComparisonTests.Cluster), "--out", _folder["out"]];
+
+    private string Csv => File.ReadAllText(_folder["out/comparison/comparison.csv"]);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("catchup_rat=1k/s,2k/s", "did you mean \"catchup_rate\"")]
+    [InlineData("catchup_rate=50,100MB/s", "found 50 without a unit")]
+    [InlineData("outage=1GiB,2GiB", "expected a duration")]
+    [InlineData("outage=60s,1min", "60s and 1min are the same value")]
+    [InlineData("outage=1s", "at least two values")]
+    [InlineData("outage=1s,2s,replicas=1,2", "give each key separately")]
+    [InlineData("outage outage", "given twice")]
+    [InlineData("replicas", "replicas is always 2")]
+    [InlineData("replicas=2,5", "cannot run with replicas 5: replicas must lie between 1 and 4")]
+    [InlineData("latency=1ms,1s", "barrier_timeout must exceed a round trip")]
+    [InlineData("durability=all,quorum", "sync_quorum")]
+    [InlineData("v1_5,v2", "--protocols")]
+    [InlineData("outage durability rebuild_tail", "one or two keys, found 3")]
+    [InlineData("entry_bytes=1KiB,8KiB " + _rates, "need a fixed entry_bytes")]
+    [InlineData("outages=0,1,2,3,4,5,6,7,8,9,10 max_rounds=1,2,3,4,5,6,7,8,9,10", "220 rows, and the limit is 200")]
+    public void A_mistake_is_refused_before_anything_is_written(string words, string message)
+    {
+        var (_, errors) = TestCli.Expect(ExitCode.Usage, [.. Run, .. words.Split(' ').SelectMany(word => new[] { "--compare", word })]);
+        MessageAssert.InOrder(errors, "--compare: ", message);
+        Assert.False(Path.Exists(_folder["out"]));
+    }
+
+    [Fact]
+    public void The_help_of_the_command_compare_points_to_the_flag() =>
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "compare", "--help").Output, "--compare");
+
+    [Fact]
+    [Heavy]
+    public void Listed_values_are_stored_as_a_choice_and_the_folder_remembers_the_question()
+    {
+        var (table, _) = TestCli.Expect(ExitCode.Done, [.. Run, "--compare", _rates]);
+        var stored = StoredSweep.ConfigOf(new(_folder["out"]));
+        var withChoice = ValueComparisonTests.Changed("parameters.catchup_rate={'choice': ['50MB/s', '7.5MB/s']}");
+        var files = Directory.GetFiles(_folder["out/comparison"]).ToDictionary(path => path, File.ReadAllBytes);
+
+        MessageAssert.InOrder(table, "What changes with catchup_rate?", "V1.5", "50MB/s", "7.5MB/s", "V2");
+        Assert.Equal("site-catchup_rate-50mb-7_5mb", stored.Name);
+        Assert.Equal(ConfigLock.Digest(withChoice), ConfigLock.Digest(stored));
+        Assert.Empty(Directory.GetFiles(_folder["out/report"]));
+        Assert.Equal(
+            [AnswerFolder.ListName, "comparison.csv", "comparison.png", "comparison.svg", "index.html"],
+            files.Keys.Select(Path.GetFileName).Order(StringComparer.Ordinal));
+
+        Assert.Equal(table, TestCli.Expect(ExitCode.Done, "report", _folder["out"], "--threads", "1").Output);
+        Assert.All(files, file => Assert.Equal(file.Value, File.ReadAllBytes(file.Key)));
+        Assert.Equal(table, TestCli.Expect(ExitCode.Done, "merge", _folder["out"]).Output);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_key_alone_changes_neither_the_sweep_nor_its_report_nor_the_files_of_the_user()
+    {
+        TestCli.Expect(ExitCode.Done, [.. Run, "--no-report"]);
+        var locked = File.ReadAllText(_folder["out/config.lock.json"]);
+        Directory.CreateDirectory(_folder["out/comparison"]);
+        File.WriteAllText(_folder["out/comparison/comparison.csv"], "mine");
+        File.WriteAllText(_folder["out/report/index.html"], "earlier");
+
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, [.. Run, "--compare", "outage"]).Errors, "Nothing to simulate");
+        Assert.StartsWith("protocol,outage,scenarios,lost_writes,", Csv, StringComparison.Ordinal);
+        TestCli.Expect(ExitCode.Done, "report", _folder["out"], "--compare", _rates, "--no-slides");
+
+        MessageAssert.Names(Csv, "\nv2,7.5MB/s,300,");
+        Assert.False(File.Exists(_folder["out/comparison/comparison.png"]));
+        Assert.Equal(locked, File.ReadAllText(_folder["out/config.lock.json"]));
+        Assert.Equal("earlier", File.ReadAllText(_folder["out/report/index.html"]));
+        Assert.Equal("mine", File.ReadAllText(_folder["out/comparison/comparison.csv.kept-1"]));
+    }
+
+    [Fact]
+    [Heavy]
+    public void Plan_includes_the_time_of_the_comparison() => Assert.Matches(
+        @"compare +about \d+ s of that time", TestCli.Expect(ExitCode.Done, ["plan", .. Run[1..], "--compare", _rates]).Output);
+}
