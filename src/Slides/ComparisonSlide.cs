@@ -11,15 +11,18 @@ internal sealed class ComparisonSlide
 {
     private const float _lowestRowPx = 22, _highestRowPx = 120, _largestTextPx = 32, _gapPx = 24, _widestNamePx = 300;
 
-    /// <summary>What the title, the headings and the footer take, and each line of the notes.</summary>
-    private const float _marginsPx = 340, _noteLinePx = 33;
+    /// <summary>What the title, the headings and the footer take.</summary>
+    private const float _marginsPx = 340;
 
     /// <summary>The space between two versions, and the thickness of a bar, in rows.</summary>
     private const float _groupGap = 0.4f, _thickness = 0.72f;
 
     /// <summary>A panel's width in font sizes, so that there is room for bars beside their numbers.</summary>
-    private const float _panelEms = 8;
+    private const float _panelEms = 8.5f;
 
+    private static readonly SlideText _noteFont = SlideTheme.Text with { SizePx = 26 };
+
+    private readonly List<string> _notes;
     private readonly ValueComparison _comparison;
     private readonly List<ComparedMeasure> _measures;
     private readonly bool _showsReason;
@@ -34,19 +37,19 @@ internal sealed class ComparisonSlide
         _showsReason = table.ShowsReason;
         _rowsPerVersion = comparison.Rows.Count / comparison.Sweep.Protocols.Count;
         _heightInRows = MiddleOf(comparison.Rows.Count - 1) + 0.5f;
+        const float WidthPx = Slide.WidthPx - (2 * Slide.MarginPx);
+        _notes = [.. ComparisonNotes.Of(comparison).SelectMany(note => _noteFont.Wrap(note, WidthPx, int.MaxValue))];
     }
+
+    private float NotesPx => _notes.Count * _noteFont.LinePx;
 
     /// <summary>With too many rows to read on 16:9, the slide gets taller.</summary>
     internal static Slide Of(ValueComparison comparison)
     {
         var drawing = new ComparisonSlide(comparison);
-        var notes = string.Join(' ', ComparisonNotes.Of(comparison));
-        var noteLines = SlideTheme.Origin.Wrap(notes, Slide.WidthPx - (2 * Slide.MarginPx), int.MaxValue).Count;
-        var neededPx = _marginsPx + (noteLines * _noteLinePx) + (drawing._heightInRows * _lowestRowPx);
+        var neededPx = _marginsPx + drawing.NotesPx + (drawing._heightInRows * _lowestRowPx);
         return new(comparison.Question.Title, ComparisonNotes.Origin(comparison), drawing.Draw)
         {
-            Caption = notes,
-            CaptionLines = noteLines,
             Size = new(Slide.WidthPx, Math.Max(Slide.HeightPx, (int)neededPx)),
         };
     }
@@ -60,6 +63,12 @@ internal sealed class ComparisonSlide
     private void Draw(SKCanvas canvas, SKRect box)
     {
         const float HeadingsPx = 70, TextPerRow = 0.8f;
+        box.Bottom -= NotesPx;
+        foreach (var (index, line) in _notes.Index())
+        {
+            _noteFont.Draw(canvas, line, box.Left, box.Bottom + _noteFont.SizePx + (index * _noteFont.LinePx));
+        }
+
         var rowPx = Math.Min(_highestRowPx, (box.Height - HeadingsPx - _gapPx) / _heightInRows);
         var columns = 1 + _comparison.Question.Keys.Count + _measures.Count + (_showsReason ? 1 : 0);
         var textPx = Math.Min(Math.Min(_largestTextPx, TextPerRow * rowPx), box.Width / (columns * _panelEms));
@@ -81,15 +90,15 @@ internal sealed class ComparisonSlide
             DrawNames(canvas, area with { Left = area.Right, Right = box.Right }, font, ValueTable.ReasonHeading, ValueTable.ReasonOf, 1);
         }
 
-        if (_measures.Count == 0)
+        if (_measures.Count == 0 && !_showsReason)
         {
-            SlideTheme.Text.Draw(canvas, "No measure differs between the rows.", area.Left + _gapPx, area.MidY);
+            font.Draw(canvas, ValueTable.NothingMoves, area.Left + _gapPx, area.MidY + ToBaseline(font));
         }
 
         foreach (var (index, measure) in _measures.Index())
         {
             var widthPx = area.Width / _measures.Count;
-            var panel = SKRect.Create(area.Left + (index * widthPx), area.Top, widthPx - (_gapPx / 2), area.Height);
+            var panel = SKRect.Create(area.Left + (index * widthPx), area.Top, widthPx - _gapPx, area.Height);
             DrawHeading(canvas, measure.Heading, panel, font);
             using var plot = PanelOf(measure, panel, font);
             ChartPlot.Draw(plot, canvas, new(Slide.WidthPx, box.Bottom));
@@ -125,11 +134,10 @@ internal sealed class ComparisonSlide
     /// <summary>From the middle of a line of text.</summary>
     private static float ToBaseline(SlideText font) => 0.35f * font.SizePx;
 
-    /// <summary>Bars start at 0, and have their number at the end. A value that never ends gets a pale bar across the panel.</summary>
+    /// <summary>Bars start at 0, and have their number at the end. A value that never ends gets a black bar across the panel.</summary>
     private Plot PanelOf(ComparedMeasure measure, SKRect panel, SlideText font)
     {
         const float LabelGapPx = 8;
-        const double PaleOpacity = 0.22;
         var finite = _comparison.Rows.Where(row => double.IsFinite(measure.Of(row).Value)).ToList();
         var largest = finite.Select(row => measure.Of(row).Value).Append(double.Epsilon).Max();
         var longestPx = panel.Width - LabelGapPx - finite.Select(row => font.WidthPx(measure.TextOf(row))).DefaultIfEmpty().Max();
@@ -148,11 +156,12 @@ internal sealed class ComparisonSlide
                 Position = end.Y,
                 Size = _thickness,
                 Value = isEndless ? panel.Width : end.X,
-                FillColor = isEndless ? ColourOf(row).WithOpacity(PaleOpacity) : ColourOf(row),
+                FillColor = isEndless ? PlotColours.NotRecovered : ColourOf(row),
                 LineWidth = 0,
             });
-            var text = isEndless && measure.TextOf(row) == ComparedMeasure.LeftOutText ? "no mean" : measure.TextOf(row);
-            plot.Add.Plottable(new PlotLabel(text, end, font) { OffsetX = LabelGapPx, OffsetY = ToBaseline(font) });
+            var text = isEndless && measure.TextOf(row) == ComparedMeasure.LeftOutText ? "some never end" : measure.TextOf(row);
+            var labelFont = isEndless ? font.ShrunkTo(text, panel.Width - (2 * LabelGapPx), 0) with { Colour = SKColors.White } : font;
+            plot.Add.Plottable(new PlotLabel(text, end, labelFont) { OffsetX = LabelGapPx, OffsetY = ToBaseline(font) });
         }
 
         plot.Axes.SetLimits(0, panel.Width, -_heightInRows, 0);

@@ -40,6 +40,24 @@ public sealed class CompareOptionTests : IDisposable
     }
 
     [Fact]
+    public void A_key_cannot_be_both_set_and_listed() => MessageAssert.Names(
+        TestCli.Expect(ExitCode.Usage, [.. Run, "--compare", "replicas=1,2", "--set", "parameters.replicas=3"]).Errors, "from --set");
+
+    [Fact]
+    [Heavy]
+    public void A_shard_passes_the_question_on_to_merge_which_warns_for_each_value()
+    {
+        const string Question = "catchup_rate=500/s,9k/s";
+        var (_, hint) = TestCli.Expect(ExitCode.Done, [.. Run, "--compare", "rebuild_tail", "--shard", "0/1"]);
+        var (_, warnings) = TestCli.Expect(ExitCode.Done, "merge", _folder["out"], "--compare", Question);
+
+        const string Warning = "catchup_rate 500/s: In all of the scenarios, replay is no faster than writes";
+        MessageAssert.InOrder(hint, "merge", "--compare rebuild_tail");
+        MessageAssert.Names(warnings, Warning);
+        MessageAssert.Names(File.ReadAllText(_folder["out/comparison/index.html"]), Warning);
+    }
+
+    [Fact]
     public void The_help_of_the_command_compare_points_to_the_flag() =>
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "compare", "--help").Output, "--compare");
 

@@ -13,18 +13,22 @@ internal sealed class CompareOption : Option<string[]>
     {
         HelpName = "KEY[=v,v]";
         Description = "Compares values on the same scenarios, such as catchup_rate=50MB/s,100MB/s, instead of writing the report. "
-            + "KEY is a parameter, weather, durability or protocol. Alone, it takes its values from the config. Repeat for a second key.";
+            + "KEY is a parameter, weather, durability or protocol. Alone, it takes its values from the config. Repeat for a second key. "
+            + "If the config has \"compare\", none gives the report.";
         CompletionSources.Add([.. CompareTerm.Keys]);
     }
 
     public string[] WordsIn(ParseResult call) => call.GetValue(this) ?? [];
+
+    /// <summary>The option as it was typed, for another command.</summary>
+    public string[] ArgumentsIn(ParseResult call) => [.. WordsIn(call).SelectMany(word => new[] { Name, word })];
 
     /// <summary>
     /// Makes each list of values a "choice", as <c>--set</c> would. That is a new sweep, which remembers the question for when it is
     /// resumed or merged. Keys alone change nothing.
     /// </summary>
     /// <exception cref="ConfigException">The option is invalid for this sweep.</exception>
-    public ConfigChange[] ChangesIn(ParseResult call, Func<SweepConfig> readSweep)
+    public ConfigChange[] ChangesIn(ParseResult call, ConfigChange[] settings, Func<SweepConfig> readSweep)
     {
         var words = WordsIn(call);
         if (!words.Any(word => word.Contains('=', StringComparison.Ordinal)))
@@ -33,6 +37,11 @@ internal sealed class CompareOption : Option<string[]>
         }
 
         var question = ComparisonReader.Read(readSweep(), words)!;
+        if (question.Keys.FirstOrDefault(key => key.IsListed && settings.Any(setting => setting.Sets(key.Name))) is { } both)
+        {
+            throw new UsageException($"{Name}: {both.Name} also gets a value from --set. Leave out one of the two.");
+        }
+
         var drawn = question.Keys.Where(key => key.IsListed && (key.Parameter is null || key.AsChoice() is not null)).ToList();
         var title = new ConfigChange(Name, ConfigKeys.Title, JsonValue.Create(question.Title).ToJsonString());
         var compare = new ConfigChange(Name, ConfigKeys.Compare, ListOf(words.Select(word => JsonValue.Create(word))));

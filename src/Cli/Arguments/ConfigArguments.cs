@@ -89,7 +89,7 @@ internal sealed class ConfigArguments(Argument<string> path)
         var changes = ChangesIn(call);
         SweepConfig ReadWithComparedValues(StoredSpecs? stored)
         {
-            changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, () => Read(call, stored)) ?? []];
+            changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, ChangesIn(call), () => Read(call, stored)) ?? []];
             return Read(call, changes, stored);
         }
 
@@ -115,15 +115,11 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
 
         var question = ComparisonReader.Read(sweep.Config, Compare?.WordsIn(call) ?? []);
-        Warn(sweep.Config, streams);
-        return sweep with { Question = question };
-    }
+        streams.Warn(sweep.Config.Warnings);
 
-    /// <summary>Prints a config's warnings, and those on clusters that can never recover.</summary>
-    public static void Warn(SweepConfig config, Streams streams)
-    {
-        streams.Warn(config.Warnings);
-        streams.Say(UnworkableClusters.Warnings(config).Select(warning => $"warning: {warning}"));
+        // A comparison warns for each of its values instead.
+        streams.Say(question is null ? UnworkableClusters.Warnings(sweep.Config).Select(warning => $"warning: {warning}") : []);
+        return sweep with { Question = question };
     }
 
     public ConfigChange[] ChangesIn(ParseResult call) =>

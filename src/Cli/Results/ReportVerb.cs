@@ -66,8 +66,7 @@ internal sealed class ReportVerb : Verb
             var question = asksForReport ? null : ComparisonReader.Read(StoredSweep.ConfigOf(layout), compare.WordsIn(result));
             if (question is not null)
             {
-                var listedValues = compare.ChangesIn(result, () => StoredSweep.ConfigOf(layout));
-                ConfigArguments.Warn(ConfigReader.LoadRecord(layout.ConfigLockPath, listedValues), streams);
+                streams.Warn(StoredSweep.ConfigOf(layout).Warnings);
                 var comparison = new WrittenComparison(layout, question, request, streams);
                 comparison.Reserve();
                 return Interruption.Run(stop => comparison.Write(result.GetValue(open), stop));

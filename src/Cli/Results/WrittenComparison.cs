@@ -37,6 +37,9 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         var sweep = WrittenReport.Write(layout, request with { Report = false }, streams, stop).Sweep;
         WarnOfOtherPrograms(sweep.Config);
         var comparison = AwaitResult(sweep, stop);
+
+        // Reading the config has printed its own.
+        streams.Say(comparison.Warnings.Except(sweep.Config.Warnings.Select(own => own.Message)).Select(text => $"warning: {text}"));
         try
         {
             WriteFiles(comparison, stop);

@@ -27,9 +27,10 @@ internal sealed class MergeVerb : Verb
         SweepArguments.RequireWords(others, "a results folder");
         var noReport = new Option<bool>("--no-report") { Description = "Writes the manifest and the cells only." };
         const string Purpose = "Merges the shards of a sweep and writes its report. Exits with 4 if two copies of a part differ.";
-        var command = new Command(Name, Purpose) { folder, others, noReport };
+        var compare = new CompareOption();
+        var command = new Command(Name, Purpose) { folder, others, compare, noReport };
         command.SetAction(result => Interruption.Run(stop =>
-            Merge(result.GetRequiredValue(folder), result.GetValue(others) ?? [],
+            Merge(result.GetRequiredValue(folder), result.GetValue(others) ?? [], compare.WordsIn(result),
                 new ReportRequest(!result.GetValue(noReport), Slides: true, Png: false, Verbose: false), streams, stop)));
         return command;
     }
@@ -47,7 +48,7 @@ internal sealed class MergeVerb : Verb
         _ => StoredSweep.Hint(failure, Name),
     };
 
-    private static int Merge(string root, string[] others, ReportRequest request, Streams streams, CancellationToken stop)
+    private static int Merge(string root, string[] others, string[] compare, ReportRequest request, Streams streams, CancellationToken stop)
     {
         // The first existing folder defines the sweep.
         string known = PathSuggestion.IsResults(root) || others.Length == 0 ? root : others[0];
@@ -88,7 +89,7 @@ internal sealed class MergeVerb : Verb
         }
 
         var results = new ResultsLayout(root);
-        var question = request.Report ? ComparisonReader.Read(StoredSweep.ConfigOf(results), words: []) : null;
+        var question = request.Report ? ComparisonReader.Read(StoredSweep.ConfigOf(results), compare) : null;
         return question is null
             ? WrittenReport.Write(results, request, streams, stop).Conclude(streams)
             : new WrittenComparison(results, question, request, streams).Write(open: false, stop);

@@ -71,7 +71,7 @@ internal sealed class RunVerb : Verb
                     Check = result.GetValue(check),
                     Shard = share,
                 };
-                return ShardRun.Run(sweep.Config, sweep.Root, options, streams);
+                return ShardRun.Run(sweep.Config, sweep.Root, options, config.Compare.ArgumentsIn(result), streams);
             }
 
             var request = new RunRequest(

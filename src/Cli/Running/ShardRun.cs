@@ -15,9 +15,10 @@ internal static class ShardRun
         "--shard", "i/n", "Runs shard i of n, counted from 0. Run merge when all shards are done.",
         "a shard and the number of shards, such as 0/8 to 7/8", Shard.Parse);
 
-    /// <summary>Simulates the shard's missing parts and returns the exit code.</summary>
+    /// <summary>Simulates the shard's missing parts and returns the exit code. <c>forMerge</c> has options for the next step.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
-    public static int Run(SweepConfig config, string root, RunOptions options, Streams streams) => Interruption.Run(stop =>
+    public static int Run(
+        SweepConfig config, string root, RunOptions options, string[] forMerge, Streams streams) => Interruption.Run(stop =>
     {
         using var folder = SweepFolder.OpenShared(root, config, () => streams.Say($"Waiting for a run or merge in {root} to finish"), stop);
         var runner = new SweepRunner(folder, options with { CreateTally = () => new SweepTally(folder.Config) });
@@ -39,7 +40,7 @@ internal static class ShardRun
             RunVerb.Simulate(runner, audit, streams, stop);
         }
 
-        streams.Say($"When all shards are done, type: {CommandText.Of("merge", root)}");
+        streams.Say($"When all shards are done, type: {CommandText.Of(["merge", root, .. forMerge])}");
         return ExitCode.Done;
     });
 }

@@ -31,6 +31,9 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
 
     private TextPlace Place => new(Origin);
 
+    /// <summary>Whether it gives a parameter, or the durability, another value.</summary>
+    internal bool Sets(string key) => Origin != CompareTerm.Option && WithoutSection(Path).Split('.')[0] == key;
+
     /// <summary>Chooses versions. Built-in ones are spelled by name, so that V1.5 and v1_5 give the same results folder.</summary>
     internal static ConfigChange OfVersions(string names) => new(
         ProtocolsOption,

@@ -84,6 +84,9 @@ public sealed class ConfigReader
         var reader = new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord);
         ConfigChange.Apply(changes, reader._root, reader._errors);
         var config = reader.Read(stored);
+
+        // An override also replaces the values that "compare" lists for its key.
+        config.Compare = [.. config.Compare.Select(term => changes.Any(one => one.Sets(term.Key)) ? term with { Values = [] } : term)];
         config.UnknownToWriter = isRecord ? [.. ParameterSpace.All.Where(reader.LacksNewParameter)] : [];
         if (serverCommandWith is not null)
         {

@@ -71,7 +71,7 @@ public sealed class SweepConfig
     internal BoundaryCharts? BoundaryCharts { get; init; }
 
     /// <summary>What the sweep compares instead of writing a report; empty for a report.</summary>
-    internal IReadOnlyList<CompareTerm> Compare { get; init; } = [];
+    internal IReadOnlyList<CompareTerm> Compare { get; set; } = [];
 
     /// <summary>The values of each "choice" as the user typed them. A lock file has them in base units, and so gives none.</summary>
     internal Dictionary<ParameterDefinition, string[]> TypedChoices { get; init; } = [];

@@ -10,10 +10,10 @@ namespace WalSweep.Analysis.Alternatives;
 /// <param name="Heading">Its heading in the table and on the slide.</param>
 /// <param name="Of">Its value in a row. It is NaN if it is left out.</param>
 /// <param name="Format">Spells a value.</param>
-/// <param name="IfZero">The clause for a value of 0 in every row.</param>
+/// <param name="IfZero">The clause for a value of 0 in every row; null if the notes on safety say it.</param>
 /// <param name="IfEqual">The clause for any other value in every row, with {0} for that value.</param>
 internal sealed record ComparedMeasure(
-    string Name, string Heading, Func<ComparedRow, Measured> Of, Func<double, string> Format, string IfZero, string IfEqual)
+    string Name, string Heading, Func<ComparedRow, Measured> Of, Func<double, string> Format, string? IfZero, string IfEqual)
 {
     public const string LeftOutText = "–";
 
@@ -22,8 +22,8 @@ internal sealed record ComparedMeasure(
     private static readonly Measure _failover = Measure.Unweighed("failover", trial => trial.Outcome.Promotions > 0 ? 1 : 0);
     private static readonly Measure _slowestS = Measure.Unweighed("slowest_s_mean", trial => trial.SlowestRecoveryS);
 
-    public static Measure LostWithAllDisks { get; } =
-        Measure.Unweighed("lost_with_all_disks", trial => trial.Outcome.LostEntries > 0 && !trial.LosesDisk ? 1 : 0);
+    public static Measure LostWithoutDiskLoss { get; } =
+        Measure.Unweighed("lost_without_disk_loss", trial => trial.Outcome.LostEntries > 0 && !trial.LosesDisk ? 1 : 0);
 
     public static Measure OutOfEvents { get; } =
         Measure.Unweighed("out_of_events", trial => trial.Outcome.Ended == Ending.EventBudget ? 1 : 0);
@@ -31,16 +31,16 @@ internal sealed record ComparedMeasure(
     /// <summary>What the experiments of a comparison measure.</summary>
     public static IReadOnlyList<Measure> OfTrials { get; } =
     [
-        StepMeasures.Lost, LostWithAllDisks, OutOfEvents, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck,
+        StepMeasures.Lost, LostWithoutDiskLoss, OutOfEvents, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck,
         Measure.WithoutWrites.InFiles, _slowestS, Measure.Sent.InFiles,
     ];
 
     public static ComparedMeasure LostWrites { get; } = new(
         "lost_writes", "lost writes", row => row.WithFailingPrimary?.ShareOf(StepMeasures.Lost) ?? _leftOut, NumberText.RarePercent,
-        "these scenarios lose no write", "{0} of the scenarios lose writes");
+        IfZero: null, "{0} of the scenarios lose writes");
 
     public static ComparedMeasure WithoutWrites { get; } = new(
-        "without_writes_s_mean", "no writes, mean", row => MeanUnless(row, Measure.WithoutWrites.InFiles, Measure.Stuck),
+        "without_writes_s_mean", "writes stopped, mean", row => MeanUnless(row, Measure.WithoutWrites.InFiles, Measure.Stuck),
         NumberText.CountedDuration, "writes never stop", "writes stop for {0} on average");
 
     public static ComparedMeasure SlowestMean { get; } = new(
@@ -64,7 +64,7 @@ internal sealed record ComparedMeasure(
         SlowestMean,
         new("slowest_s_p99", "slowest replica, p99", row => row.Result.SlowestP99S, NumberText.DurationOrNever,
             "the slowest replica's p99 is 0 s", "the slowest replica's p99 is {0}"),
-        new("sent_bytes_mean", "sent, mean", row => MeanUnless(row, Measure.Sent.InFiles, Measure.NotRecovered), NumberText.Bytes,
+        new("sent_bytes_mean", "data sent, mean", row => MeanUnless(row, Measure.Sent.InFiles, Measure.NotRecovered), NumberText.Bytes,
             "recovery sends nothing", "recovery sends {0} on average"),
         MostWal,
     ];
@@ -75,7 +75,7 @@ internal sealed record ComparedMeasure(
     /// <summary>What to say if every row reads like this one; null if the value is left out.</summary>
     public string? ClauseOf(ComparedRow row) => Of(row).Value switch
     {
-        _ when IsStuck(row) => $"writes stay blocked or slowed in {StuckShare(row)} of the scenarios",
+        _ when IsStuck(row) => $"writes are stuck in {StuckShare(row)} of the scenarios",
         double.NaN => null,
         0 => IfZero,
         double.PositiveInfinity => IfEqual.Replace("{0}", $"\"{NumberText.Never}\"", StringComparison.Ordinal),

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
@@ -15,7 +16,7 @@ internal static class ComparisonNotes
         [ConfigKeys.Durability, VolumeParameters.Latency.Key, VolumeParameters.Fsync.Key];
 
     public static string Origin(ValueComparison comparison) =>
-        $"Every row has the first {NumberText.Counted(comparison.Scenarios, "scenario")} of {comparison.Sweep.Name}.";
+        $"Every row uses the same {NumberText.Counted(comparison.Scenarios, "scenario")} of {comparison.Sweep.Name}.";
 
     /// <summary>What follows the table, a line each.</summary>
     public static List<string> Of(ValueComparison comparison)
@@ -24,8 +25,9 @@ internal static class ComparisonNotes
         string?[] notes =
         [
             new ValueTable(comparison).InEveryRow(),
-            OnMissingMeans(comparison),
-            OnSafetyTest(comparison),
+            .. OnIdleKeys(comparison),
+            .. OnMissingMeans(comparison),
+            OnLostWrites(comparison),
             .. OnSafety(comparison.Safety),
             .. OnCutOffTrials(comparison),
             .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison, key)),
@@ -34,41 +36,85 @@ internal static class ComparisonNotes
         return [.. notes.OfType<string>()];
     }
 
-    private static string? OnMissingMeans(ValueComparison comparison)
+    /// <summary>The warnings that a sweep with a row's values would get. Each names its values, unless it applies to all.</summary>
+    public static List<string> Warnings(SweepConfig sweep, ComparisonQuestion question)
     {
-        var strands = comparison.Rows.Any(row => row.Result[Measure.NotRecovered] > 0);
-        var sticks = comparison.Rows.Any(row => row.Result[Measure.Stuck] > 0);
-        var orStuck = sticks ? ", or where writes are stuck for good" : "";
-        return strands ? $"Means are left out where a replica never recovers{orStuck}." : null;
-    }
-
-    private static string? OnSafetyTest(ValueComparison comparison)
-    {
-        if (!comparison.UsesSafetyTest)
+        const int MostWarnings = 6;
+        IEnumerable<string> WarningsWith(ComparedValue[] values)
         {
-            return null;
+            var config = ComparedValue.SetAll(sweep, values);
+            var futile = SpaceRules.Futile(config.Specs, isSweep: true).Select(breach => breach.Message);
+            return futile.Concat(UnworkableClusters.Warnings(config));
         }
 
+        var combinations = question.Combinations();
+        var byText = from values in combinations from text in WarningsWith(values) group values by text;
+        var all = byText.Select(same => same.Count() == combinations.Count ? same.Key : $"{Condition([.. same])}: {same.Key}").ToList();
+        var others = $"Other values have {NumberText.Counted(all.Count - MostWarnings, "more warning")} like these.";
+        return all.Count <= MostWarnings ? all : [.. all.Take(MostWarnings), others];
+    }
+
+    private static string Condition(List<ComparedValue[]> combinations) => combinations[0].Length == 1
+        ? $"{combinations[0][0].Key} {string.Join(" or ", combinations.Select(values => values[0].Text))}"
+        : string.Join(", or ", combinations.Select(ComparedValue.Describe));
+
+    /// <summary>Equal rows would read as "it does not matter", even if the scenarios just lack the fault that a key is about.</summary>
+    private static IEnumerable<string> OnIdleKeys(ValueComparison comparison)
+    {
+        static bool AreEqual(IEnumerable<ComparedRow> rows) =>
+            ComparedMeasure.All.All(measure => rows.DistinctBy(row => measure.Of(row).Value).Count() == 1);
+        bool IsIdle(ComparedKey key) =>
+            comparison.Rows.GroupBy(row => $"{row.Version.Name} {ComparedValue.Describe(row.Values.Except(key.Values))}").All(AreEqual);
+
+        var noFailover = comparison.UsesSafetyTest ? $" No primary fails in them unless you set {WeatherParameters.PrimaryLosses}." : "";
+        var idle = comparison.Question.Keys.Where(key => key.Values.Count > 1 && IsIdle(key));
+        return idle.Select(key => $"These values of {key.Name} change nothing in these scenarios.{noFailover}");
+    }
+
+    private static IEnumerable<string> OnMissingMeans(ValueComparison comparison)
+    {
+        if (comparison.Rows.Any(row => row.Result[Measure.NotRecovered] > 0))
+        {
+            yield return "Where a replica never recovers, the recovery time and the data sent have no mean.";
+        }
+
+        if (comparison.Rows.Any(row => row.Result[Measure.Stuck] > 0))
+        {
+            yield return "\"Stuck\" means that writes stay blocked or slowed for good.";
+        }
+    }
+
+    /// <summary>"None lost" stands next to the answer of the search, so that it cannot read as safe.</summary>
+    private static string? OnLostWrites(ValueComparison comparison)
+    {
         var tested = comparison.Rows.Max(row => row.WithFailingPrimary?.Count);
-        return tested is null
-            ? "Lost writes are not counted, because this config leaves no time for a primary to fail."
-            : $"To count lost writes, {NumberText.Counted(tested.Value, "scenario")} ran again with a primary that fails too.";
+        if (tested is null)
+        {
+            return "Lost writes are not counted, because this config leaves no time for a primary to fail.";
+        }
+
+        if (comparison.Rows.All(row => ComparedMeasure.LostWrites.Of(row).Value == 0))
+        {
+            var even = comparison.UsesSafetyTest ? ", even if the primary fails too" : "";
+            return $"This sample loses no write{even}, so we also searched for worse faults.";
+        }
+
+        var scenarios = NumberText.Counted(tested.Value, "scenario");
+        return comparison.UsesSafetyTest ? $"Lost writes come from a second run of {scenarios}, in which the primary fails too." : null;
     }
 
     /// <summary>A line for each distinct answer, with the values for which it holds.</summary>
     private static IEnumerable<string> OnSafety(IReadOnlyList<SafetyFinding> findings)
     {
+        static string InWords(Kept kept) => (kept == Kept.UnlessDiskDies ? "yes, " : "") + AnswerTable.CellOf(kept).Text;
         static string AnswerOf(IEnumerable<SafetyFinding> versions) => string.Join(' ', versions.GroupBy(one => one.Kept).Select(same =>
-            $"{DisplayText.Listed(same.Select(one => one.Version.Label))}: {AnswerTable.CellOf(same.Key).Text}."));
-        static string Condition(List<ComparedValue[]> combinations) => combinations[0].Length == 1
-            ? $"{combinations[0][0].Key} {string.Join(" or ", combinations.Select(values => values[0].Text))}"
-            : string.Join(", or ", combinations.Select(ComparedValue.Describe));
+            $"{DisplayText.Listed(same.Select(one => one.Version.Label))}: {InWords(same.Key)}."));
 
         const string Question = "Are acknowledged writes safe";
         var answers = findings.GroupBy(finding => finding.Values).GroupBy(AnswerOf, versions => versions.Key).ToList();
         return answers.Count == 1
             ? [$"{Question}? {answers[0].Key}"]
-            : answers.Select((answer, index) => $"{(index == 0 ? Question : "And")} with {Condition([.. answer])}? {answer.Key}");
+            : answers.Select((answer, index) => $"{(index == 0 ? Question : "Are they safe")} with {Condition([.. answer])}? {answer.Key}");
     }
 
     private static IEnumerable<string> OnCutOffTrials(ValueComparison comparison)
@@ -76,7 +122,8 @@ internal static class ComparisonNotes
         static (string Keys, string Fact) Describe(IEnumerable<(string Label, double Share, string Key)> rows) =>
             AnswerWarnings.DescribeCutOff([.. rows.OrderByDescending(row => row.Share).DistinctBy(row => row.Label)]);
 
-        var cut = comparison.Rows.Where(row => row.CutOff.Matter(row.Result[Measure.NotRecovered])).ToList();
+        // One such trial takes two means out of its row, so it does not matter how rare the unrecovered ones are.
+        var cut = comparison.Rows.Where(row => row.CutOff.Matter(notRecovered: 1)).ToList();
         if (cut.Count > 0)
         {
             var shares = cut.Select(row => (row.Version.Label, row.CutOff.All * row.Result[Measure.NotRecovered], row.CutOff.Key));
@@ -112,7 +159,7 @@ internal static class ComparisonNotes
 
         if (compared == VolumeParameters.EntryBytes)
         {
-            yield return "write_rate and catchup_rate count entries, so their bytes per second move with entry_bytes.";
+            yield return "write_rate and catchup_rate stay the same in entries per second, so their MB/s move with entry_bytes.";
         }
 
         foreach (var variant in comparison.Sweep.Protocols.OfType<Variant>().Where(variant => variant.Settings.ContainsKey(compared)))

@@ -10,7 +10,11 @@ internal static class ComparisonPage
 
     private const string _policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
-    private const string _ownRules = "main .scroll{margin-bottom:1rem}thead>tr>*{max-width:none}img{width:100%;margin:1.5rem 0 .75rem}";
+    private const string _ownRules = """
+        main .scroll{margin-bottom:1rem}
+        img{width:100%;margin-bottom:.75rem;border:1px solid var(--line)}
+        figcaption a{margin-left:1rem}
+        """;
 
     /// <summary><paramref name="slideSvg"/> is null without a slide.</summary>
     public static string Write(ValueComparison comparison, byte[]? slideSvg)
@@ -29,6 +33,8 @@ internal static class ComparisonPage
             Html.Of("h1", title, ("dir", "auto")),
             TableWriter.Write(new ValueTable(comparison).ForFiles()),
             ComparisonNotes.Of(comparison).Select(note => Html.Of("p", note)),
+            comparison.Warnings.Select(warning => Html.Of("p", warning, ("class", "warning"))),
+            slideSvg is null ? null : Html.Of("h2", "As a slide"),
             slideSvg is null ? null : Figure(slideSvg));
         return Html.Write(Html.Of("html", ("lang", "en"), head, Html.Of("body", main)));
     }

@@ -15,7 +15,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
     public static List<SafetyFinding> FindAll(
         SweepConfig sweep, ComparisonQuestion question, IReadOnlyList<ComparedRow> rows, CancellationToken stop)
     {
-        // One search covers a range of numbers. A mode, a word or another quorum changes the protocol, and gets a search of its own.
+        // One search covers a range of numbers. A mode, an option or another quorum changes the protocol, and gets a search of its own.
         List<ComparedKey> apart = [];
         foreach (var key in question.Keys)
         {
@@ -55,7 +55,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
 
     private static Kept KeptInSample(ComparedRow row)
     {
-        if (row.WithFailingPrimary?[ComparedMeasure.LostWithAllDisks] > 0)
+        if (row.WithFailingPrimary?[ComparedMeasure.LostWithoutDiskLoss] > 0)
         {
             return Kept.No;
         }
@@ -63,5 +63,6 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
         return row.WithFailingPrimary?[StepMeasures.Lost] > 0 ? Kept.UnlessDiskDies : Kept.Yes;
     }
 
+    /// <summary>A loss outranks "undecided", which is the lowest value but outranks "yes".</summary>
     private static Kept WorstOf(List<Kept> answers) => answers.Max() > Kept.Yes ? answers.Max() : answers.Min();
 }

@@ -29,6 +29,9 @@ internal sealed record ValueComparison(
     /// <summary>Whether lost writes are counted in the safety test, because no primary fails in the scenarios.</summary>
     public bool UsesSafetyTest => Rows[0].WithFailingPrimary != Rows[0].Result;
 
+    /// <inheritdoc cref="ComparisonNotes.Warnings"/>
+    public List<string> Warnings { get; } = ComparisonNotes.Warnings(Sweep, Question);
+
     /// <summary>How many scenarios each row gets, once <paramref name="swept"/> of the sweep's are done.</summary>
     public static int SizeFor(SweepConfig sweep, long swept) =>
         (int)Math.Min(sweep.Count, Math.Max(_usualScenarios, swept / _sweptPerCompared));
@@ -45,7 +48,7 @@ internal sealed record ValueComparison(
         {
             var result = results[experiments.IndexOf(row.Own)];
             var withFailingPrimary = row.WithFailingPrimary is null ? null : results[experiments.IndexOf(row.WithFailingPrimary)];
-            var mayBeCutOff = result[Measure.NotRecovered] >= CutOffTrials.LeastShare;
+            var mayBeCutOff = result[Measure.NotRecovered] > 0;
             var cutOff = mayBeCutOff ? CutOffTrials.Of(row.Own.Scenarios.Config, row.Own.Version, result.Count, stop) : default;
             return new(row.Own.Version, row.Values, result, withFailingPrimary, cutOff);
         }

@@ -10,6 +10,8 @@ internal sealed class ValueTable
 {
     public const string Name = "comparison", ReasonHeading = "stated reason";
 
+    public const string NothingMoves = "No measure differs between the rows.";
+
     private const int _widestTable = 100;
 
     private readonly ValueComparison _comparison;
@@ -85,7 +87,7 @@ internal sealed class ValueTable
             ?? Layout(isGrouped: hasKeys, footnotes: null).InOneBlock(width);
         if (lines is not null)
         {
-            return lines;
+            return Moving.Count == 0 && !ShowsReason ? [.. lines, "", NothingMoves] : lines;
         }
 
         lines = Layout(isGrouped: hasKeys, footnotes).InOneBlock(width);

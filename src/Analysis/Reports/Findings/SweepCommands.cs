@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -20,6 +21,9 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
 
     /// <summary>The start of a command that replays one of the sweep's trials.</summary>
     internal string Replay => LineOf(Words("replay", Folder));
+
+    /// <summary>A sweep that stores a "compare" would answer that again, instead of writing a report.</summary>
+    private string[] WithoutComparison => Config.Compare.Count == 0 ? [] : [CompareTerm.Option, Units.None];
 
     /// <summary>The page has the same bytes in every folder, so it names the default one. Its script fills in the real one.</summary>
     internal static SweepCommands OnPage(SweepConfig config) => new(config, $"results/{config.Name}");
@@ -48,7 +52,7 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
 
     /// <summary>Runs the sweep with some changes.</summary>
     internal string[] RunChanged(string suffix, params string[] changes) =>
-        Words("run", Lock, [.. changes, "--out", Beside(suffix, changes)]);
+        Words("run", Lock, [.. changes, .. WithoutComparison, "--out", Beside(suffix, changes)]);
 
     /// <summary>Runs a sweep that the report has saved, in a new folder beside its own.</summary>
     internal ReportCommand RunSaved(string purpose, ReportConfig file) =>

@@ -32,7 +32,11 @@ public sealed class ComparisonRecountTests(ITestOutputHelper output)
         using var folder = new TemporaryFolder();
         List<Dictionary<string, string>> rows = [];
         List<string> queries = [];
-        string[] sample = [$"seed={TestSample.Seed}", $"count={TestSample.Size(small: 301, full: 20_000)}"];
+        string[] sample =
+        [
+            $"seed={TestSample.Seed}", $"count={TestSample.Size(small: 301, full: 20_000)}",
+            "protocols=['v1_5', 'v2', {'name': 'own', 'of': 'v2', 'parameters': {'reservation_ttl': '2s'}}]",
+        ];
         foreach (var question in _questions)
         {
             var csv = ValueComparisonTests.CsvOf(ValueComparisonTests.Compare(question, sample));

@@ -19,7 +19,7 @@ public sealed class ValueComparisonTests
 
         Assert.DoesNotContain("recovered", string.Concat(new ValueTable(comparison).Lines(100)), StringComparison.Ordinal);
         MessageAssert.InOrder(
-            NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stop", "300 scenarios ran again",
+            NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stop", "the primary fails too",
             "safe? V1.5: no.", "catchup_rate moves with write_rate, because its default is 5 × write_rate.");
     }
 
@@ -28,7 +28,7 @@ public sealed class ValueComparisonTests
     {
         var comparison = Compare("durability", "protocols=['v2_recommended']", "weather.primary_losses=1", "weather.outages=0");
         MessageAssert.InOrder(
-            NotesOf(comparison), "lose no write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
+            NotesOf(comparison), "loses no write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
             "latency of a commit");
     }
 
@@ -52,6 +52,21 @@ public sealed class ValueComparisonTests
         var comparison = Compare("replicas=1,2", "weather.address_change_probability=1", "parameters.restart_notice=1h");
         Assert.Equal(double.NaN, ComparedMeasure.WithoutWrites.Of(comparison.Rows[0]).Value);
         Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.WithoutWrites.TextOf(comparison.Rows[0]));
+    }
+
+    [Fact]
+    public void A_key_that_the_scenarios_never_use_is_named()
+    {
+        var notes = NotesOf(Compare("lease_timeout=3s,30s latency=1ms,20ms", "protocols=['v2_recommended']"));
+        MessageAssert.InOrder(notes, "lease_timeout change nothing", "weather.primary_losses", "latency of a commit");
+        Assert.DoesNotContain("latency change nothing", notes, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_override_replaces_the_values_that_the_config_lists()
+    {
+        var sweep = Changed("parameters.replicas=3", "compare=replicas=1,2");
+        Assert.Equal("3", Assert.Single(ComparisonReader.Read(sweep, [])!.Keys[0].Values).Text);
     }
 
     [Fact]
@@ -80,7 +95,7 @@ public sealed class ValueComparisonTests
         Assert.Equal(compared, ValueComparison.SizeFor(Changed().EndingAt(count), count));
 
     internal static SweepConfig Changed(params string[] settings) => ConfigReader.ParseChanged(
-        Cluster, "site.json", [.. settings.Select(one => one.Split('=')).Select(sides => new ConfigChange("--set", sides[0], sides[1]))]);
+        Cluster, "site.json", [.. settings.Select(one => one.Split('=', 2)).Select(pair => new ConfigChange("--set", pair[0], pair[1]))]);
 
     internal static ValueComparison Compare(string words, params string[] settings)
     {

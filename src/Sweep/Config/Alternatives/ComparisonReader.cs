@@ -39,7 +39,8 @@ internal sealed class ComparisonReader
 
         var keepsTitle = sweep.Title != sweep.Name && (words.Count == 0 || IsAskedByConfig(sweep, keys));
         var question = new ComparisonQuestion(keepsTitle ? sweep.Title : TitleFor(keys), keys);
-        var problem = (words.Count > 0 ? FindSingleValue(keys) : null) ?? reader.FindExcess(keys) ?? reader.FindBreach(question);
+        var problem = words.Count > 0 ? FindSingleValue(keys) : null;
+        problem ??= reader.FindTooManyRows(keys) ?? reader.FindInvalidCombination(question);
         return problem is null ? question : throw new ConfigException([new(terms[0].Place, "", problem)]);
     }
 
@@ -79,7 +80,7 @@ internal sealed class ComparisonReader
         ? $"{single.Name} is always {single.Values[0].Text} in this config. List the values to compare: {single.Name}=VALUE,VALUE"
         : null;
 
-    private string? FindExcess(List<ComparedKey> keys)
+    private string? FindTooManyRows(List<ComparedKey> keys)
     {
         var combinations = keys.Aggregate(1L, (product, key) => product * key.Values.Count);
         var rows = combinations * _sweep.Shown.Count;
@@ -89,7 +90,7 @@ internal sealed class ComparisonReader
                 + $"List fewer values, or choose fewer versions.");
     }
 
-    private string? FindBreach(ComparisonQuestion question)
+    private string? FindInvalidCombination(ComparisonQuestion question)
     {
         foreach (var values in question.Combinations())
         {
