@@ -50,7 +50,7 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         var moves = bestCase;
         foreach (var lift in bestCase)
         {
-            moves = lift.Setting == RetentionBytes ? TightenRetention(moves) : TightenOther(lift.Setting, moves);
+            moves = lift.Setting == RetentionBytes ? FitToDevice(TightenRetention(moves)) : TightenOther(lift.Setting, moves);
         }
 
         return moves;
@@ -63,6 +63,11 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         foreach (var size in sizes.Order())
         {
             choices.Add([new Move(RetentionBytes, size)]);
+        }
+
+        if (!choices.TrueForAll(trials.FillsDevice))
+        {
+            choices.RemoveAll(trials.FillsDevice);
         }
 
         var best = FindBest(choices);
@@ -119,6 +124,24 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         var nearer = Math.ScaleB(1, exponent);
         var overshoots = isLowered ? nearer >= least : nearer <= least;
         return overshoots ? chosen : FirstThatPasses([WithSize(nearer), chosen], moves, RetentionAllowance);
+    }
+
+    /// <summary>
+    /// The best case may use the config's largest device, but one advised retention must fit them all. If it does not, the config's value
+    /// stays, unless a size that fits does better.
+    /// </summary>
+    private List<Move> FitToDevice(List<Move> moves)
+    {
+        if (!trials.FillsDevice(moves))
+        {
+            return moves;
+        }
+
+        var largest = V2Limit.LargestRetentionOn(trials.Specs.Support(WalCapacityBytes).Min);
+        var sizes = trials.ValuesOf(RetentionBytes).Where(size => size < largest).Append(largest);
+        var fitting = sizes.Select(size => WithValue(moves, RetentionBytes, size)).Where(trials.Suits);
+        List<List<Move>> choices = [WithConfigValue(moves, RetentionBytes), .. fitting];
+        return FirstThatPasses(choices, FindBest(choices), RetentionAllowance);
     }
 
     private bool SavesTraffic(List<Move> choice, List<Move> reference)

@@ -133,12 +133,12 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return moveOfLimit is null ? [] : [moveOfLimit, .. moves.Except([moveOfLimit])];
     }
 
-    /// <summary>The effect of values that were chosen elsewhere; null without a clear gain.</summary>
+    /// <summary>The effect of values that were chosen elsewhere; null without a clear gain, or if they fill a WAL device.</summary>
     public ConfirmedEffect? Confirm(List<Move> moves, SharedTrials shared, CancellationToken stop)
     {
         var confirming = new LimitTrials(Config, Design.Of(Version), Scenarios, shared, stop).OnOtherScenarios().ForEffects();
         var (now, changed) = (confirming.Simulate([]), confirming.Simulate(moves));
-        return LimitCost.IsWorthChanging(now, changed) ? ConfirmedEffect.Of(now, changed) : null;
+        return LimitCost.IsWorthChanging(now, changed) && !confirming.FillsDevice(moves) ? ConfirmedEffect.Of(now, changed) : null;
     }
 
     /// <summary>V2 itself, or else its first variant, or else the version that the sweep compares the others with.</summary>

@@ -68,6 +68,13 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
     /// <summary>Whether the config is still valid with these moves.</summary>
     public bool Suits(List<Move> moves) => DesignWith(moves).Suits(config.Specs);
 
+    /// <summary>Whether these moves set a retention that leaves no room on the smallest WAL device.</summary>
+    public bool FillsDevice(List<Move> moves)
+    {
+        var deviceBytes = config.Specs.With(DesignWith(moves).Settings).Support(VolumeParameters.WalCapacityBytes).Min;
+        return moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes && move.Value >= deviceBytes);
+    }
+
     /// <summary>Whether a move is valid, and above the config's lowest value.</summary>
     public bool IsRaise(Move move) => move.Value > Specs.Support(move.Setting).Min && Suits([move]);
 

@@ -96,6 +96,13 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
         return [.. valid.Union([least, most, .. ChoicesOf(setting, specs)]).Order()];
     }
 
+    /// <summary>The most that a device allows, in whole GiB, or in whole MiB for a small device.</summary>
+    public static double LargestRetentionOn(double deviceBytes)
+    {
+        var unit = deviceBytes >= _leastDeviceForWholeGiB ? GiB : MiB;
+        return unit * Math.Floor(_mostOfDevice * deviceBytes / unit);
+    }
+
     private static List<double> RoundValuesOf(ParameterDefinition setting, SpaceSpecs specs) => setting.Unit switch
     {
         UnitKind.Size when setting == WalCapacityBytes => RoundDeviceSizes(),
@@ -113,11 +120,10 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
 
     private static List<double> RoundDeviceSizes() => [.. RoundSizes().SelectMany(size => new[] { size, 1.5 * size, 2 * size, 3 * size })];
 
-    /// <summary>The last is the most that the device allows, in whole GiB, or in whole MiB for a small device.</summary>
+    /// <summary>The last is the most that the device allows.</summary>
     private static List<double> RoundSizesWithin(double deviceBytes)
     {
-        var unit = deviceBytes >= _leastDeviceForWholeGiB ? GiB : MiB;
-        var largest = unit * Math.Floor(_mostOfDevice * deviceBytes / unit);
+        var largest = LargestRetentionOn(deviceBytes);
         var smallest = Math.Min(_leastSize, deviceBytes / _leastSizesPerDevice);
         return [.. RoundSizes().Where(size => size >= smallest && size < largest), largest];
     }
