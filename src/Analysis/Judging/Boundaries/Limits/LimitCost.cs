@@ -11,7 +11,7 @@ internal static class LimitCost
 
     /// <summary>The most important first. WAL is not among them, because the advice already raises no value further than needed.</summary>
     public static List<Measure> Measures { get; } =
-        [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.Mean, Measure.Tail];
+        [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.WithoutWrites, Measure.Mean, Measure.Tail];
 
     /// <summary>The most important measure in which a sample is worse than allowed; null if it passes.</summary>
     public static Measure? FindFlaw(TrialSample sample, TrialSample reference, double allowance) =>
@@ -42,6 +42,20 @@ internal static class LimitCost
     /// may differ only by sampling error.
     /// </summary>
     public static bool IsWorse(TrialSample sample, TrialSample reference, Measure measure, double allowance)
+    {
+        var losesPrimary = sample[StudyPoint.WithoutPrimary].Value > 0 || reference[StudyPoint.WithoutPrimary].Value > 0;
+        if (!StudyPoint.IsJudged(measure, losesPrimary) || !Exceeds(sample, reference, measure, allowance))
+        {
+            return false;
+        }
+
+        // The mean time without writes can rise just because more trials settle and count. Those that settle on both sides must agree.
+        var newlySettledShare = reference[Measure.Endless].Value - sample[Measure.Endless].Value;
+        var isInDoubt = measure == Measure.WithoutWrites && newlySettledShare > Clearly.InAdvice.LeastShare;
+        return !isInDoubt || Exceeds(sample, reference, Measure.Blocked, allowance);
+    }
+
+    private static bool Exceeds(TrialSample sample, TrialSample reference, Measure measure, double allowance)
     {
         var (value, referenceValue) = ValuesToCompare(sample, reference, measure);
         if (measure.Topic == Topic.Safety)

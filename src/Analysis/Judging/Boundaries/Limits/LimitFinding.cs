@@ -100,7 +100,10 @@ internal sealed record LimitFinding(
         var limited = StudyPoint.FromSample(with);
         var free = StudyPoint.FromSample(without);
         List<Measure> judged =
-            [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.Sent, Measure.WalKept, Measure.Mean];
+        [
+            .. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.WithoutWrites, Measure.Sent,
+            Measure.WalKept, Measure.Mean,
+        ];
         if (limit == V2Limit.Progress)
         {
             judged.Add(Measure.Endless);

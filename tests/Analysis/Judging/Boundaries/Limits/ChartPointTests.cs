@@ -52,6 +52,7 @@ public sealed class ChartPointTests
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
         "held_back_share" => row["blocked_s"] == "0" ? 0 : row.Number("blocked_s") / row.Number("end_s"),
+        "without_writes_s_mean" => row.Number("blocked_s") + row.Number("unavailable_s"),
         _ => Optional(row, measure[..^"_mean".Length]),
     };
 
@@ -60,7 +61,8 @@ public sealed class ChartPointTests
         using var folder = new TemporaryFolder();
         TestCli.Expect(
             ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
-        string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
+        string[] results =
+            ["ended", "path", "lost_entries", "blocked_s", "unavailable_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
         return StoredRows.Of(folder.Path, ["scenario", "protocol", .. results, .. inputs]);
     }
 
