@@ -8,8 +8,11 @@ namespace WalSweep.Analysis.Settings;
 /// <summary>The answer of a <see cref="SettingStudy"/>: a sentence for each version, and each combination of the other choices.</summary>
 internal static class SettingAdvice
 {
-    /// <summary>More sentences would be a second table, and more values would take too long to compare in pairs.</summary>
-    private const int _mostSentences = 12, _mostValues = 40;
+    /// <summary>More values would take too long to compare in pairs.</summary>
+    internal const int MostValues = 40;
+
+    /// <summary>More sentences would be a second table.</summary>
+    private const int _mostSentences = 12;
 
     /// <summary>What a system is given, and cannot choose.</summary>
     private static readonly ParameterDefinition[] _given =
@@ -35,12 +38,33 @@ internal static class SettingAdvice
         }
 
         var situations = study.Results.GroupBy(result => SituationOf(result, study, advisedIndex)).ToList();
-        if (situations.Count > _mostSentences || advised.Values.Count > _mostValues)
+        if (situations.Count > _mostSentences || advised.Values.Count > MostValues)
         {
             return [$"There are too many combinations to name the best of each. {RangeOfTimes(study)}"];
         }
 
         return situations.Select(results => $"For {results.Key}, {CutOffWarning(results)}{Advice(study, advisedIndex, [.. results])}.");
+    }
+
+    /// <summary>The rule by which both <c>settings</c> and the report choose among listed values.</summary>
+    /// <param name="settings">What the values are for. Among sizes that do equally well, the smallest wins.</param>
+    /// <param name="ascending">Each value with its result on the same scenarios.</param>
+    /// <param name="usual">The default, if there is one.</param>
+    /// <param name="modes">The durability modes of those scenarios, in words.</param>
+    internal static Verdict Choose(
+        List<ParameterDefinition> settings, List<(Alternative Value, SettingResult Result)> ascending, Alternative? usual, string modes)
+    {
+        var resultOf = ascending.ToDictionary();
+        IEnumerable<Contrast> Compare(Alternative value, Alternative rival) => resultOf[value].Against(resultOf[rival], modes);
+
+        var hasSize = settings.Exists(IsSize);
+        var verdict = new Verdict(ascending.ConvertAll(listed => listed.Value), Compare, cheapestFirst: hasSize, usual);
+        if (hasSize)
+        {
+            verdict = verdict.ExplainingSize();
+        }
+
+        return verdict.AgainstOneRival();
     }
 
     /// <summary>A result's version and its values of the other settings, such as "V2 with outage 5 min and replicas 2".</summary>
@@ -102,7 +126,7 @@ internal static class SettingAdvice
         return verdict.Kind switch
         {
             VerdictKind.TradeOff => $"the {setting.Name} is a trade-off: with {verdict.Choice.Label} it {reason}",
-            _ when reason.Length == 0 && IsSize(setting) => $"{advice}: more does not clearly help",
+            _ when reason.Length == 0 && IsSize(setting.Definition) => $"{advice}: more does not clearly help",
             _ when reason.Length == 0 => $"no {setting.Name} is clearly better than another",
             VerdictKind.Tie => $"{advice}: with {verdict.Choice.Label} it {reason}",
             _ => $"{advice}: it then {reason}",
@@ -115,19 +139,10 @@ internal static class SettingAdvice
         double ValueOf(SettingResult result) => result.Values[advisedIndex];
         Alternative AlternativeFor(double value) => new(value.ToString("R", CultureInfo.InvariantCulture), setting.Text(value));
 
-        var resultOf = results.DistinctBy(ValueOf).ToDictionary(result => AlternativeFor(ValueOf(result)));
-        IEnumerable<Contrast> Compare(Alternative value, Alternative rival) => resultOf[value].Against(resultOf[rival], study.Modes);
-
-        List<Alternative> ascending = [.. resultOf.Keys.OrderBy(value => ValueOf(resultOf[value]))];
+        var ascending = results.DistinctBy(ValueOf).OrderBy(ValueOf).Select(result => (AlternativeFor(ValueOf(result)), result));
         var usual = setting.Definition.Default is ConstantSpec constant ? AlternativeFor(constant.Value) : null;
-        var verdict = new Verdict(ascending, Compare, cheapestFirst: IsSize(setting), usual);
-        if (IsSize(setting))
-        {
-            verdict = verdict.ExplainingSize();
-        }
-
-        return verdict.AgainstOneRival();
+        return Choose([setting.Definition], [.. ascending], usual, study.Modes);
     }
 
-    private static bool IsSize(ComparedSetting setting) => setting.Definition.Unit == UnitKind.Size;
+    private static bool IsSize(ParameterDefinition setting) => setting.Unit == UnitKind.Size;
 }

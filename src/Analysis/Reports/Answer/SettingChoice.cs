@@ -6,19 +6,24 @@ using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>For a sweep that varies settings: which values recover best under one version, and a table with their price.</summary>
 /// <remarks>
-/// There are three ways to choose. If the study of V2's limits has a value for a setting, the choice follows it. Otherwise the defaults
-/// stay until other values are shown to beat them. If only the retention varies, or too few scenarios have the defaults, the choice is the
+/// Listed values are chosen by the rule of <c>settings</c>, unless the study of V2's limits advises a change of that setting.
+/// <para>
+/// Ranges are judged by the stored counts. If that study has a value for a setting, the choice follows it. Otherwise the defaults stay
+/// until other values are shown to beat them. If only the retention varies, or too few scenarios have the defaults, the choice is the
 /// smallest values that nothing beats.
+/// </para>
 /// </remarks>
+/// <param name="Settings">Those whose values the table separates.</param>
 /// <param name="Sentence">The advice, without a full stop.</param>
 /// <param name="Table">A row for the advised values, and for a few others.</param>
 /// <param name="Json">The verdict, for verdict.json.</param>
-internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObject Json)
+internal sealed record SettingChoice(List<ParameterDefinition> Settings, string Sentence, ReportTable Table, JsonObject Json)
 {
     private const int _mostRows = 4;
 
@@ -27,6 +32,9 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
 
     /// <summary>The chosen values. Empty if they are ranges or the defaults, or if the study of V2's limits chose them.</summary>
     internal List<Move> Moves { get; private init; } = [];
+
+    /// <summary>Whether every value ran on the same scenarios. Otherwise each has those that the sweep drew it for.</summary>
+    internal bool IsOnSameScenarios { get; private init; }
 
     /// <summary>Null if no setting varies, or its values have too few scenarios to compare.</summary>
     internal static SettingChoice? For(SweepFindings findings, ProtocolVersion chosen)
@@ -71,10 +79,10 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             return null;
         }
 
-        var advice = FindAdvisedValues(findings, version, compared[0]);
-        if (advice.Count > 0)
+        var simulated = ChooseBySimulation(findings, version, compared);
+        if (simulated is not null)
         {
-            return FollowAdvice(findings, version, compared, advice);
+            return simulated;
         }
 
         var usual = compared.Find(candidate => candidate.IsDefault);
@@ -84,7 +92,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             ? $"{version.Label} recovers best with {choice.Settings} {choice.Name.Label}"
             : $"Choose the {choice.Settings} of {version.Label} together";
         var table = SettingChoiceTable.Build(findings, version, verdict, RowsAround(choice, compared), marksBest: true);
-        return new(sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
+        return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
     }
 
     private static SettingChoice ChooseAgainstDefaults(SweepFindings findings, KnobPair pair, DefaultsVerdict defaults)
@@ -98,10 +106,10 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             cell => cell, cell => new SettingRanges([.. pair.PartsOf(cell)], SettingCosts.Of(pair.Map, settings.Main, [cell], confidence)));
         List<SettingRanges> candidates = [.. byCell.Values];
 
-        var advice = FindAdvisedValues(findings, version, candidates[0]);
-        if (advice.Count > 0)
+        var simulated = ChooseBySimulation(findings, version, candidates);
+        if (simulated is not null)
         {
-            return FollowAdvice(findings, version, candidates, advice);
+            return simulated;
         }
 
         var usual = byCell[defaults.Setting];
@@ -112,8 +120,53 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             : $"{version.Label} does better with other settings than the defaults";
         var rows = pair.Knobs.Count == 1 ? RowsAround(choice, candidates) : [.. new[] { usual, choice }.Distinct()];
         var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: choice != usual || !defaults.IsUndecided);
-        return new(sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
+        return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
     }
+
+    /// <summary>Null if only the stored counts can judge the candidates.</summary>
+    private static SettingChoice? ChooseBySimulation(SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates)
+    {
+        var advice = FindAdvisedValues(findings, version, candidates[0]);
+        var isStudied = advice.Count > 0;
+        var isChangedByStudy = isStudied && ChangesAnyOf(findings.LimitStudy!, advice);
+        var listed = isChangedByStudy ? null : ListedCandidates.Find(findings, version, candidates);
+        if (listed is null)
+        {
+            return isStudied ? FollowAdvice(findings, version, candidates, advice) : null;
+        }
+
+        var verdict = listed.Judge();
+        var choice = WinnerOf(verdict, candidates);
+        var hasBest = verdict.Kind != VerdictKind.TradeOff && verdict.Equal.Count < candidates.Count;
+        var isDefaultAsGood = candidates.Exists(candidate => candidate.IsDefault && verdict.Equal.Contains(candidate.Name));
+        var table = SettingChoiceTable.Build(findings, version, verdict, RowsAround(choice, listed.Ascending), hasBest, listed);
+        return new(choice.Definitions, SayBestListed(version, verdict, choice), table, ToJson(verdict, version))
+        {
+            IsOnSameScenarios = true,
+            Moves = hasBest && !isDefaultAsGood && !isStudied ? choice.Moves : [],
+        };
+    }
+
+    private static string SayBestListed(ProtocolVersion version, Verdict verdict, SettingRanges choice)
+    {
+        if (verdict.Kind == VerdictKind.TradeOff)
+        {
+            return $"For {version.Label}, the choice of {choice.Settings} is a trade-off";
+        }
+
+        if (verdict.Equal.Count == verdict.Alternatives.Count)
+        {
+            return $"No choice of {choice.Settings} is clearly best for {version.Label}";
+        }
+
+        var values = VerdictText.Either(verdict.Equal.Select(value => value.Label));
+        return choice.Parts.Count == 1
+            ? $"Of these values, take {values} as the {choice.Settings} of {version.Label}"
+            : $"Choose the {choice.Settings} of {version.Label} together";
+    }
+
+    private static bool ChangesAnyOf(LimitStudy study, List<Move> values) =>
+        study.Remedies.Settings.Exists(change => values.Exists(value => value.Setting == change.Setting));
 
     private static string SayToKeepDefaults(SettingRanges usual, DefaultsVerdict defaults) =>
         defaults.IsUndecided ? $"Too few scenarios to improve on the default {usual.Settings}" : $"Keep the default {usual.Settings}";
@@ -183,15 +236,14 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         var sentence = SayAdvice(findings.LimitStudy!, version, advice);
         var rows = RowsAround(WinnerOf(verdict, candidates), candidates);
         var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: false);
-        return new(sentence, table, ToJson(verdict, version));
+        return new(candidates[0].Definitions, sentence, table, ToJson(verdict, version));
     }
 
     private static string SayAdvice(LimitStudy study, ProtocolVersion version, List<Move> advice)
     {
-        var changes = study.Remedies.Settings;
-        if (changes.Exists(change => advice.Exists(value => value.Setting == change.Setting)))
+        if (ChangesAnyOf(study, advice))
         {
-            return $"For {version.Label}, {LimitText.Instruction(changes)}";
+            return $"For {version.Label}, {LimitText.Instruction(study.Remedies.Settings)}";
         }
 
         return study.Pick is not null && advice.Contains(study.Pick)

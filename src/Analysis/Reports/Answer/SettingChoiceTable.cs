@@ -10,15 +10,21 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The table of a <see cref="SettingChoice"/>: what a few values of a setting gain and cost under one version.</summary>
 internal static class SettingChoiceTable
 {
-    /// <summary>The verdict's choice is marked "best" if <paramref name="marksBest"/>.</summary>
+    /// <summary>
+    /// The verdict's choice and its equals are marked "best" if <paramref name="marksBest"/>. If the values are <paramref name="listed"/>,
+    /// every row has the same scenarios.
+    /// </summary>
     internal static ReportTable Build(
-        SweepFindings findings, ProtocolVersion version, Verdict verdict, List<SettingRanges> rows, bool marksBest)
+        SweepFindings findings, ProtocolVersion version, Verdict verdict, List<SettingRanges> rows, bool marksBest,
+        ListedCandidates? listed = null)
     {
         var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
-        var sums = SimulateByRow(findings, version, rows);
+        var sums = listed is null ? SimulateByRow(findings, version, rows) : rows.ToDictionary(row => row, row => Sum(listed, row));
         var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
         var tailDecides = verdict.Gains.Count > 0 && verdict.Gains[0].Measure == Measure.Tail;
-        bool IsMarkedBest(SettingRanges row) => marksBest && row.Name == verdict.Choice;
+        bool IsMarkedBest(SettingRanges row) => marksBest && verdict.Equal.Contains(row.Name);
+        ReportCell ShareCell(SettingRanges row, long stored, MeanSums simulated) =>
+            listed is null ? TableCells.Share(stored, row.Costs.Trials) : TableCells.Share((long)simulated.Sum, (long)simulated.Count);
 
         // The page hides a column whose heading is null.
         var columns = new TableColumns<SettingRanges>
@@ -27,10 +33,10 @@ internal static class SettingChoiceTable
                 new ReportColumn("setting", $"{version.Label} by {rows[0].Settings}", IsNumber: false),
                 row => ReportCell.Of(row.Name.Label)
             },
-            { "recovered", "recovers", row => TableCells.Share(row.Costs.Trials - row.Costs.NotRecovered, row.Costs.Trials) },
+            { "recovered", "recovers", row => ShareCell(row, row.Costs.Trials - row.Costs.NotRecovered, sums[row].Recovered) },
             {
                 Measure.CaughtUp.Name, hasLaterRebuilds ? null : "catches up",
-                row => TableCells.Share(row.Costs.CaughtUp, row.Costs.Trials)
+                row => ShareCell(row, row.Costs.CaughtUp, sums[row].CaughtUp)
             },
             { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(sums[row].NoRebuild, NumberText.Percent) },
             {
@@ -109,14 +115,27 @@ internal static class SettingChoiceTable
         return sums;
     }
 
+    private static RowSums Sum(ListedCandidates listed, SettingRanges row)
+    {
+        var sums = new RowSums();
+        foreach (var trial in listed.TrialsOf(row))
+        {
+            sums.Add(trial);
+        }
+
+        return sums;
+    }
+
     /// <summary>Adds up the trials of one row.</summary>
     private sealed class RowSums
     {
-        public MeanSums NoRebuild, WorstRecoveryS, WithoutWritesS, WalPeakBytes;
+        public MeanSums Recovered, CaughtUp, NoRebuild, WorstRecoveryS, WithoutWritesS, WalPeakBytes;
 
         public void Add(FinishedTrial trial)
         {
             ref readonly var outcome = ref trial.Outcome;
+            Recovered.Add(trial.Fate == Fate.NotRecovered ? 0 : 1);
+            CaughtUp.Add(trial.Fate == Fate.CaughtUp ? 1 : 0);
             NoRebuild.Add(outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0);
             WalPeakBytes.Add(outcome.WalPeakBytes);
             WithoutWritesS.Add(Measure.WithoutWrites.InTrial!(trial));

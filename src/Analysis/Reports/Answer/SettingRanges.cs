@@ -3,6 +3,7 @@ using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -10,6 +11,8 @@ namespace WalSweep.Analysis.Reports;
 internal sealed class SettingRanges(List<(Knob Knob, int Range)> parts, SettingCosts costs)
 {
     internal List<(Knob Knob, int Range)> Parts => parts;
+
+    internal List<ParameterDefinition> Definitions => parts.ConvertAll(part => part.Knob.Definition);
 
     internal SettingCosts Costs => costs;
 

@@ -60,20 +60,40 @@ internal sealed class JudgedSweep : IDisposable
         var test = Findings.SafetyTest is { Obstacle: null } found ? found.Config : null;
         var rows = RowsOf("out", Findings.Config);
         var versions = Recounts(rows, test is null ? null : Run(test, "test"));
+        var chosen = Opening.Versions?.Choice ?? Findings.Versions[0];
+        var isPaired = Json["verdict"]?["version"] is not null && SettingChoice.For(Findings, chosen)!.IsOnSameScenarios;
+        var bySetting = isPaired ? RunEachRetention() : rows;
         var checkers = ((string[])["verdict", "versions"]).Where(key => Json[key] is not null)
-            .Select(key => new VerdictChecker(Json, key, rows, versions));
+            .Select(key => new VerdictChecker(Json, key, bySetting, versions, isPaired));
         return
         [
             .. checkers.SelectMany(checker => checker.Faults()), .. new OpeningChecker(Json, Table, versions).Faults(),
-            .. SettingFaults(versions, test), .. WalFaults(rows), .. ScreenFaults(),
+            .. SettingFaults(versions, test), .. WalFaults(bySetting, isPaired ? int.MaxValue : WorkBudget.Scenarios), .. ScreenFaults(),
         ];
     }
 
+    /// <summary>The rows of a separate sweep for each listed retention.</summary>
+    private ILookup<string, Row> RunEachRetention()
+    {
+        var (config, retention) = (Findings.Config, VolumeParameters.RetentionBytes);
+        List<Row> all = [];
+        foreach (var bytes in ((ChoiceSpec)config.Specs[retention]).Values)
+        {
+            Dictionary<ParameterDefinition, ParameterSpec> changes = new() { [retention] = new ConstantSpec(bytes) };
+            var sweep = config.Sample("-again", "again", Math.Min(config.Count, WorkBudget.Scenarios), changes);
+            var rows = Run(sweep, $"{Guid.NewGuid()}").SelectMany(ofVersion => ofVersion).ToList();
+            rows.ForEach(row => row[retention.Key] = bytes.ToString("R", CultureInfo.InvariantCulture));
+            all.AddRange(rows);
+        }
+
+        return all.ToLookup(row => row["protocol"]);
+    }
+
     /// <summary>The WAL beside the advised retention is that of its own scenarios. The report looks at the first ones only.</summary>
-    private IEnumerable<string> WalFaults(ILookup<string, Row> rows) =>
+    private IEnumerable<string> WalFaults(ILookup<string, Row> rows, int sampled) =>
         from best in Opening.Table!.Rows
         where best.Cells[^1].Text == "best"
-        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(WorkBudget.Scenarios).Where(row => !row.ContainsKey(Recount.Unsettled))
+        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(sampled).Where(row => !row.ContainsKey(Recount.Unsettled))
             .Where(row => VerdictChecker.IsIn((string)Json["verdict"]!["choice"]!, row)).Average(row => row.Number("wal_peak_bytes"))
         where !VerdictChecker.Reads(Recount.Wal, best.Cells[^2].Text.Replace('\u00a0', ' '), bytes)
         select $"the advised retention keeps {bytes} bytes, not {best.Cells[^2].Text}";

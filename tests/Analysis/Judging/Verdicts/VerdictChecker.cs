@@ -15,7 +15,7 @@ internal sealed partial class VerdictChecker
     private readonly double _timeError;
 
     /// <summary>Checks the verdict under one <paramref name="key"/> of the file.</summary>
-    public VerdictChecker(JsonNode file, string key, ILookup<string, Row> rows, Dictionary<string, Recount> versions)
+    public VerdictChecker(JsonNode file, string key, ILookup<string, Row> rows, Dictionary<string, Recount> versions, bool isPaired)
     {
         _verdict = file[key]!;
         var names = _verdict["alternatives"]!.AsArray().GetValues<string>().ToList();
@@ -26,11 +26,15 @@ internal sealed partial class VerdictChecker
         }
 
         _recounts = names.ToDictionary(name => name, name => new Recount([.. rows[(string)version!].Where(row => IsIn(name, row))], []));
-        _timeError = 0.14;
+        _timeError = isPaired ? 0.01 : 0.14;
         foreach (var range in _recounts.Values)
         {
             // Here the WAL is the question, not a price.
             range.Measures.Remove(Recount.Wal);
+            if (isPaired)
+            {
+                range.UseMeanRecovery();
+            }
         }
     }
 
@@ -77,7 +81,7 @@ internal sealed partial class VerdictChecker
     private static string TopicOf(string measure) => measure switch
     {
         "losses" or "leaks" or "test_losses" or "test_leaks" or Recount.TwoPrimaries => "safety",
-        "recovery_s_median" or "recovery_s_p99" or "clearly_later" => "time",
+        "recovery_s_mean" or "recovery_s_median" or "recovery_s_p99" or "clearly_later" => "time",
         "blocked_s_mean" or "without_writes_s_mean" or "test_without_writes_s_mean" or "writes_stuck" or "test_writes_stuck" => "writes",
         _ => measure,
     };
