@@ -23,7 +23,8 @@ internal static class StorySlides
 
         var choices = answer.ToBuild is { IsOfFourChoices: true } ? ChoicesColumn.For(findings, table) : null;
         var amended = findings.Versions.Exists(VariantText.IsAmended) ? "V2 amended, the fallback, slows writes during a copy." : null;
-        string?[] origin = [$"{MapFigures.Subtitle(findings)}.", choices?.Origin, amended, ControlPlaneShare.Assumption(findings)];
+        var mixed = answer.Mixed is null ? "" : $", with {answer.Mixed.InWords}";
+        string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", choices?.Origin, amended, ControlPlaneShare.Assumption(findings)];
         return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
         { Caption = string.Join(' ', caption) };
     }

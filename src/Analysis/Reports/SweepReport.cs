@@ -86,7 +86,8 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     private static List<string> Cautions(SweepAnswer answer, SweepFindings findings)
     {
         var stoppedWrites = findings.Scenarios == 0 ? null : findings.Extra.WriteStops.Value?.Text;
-        return [.. answer.Sentences.Skip(1).Concat(answer.Warnings).OrderBy(sentence => sentence != stoppedWrites)];
+        var cautions = answer.Sentences.Skip(1).Concat(answer.Warnings).OrderBy(sentence => sentence != stoppedWrites);
+        return answer.Mixed is null ? [.. cautions] : [.. cautions, answer.Mixed.Notice];
     }
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)

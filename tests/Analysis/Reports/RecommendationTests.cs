@@ -39,7 +39,9 @@ public sealed class RecommendationTests
             "parameters": { "write_rate": { "uniform": ["200/s", "2k/s"] }, "catchup_rate": "8k/s", "volume_bytes": "40GiB",
               "rebuild_rate": "1GiB/s", "retention_bytes": { "choice": ["1.5GiB", "5GiB", "10GiB"] } }
             """);
-        MessageAssert.InOrder(answer.ToSet!.Text, "set the retention to 1.5 GiB. Gain: mean recovery time", "Price: data sent", "GiB →");
+        MessageAssert.InOrder(
+            answer.ToSet!.Text, "set the retention to 1.5 GiB. Gain over mixed retention: mean recovery time",
+            "Price: data sent", "GiB →");
     }
 
     /// <summary>Less retention lets slightly fewer discarded writes return, but recovery gets slower.</summary>
@@ -96,7 +98,7 @@ public sealed class RecommendationTests
             "parameters": { "volume_bytes": "300GiB", "retention_bytes": "10GiB", "retention_time": { "choice": ["5min", "1h"] } }
             """,
             scenarios: 600).ToSet!;
-        MessageAssert.InOrder(advice.Text, "set the retention time to 1 h. Gain: mean recovery time");
+        MessageAssert.InOrder(advice.Text, "set the retention time to 1 h. Gain over mixed retention time: mean recovery time");
         Assert.Contains("parameters.retention_time=1h", advice.CommandFor(new(Configs.With("\"seed\": 1"), "x")));
     }
 

@@ -78,7 +78,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal static Measure Median { get; } =
         new("recovery_s_median", "recovery time, median", Topic.Time, "recovers faster", "recovers more slowly") { Statistic = "median" };
 
-    /// <summary>Over the replicas that recover. Only a study of settings uses it, where every scenario runs with every value.</summary>
+    /// <summary>Over the first recoveries that end. A verdict on versions weighs their quantiles instead.</summary>
     internal static Measure Mean { get; } = Median with
     { Name = "recovery_s_mean", Heading = "recovery time, mean", Statistic = "mean", InTrial = trial => trial.Outcome.RecoveryS };
 

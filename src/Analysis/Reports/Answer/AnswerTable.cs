@@ -13,6 +13,9 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal static class AnswerTable
 {
+    /// <summary>The lines that a small screen loses, in this order. The page has them all.</summary>
+    private static readonly string[] _lesserQuestions = ["otherwise", "explicit", "stays_out"];
+
     /// <summary>A measure that the headline <paramref name="named"/> is added if the table lacks it.</summary>
     internal static ReportTable Build(SweepFindings findings, IReadOnlyList<(ProtocolVersion Better, Measure Measure)> named)
     {
@@ -40,8 +43,27 @@ internal static class AnswerTable
     }
 
     /// <summary>A line for each version, and only the main questions.</summary>
-    internal static ReportTable Shortened(ReportTable table) =>
+    private static ReportTable Shortened(ReportTable table) =>
         table with { Columns = [table.Columns[0], .. table.Columns.Skip(1).Select(Narrow)], IsTurned = false };
+
+    /// <summary>The table, and then ever shorter forms of it for a screen that is too small.</summary>
+    internal static IEnumerable<ReportTable> LongestFirst(ReportTable table)
+    {
+        yield return table;
+        if (!table.IsTurned)
+        {
+            yield break;
+        }
+
+        var columns = table.Columns;
+        foreach (var lesser in _lesserQuestions)
+        {
+            columns = [.. columns.Select(column => column.Name == lesser ? column with { Heading = null } : column)];
+            yield return table with { Columns = columns };
+        }
+
+        yield return Shortened(table);
+    }
 
     internal static ReportCell CellOf(Kept kept) => kept switch
     {
@@ -60,6 +82,7 @@ internal static class AnswerTable
         // If primaries fail, the time without one counts too.
         var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
         var hasStranding = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
+        var recoveryHeading = hasStranding ? "Mean first recovery, if it ends" : "First recovery, mean";
         var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
 
         ReportCell Share(long count) => TableCells.Share(count, findings.Scenarios);
@@ -79,6 +102,7 @@ internal static class AnswerTable
             },
             { "explicit", "Is the outcome explicit?", version => Share(findings.TotalsOf(version).ExplicitCount) },
             { "blocked_long", blockedHeading, version => Percent(Harm.LongStops(findings).ShareOf(version)) },
+            { Measure.Mean.Name, recoveryHeading, version => VersionMeasure.Cell(findings, Measure.Mean, version) },
         };
     }
 
@@ -98,6 +122,7 @@ internal static class AnswerTable
             "recovered" => "recovers",
             "no_rebuild" => "no rebuild",
             "blocked_long" => "blocked 1 min",
+            "recovery_s_mean" => "first recovery",
             "wal_peak_bytes_mean" => "peak WAL",
             _ => null,
         },

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -10,7 +11,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
 {
     private const int _mostNamedVersions = 3;
 
-    /// <summary>Null if the versions hardly differ.</summary>
+    /// <summary>Null if the versions hardly differ, or only in their recovery time.</summary>
     internal Harm? Harm { get; private init; }
 
     /// <summary>A sentence on the step that makes the gap; empty if no single step does.</summary>
@@ -62,8 +63,31 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
                 : DescribeGap(findings, harm, better: named, worse: subject);
         }
 
+        var differingInTime = rivals.FindAll(rival => DifferInRecoveryTime(findings, subject, rival));
+        if (differingInTime.Count > 0)
+        {
+            var named = differingInTime.Contains(usualRival) ? usualRival : differingInTime[0];
+            return new(SayBothTimes(findings, subject, named), findings.WalkBetween(subject, usualRival));
+        }
+
         var noGap = SayNoGap(findings, [subject, .. rivals]);
         return new(noGap, findings.WalkBetween(subject, usualRival));
+    }
+
+    /// <summary>A mean leaves out the trials that the simulator cut off, so it cannot show that their version is faster.</summary>
+    private static bool DifferInRecoveryTime(SweepFindings findings, ProtocolVersion version, ProtocolVersion rival)
+    {
+        var contrast = VersionMeasure.Compare(findings, Measure.Mean, version, rival);
+        var faster = contrast.IsGain ? version : rival;
+        return contrast.Weight > Weight.None && !findings.IsCutOff(faster);
+    }
+
+    private static string SayBothTimes(SweepFindings findings, ProtocolVersion version, ProtocolVersion rival)
+    {
+        double MeanS(ProtocolVersion side) => VersionMeasure.Of(findings, Measure.Mean, side).Value;
+        string TimeOf(ProtocolVersion side) => Measure.Mean.Text(MeanS(side));
+        var (faster, slower) = MeanS(version) < MeanS(rival) ? (version, rival) : (rival, version);
+        return $"{faster.Label} recovers in {TimeOf(faster)} on average, and {slower.Label} in {TimeOf(slower)}.";
     }
 
     private static string SayNoGap(SweepFindings findings, List<ProtocolVersion> compared)

@@ -59,10 +59,10 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var opening = isAlternative ? $"Or keep {study.Version.Label}, and" : $"For {study.Version.Label},";
-        List<string> sentences = [.. Describe(effect, "Gain")];
+        List<string> sentences = [.. Describe(effect, GainHeading(study))];
         if (study.DecisiveDefaults.Count > 0 && moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes))
         {
-            sentences.Add($"This depends on the default {DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key))}.");
+            sentences.Add($"This assumes {LimitText.DecisiveValues(study)}.");
         }
 
         return new($"{opening} {LimitText.Instruction(moves)}.", sentences, RunWith(findings, moves, "advised"));
@@ -78,7 +78,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var action = $"For {study.Version.Label}, {LimitText.Instruction(moves)}.";
-        return new(action, [.. Describe(effect, "Gain")], RunWith(findings, moves, "advised"));
+        return new(action, [.. Describe(effect, GainHeading(study))], RunWith(findings, moves, "advised"));
     }
 
     internal static string SayBuildFourChoices(ProtocolVersion design) =>
@@ -93,7 +93,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             sentences.Add("It loses no write if a disk dies, but needs space for a second copy.");
         }
 
-        sentences.AddRange(Describe(findings.LimitStudy!.Remedies.OfFourChoices!, $"Gain over {today.Label}"));
+        var baseline = MixedChoices.BaselineOf(findings.Config, today);
+        sentences.AddRange(Describe(findings.LimitStudy!.Remedies.OfFourChoices!, $"Gain over {baseline}"));
         var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, today, design, "recommended");
         return new($"{SayBuildFourChoices(design)} {SayWhereCopyWins(findings)}", sentences, command)
         { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design) };
@@ -127,8 +128,12 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var action = $"Let {study.Version.Label} stream new writes to the replica during a copy.";
-        return new(action, [_condition, .. Describe(effect, "Gain")], RunWith(findings, [FourChoices.Streaming], "streamed"));
+        List<string> sentences = [_condition, .. Describe(effect, GainHeading(study))];
+        return new(action, sentences, RunWith(findings, [FourChoices.Streaming], "streamed"));
     }
+
+    private static string GainHeading(LimitStudy study) =>
+        MixedChoices.Find(study.Config, [study.Version]) is { } mixed ? $"Gain over {mixed.InWords}" : "Gain";
 
     private static IEnumerable<string> Describe(ConfirmedEffect effect, string gainHeading)
     {

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -11,6 +12,7 @@ namespace WalSweep.Analysis.Reports;
 /// <item>the <see cref="Reports.Lead"/>, which gives the worst clear gap between two versions, and its cause;</item>
 /// <item>the headline of a <see cref="Claim"/>, which says how the best version compares with the runner-up;</item>
 /// <item>a warning on stopped writes if that applies, and at most two other <see cref="AnswerWarnings"/>;</item>
+/// <item>a line on <see cref="MixedChoices"/>, if the table has any;</item>
 /// <item>one table: the <see cref="AnswerTable"/>, or the rules or values that the sweep compares under one version;</item>
 /// <item>a <see cref="Recommendation"/> on what to build, and one on what to set.</item>
 /// </list>
@@ -34,6 +36,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     /// <summary>Null without results.</summary>
     internal ReportTable? Table { get; private init; }
+
+    /// <summary>The choices whose values the table averages together; null if there are none.</summary>
+    internal MixedChoices? Mixed { get; private init; }
 
     /// <inheritdoc cref="Recommendation.ToBuild"/>
     internal Recommendation? ToBuild { get; private init; }
@@ -94,12 +99,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <param name="commandOf">A recommendation's command, as the user would type it.</param>
     internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
     {
-        var lines = LinesWith(Table, width, isTerminal, commandOf);
-        if (lines.Count(line => line.Length > 0) > _mostLines && Table is { IsTurned: true })
-        {
-            lines = LinesWith(AnswerTable.Shortened(Table), width, isTerminal, commandOf);
-        }
-
+        List<ReportTable?> tables = Table is null ? [null] : [.. AnswerTable.LongestFirst(Table)];
+        var forms = tables.ConvertAll(table => LinesWith(table, width, isTerminal, commandOf));
+        var lines = forms.Find(form => form.Count(line => line.Length > 0) <= _mostLines) ?? forms[^1];
         return lines.Count <= _mostLines ? lines : lines.FindAll(line => line.Length > 0);
     }
 
@@ -128,9 +130,11 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var isAboutSetting = !findings.Summary.TellsSafety || findings.Settings?.Varied.Count == 1;
         var compared = isAboutSetting ? setting : null;
         var claim = Claim.ForOneVersion(findings, version, advice: compared?.Sentence);
-        var answer = Assemble(findings, $"How does {version.Label} do?", claim, compared?.Table.Rows.Count > 1 ? compared.Table : null);
+        var inTable = compared?.Table.Rows.Count > 1 ? compared : null;
+        var answer = Assemble(findings, $"How does {version.Label} do?", claim, inTable?.Table);
         return answer with
         {
+            Mixed = MixedChoices.Find(findings.Config, [version], inTable?.Settings ?? []),
             ToSet = Recommendation.ToSetAsChosen(findings, compared?.Moves ?? []) ?? answer.ToSet,
             OwnSection = findings.Settings is not null && isAboutSetting ? SettingSection.Id : null,
             SettingVerdict = setting?.Json,
@@ -167,6 +171,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         {
             Warnings = [.. warnings.Take(shownWarnings)],
             Table = ownTable ?? AnswerTable.Build(findings, claim.NamedDifferences),
+            Mixed = MixedChoices.Find(findings.Config, findings.Versions),
             IsDecision = claim.ToBuild is not null,
             ToBuild = toBuild,
             ToSet = claim.LacksEvidence ? null : Recommendation.ToSet(findings, isAlternative: replacesStudied),
@@ -198,7 +203,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
             var (headings, rows, _) = TableText.Shown(table);
             headings[0] = table.Columns[0].Heading!;
             var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
-            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+            var notice = Mixed is null ? [] : Wrap(Mixed.Notice);
+            lines.AddRange(["", .. notice, .. layout.Lines(width, isTerminal)]);
         }
 
         foreach (var recommendation in Recommendations)

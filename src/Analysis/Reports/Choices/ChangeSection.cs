@@ -35,7 +35,8 @@ internal static class ChangeSection
         var claim = choices.IsSound
             ? $"Four choices fix the flaws that we found in {name}, each at a price."
             : $"{name} leaves four choices open.";
-        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {name}", "Price"];
+        var baseline = MixedChoices.BaselineOf(findings.Config, choices.Version);
+        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", "Price"];
         return new(Id, "What does V2's design leave open?")
         {
             Paragraphs = [claim],
@@ -109,7 +110,8 @@ internal static class ChangeSection
     private static string[] BreakEven(OpenChoices choices)
     {
         var (before, after) = (choices.Run(FourChoices.LiveCopy, FourChoices.Establish), choices.Run(choices.Recommended));
-        List<Measure> measures = [Measure.NotRecovered, Measure.Mean, Measure.Sent, Measure.Blocked, Measure.WalKept];
+        List<Measure> measures =
+            [Measure.NotRecovered, Measure.Mean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return

@@ -42,6 +42,7 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
         "recovered" => TableCells.Percent(1 - _asSwept[Measure.NotRecovered]),
         "explicit" => TableCells.Percent(1 - _asSwept[StepMeasures.NotExplicit]),
         "blocked_long" => TableCells.Percent(_asSwept[StepMeasures.LongStop]),
+        "recovery_s_mean" => ReportCell.Of(Measure.Mean.Text(_asSwept[Measure.Mean])),
         _ => row.StartsWith(_ofTest, StringComparison.Ordinal) ? CellOf(row[_ofTest.Length..], _inFailovers) : CellOf(row, _asSwept),
     };
 

@@ -16,7 +16,10 @@ internal static class VersionMeasure
 {
     /// <summary>Those that stored counts answer. For any other, the first scenarios run again, so it needs no new format.</summary>
     private static readonly Measure[] _counted =
-        [Measure.Lost, Measure.Leaked, Measure.LostInTest, Measure.LeakedInTest, Measure.NotRecovered, Measure.CaughtUp, Measure.WalKept];
+    [
+        Measure.Lost, Measure.Leaked, Measure.LostInTest, Measure.LeakedInTest, Measure.NotRecovered, Measure.CaughtUp, Measure.Mean,
+        Measure.WalKept,
+    ];
 
     /// <summary>Stored means include trials that never settle, so they answer these only if every replica recovered.</summary>
     private static readonly Measure[] _countedMeans = [Measure.Blocked, Measure.WithoutWrites, Measure.WithoutWritesInTest];
@@ -70,6 +73,7 @@ internal static class VersionMeasure
             _ when measure == Measure.TwoPrimariesPossible => new(TwoPrimariesIn(findings.Safety.Check, version), Interval.Unbounded),
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
+            _ when measure == Measure.Mean => MeanRecovery(totals),
             _ when measure == Measure.Blocked => Mean(totals.BlockedS),
             _ when measure == Measure.WithoutWrites => WithoutWrites(findings, version),
             _ when measure == Measure.WithoutWritesInTest => Tested(findings, version).WithoutWritesS.Measured,
@@ -233,6 +237,10 @@ internal static class VersionMeasure
         var test = Tested(findings, safer);
         return test.Hiding(HarmOf(measure, test)) >= Math.Abs(lead);
     }
+
+    /// <summary>NaN if most first recoveries never end, because the mean of the others would mislead.</summary>
+    private static Measured MeanRecovery(ProtocolTotals totals) =>
+        totals.AllRecoveries.WithoutTime > totals.RecoveryS.Count ? new(double.NaN, Interval.Unbounded) : Mean(totals.RecoveryS);
 
     private static Measured Mean(LogHistogram times) => new(times.Mean, times.MeanInterval());
 

@@ -108,11 +108,10 @@ internal static class BoundarySection
             }
         }
 
-        if (study.DecisiveDefaults is [_, ..] some)
+        if (study.DecisiveDefaults.Count > 0)
         {
-            var defaults = some.Select(one => $"{one.Setting.Key} ({one.Setting.Default.Text(one.Setting.Unit)})");
-            yield return $"Put your own values in the config for {DisplayText.Listed(defaults)}. "
-                + "A tenfold change in any of these defaults changes the advised retention.";
+            yield return $"Check that your cluster has {LimitText.DecisiveValues(study)}. "
+                + "A tenfold change in any of these values changes the advised retention.";
         }
 
         if (study.Config.ModelVersion != Simulation.ModelVersion)

@@ -61,6 +61,18 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             yield break;
         }
 
+        var times = Regex.Match(lead, "^(?<label>.+) recovers in (?<time>.+) on average, and (?<label>.+) in (?<time>.+)$");
+        if (times.Success)
+        {
+            foreach (var (label, time) in times.Groups["label"].Captures.Zip(times.Groups["time"].Captures))
+            {
+                var version = versions.Values.First(one => one.Label == label.Value);
+                yield return (IsTrue(version, "recovery_s_mean", time.Value), $"{label} does not recover in {time}");
+            }
+
+            yield break;
+        }
+
         const string Share = @"(every|all|none|no|[<>]?[\d.]+ %)";
         const string Form = $"^(?:Under .+?, )?(.+?) (loses|recovers|blocks|catches|avoids) .*?in {Share} .*, and (.+?) in {Share}$";
         var parts = Regex.Match(lead, Form).Groups;
@@ -117,6 +129,9 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         "explicit" => VerdictChecker.Reads(name, text, recount.Explicit),
         "no_rebuild" => VerdictChecker.Reads(name, text, recount.WithoutRebuild),
         "blocked_long" => VerdictChecker.Reads(name, text, recount.BlockedLong),
+        "recovery_s_mean" when text == "–" =>
+            double.IsNaN(recount.MeanRecoveryS) || recount.Measures["recovery_s_median"].Value is double.PositiveInfinity,
+        "recovery_s_mean" => VerdictChecker.Reads(name, text, recount.MeanRecoveryS),
         "otherwise" => text switch
         {
             "–" => recount.Measures["not_recovered"].Value < 0.001,

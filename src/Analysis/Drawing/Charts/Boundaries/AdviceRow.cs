@@ -15,7 +15,10 @@ internal static class AdviceRow
 
     /// <summary>The most important first.</summary>
     private static readonly List<Measure> _gains =
-        [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.CaughtUp, Measure.Mean, Measure.Blocked, Measure.Tail, Measure.WalKept];
+    [
+        .. StudyPoint.OfSafety, Measure.NotRecovered, Measure.CaughtUp, Measure.Mean, Measure.Blocked, Measure.WithoutWrites,
+        Measure.Tail, Measure.WalKept,
+    ];
 
     /// <summary>They fill the charts that the gains leave free.</summary>
     private static readonly List<Measure> _usual = [Measure.CaughtUp, Measure.Mean, Measure.WalKept, Measure.NotRecovered];
@@ -40,8 +43,9 @@ internal static class AdviceRow
         var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(moves)}";
         var together = moves.Count > 1 ? "The bars show these changes together. " : "";
         var costs = $"On average, the peak WAL goes {FromTo(Measure.WalKept)}, and the data sent {FromTo(Measure.Sent)}.";
+        var baseline = MixedChoices.BaselineOf(study.Config, study.Version);
         return new(Name, title, together + costs, [], [.. shown.Select(measure => Draw(study.Version, [now, advised], measure, strands))])
-        { Origin = $"{study.Version.Label} in {NumberText.Counted(now.Scenarios, "scenario")} that had no part in choosing the values" };
+        { Origin = $"{baseline} in {NumberText.Counted(now.Scenarios, "scenario")} that had no part in choosing the values" };
     }
 
     private static Chart Draw(ProtocolVersion version, StudyPoint[] points, Measure measure, bool strands)

@@ -166,6 +166,15 @@ internal static class LimitText
         return string.Join(", and ", parts);
     }
 
+    /// <summary>
+    /// Such as "rebuild_rate 200MiB/s". It does not say "default", because a results folder does not record whether the config set a value.
+    /// </summary>
+    public static string DecisiveValues(LimitStudy study)
+    {
+        var settings = study.DecisiveDefaults.Select(move => move.Setting);
+        return DisplayText.Listed(settings.Select(setting => $"{setting.Key} {setting.Default.Text(setting.Unit)}"));
+    }
+
     public static string Cure(StrandingCure cure) => cure.Moves.Count == 0
         ? "A larger WAL device or a faster replay would not save most of the stranded replicas."
         : $"To save the stranded replicas, {Instruction(cure.Moves)}. Then {Recovered(cure.WithMoves)}.";
@@ -304,6 +313,7 @@ internal static class LimitText
         _ when measure == Measure.NotRecovered => "fails to recover in",
         _ when measure == Measure.Mean => "recovers on average in",
         _ when measure == Measure.Blocked => "blocks writes on average for",
+        _ when measure == Measure.WithoutWrites => "stops writes on average for",
         { Statistic: null } => $"has \"{measure.Heading}\" in",
         _ => $"has a {Noun(measure)} of",
     };

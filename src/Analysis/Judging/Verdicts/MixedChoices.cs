@@ -1,0 +1,56 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Verdicts;
+
+/// <summary>
+/// The keys whose listed values a result averages together. A choice without weights usually lists alternatives, and then no cluster has
+/// their average. A choice with weights says how often each value occurs, so it does not count.
+/// </summary>
+internal sealed record MixedChoices(List<string> Keys)
+{
+    /// <summary>As many as <c>--compare</c> takes.</summary>
+    private const int _mostNamedKeys = 2;
+
+    /// <summary>Such as "mixed retention and outage". Slides show it, so it has names instead of keys.</summary>
+    internal string InWords =>
+        Keys.Count > _mostNamedKeys ? $"mixed values of {Keys.Count} parameters" : $"mixed {DisplayText.Listed(Keys.Select(NameOf))}";
+
+    /// <summary>One line for above a table, with the flag that separates the values.</summary>
+    internal string Notice
+    {
+        get
+        {
+            var subject = Keys is [var only] ? only : $"{Keys.Count} keys";
+            var flags = Keys.Take(_mostNamedKeys).Select(key => $"--compare {key}");
+            return $"The table mixes values of {subject}. Try {string.Join(' ', flags)}.";
+        }
+    }
+
+    /// <summary>Null if nothing is mixed. A choice does not count if the result separates its values, or no version uses them.</summary>
+    internal static MixedChoices? Find(
+        SweepConfig config, IReadOnlyList<ProtocolVersion> versions, params IEnumerable<ParameterDefinition> separated)
+    {
+        List<string> keys = config.Durability is { Modes.Count: > 1, Weights.Count: 0 } ? [DurabilitySpec.Column] : [];
+        foreach (var parameter in ParameterSpace.All.Except(separated))
+        {
+            var isOverruled = versions.All(version => version is Variant variant && variant.Settings.ContainsKey(parameter));
+            if (ListsAlternatives(config.Specs[parameter]) && !isOverruled)
+            {
+                keys.Add(parameter.Key);
+            }
+        }
+
+        return keys.Count == 0 ? null : new(keys);
+    }
+
+    /// <summary>What a gain starts from, such as "V2" or "V2 with mixed retention".</summary>
+    internal static string BaselineOf(SweepConfig config, ProtocolVersion version) =>
+        Find(config, [version]) is { } mixed ? $"{version.Label} with {mixed.InWords}" : version.Label;
+
+    private static string NameOf(string key) => ParameterSpace.Find(key) is { } parameter ? SettingNames.Of(parameter) : key;
+
+    private static bool ListsAlternatives(ParameterSpec spec) =>
+        spec is RelativeSpec multiple ? ListsAlternatives(multiple.Ratio) : spec is ChoiceSpec { Values.Count: > 1, Weights.Count: 0 };
+}

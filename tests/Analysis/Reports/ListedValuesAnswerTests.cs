@@ -1,0 +1,121 @@
+using WalSweep.Analysis.Settings;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Config;
+
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>The answer to a config that lists alternatives.</summary>
+public sealed class ListedValuesAnswerTests
+{
+    [Theory]
+    [InlineData(""" "parameters": { "replicas": { "choice": [1, 2] } } """, "replicas. Try --compare replicas.")]
+    [InlineData(
+        """ "durability": { "choice": ["sync_all", "best_effort"] }, "weather": { "outage": { "choice": ["1s", "9s"] } } """,
+        "2 keys. Try --compare durability --compare outage.")]
+    [InlineData(""" "parameters": { "replicas": { "choice": { "values": [1, 2], "weights": [1, 1] } } } """, null)]
+    [InlineData(""" "parameters": { "replicas": { "choice": [2] } } """, null)]
+    [InlineData(
+        """ "parameters": { "max_rounds": { "choice": [4, 8] } }, """
+            + """ "protocols": [{ "name": "own", "of": "v2", "parameters": { "max_rounds": 6 } }] """,
+        null)]
+    public void Only_an_unweighted_choice_that_a_version_uses_is_a_mix(string members, string? ending)
+    {
+        var config = Configs.With(members);
+        Assert.Equal(ending is null ? null : $"The table mixes values of {ending}", MixedChoices.Find(config, config.Protocols)?.Notice);
+    }
+
+    /// <summary>The outages miss up to 14 GiB, and a copy takes 26 min.</summary>
+    [Theory]
+    [Heavy]
+    [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.\nUnder", "Gain over mixed WAL device:")]
+    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "Gain:")]
+    public void The_advised_retention_fits_the_smallest_device(string devices, params string[] facts)
+    {
+        using var sweep = Sweep($$"""
+            "protocols": ["v1_5", "v2"], "weather": { "outage": { "uniform": ["1min", "1h"] } },
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "90k/s", "volume_bytes": "300GiB", "wal_capacity_bytes": {{devices}} }
+            """);
+        MessageAssert.InOrder(sweep.Opening.ToSet!.Action, "set the retention to 7 GiB");
+        MessageAssert.InOrder(sweep.Text, facts);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_narrow_screen_loses_single_questions_first_and_keeps_the_mix_and_the_recovery_time()
+    {
+        using var sweep = new JudgedSweep("regions", "--count", "500");
+        var screens = Enumerable.Range(75, 60).Select(width => string.Join('\n', sweep.Opening.Lines(width, true, _ => "walsweep")));
+        Assert.All(screens, screen => Assert.Matches("(?si)The table mixes.*first.*recovery.*Build", screen));
+        Assert.Contains(screens, screen => screen.Contains("Catch-up instead", StringComparison.Ordinal)
+            && !screen.Contains("explicit", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_value_that_the_config_sets_is_not_called_a_default()
+    {
+        using var sweep = Sweep("""
+            "protocols": ["v2"], "parameters": { "rebuild_rate": "200MiB/s" }, "weather": { "outage": { "log_uniform": ["10s", "30min"] } }
+            """);
+        MessageAssert.InOrder(sweep.Text, "This assumes", "rebuild_rate 200MiB/s");
+        Assert.DoesNotContain("default", sweep.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Heavy]
+    public void Versions_that_differ_only_in_recovery_time_open_with_both_times()
+    {
+        using var sweep = Sweep("""
+            "protocols": ["v2", { "name": "quick", "of": "v2", "parameters": { "rebuild_rate": "2GiB/s" } }],
+            "weather": { "outage": "20min" }
+            """);
+        var (quick, usual) = (sweep.Cell("quick", "recovery_s_mean"), sweep.Cell("v2", "recovery_s_mean"));
+        MessageAssert.InOrder(sweep.Text, $"quick recovers in {quick} on average, and V2 in {usual}.", "First recovery, mean");
+        Assert.Empty(sweep.Faults());
+    }
+
+    /// <summary>A long lease avoids failovers and the recoveries after them, but writes wait longer.</summary>
+    [Fact]
+    [Heavy]
+    public void Run_and_settings_choose_the_same_values_on_the_same_scenarios()
+    {
+        using var sweep = Sweep("""
+            "protocols": ["v2"], "parameters": { "lease_timeout": { "choice": ["4s", "5s", "50s"] } },
+            "weather": { "outages": 0, "primary_losses": 1, "primary_loss": { "log_uniform": ["2s", "4min"] } }
+            """);
+        var study = SettingStudy.Run(sweep.Findings.Config, "lease.json", threads: 1);
+        MessageAssert.InOrder(Assert.Single(SettingAdvice.For(study)), "set the lease timeout to 4 s or 5 s");
+        MessageAssert.InOrder(sweep.Text, "take 4 s or 5 s as the lease timeout");
+        Assert.Null(sweep.Opening.Mixed);
+
+        var table = sweep.Opening.Table!;
+        var column = table.Columns.ToList().FindIndex(one => one.Name == Measure.WithoutWrites.Name);
+        var times = study.Results.Select(result => NumberText.Duration(result.Sample[Measure.WithoutWrites].Value));
+        Assert.Equal(times, table.Rows.Select(row => row.Cells[column].Text));
+        Assert.Equal(["best", "best", ""], table.Rows.Select(row => row.Cells[^1].Text));
+    }
+
+    /// <summary>Under sync_all, a new primary cannot commit until the old one is back. A later promotion only renames that wait.</summary>
+    [Fact]
+    public void Blocked_time_that_moves_into_time_without_a_primary_is_no_gain()
+    {
+        static TrialSample Simulate(string lease, string loss)
+        {
+            const int Scenarios = 50;
+            var config = Configs.With($$"""
+                "durability": "sync_all", "parameters": { "lease_timeout": "{{lease}}" },
+                "weather": { "outages": 0, "primary_losses": 1, "primary_loss": "{{loss}}" }
+                """);
+            return StudyPoint.NewSample(Scenarios).Fill(new VersionTrials(config, ProtocolVersion.V2, default).FinishRange(0, Scenarios));
+        }
+
+        var (early, late) = (Simulate("5s", "5min"), Simulate("4min", "5min"));
+        Assert.True(late[Measure.Blocked].Value < early[Measure.Blocked].Value / 2);
+        Assert.DoesNotContain(ConfirmedEffect.Of(early, late).Gains, gain => gain.Topic == Topic.Writes);
+        Assert.False(StudyPoint.FromSample(early).IsWorseThan(StudyPoint.FromSample(late), Measure.Blocked));
+        Assert.Contains(Measure.WithoutWrites, ConfirmedEffect.Of(early, Simulate("5s", "1min")).Gains);
+    }
+
+    private static JudgedSweep Sweep(string members) => new($$"""{ "name": "listed", "count": 900, {{members}} }""");
+}
