@@ -14,7 +14,7 @@ public sealed class WeakSpotTests
     [Fact]
     public void Every_expectation_of_a_weak_spot_holds()
     {
-        Assert.Equal(20, _spots.Value.Keys.Count(name => !name.EndsWith(Avoided, StringComparison.Ordinal)));
+        Assert.Equal(21, _spots.Value.Keys.Count(name => !name.EndsWith(Avoided, StringComparison.Ordinal)));
         Assert.All(_spots.Value.Values, comparison =>
         {
             Assert.Empty(ComparisonSummary.Failures(comparison));
