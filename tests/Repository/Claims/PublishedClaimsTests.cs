@@ -10,7 +10,7 @@ public sealed class PublishedClaimsTests
     private const string _page = "results/claims.md";
     private const int _mixes = 200;
 
-    /// <summary>The published sweep, with two more forms of V1.5, and V2 with its three choices.</summary>
+    /// <summary>The published sweep, with two more forms of V1.5.</summary>
     internal static SweepConfig Sweep { get; } = ConfigReader.LoadChanged(
         Golden.PathOf("configs/boundaries.json"),
         [new("--set", "protocols", Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0])]);
@@ -26,8 +26,11 @@ public sealed class PublishedClaimsTests
             mix => mix.Run(V2With(Change.KeepMoreWal))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
         ("If the primary holds a copy's WAL, V2 leaves more replicas unrecovered than V1.5",
             mix => mix.Held.Run(ProtocolVersion.V2)[Measure.NotRecovered] > mix.Held.Run(ProtocolVersion.V15)[Measure.NotRecovered]),
-        ("V2 keeps all five promises with the first three choices",
-            mix => mix.Search(V2With(FourChoices.Stream, FourChoices.Beside, FourChoices.Establish)).KeepsAll),
+        ("Streaming alone recovers at least nine in ten of the replicas that V2 strands", mix => StreamingCures(mix.Held)),
+        ("If both stream, V2 recommended recovers sooner than V2",
+            mix => mix.Held.Run(ProtocolVersion.V2Recommended)[Measure.Mean] < mix.Held.Run(V2With(FourChoices.Stream))[Measure.Mean]),
+        ("V2 recommended keeps all five promises, if its stream does not slow the copy",
+            mix => mix.Held.Search(ProtocolVersion.V2Recommended).KeepsAll),
     ];
 
     [Fact]
@@ -52,6 +55,12 @@ public sealed class PublishedClaimsTests
     }
 
     private static Variant V2With(params IEnumerable<Change> changes) => Design.Of(ProtocolVersion.V2).With(changes).AsVariant();
+
+    private static bool? StreamingCures(Mix mix)
+    {
+        var stranded = mix.Run(ProtocolVersion.V2)[Measure.NotRecovered];
+        return stranded > 0 ? mix.Run(V2With(FourChoices.Stream))[Measure.NotRecovered] <= stranded / 10 : null;
+    }
 
     /// <summary>What a step adds to a measure.</summary>
     private static double EffectOf(Mix mix, string step, Measure measure) =>
