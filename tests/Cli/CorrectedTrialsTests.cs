@@ -102,6 +102,35 @@ public sealed class CorrectedTrialsTests : IDisposable
         Assert.Equal(rows, File.ReadAllBytes(path));
     }
 
+    /// <summary>This sweep needs an earlier correction too. The digest is that of the file that Release 10 writes.</summary>
+    [Fact]
+    [Heavy]
+    public void A_shared_link_of_any_earlier_release_verifies_replays_merges_and_is_restored()
+    {
+        var config = Configs.Parse("""
+            { "name": "far", "count": 8, "protocols": ["v2"], "weather": { "outage": { "uniform": ["1s", "9s"] } },
+              "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB", "rebuild_tail": "shared" } }
+            """);
+        var current = new ResultsLayout(Run("new", config));
+        List<string> digests = [ReceiptOf(current).Sha256];
+        foreach (var (number, earlier) in config.AsInEarlierReleases().Index())
+        {
+            var old = new ResultsLayout(Run($"old{number}", earlier));
+            digests.Add(ReceiptOf(old).Sha256);
+            MessageAssert.Names(TestCli.Expect(ExitCode.Done, "verify", old.Root).Output, "corrects some of its trials");
+            MessageAssert.Names(TestCli.Expect(ExitCode.Done, "replay", old.Root, "--scenario", "0").Output, "The stored row is intact");
+            TestCli.Expect(ExitCode.Done, "merge", current.Root, old.Root, "--no-report");
+
+            byte[] rows = File.ReadAllBytes(old.RowsPath(0));
+            File.Delete(old.RowsPath(0));
+            Run($"old{number}", config);
+            Assert.Equal(rows, File.ReadAllBytes(old.RowsPath(0)));
+        }
+
+        Assert.Equal(3, digests.Distinct().Count());
+        Assert.Equal("326af014308f972f", digests[1][..16]);
+    }
+
     private static PartReceipt ReceiptOf(ResultsLayout layout) => ReceiptFile.Read(layout, 0, withTally: true)!.Sum;
 
     /// <summary>A round trip of writes is four times the device.</summary>

@@ -11,6 +11,9 @@ public enum ScenarioFamily
 
     /// <summary>Both, with changes of the rebuild and catch-up rates: <see cref="RandomThrottles"/>.</summary>
     Throttles,
+
+    /// <summary>The same, with copies that share their link with the live writes.</summary>
+    SharedLinks,
 }
 
 internal static class ScenarioFamilies
@@ -20,6 +23,20 @@ internal static class ScenarioFamilies
     {
         ScenarioFamily.Failovers => new RandomFailovers(seed).Next,
         ScenarioFamily.Throttles => new RandomThrottles(seed).Next,
+        ScenarioFamily.SharedLinks => OnSharedLinks(new RandomThrottles(seed), new Random(seed)),
         _ => new RandomScenarios(seed).Next,
+    };
+
+    /// <summary>Every second link is near the write rate, where a burst or another copy can stall a copy.</summary>
+    private static Func<TestScenario> OnSharedLinks(RandomThrottles scenarios, Random random) => () =>
+    {
+        var drawn = scenarios.Next();
+        var p = drawn.Parameters with { RebuildTail = RebuildTail.Shared };
+        if (p.WriteRatePerS > 0 && random.Next(2) == 0)
+        {
+            p.RebuildRateBytesPerS = (0.5 + (3 * random.NextDouble())) * p.SharedBytesPerS;
+        }
+
+        return new TestScenario(p, drawn.Timeline);
     };
 }

@@ -79,7 +79,7 @@ internal static partial class MutantTable
         new("v2-never-fences-itself", "ProtocolV2.cs", "=> FencingRule.AtLeaseExpiry;", "=> FencingRule.AtReplicas;"),
         new("v2_1-copies-during-bursts", "ProtocolV21.cs", "view.AdmittedRatePerS >= view.ReplayRatePerS", "false"),
         new("v2_1-forgets-the-snapshot", "ProtocolV21.cs", "(limits.SnapshotLagBytes / limits.EntryBytes) + (", "("),
-        new("v2_1-copies-without-an-order", "ProtocolV21.cs", "limits.PlanDelayS + (", "("),
+        new("v2_1-copies-without-an-order", "ProtocolV21.cs", "limits.PlanDelayS + ", ""),
         new("v1_5-sees-no-divergence", "ProtocolV15.cs", "view.DivergentEntries > 0 ?", "false ?"),
     ];
 }

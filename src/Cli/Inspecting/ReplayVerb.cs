@@ -187,7 +187,7 @@ internal sealed class ReplayVerb : Verb
         var stored = replay.StoredRow(layout, version);
         var verdict = stored is null ? StoredVerdict.Absent
             : row.DifferencesFrom(stored).Count == 0 ? StoredVerdict.Equal
-            : replay.StoredModelVersion == Simulation.ModelVersion && replay.UncorrectedRow(version).DifferencesFrom(stored).Count > 0
+            : replay.StoredModelVersion == Simulation.ModelVersion && !replay.IsFromEarlierRelease(version, stored)
                 ? StoredVerdict.Different
                 : StoredVerdict.OtherModel;
         return (verdict, stored);

@@ -93,13 +93,13 @@ internal static class PartMerger
         }
     }
 
-    /// <summary>Whether both copies of a part are intact, but only one has the corrections of docs/model.md §24.</summary>
+    /// <summary>Whether both copies of a part are intact, but one lacks some corrections of docs/model.md §24.</summary>
     private static bool DifferByCorrections(PartReceipt one, PartReceipt other, SweepFolder folder, CancellationToken stop)
     {
-        SweepConfig[] configs = [folder.Config, folder.Config.Uncorrected()];
+        SweepConfig[] configs = [folder.Config, .. folder.Config.AsInEarlierReleases()];
         var digests = configs.Select(config => PartSimulator.DigestOf(config, one.Range, folder.Layout.Root, stop));
         return one.Sha256 != other.Sha256 && folder.Config.Protocols.All(version => version.IsBuiltIn)
-            && digests.ToHashSet().SetEquals([one.Sha256, other.Sha256]);
+            && digests.ToHashSet().IsSupersetOf([one.Sha256, other.Sha256]);
     }
 
     private static void Require(

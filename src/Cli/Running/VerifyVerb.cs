@@ -87,7 +87,8 @@ internal sealed class VerifyVerb : Verb
         foreach (var receipt in again.Where(receipt =>
             PartSimulator.DigestOf(sweep.Config, receipt.Range, layout.Root, stop) != receipt.Sha256))
         {
-            if (PartSimulator.DigestOf(sweep.Config.Uncorrected(), receipt.Range, layout.Root, stop) == receipt.Sha256)
+            var earlier = sweep.Config.AsInEarlierReleases();
+            if (earlier.Any(config => PartSimulator.DigestOf(config, receipt.Range, layout.Root, stop) == receipt.Sha256))
             {
                 streams.Give($"{layout.RowsPath(receipt.Part)} is intact, but this release corrects some of its trials");
                 outdated++;

@@ -226,6 +226,18 @@ public struct ScenarioParameters
     /// <summary>Leaves out the corrections of docs/model.md §24, to tell rows that were stored without them from damaged ones.</summary>
     internal bool IsUncorrected;
 
+    /// <summary>Leaves out only the correction of the shared link.</summary>
+    internal bool HasUncorrectedLink;
+
+    // Used only inside a trial with a shared link (docs/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
+    // CopyEstimate is the believed rate of a copy, as a multiple of the true one.
+    internal bool SharesLink;
+    internal double LinkBytesPerS;
+    internal double CopyEstimate;
+
+    /// <summary>Inside a trial: rebuild_rate as the scenario or its last fault set it.</summary>
+    internal readonly double WholeRebuildBytesPerS => SharesLink ? LinkBytesPerS : RebuildRateBytesPerS;
+
     internal readonly bool StreamsBesideCopy => RebuildTail >= RebuildTail.Streamed;
 
     /// <summary>Makes copies streamed, and written beside the old data. A shared link stays shared.</summary>
@@ -235,14 +247,31 @@ public struct ScenarioParameters
         RebuildTarget = RebuildTarget.Beside;
     }
 
-    /// <summary>The part of the rebuild rate that the live stream takes.</summary>
+    /// <summary>The part of the rebuild rate that the usual writes take from one copy.</summary>
     internal readonly double SharedBytesPerS => RebuildTail == RebuildTail.Shared ? WriteRatePerS * EntryBytes : 0;
 
+    /// <summary>The rate of one copy under the usual writes.</summary>
     internal readonly double CopyBytesPerS => LeftForCopies(RebuildRateBytesPerS, SharedBytesPerS);
 
     /// <summary>If the stream takes the whole link, copies get too little to finish, but their times stay finite.</summary>
     internal static double LeftForCopies(double linkBytesPerS, double sharedBytesPerS) =>
         Branchless.Max(linkBytesPerS - sharedBytesPerS, 1e-9 * linkBytesPerS);
+
+    /// <summary>What live writes leave of a shared link. It is negative if they exceed the link.</summary>
+    internal readonly double LeftOf(double linkBytesPerS, double writesPerS) => linkBytesPerS - (writesPerS * EntryBytes);
+
+    /// <summary>Inside a trial: how long a single copy takes at a write rate; +∞ if it cannot advance.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal readonly double CopyS(double copyBytes, double writesPerS) =>
+        SharesLink ? SharedCopyS(copyBytes, LinkBytesPerS, writesPerS) : copyBytes / RebuildRateBytesPerS;
+
+    /// <inheritdoc cref="CopyS"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal readonly double SharedCopyS(double copyBytes, double linkBytesPerS, double writesPerS)
+    {
+        var bytesPerS = LeftOf(linkBytesPerS, writesPerS) * CopyEstimate;
+        return bytesPerS > 0 ? copyBytes / bytesPerS : double.PositiveInfinity;
+    }
 
     /// <summary>The bytes that a rebuild copies, given the entries that the replica missed.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -282,7 +311,7 @@ public enum RebuildTail
     /// <summary>It is streamed to the replica during the copy, under every version, so none is kept or replayed.</summary>
     Streamed,
 
-    /// <summary>It is streamed over the copy's link, so the copy gets the rebuild rate less the usual writes.</summary>
+    /// <summary>It is streamed over the copy's link, so each copy gets its share of the rebuild rate less the admitted writes.</summary>
     Shared,
 }
 

@@ -48,7 +48,7 @@ public partial struct InvariantObserver
             : double.PositiveInfinity;
     }
 
-    /// <summary>All replays together send at most catchup_rate, and all copies at most rebuild_rate.</summary>
+    /// <summary>All replays together send at most catchup_rate, and all copies at most what live writes leave of rebuild_rate.</summary>
     private void CheckBytesSent(in Check check, in TrialState state)
     {
         ref readonly var p = ref state.Parameters;
@@ -58,6 +58,9 @@ public partial struct InvariantObserver
         }
 
         check.Require(state.Outcome.TransferredBytes <= _sendableBytes * (1 + 1e-9), "more bytes were sent than the rates allow");
-        _sendsBytesPerS = (state.Replaying > 0 ? p.CatchupRatePerS * p.EntryBytes : 0) + (state.Copying > 0 ? p.RebuildRateBytesPerS : 0);
+        var copiesBytesPerS = p.SharesLink
+            ? Math.Max(0, p.LinkBytesPerS - (state.Copying * state.AdmittedPerS * p.EntryBytes))
+            : p.RebuildRateBytesPerS;
+        _sendsBytesPerS = (state.Replaying > 0 ? p.CatchupRatePerS * p.EntryBytes : 0) + (state.Copying > 0 ? copiesBytesPerS : 0);
     }
 }

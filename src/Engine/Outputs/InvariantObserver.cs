@@ -174,7 +174,10 @@ public partial struct InvariantObserver : ITrialObserver
         if (isCopied)
         {
             // No rate changes between events, so a copy that passes this after each of them ends within its budget.
-            var leftS = (replica.CopyBytes - replica.Copied.At(state.NowS)) / replica.Copied.RatePerS;
+            // What writes leave of a shared link is a difference, which is no more precise than the link's rate.
+            const double RoundingShare = 1e-12;
+            var slackBytesPerS = state.Parameters.SharesLink ? RoundingShare * state.Parameters.LinkBytesPerS : 0;
+            var leftS = (replica.CopyBytes - replica.Copied.At(state.NowS)) / (replica.Copied.RatePerS + slackBytesPerS);
             var budgetEntries = Math.Max(0, replica.BudgetEndsLsn - state.HeadEntries);
             check.Require(state.AdmittedPerS * leftS <= budgetEntries + check.SlackEntries, "writes run ahead of a copy's budget", number);
         }

@@ -44,7 +44,13 @@ public readonly struct ProtocolV21 : IProtocol
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double BreakEvenEntries(double replayPerS, double writesPerS, double copyBytes, in ScenarioParameters limits)
     {
-        var untilCopiedS = limits.PlanDelayS + (copyBytes / limits.RebuildRateBytesPerS);
+        var untilCopiedS = limits.PlanDelayS + limits.CopyS(copyBytes, writesPerS);
+        if (limits.SharesLink && untilCopiedS == double.PositiveInfinity)
+        {
+            // A copy that cannot advance never wins, not even against a replay that falls behind.
+            return double.PositiveInfinity;
+        }
+
         return limits.RebuildTail == RebuildTail.Streamed
             ? (replayPerS - writesPerS) * untilCopiedS
             : (limits.SnapshotLagBytes / limits.EntryBytes) + (replayPerS * untilCopiedS);

@@ -16,7 +16,7 @@ public sealed class SweepConfig
     private const int _firstReleasedCounts = 9;
 
     private long _count;
-    private bool _isUncorrected;
+    private Corrections _corrections;
     private IReadOnlyList<ProtocolVersion> _protocols = [];
 
     internal SweepConfig()
@@ -122,17 +122,27 @@ public sealed class SweepConfig
         && int.TryParse(number, CultureInfo.InvariantCulture, out int version) && version >= _firstReleasedCounts ? version : null;
 
     /// <summary>The scenarios of this sweep.</summary>
-    public ScenarioSource CreateSource() => new(Specs, Durability, Seed, mix: null, _isUncorrected);
+    public ScenarioSource CreateSource() => new(Specs, Durability, Seed, mix: null, _corrections);
 
     /// <summary>The same scenarios as one version meets them: for a variant, with its own settings.</summary>
     /// <param name="version">One of <see cref="Protocols"/>. Run the scenarios under its <see cref="ProtocolVersion.Base"/>.</param>
-    public ScenarioSource CreateSource(ProtocolVersion version) => new(Specs.For(version), Durability, Seed, mix: null, _isUncorrected);
+    public ScenarioSource CreateSource(ProtocolVersion version) => new(Specs.For(version), Durability, Seed, mix: null, _corrections);
 
     /// <summary>The same sweep without the corrections of docs/model.md §24.</summary>
-    internal SweepConfig Uncorrected()
+    internal SweepConfig Uncorrected() => WithOnly(Corrections.None);
+
+    /// <summary>The same sweep as earlier releases simulated it, latest first. A stored row is intact if one of them gives it.</summary>
+    internal SweepConfig[] AsInEarlierReleases()
+    {
+        bool sharesLink = Protocols.Any(
+            version => Specs.For(version).Support(RecoveryParameters.RebuildTail).Max == (double)RebuildTail.Shared);
+        return sharesLink ? [WithOnly(Corrections.AllButSharedLink), Uncorrected()] : [Uncorrected()];
+    }
+
+    private SweepConfig WithOnly(Corrections corrections)
     {
         var copy = (SweepConfig)MemberwiseClone();
-        copy._isUncorrected = true;
+        copy._corrections = corrections;
         return copy;
     }
 

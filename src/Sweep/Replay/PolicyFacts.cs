@@ -31,7 +31,7 @@ internal static class PolicyFacts
             Fact.Of("max_catchup_entries", view.Limits.MaxCatchupEntries),
             Fact.Of("max_catchup_time_s", view.Limits.MaxCatchupTimeS),
             Fact.Of("plan_delay_s", view.Limits.PlanDelayS),
-            Fact.Of("copy_s", view.Limits.VolumeBytes / view.Limits.RebuildRateBytesPerS),
+            Fact.Of("copy_s", view.Limits.CopyS(view.Limits.VolumeBytes, view.AdmittedRatePerS)),
             Fact.Of("snapshot_lag_entries", view.Limits.SnapshotLagBytes / view.Limits.EntryBytes),
         ]);
 
@@ -115,7 +115,7 @@ internal static class PolicyFacts
             Fact.Of("replay_per_s", view.ReplayRatePerS),
             Fact.Of("min_write_share", view.Limits.MinWriteShare),
             Fact.Of("plan_delay_s", view.Limits.PlanDelayS),
-            Fact.Of("copy_s", view.Limits.VolumeBytes / view.Limits.RebuildRateBytesPerS),
+            Fact.Of("copy_s", view.Limits.CopyS(view.Limits.VolumeBytes, view.UsualRatePerS)),
             Fact.Of("snapshot_lag_entries", view.Limits.SnapshotLagBytes / view.Limits.EntryBytes),
             Fact.Of("window_entries", windowEntries),
             Fact.Of("wal_slow_entries", view.Limits.WalSlowBytes / view.Limits.EntryBytes),

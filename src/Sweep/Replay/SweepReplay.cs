@@ -63,8 +63,9 @@ public sealed class SweepReplay : ReplaySource
     /// <inheritdoc/>
     public override TrialRow Row(ProtocolVersion protocol) => Row(protocol, _job);
 
-    /// <summary>The row without the corrections of docs/model.md §24.</summary>
-    internal TrialRow UncorrectedRow(ProtocolVersion protocol) => Row(protocol, _job.Uncorrected());
+    /// <summary>Whether an earlier release gave this row, without some corrections of docs/model.md §24.</summary>
+    internal bool IsFromEarlierRelease(ProtocolVersion protocol, TrialRow stored) =>
+        _job.AsInEarlierReleases().Any(earlier => Row(protocol, earlier).DifferencesFrom(stored).Count == 0);
 
     private TrialRow Row(ProtocolVersion protocol, SweepJob job)
     {

@@ -43,18 +43,22 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
             if (receipt is not null && StoredDigestOf(part, target.Layout) is { } stored && stored != receipt.Sha256)
             {
                 // A lost part is restored as it was counted, even if some of its trials have been corrected since (docs/model.md §24).
-                var uncorrected = new PartSimulator(job.Uncorrected());
-                _hashing.Begin(Stream.Null);
-                if (!uncorrected.TryWrite(part, _hashing, cancel, out _))
+                foreach (var earlier in job.AsInEarlierReleases())
                 {
-                    return;
-                }
+                    var uncorrected = new PartSimulator(earlier);
+                    _hashing.Begin(Stream.Null);
+                    if (!uncorrected.TryWrite(part, _hashing, cancel, out _))
+                    {
+                        return;
+                    }
 
-                if (_hashing.End() == stored)
-                {
-                    file.Dispose();
-                    file = AtomicFile.CreateShared(target.Layout.RowsPath(part.Index));
-                    receipt = Simulate(new SharedPart(part), uncorrected, file, target, cancel);
+                    if (_hashing.End() == stored)
+                    {
+                        file.Dispose();
+                        file = AtomicFile.CreateShared(target.Layout.RowsPath(part.Index));
+                        receipt = Simulate(new SharedPart(part), uncorrected, file, target, cancel);
+                        break;
+                    }
                 }
             }
 

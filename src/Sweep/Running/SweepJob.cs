@@ -32,9 +32,9 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
         return tally is IBulkTally || tally.TryAdd(tally.Save());
     }
 
-    /// <summary>The job without the corrections of docs/model.md §24. Such trials can break invariants, so it checks none.</summary>
-    public SweepJob Uncorrected() =>
-        new(Config.Uncorrected(), new RunOptions { Origin = Options.Origin, Threads = 1, CreateTally = Options.CreateTally }, RowsEvery);
+    /// <summary>The job as earlier releases ran it (docs/model.md §24). Such trials can break invariants, so it checks none.</summary>
+    public IEnumerable<SweepJob> AsInEarlierReleases() => Config.AsInEarlierReleases().Select(earlier =>
+        new SweepJob(earlier, new RunOptions { Origin = Options.Origin, Threads = 1, CreateTally = Options.CreateTally }, RowsEvery));
 
     public TrialFailedException FailureOf(long scenario, int protocolIndex, Exception cause) =>
         new(Options.Origin, Config.Seed, scenario, Protocols[protocolIndex].Name, cause);

@@ -120,7 +120,7 @@ public static class RecoveryParameters
         "What happens to WAL that is written while a volume is copied. \"held\" keeps it for the replica. "
         + "\"rolling\" keeps only the retention under V1 and V1.5, "
         + "so a copy that takes too long must start again. \"streamed\" sends it to the replica beside the copy, so none is kept. "
-        + "\"shared\" streams it over the copy's link, so the usual writes are subtracted from rebuild_rate.");
+        + "\"shared\" streams it over the copy's link, so each copy gets its share of rebuild_rate minus the live writes.");
 
     internal static readonly ParameterDefinition RebuildTarget = _all.Add(
         98, "rebuild_target", UnitKind.RebuildTarget, (double)Engine.RebuildTarget.InPlace, (double)Engine.RebuildTarget.Beside,

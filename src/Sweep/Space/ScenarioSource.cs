@@ -23,7 +23,7 @@ public sealed class ScenarioSource
     }
 
     /// <summary>With a mix, purpose p takes its draws from scenario mix[p]. Such a source is for one thread only.</summary>
-    internal ScenarioSource(SpaceSpecs specs, DurabilitySpec durability, ulong seed, long[]? mix, bool isUncorrected = false)
+    internal ScenarioSource(SpaceSpecs specs, DurabilitySpec durability, ulong seed, long[]? mix, Corrections corrections = Corrections.All)
     {
         var breaches = SpaceRules.Check(specs);
         if (breaches.Count > 0)
@@ -40,7 +40,12 @@ public sealed class ScenarioSource
         _assignments =
             [.. ParameterSpace.All.Where(d => d.Field is not null && slots.Contains(d.Purpose)).Select(d => (d.Purpose, d.Field!.Value))];
         (_durability, MostFaults) = (durability, WeatherTimeline.MostFaults(specs));
-        _template = new ScenarioParameters { Durability = durability.Modes[0], IsUncorrected = isUncorrected };
+        _template = new ScenarioParameters
+        {
+            Durability = durability.Modes[0],
+            IsUncorrected = corrections == Corrections.None,
+            HasUncorrectedLink = corrections == Corrections.AllButSharedLink,
+        };
         foreach (var definition in ParameterSpace.All)
         {
             if (specs[definition] is ConstantSpec constant)

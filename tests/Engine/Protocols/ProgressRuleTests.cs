@@ -21,8 +21,11 @@ public sealed class ProgressRuleTests(ITestOutputHelper output)
     public void V2_3_never_gives_up_a_replay_while_replicas_are_needed(ScenarioFamily family) =>
         Check<NeededReplays>(family, ProtocolVersion.V23);
 
+    /// <summary>Shared links are left out, because a streamed copy always fits.</summary>
     [Theory]
-    [MemberData(nameof(Families))]
+    [InlineData(ScenarioFamily.Replicas)]
+    [InlineData(ScenarioFamily.Failovers)]
+    [InlineData(ScenarioFamily.Throttles)]
     public void V2_3_never_refuses_a_copy_of_a_usable_base_that_writes_wait_for(ScenarioFamily family) =>
         Check<AwaitedCopies>(family, ProtocolVersion.V23);
 

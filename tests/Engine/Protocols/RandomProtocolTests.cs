@@ -39,6 +39,10 @@ public class RandomProtocolTests(ITestOutputHelper output)
     [Heavy]
     public void Invariants_hold_for_random_protocols_when_rates_change() => Check(ScenarioFamily.Throttles.Drawing(_seed));
 
+    [Fact]
+    [Heavy]
+    public void Invariants_hold_for_random_protocols_on_shared_links() => Check(ScenarioFamily.SharedLinks.Drawing(_seed));
+
     /// <summary>These scenarios have many events at the same time, slow replicas and all the optional settings.</summary>
     [Fact]
     public void Invariants_hold_for_random_protocols_in_grid_scenarios()

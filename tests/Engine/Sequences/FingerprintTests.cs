@@ -13,7 +13,7 @@ public sealed class FingerprintTests
         "FirstStreamEndedS", "FirstIsOver", "FirstCaughtUp", "FirstRebuilt", "FirstHasRebuildCause", "FirstRebuildCause", "HoldSinceS",
         "WatchedCommitted", "HighestCatchupPerS", "HighestRebuildBytesPerS", "StaleSinceS", "StaleRetries", "StreamEndedS",
         "ReachableAgainS", "GapWhenReachable", "AdmittedWhenReachable", "CatchupWhenReachable", "PayloadMarkWhenReachable",
-        "NeedlessIfRebuilt",
+        "NeedlessIfRebuilt", "SharedCopies",
 
         // The same whenever a trial pauses, or set again when it goes on.
         "DirtyNodes", "VolumeDirty", "CommitDirty", "HasJustRefused", "NextFault", "NextFaultS", "PauseS", "IsPaused", "AwaitsFault",

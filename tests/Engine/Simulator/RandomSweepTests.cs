@@ -134,6 +134,7 @@ public class RandomSweepTests(ITestOutputHelper output)
     [InlineData(ScenarioFamily.Replicas)]
     [InlineData(ScenarioFamily.Failovers)]
     [InlineData(ScenarioFamily.Throttles)]
+    [InlineData(ScenarioFamily.SharedLinks)]
     public void A_trial_allocates_nothing(ScenarioFamily family)
     {
         output.WriteLine($"seed {_seed + 4}");

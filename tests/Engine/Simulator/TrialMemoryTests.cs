@@ -29,6 +29,7 @@ public class TrialMemoryTests
     [Theory]
     [InlineData(ScenarioFamily.Replicas)]
     [InlineData(ScenarioFamily.Failovers)]
+    [InlineData(ScenarioFamily.SharedLinks)]
     public void A_trial_ignores_old_buffer_contents_and_writes_nothing_outside_its_state(ScenarioFamily family)
     {
         var (next, random) = (family.Drawing(TestSample.Seed + 7), new Random(7));

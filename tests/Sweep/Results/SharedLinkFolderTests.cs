@@ -16,7 +16,7 @@ public sealed class SharedLinkFolderTests
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         Assert.EndsWith("missing     nothing\n", Succeed("status", folder.Path), StringComparison.Ordinal);
-        MessageAssert.Names(Succeed("verify", folder.Path), "1 part simulated again");
+        MessageAssert.Names(Succeed("verify", folder.Path), "corrects some of its trials", "1 part simulated again");
         string summary = Succeed("analyze", folder.Path, "--rows", "--table", "summary", "--format", "csv");
         Assert.Contains($"\n{counts}", summary, StringComparison.Ordinal);
     }
@@ -46,6 +46,18 @@ public sealed class SharedLinkFolderTests
         string replay = Succeed("replay", folder.Path, "--scenario", "9", "--protocol", version);
         MessageAssert.Names(replay, "copy_done");
         Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("12")]
+    [InlineData("47")]
+    [InlineData("55")]
+    public void A_corrected_row_replays_as_intact(string scenario)
+    {
+        using var folder = new TemporaryFolder();
+        StoredFolder.Copy(_byVariant, folder.Path);
+        string replay = Succeed("replay", folder.Path, "--scenario", scenario, "--protocol", "always_shared");
+        MessageAssert.Names(replay, "The stored row is intact");
     }
 
     private static string Succeed(params string[] arguments) => TestCli.Expect(ExitCode.Done, arguments).Output;

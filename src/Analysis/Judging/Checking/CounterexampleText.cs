@@ -134,6 +134,7 @@ internal static class CounterexampleText
         bool IsOutOfSync(int node) => end.ReplicaOf(node).State is not (ReplicaState.InSync or ReplicaState.Primary);
 
         var stuck = Enumerable.Range(0, end.ReplicaCount + 1).First(IsOutOfSync);
+        var copies = Enumerable.Range(0, end.ReplicaCount + 1).Count(node => end.ReplicaOf(node).State == ReplicaState.Rebuilding);
         var writeBytesPerS = example.Space.Parameters.SharedBytesPerS;
         var linkBytesPerS = example.Space.Parameters.RebuildRateBytesPerS;
         return end.ReplicaOf(stuck) switch
@@ -143,6 +144,9 @@ internal static class CounterexampleText
             { State: ReplicaState.Rebuilding } when writeBytesPerS >= linkBytesPerS =>
                 $"Node {stuck} can never be rebuilt, because writes of {NumberText.Bytes(writeBytesPerS)}/s "
                 + $"take the whole rebuild_rate of {NumberText.Bytes(linkBytesPerS)}/s.",
+            { State: ReplicaState.Rebuilding } when copies * writeBytesPerS >= linkBytesPerS =>
+                $"Node {stuck} can never be rebuilt, because writes of {NumberText.Bytes(writeBytesPerS)}/s to each of {copies} "
+                + $"copies take the whole rebuild_rate of {NumberText.Bytes(linkBytesPerS)}/s.",
             { State: ReplicaState.Rebuilding } => $"The copy to node {stuck} takes over ten years.",
             { RefusedAtS: >= 0 } => $"Node {stuck} needs a rebuild, which is refused.",
             _ => $"Node {stuck} stays out of sync.",

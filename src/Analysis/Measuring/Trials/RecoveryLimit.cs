@@ -141,14 +141,18 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
         internal double EarliestBarrierS(double fromS, double position)
         {
             var isStreamed = _p.StreamsBesideCopy;
-            var bestS = isStreamed
-                ? fromS + (_p.CopyBytesAfter(Math.Max(0, HeadAt(fromS) - position)) / _p.CopyBytesPerS)
-                : double.PositiveInfinity;
+            var bestS = isStreamed ? StreamedCopyEndsS(fromS, position) : double.PositiveInfinity;
             for (var first = PhaseAt(fromS); first < _phases.Length && _phases[first].FromS < bestS; first++)
             {
                 var starts = new StartRange(Math.Max(fromS, _phases[first].FromS), _phases[first].ToS);
                 var head = _phases[first].HeadAt(Linear.Start);
                 bestS = Math.Min(bestS, AfterReplayS(first, starts, Linear.Start, head - position));
+                if (_p.RebuildTail == RebuildTail.Shared)
+                {
+                    // A copy that waits for the end of a burst need not send that burst.
+                    bestS = Math.Min(bestS, StreamedCopyEndsS(Math.Max(fromS, _phases[first].FromS), position));
+                }
+
                 if (isStreamed)
                 {
                     continue;
@@ -165,6 +169,31 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
             }
 
             return bestS;
+        }
+
+        /// <summary>On a shared link, the writes of each phase slow the copy down, or set it back (docs/model.md §26).</summary>
+        private double StreamedCopyEndsS(double startS, double position)
+        {
+            var leftBytes = _p.CopyBytesAfter(Math.Max(0, HeadAt(startS) - position));
+            if (_p.RebuildTail != RebuildTail.Shared || leftBytes == 0)
+            {
+                return startS + (leftBytes / _p.RebuildRateBytesPerS);
+            }
+
+            foreach (ref readonly var phase in _phases[PhaseAt(startS)..])
+            {
+                var fromS = Math.Max(startS, phase.FromS);
+                var bytesPerS = _p.LeftOf(_p.RebuildRateBytesPerS, phase.RatePerS);
+                var phaseBytes = bytesPerS * (phase.ToS - fromS);
+                if (bytesPerS > 0 && phaseBytes >= leftBytes)
+                {
+                    return fromS + (leftBytes / bytesPerS);
+                }
+
+                leftBytes -= phaseBytes;
+            }
+
+            return double.PositiveInfinity;
         }
 
         private int PhaseAt(double timeS)

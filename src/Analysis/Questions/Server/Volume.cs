@@ -85,7 +85,7 @@ internal sealed class Volume
             faults[count++] = new(nowS, FaultKind.CatchupRate, Value: replayPerS);
         }
 
-        if (copyBytesPerS != parameters.RebuildRateBytesPerS)
+        if (copyBytesPerS != parameters.WholeRebuildBytesPerS)
         {
             faults[count++] = new(nowS, FaultKind.RebuildRate, Value: copyBytesPerS);
         }

@@ -20,7 +20,7 @@ public readonly record struct RebuildView(double TailEntries, double Reservation
     /// <summary>Whether the copy takes longer than <c>rebuild_reservation_ttl</c>, so that a reservation would expire first.</summary>
     public bool OutlastsReservation { get; init; }
 
-    /// <summary>How long the copy would take, in seconds.</summary>
+    /// <summary>How long the copy would take, in seconds. On a shared link, this assumes the usual writes.</summary>
     public double CopyS { get; init; }
 
     /// <summary>Whether live writes are streamed to the replica during the copy, so that no WAL is kept or replayed.</summary>

@@ -45,6 +45,7 @@ public readonly ref struct ReplayView
     public bool CanFollowWrites { get; init; }
 
     /// <summary>Whether a copy could start now: the control plane is up, the base is usable, and no other copy has the turn.</summary>
+    /// <remarks>On a shared link, the live writes must also leave room for one more copy.</remarks>
     public bool CanCopyNow { get; init; }
 
     /// <summary>Whether the data's safety may depend on this replica: commits have stopped, or no other replica is in sync.</summary>

@@ -36,6 +36,13 @@ internal readonly struct RecommendedRules : IRules
     public static double WorthKeepingEntries(in AbsenceView view)
     {
         ref readonly var limits = ref view.Limits;
+        if (limits.SharesLink)
+        {
+            // Writes slow this copy down too, so the break-even can be larger with them than without.
+            var untilCopiedS = limits.PlanDelayS + limits.CopyS(limits.VolumeBytes, view.UsualRatePerS);
+            return limits.BreakEvenFactor * (view.ReplayRatePerS * untilCopiedS);
+        }
+
         return limits.BreakEvenFactor * ProtocolV21.BreakEvenEntries(view.ReplayRatePerS, 0, limits.VolumeBytes, in limits);
     }
 
@@ -128,7 +135,7 @@ internal readonly struct RecommendedRules : IRules
     public static double PatienceLeftS(in ReplayView view)
     {
         ref readonly var limits = ref view.Limits;
-        return (_patience * (view.CopyBytes / limits.RebuildRateBytesPerS)) - view.ElapsedS;
+        return (_patience * limits.CopyS(view.CopyBytes, view.UsualRatePerS)) - view.ElapsedS;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

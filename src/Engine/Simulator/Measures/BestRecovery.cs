@@ -18,7 +18,7 @@ internal struct BestRecovery
     private double _followedS;
     private double _catchup;
     private double _rebuild;
-    private double _copyS;
+    private double _copiedS;
     private double _behind;
     private double _ratePerS;
     private bool _open;
@@ -29,6 +29,9 @@ internal struct BestRecovery
 
     /// <summary>Whether the two are still chasing the head.</summary>
     public readonly bool Open => _open;
+
+    /// <summary>The time up to which they have been advanced.</summary>
+    public readonly double FollowedS => _followedS;
 
     public void Reset()
     {
@@ -48,7 +51,7 @@ internal struct BestRecovery
         _canCatchUp = canCatchUp;
         _catchup = positionEntries;
         _ratePerS = catchupPerS;
-        _copyS = copyS;
+        _copiedS = startS + copyS;
         _behind = behindEntries;
         _rebuild = headEntries - behindEntries;
         DurationS = double.NaN;
@@ -62,7 +65,7 @@ internal struct BestRecovery
         var bestS = _canCatchUp ? MeetsAtS(_catchup, in head, barrierEntries, fromS) : double.PositiveInfinity;
 
         // A rebuild ends with its copy if the copy is within one barrier of the head. Otherwise it must replay the rest.
-        var copiedS = Branchless.Max(fromS, _startS + _copyS);
+        var copiedS = Branchless.Max(fromS, _copiedS);
         var replayedS = MeetsAtS(_rebuild, in head, barrierEntries, copiedS);
         bestS = Branchless.Min(bestS, Branchless.IfLess(barrierEntries, _behind, replayedS, copiedS));
         if (bestS <= untilS)
@@ -80,6 +83,9 @@ internal struct BestRecovery
 
     /// <summary>A new primary's head starts here, and a rebuild could start from its base too.</summary>
     public void MeetNewHead(double headEntries) => _rebuild = Branchless.Max(_rebuild, headEntries - _behind);
+
+    /// <summary>On a shared link, the end of the copy moves whenever the head's rate changes.</summary>
+    public void EndCopyAt(double copiedS) => _copiedS = copiedS;
 
     public void AllowCatchUp(bool isPossible) => _canCatchUp |= isPossible;
 

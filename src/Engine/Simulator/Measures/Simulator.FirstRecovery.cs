@@ -101,11 +101,16 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var backlog = Branchless.Max(0, Math.Floor(head) - replica.Position.Value);
         _s.Outcome.BacklogEntries = backlog;
 
-        var copyS = FastestCopyS(in replica, head);
+        var copyS = FastestCopyS(in replica, head, replica.AdmittedWhenReachable);
         _s.NeedlessIfRebuilt = IsCatchupFaster(in replica, backlog, copyS, replica.AdmittedWhenReachable);
 
         var behind = StreamsBesideCopy ? double.NegativeInfinity : _s.SnapshotLagEntries + (_s.HighestCatchupPerS * copyS);
         _s.Best.Begin(atS, head, replica.Position.Value, CouldCatchUp(in replica, backlog), _s.HighestCatchupPerS, copyS, behind);
+        if (SharesLink)
+        {
+            _s.SharedCopies.BeginBest(atS, BytesToCopy(in replica, head));
+        }
+
         if (atS <= _s.HeadMotion.SinceS)
         {
             FollowBestFrom(atS, replica.AdmittedWhenReachable);
@@ -113,9 +118,16 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private double FastestCopyS(in Replica replica, double head) =>
-        _s.Parameters.CopyBytesAfter(Branchless.Max(0, head - replica.MissesFromLsn))
-        / (TScope.AllRules ? _s.HighestRebuildBytesPerS : _s.Parameters.RebuildRateBytesPerS);
+    private readonly double BytesToCopy(in Replica replica, double head) =>
+        _s.Parameters.CopyBytesAfter(Branchless.Max(0, head - replica.MissesFromLsn));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly double FastestCopyS(in Replica replica, double head, double admittedPerS)
+    {
+        var copyBytes = BytesToCopy(in replica, head);
+        var bytesPerS = TScope.AllRules ? _s.HighestRebuildBytesPerS : _s.Parameters.RebuildRateBytesPerS;
+        return SharesLink ? _s.Parameters.SharedCopyS(copyBytes, bytesPerS, admittedPerS) : copyBytes / bytesPerS;
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool IsCatchupFaster(in Replica replica, double backlog, double copyS, double admittedPerS)
@@ -139,7 +151,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (WatchesInFlight && !WaitsForReplicas)
         {
             ref var first = ref _s.Replicas[_s.FirstReplica];
-            var copyS = FastestCopyS(in first, _s.HeadEntries);
+            var copyS = FastestCopyS(in first, _s.HeadEntries, _s.OfferedPerS);
             _s.NeedlessIfRebuilt = IsCatchupFaster(in first, _s.Outcome.BacklogEntries, copyS, _s.OfferedPerS);
         }
     }
@@ -179,10 +191,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void FollowBestFrom(double atS, double admittedPerS)
     {
         var motion = _s.Head.MotionAt(atS, out var motionEndsS);
-        _s.Best.Follow(atS, in motion, BarrierEntries(admittedPerS));
+        FollowBest(atS, in motion, BarrierEntries(admittedPerS));
         while (motionEndsS < double.PositiveInfinity && _s.Best.Open)
         {
-            _s.Best.Follow(motionEndsS, in motion, BarrierEntries(motion.RatePerS));
+            FollowBest(motionEndsS, in motion, BarrierEntries(motion.RatePerS));
             motion = _s.Head.MotionAt(motionEndsS, out motionEndsS);
         }
     }
@@ -193,8 +205,19 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         if (_s.Best.Open)
         {
-            _s.Best.Follow(untilS, in _s.HeadMotion, BarrierEntries(HeadRatePerS));
+            FollowBest(untilS, in _s.HeadMotion, BarrierEntries(HeadRatePerS));
         }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void FollowBest(double untilS, in Motion head, double barrierEntries)
+    {
+        if (SharesLink)
+        {
+            RetimeBestCopy(head.RatePerS);
+        }
+
+        _s.Best.Follow(untilS, in head, barrierEntries);
     }
 
     private static double HighestRate(FaultKind kind, double atStart, ReadOnlySpan<Fault> timeline)

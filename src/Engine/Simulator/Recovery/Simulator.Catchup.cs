@@ -131,6 +131,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 ShareReplay();
             }
         }
+        else if (SharesLink && stage == SessionStage.Copy)
+        {
+            LeaveLink(node, in replica);
+        }
         else if (stage == SessionStage.Copy)
         {
             _s.Outcome.TransferredBytes += replica.Copied.At(_s.NowS);

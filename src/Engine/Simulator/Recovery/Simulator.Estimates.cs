@@ -57,6 +57,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             _s.Believed.CatchupRatePerS = BelievedPerS(_s.Parameters.CatchupRatePerS);
             _s.Believed.RebuildRateBytesPerS = _s.Parameters.RebuildRateBytesPerS * _s.CopyEstimate;
+            if (SharesLink)
+            {
+                (_s.Believed.LinkBytesPerS, _s.Believed.CopyEstimate) = (_s.Parameters.LinkBytesPerS, _s.CopyEstimate);
+            }
         }
     }
 

@@ -12,10 +12,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         get => Rules.CopiesLive || (TScope.AllRules && _s.Parameters.RebuildTail == RebuildTail.Streamed);
     }
 
-    private readonly bool CanCopyNow
+    private bool CanCopyNow
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !_s.ControlPlaneDown & !_s.BaseNewer & (!Rules.RecoversInTurn | (_s.Copying == 0));
+        get => !_s.ControlPlaneDown & !_s.BaseNewer & (!Rules.RecoversInTurn | (_s.Copying == 0))
+            & (!SharesLink || AnotherCopyWouldAdvance());
     }
 
     private void RequireRebuild(int node, ref Replica replica, Cause cause)
@@ -162,24 +163,16 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 Reserves && Rules.LimitsRebuildReservations ? _s.NowS + _s.Parameters.RebuildReservationTtlS : double.PositiveInfinity;
         }
 
+        if (SharesLink)
+        {
+            _s.SharedCopies.Begin(node);
+        }
+
         replica.Copied = Motion.Still(0, _s.NowS);
         replica.Stage = SessionStage.Copy;
         _s.Copying++;
         Touch(Rules.RecoversInTurn ? AllReplicas : 0);
         ShareCopy();
-    }
-
-    /// <summary>From here on, and to all hooks, a shared link is a streamed tail with a lower rebuild rate.</summary>
-    private void BeginCopyRate(ReadOnlySpan<Fault> timeline)
-    {
-        ref var p = ref _s.Parameters;
-        _s.SharedBytesPerS = p.SharedBytesPerS;
-        _s.HighestRebuildBytesPerS =
-            ScenarioParameters.LeftForCopies(HighestRate(FaultKind.RebuildRate, p.RebuildRateBytesPerS, timeline), _s.SharedBytesPerS);
-        if (p.RebuildTail == RebuildTail.Shared)
-        {
-            (p.RebuildRateBytesPerS, p.RebuildTail) = (p.CopyBytesPerS, RebuildTail.Streamed);
-        }
     }
 
     /// <summary>A faster copy needs less WAL, so one that was refused may be granted now.</summary>
@@ -193,6 +186,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         _s.Parameters.RebuildRateBytesPerS = bytesPerS;
+        _s.Parameters.LinkBytesPerS = linkBytesPerS;
         UpdateBeliefs();
         ShareCopy();
     }
@@ -201,6 +195,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ShareCopy()
     {
+        if (SharesLink)
+        {
+            ShareLink();
+            return;
+        }
+
         var rate = ShareOf(_s.Parameters.RebuildRateBytesPerS, _s.Copying);
         for (var node = FirstNode; node <= LastNode; node++)
         {

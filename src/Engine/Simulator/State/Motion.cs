@@ -12,7 +12,7 @@ public struct Motion
     /// <summary>When its rate last changed, in seconds.</summary>
     public double SinceS;
 
-    /// <summary>Its rate since then, per second; never negative.</summary>
+    /// <summary>Its rate since then, per second. Only that of a copy on a shared link can be negative.</summary>
     public double RatePerS;
 
     /// <summary>A quantity that stands still.</summary>
@@ -36,7 +36,7 @@ public struct Motion
         }
     }
 
-    /// <summary>When it reaches a target that is ahead of it, or +∞ if it stands still.</summary>
+    /// <summary>When it reaches a target that is ahead of it, or +∞ if it does not advance.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly double ReachesAtS(double target) => RatePerS > 0 ? SinceS + ((target - Value) / RatePerS) : double.PositiveInfinity;
 }

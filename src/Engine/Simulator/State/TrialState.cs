@@ -145,6 +145,7 @@ public partial struct TrialState
     // Not needed in narrow scopes.
     internal double HighestRebuildBytesPerS;
     internal double SharedBytesPerS;
+    internal SharedCopies SharedCopies;
     internal InFlight InFlight;
     internal Due OtherVolumeDue; // While InFlight is watched: the next event of the volume that is not its own.
     internal double HeartbeatLsn; // NaN unless the promotion rule reads it.

@@ -159,6 +159,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         FollowBest(_s.NowS);
         _s.Wal.ChangeHeadRate<TScope>(ref _s, rate);
+        if (SharesLink)
+        {
+            RetimeCopies();
+        }
+
         _s.VolumeDirty = true;
         Touch(AllReplicas);
         for (var node = FirstNode; node <= LastNode; node++)

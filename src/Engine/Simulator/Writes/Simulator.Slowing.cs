@@ -106,6 +106,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             var bytesLeft = replica.CopyBytes - replica.Copied.At(_s.NowS);
             var entriesLeft = Branchless.Max(0, replica.BudgetEndsLsn - _s.HeadEntries);
             replica.WriteLimitPerS = bytesLeft > 0 ? entriesLeft * replica.Copied.RatePerS / bytesLeft : double.PositiveInfinity;
+            if (SharesLink && bytesLeft > 0)
+            {
+                replica.WriteLimitPerS = BudgetOnLinkPerS(entriesLeft, bytesLeft);
+            }
         }
     }
 

@@ -26,6 +26,17 @@ public sealed class SweepSearchTests : IDisposable
         Assert.Matches(@"never be rebuilt, because writes of 117.MiB/s .* of 95\.4.MiB/s\.$", (string?)result["shortest"]!["text"]);
     }
 
+    [Fact]
+    [Heavy]
+    public void Two_copies_that_stall_each_other_are_named_as_the_cause()
+    {
+        var command = new[] { "check", SharedLink("\"60MB/s\""), "--durability", "best_effort", "--faults", "2", "--kinds", "link" };
+
+        var (output, _) = TestCli.Expect(ExitCode.Done, [.. command, "--random", "0", "--json"]);
+
+        Assert.Contains("to each of 2 copies take the whole rebuild_rate", output, StringComparison.Ordinal);
+    }
+
     /// <summary>Only in about one scenario of 100 do the faster writes, 24 MB/s, meet the slower link.</summary>
     [Fact]
     [Heavy]

@@ -97,7 +97,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
         {
             var drawn = scenarios.Next();
             var p = drawn.Parameters;
-            p.RebuildTail = (RebuildTail)random.Next(3);
+            p.RebuildTail = (RebuildTail)random.Next(4);
             p.ChangedFraction = random.Next(3) == 0 ? Math.Pow(10, -3 * random.NextDouble()) : double.PositiveInfinity;
             p.WalSlowBytes = random.Next(3) == 0 ? p.WalCapacityBytes * Math.Pow(10, -3 * random.NextDouble()) : double.PositiveInfinity;
             p.WalSlowRatePerS = p.WriteRatePerS * (0.1 + (2 * random.NextDouble()));

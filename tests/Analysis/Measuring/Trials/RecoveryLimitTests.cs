@@ -66,6 +66,18 @@ public sealed class RecoveryLimitTests
     public void A_streamed_copy_needs_neither_WAL_nor_replay() =>
         AssertLimit(200 + 2, _cluster with { RebuildTail = RebuildTail.Streamed, WalCapacityBytes = 5000, CatchupRatePerS = 500 });
 
+    /// <summary>The usual writes leave 500 of the link, so a copy takes 200 s. Other writes last for 20 s.</summary>
+    [Theory]
+    [InlineData(120, 1000, 200)]
+    [InlineData(120, 0, 200 - 40)]
+    [InlineData(250, 3000, 200 + 80)]
+    [InlineData(120, 3000, 30 + 200)]
+    public void A_copy_on_a_shared_link_follows_the_writes_or_starts_after_a_burst(double fromS, double ratePerS, double copiedS) =>
+        AssertLimit(
+            copiedS + 2,
+            _cluster with { RebuildTail = RebuildTail.Shared, CatchupRatePerS = 500, VolumeBytes = 100_000, RebuildRateBytesPerS = 1500 },
+            new(fromS, FaultKind.WriteRate, Value: ratePerS), new(fromS + 20, FaultKind.WriteRate, Value: 1000));
+
     [Fact]
     public void Only_changed_blocks_are_copied() =>
         AssertLimit(10.1 + 13.1 + 2, _cluster with { ChangedFraction = 0.1, VolumeBytes = 1e9, RebuildRateBytesPerS = 1000 });

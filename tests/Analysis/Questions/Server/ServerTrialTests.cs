@@ -195,6 +195,20 @@ public sealed class ServerTrialTests
         Assert.Equal(500_500, outcome.WholeS, 3.0);
     }
 
+    /// <summary>Each volume writes 4.096 MB/s. Two copies in turn take 100 s each, and together they cannot advance.</summary>
+    [Fact]
+    public void Copies_on_a_shared_link_stall_unless_it_carries_the_writes_of_each()
+    {
+        const double LinkBytesPerS = 7.096e6;
+        var copies = Copies(3e8, 3e8);
+        var scenario = copies with { Volumes = Array.ConvertAll(copies.Volumes, own => own with { RebuildTail = RebuildTail.Shared }) };
+        var (trial, state) = (new ServerTrial(2), new TrialState());
+
+        Assert.Equal(double.PositiveInfinity, trial.Run(ProtocolVersion.V2, scenario, LinkBytesPerS, new(VolumeOrder.Arrival, 2)).WholeS);
+        Assert.InRange(trial.Run(ProtocolVersion.V2, scenario, LinkBytesPerS, new(VolumeOrder.Arrival, 1)).WholeS, 200, 210);
+        Assert.Equal(scenario.On(LinkBytesPerS).Alone(ProtocolVersion.V2, 0, turnS: 60, ref state), trial.Volumes[0].Outcome);
+    }
+
     internal static SweepConfig Config(int volumes, string body)
     {
         using var folder = new TemporaryFolder();

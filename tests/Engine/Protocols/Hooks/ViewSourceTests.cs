@@ -10,8 +10,8 @@ public partial class ViewSourceTests
     [
         nameof(ScenarioParameters.MaxSessions), nameof(ScenarioParameters.MaxRounds), nameof(ScenarioParameters.NoProgressRounds),
         nameof(ScenarioParameters.MaxCatchupEntries), nameof(ScenarioParameters.MaxCatchupTimeS),
-        nameof(ScenarioParameters.PlanDelayS), nameof(ScenarioParameters.RebuildTail), nameof(ScenarioParameters.RebuildRateBytesPerS),
-        nameof(ScenarioParameters.RebuildTarget),
+        nameof(ScenarioParameters.PlanDelayS), nameof(ScenarioParameters.RebuildTail), nameof(ScenarioParameters.CopyS),
+        nameof(ScenarioParameters.RebuildTarget), nameof(ScenarioParameters.SharesLink),
         nameof(ScenarioParameters.SnapshotLagBytes), nameof(ScenarioParameters.EntryBytes), nameof(ScenarioParameters.VolumeBytes),
         nameof(ScenarioParameters.WalSlowBytes), nameof(ScenarioParameters.MinWriteShare), nameof(ScenarioParameters.BreakEvenFactor),
     ];

@@ -24,7 +24,7 @@ internal static class ViewSources
         (typeof(ReplayView), nameof(ReplayView.UsualRatePerS), "the primary's long-term average of that rate"),
         (typeof(ReplayView), nameof(ReplayView.CanFollowWrites), "the rate at which the replica reports that it applies entries"),
         (typeof(ReplayView), nameof(ReplayView.CanCopyNow),
-            "whether the control plane answers, the check of the base, and the primary's own sessions"),
+            "whether the control plane answers, the check of the base, the primary's own sessions, and the load on a shared link"),
         (typeof(ReplayView), nameof(ReplayView.IsNeeded), "the primary's own commit, and its streams to the other replicas"),
         (typeof(ReplayView), nameof(ReplayView.CommitsHaveStopped), "the primary's own commit"),
         (typeof(ReplayView), nameof(ReplayView.IsReplayRateMeasured), "whether the primary has watched a replay for a second"),
