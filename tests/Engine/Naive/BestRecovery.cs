@@ -7,7 +7,7 @@ internal static class BestRecovery
         GridParameters p, Grid grid, long end, HeadHistory course, Recovery first, double catchupRate, double copyRate)
     {
         var start = first.ReachableAgain!.Value;
-        var copyTicks = first.BytesToCopy / copyRate;
+        var copyTicks = p.SharesLink ? CopyTicksOnSharedLink(p, end, course, first, copyRate) : first.BytesToCopy / copyRate;
         var mayCatchUp = first.DiskValid && (first.Backlog <= p.Keep || first.Position >= Math.Floor(first.Tail));
         var head = course.HeadAt(start);
         var position = first.Position;
@@ -65,6 +65,25 @@ internal static class BestRecovery
         }
 
         return double.NaN;
+    }
+
+    /// <summary>The ideal copy could start later, so its progress never falls below 0 (§26).</summary>
+    private static double CopyTicksOnSharedLink(GridParameters p, long end, HeadHistory course, Recovery first, double linkRate)
+    {
+        var start = first.ReachableAgain!.Value;
+        var left = first.BytesToCopy;
+        for (var tick = start; tick < p.Horizon && left > 0; tick++)
+        {
+            var gain = linkRate - p.LinkBytesOf(course.AdmittedAt(Math.Min(tick, end)));
+            if (gain >= left)
+            {
+                return tick - start + (left / gain);
+            }
+
+            left = Math.Min(first.BytesToCopy, left - gain);
+        }
+
+        return left > 0 ? double.PositiveInfinity : 0;
     }
 
     /// <summary>A rate that lasts for no time counts only once the replica is reachable again and has left InSync.</summary>

@@ -51,7 +51,8 @@ internal sealed class GridParameters
         BarrierEntries = p.BarrierEntries;
         InflightEntries = p.InflightEntries;
         RebuildTailRolls = !CopiesLive && p.RebuildTail == RebuildTail.Rolling;
-        StreamsBesideCopies = CopiesLive || p.RebuildTail == RebuildTail.Streamed;
+        SharesLink = p.RebuildTail == RebuildTail.Shared;
+        StreamsBesideCopies = CopiesLive || SharesLink || p.RebuildTail == RebuildTail.Streamed;
         KeepsOldData = CopiesLive || p.RebuildTarget == RebuildTarget.Beside;
         IsUncorrected = p.IsUncorrected;
         MaxCatchupEntries = p.MaxCatchupEntries;
@@ -300,6 +301,11 @@ internal sealed class GridParameters
 
     /// <summary>Whether live WAL flows to a replica while it is copied, so that none is kept for it.</summary>
     public bool StreamsBesideCopies { get; }
+
+    public bool SharesLink { get; }
+
+    /// <summary>The bytes per tick that live writes at this rate take from each copy.</summary>
+    public double LinkBytesOf(double writeRate) => SharesLink ? writeRate * EntryBytes : 0;
 
     /// <summary>"The window": how far back from the head history may be kept.</summary>
     public double Keep { get; }

@@ -6,20 +6,29 @@ internal sealed partial class NaiveTrial
     /// <summary>The part of the copy time for which faster writes are taken for a burst.</summary>
     private const double _patientPart = 1.0 / 4;
 
-    private double BelievedCopyTicks(double bytes) => _grid.Divide(bytes, BelievedRebuildRate, "the time of a copy");
-
-    private double ScaledBreakEven(double replayRate, double writeRate, double copiedBytes)
+    /// <summary>The right side of V2.1's third check.</summary>
+    private double BreakEvenAt(double replayRate, double writeRate, double copiedBytes)
     {
-        var ticks = _p.PlanDelay + BelievedCopyTicks(copiedBytes);
-        return _p.BreakEvenFactor * (_p.StreamsBesideCopies ? (replayRate - writeRate) * ticks : _p.SnapshotLag + (replayRate * ticks));
+        var ticks = _p.PlanDelay + BelievedCopyTicks(copiedBytes, writeRate);
+        if (ticks == _noLimit)
+        {
+            return _noLimit;
+        }
+
+        return _p.StreamsBesideCopies ? (replayRate - writeRate) * ticks : _p.SnapshotLag + (replayRate * ticks);
     }
 
-    private double BreakEvenOfReplay(Replica r, double writeRate) => ScaledBreakEven(BelievedReplayRate(r), writeRate, BytesToCopy(r));
+    private double SecondLimitAt(double replayRate) => _p.BreakEvenFactor * (_p.SharesLink
+        ? replayRate * (_p.PlanDelay + BelievedCopyTicks(_p.VolumeBytes, _p.WriteRate))
+        : BreakEvenAt(replayRate, 0, _p.VolumeBytes));
+
+    private double BreakEvenOfReplay(Replica r, double writeRate) =>
+        _p.BreakEvenFactor * BreakEvenAt(BelievedReplayRate(r), writeRate, BytesToCopy(r));
 
     private bool SecondLimitDecides(Replica r) => _controlPlaneUp && !_baseIsNewer && r.SecondLimit < r.Reserved;
 
     private double PatienceTicks(Replica r) =>
-        (_patientPart * BelievedCopyTicks(BytesToCopy(r))) - (r.Replaying ? _now - r.SessionStart : 0);
+        (_patientPart * BelievedCopyTicks(BytesToCopy(r), _p.WriteRate)) - (r.Replaying ? _now - r.SessionStart : 0);
 
     /// <summary>Check 2: why nothing can abort a replay, or null.</summary>
     private string? ObstacleToAborting =>

@@ -16,7 +16,8 @@ internal sealed partial class NaiveTrial
 
     private double Least => _p.MinWriteShare * _volume.Offered;
 
-    private bool CopyCanStart => _controlPlaneUp && !_baseIsNewer && !(_p.RecoversInTurn && _replicas.Any(r => r.Copying));
+    private bool CopyCanStart =>
+        _controlPlaneUp && !_baseIsNewer && !(_p.RecoversInTurn && _replicas.Any(r => r.Copying)) && AnotherCopyWouldAdvance;
 
     private double LowestWriteLimit => _replicas.Where(LimitCounts).Select(r => r.WriteLimit).DefaultIfEmpty(_noLimit).Min();
 

@@ -172,7 +172,7 @@ internal sealed partial class NaiveTrial
         r.BaseIsNewer = _baseIsNewer;
         LoseDisk(r);
         StartReplenishing(r);
-        r.CopiedBytes = 0;
+        r.CopiedBytes = r.MostCopiedBytes = 0;
         r.BytesToCopy = BytesToCopy(r);
         r.HeadAtCopyStart = _volume.Head;
         r.WriteLimit = _p.PacesCopiesByEstimate ? LimitOfCopy(r)!.Value : _noLimit;

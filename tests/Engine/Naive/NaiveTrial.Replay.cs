@@ -83,8 +83,9 @@ internal sealed partial class NaiveTrial
     {
         if (_p.StreamsBesideCopies)
         {
-            return (_volume.Head - r.Position) * BelievedRebuildRate
-                > (rate - JudgedRate) * ((_p.PlanDelay * BelievedRebuildRate) + BytesToCopy(r));
+            var copyRate = BelievedCopyRate(JudgedRate);
+            return copyRate > 0
+                && (_volume.Head - r.Position) * copyRate > (rate - JudgedRate) * ((_p.PlanDelay * copyRate) + BytesToCopy(r));
         }
 
         var beyond = _volume.Head - r.Position - _p.SnapshotLag - (rate * _p.PlanDelay);

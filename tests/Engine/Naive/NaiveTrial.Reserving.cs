@@ -29,7 +29,7 @@ internal sealed partial class NaiveTrial
             : r.Reserved == _p.Capacity ? "the device"
             : "wal_slow_bytes";
         var fullRate = (KnowsReplayRate ? 1 : _p.RateEstimate) * _catchupRate;
-        r.SecondLimit = _p.ReservesToBreakEven ? ScaledBreakEven(fullRate, 0, _p.VolumeBytes) : _noLimit;
+        r.SecondLimit = _p.ReservesToBreakEven ? SecondLimitAt(fullRate) : _noLimit;
         StartPin(r);
     }
 
@@ -45,7 +45,6 @@ internal sealed partial class NaiveTrial
             rate += usual - limit;
         }
 
-        var ticks = _p.PlanDelay + BelievedCopyTicks(_p.VolumeBytes);
-        return _p.StreamsBesideCopies ? (rate - usual) * ticks : _p.SnapshotLag + (rate * ticks);
+        return BreakEvenAt(rate, usual, _p.VolumeBytes);
     }
 }

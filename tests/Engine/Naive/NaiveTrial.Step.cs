@@ -43,8 +43,7 @@ internal sealed partial class NaiveTrial
             }
             else if (r.Copying)
             {
-                r.CopiedBytes += _copyBytesPerTick;
-                _measures.BytesCopied += _copyBytesPerTick;
+                AdvanceCopy(r);
             }
         }
 

@@ -47,11 +47,12 @@ internal static class Outcomes
     /// Whether, when it was reachable again, a catch-up was possible and faster than S/b + (L + w·S/b)/(c − w), or than S/b if nothing is
     /// left to replay; both sides times (c − w)·b.
     /// </summary>
-    private static bool CatchupWasFaster(GridParameters p, Recovery first, double copyRate)
+    private static bool CatchupWasFaster(GridParameters p, Recovery first, double rebuildRate)
     {
+        var copyRate = rebuildRate - p.LinkBytesOf(first.Admitted);
         var surplus = first.CatchupRate - first.Admitted;
         var replayedLater = p.StreamsBesideCopies ? 0 : (p.SnapshotLag * copyRate) + (first.Admitted * first.BytesToCopy);
         return first.DiskValid && first.Position >= first.PayloadsLostUpTo && first.Backlog <= p.Keep && surplus > 0
-            && first.Backlog * copyRate < (first.BytesToCopy * surplus) + replayedLater;
+            && (copyRate <= 0 || first.Backlog * copyRate < (first.BytesToCopy * surplus) + replayedLater);
     }
 }

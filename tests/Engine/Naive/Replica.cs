@@ -122,6 +122,9 @@ internal sealed class Replica(Node node)
 
     public double CopiedBytes { get; set; }
 
+    /// <summary>On a shared link, the progress of a copy can fall back from this.</summary>
+    public double MostCopiedBytes { get; set; }
+
     public double BytesToCopy { get; set; }
 
     public long HoldStart { get; set; }
