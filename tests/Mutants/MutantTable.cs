@@ -7,7 +7,7 @@ internal static partial class MutantTable
     public static IReadOnlyList<Mutant> All =>
     [
         .. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23(),
-        .. OldData(), .. Corrections(),
+        .. OldData(), .. Corrections(), .. SharedLinks(),
         .. Rules().Select(mutant => mutant with
         {
             Tests = ["WalSweep.Tests.Engine.Naive.MixAgreementTests", "WalSweep.Tests.Engine.Rules.PromotionRuleTests"],
