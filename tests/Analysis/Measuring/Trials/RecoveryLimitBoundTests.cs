@@ -38,7 +38,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     public void No_trial_of_a_random_cluster_beats_the_limit() =>
         Check(RandomClusters(TestSample.Seed + 42, Scale * TestSample.Size(small: 5_000, full: 20_000)));
 
-    /// <summary>With steady writes and no delays, V2.1 misses the limit only where it chooses the slower way.</summary>
+    /// <summary>With steady writes, known rates and no delays, V2.1 misses the limit only where it chooses the slower way.</summary>
     [Fact]
     public void A_protocol_without_delays_reaches_the_limit()
     {
@@ -54,6 +54,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
                 ReconnectIntervalS = 1e-6,
                 RegistrationDelayS = 0,
                 PlanDelayS = 0,
+                RateEstimate = 1,
                 PromotionHoldS = 0,
                 LatencyS = 1e-6,
                 FsyncS = 0,
@@ -67,7 +68,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
         }
 
         output.WriteLine($"{reached} of {finite}");
-        Assert.True(finite > 500 && reached > 0.97 * finite, $"{reached} of {finite}");
+        Assert.True(finite > 500 && reached > 0.99 * finite, $"{reached} of {finite}");
     }
 
     private static int Scale => TestSample.IsLong ? 30 : 1;
