@@ -135,9 +135,18 @@ public sealed class ChartPointTests
     {
         const string Replay = "retention_bytes=64TiB max_rounds=none reservation_ttl=none reservation_bytes=none max_sessions=none";
         const string Copy = $"{Replay} recoverability=v1";
-        var rows = Run([Replay, Copy, "v1_5", "v2", "v2_recommended"]);
+        Dictionary<string, string> ownReplays = new()
+        {
+            ["v1_5"] = """of=v1_5 retention_time=none retention_bytes={"of":"wal_capacity_bytes","times":0.984375}""",
+            ["v2"] = Replay,
+            ["v2_recommended"] = "of=v2_recommended break_even_factor=1000",
+        };
+        static string CopyOf(string replay) => $"{replay} recoverability=v1";
+        var rows = Run([.. ownReplays.Values, .. ownReplays.Values.Select(CopyOf), "v1_5", "v2", "v2_recommended"]);
         static double TimeOf(Row row) => row["recovery_s"] == "NULL" ? double.PositiveInfinity : row.Number("recovery_s");
-        double Faster(int at) => rows[Replay][at]["path"] == "catchup" && TimeOf(rows[Replay][at]) < TimeOf(rows[Copy][at]) ? 1 : 0;
+        double Wins(string replay, int at) =>
+            rows[replay][at]["path"] == "catchup" && TimeOf(rows[replay][at]) < TimeOf(rows[CopyOf(replay)][at]) ? 1 : 0;
+        double Faster(int at) => Wins(Replay, at);
         double Ratio(int at) => 4096 * Optional(rows[Replay][at], "backlog_entries") / rows[Replay][at].Number("volume_bytes");
         var counted = Enumerable.Range(0, _count).Where(at => Ratio(at) > 0 && (Faster(at) > 0 || double.IsFinite(TimeOf(rows[Copy][at]))));
         var ranges = counted.ToLookup(at => ReplayOrCopy.Ratios.MinBy(middle => Math.Abs(Math.Log(Ratio(at) / middle))));
@@ -145,12 +154,13 @@ public sealed class ChartPointTests
         {
             var own = rows.GetValueOrDefault(point["line"]);
             bool IsRebuilt(int at) => own![at]["path"].EndsWith("rebuild", StringComparison.Ordinal) && double.IsFinite(TimeOf(own[at]));
-            Check(point, point["measure"] == "needless_rebuilds" ? counted.Where(IsRebuilt).Select(Faster)
+            Check(point, point["measure"] == "needless_rebuilds"
+                ? counted.Where(IsRebuilt).Select(at => Wins(ownReplays[point["line"]], at))
                 : ranges[point.Number("x")].Select(at => own is null ? Faster(at) : own[at]["path"] is "catchup" or "no_gap" ? 1 : 0));
         }
     }
 
-    /// <summary>The rows of each design: a version's name, or V2's changes as key=value.</summary>
+    /// <summary>The rows of each design: a version's name, or changes as key=value. These apply to V2, or to "of".</summary>
     private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs, int count = _count)
     {
         var names = designs.Distinct().Index().ToDictionary(one => one.Item, one => one.Item.Contains('=') ? $"d{one.Index}" : one.Item);
@@ -159,8 +169,9 @@ public sealed class ChartPointTests
             var variant = new JsonObject { ["name"] = name, ["of"] = "v2" };
             foreach (var change in design.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(one => one.Split('=')))
             {
-                var section = variant[Rule.Find(change[0]) is null ? "parameters" : "rules"] ??= new JsonObject();
-                section[change[0]] = change[0] == "break_even_factor" ? JsonNode.Parse(change[1]) : change[1];
+                var key = Rule.Find(change[0]) is null ? "parameters" : "rules";
+                var section = change[0] == "of" ? variant : variant[key] ??= new JsonObject();
+                section[change[0]] = change[0] == "break_even_factor" || change[1][0] == '{' ? JsonNode.Parse(change[1]) : change[1];
             }
 
             return variant;
