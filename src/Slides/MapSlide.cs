@@ -1,5 +1,6 @@
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Reports;
 
 namespace WalSweep.Slides;
@@ -34,6 +35,24 @@ internal static class MapSlide
 
     internal static Slide? ByRetention(SweepFindings findings) => Of(findings, findings.Regions?.ByRetention());
 
+    internal static Slide? OfChoices(RightChoice? map)
+    {
+        if (map is not { Rows.Count: > 0 })
+        {
+            return null;
+        }
+
+        // Two rows of maps need all the height that the texts can spare.
+        var text = new RightChoiceText(map);
+        return new(text.Title, $"{text.Cluster} {RightChoiceText.Method}", (canvas, box) => Draw(map, canvas, box))
+        {
+            TitleLines = 1,
+            Caption = text.Verdict,
+            CaptionLines = 1,
+            IsBlank = map.Kinds.Count == 1,
+        };
+    }
+
     private static Slide? Of(SweepFindings findings, RegionChart? chart) => chart is null
         ? null
         : new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box))
@@ -47,6 +66,23 @@ internal static class MapSlide
         const float Scale = 2;
         var room = WithMargins(box, Scale);
         var figure = chart.LayOut(RegionText.None, new("regions", room.Width / Scale, room.Height / Scale));
+        DiagramPlot.Draw(figure, canvas, room.Location, Scale);
+    }
+
+    private static void Draw(RightChoice map, SKCanvas canvas, SKRect box)
+    {
+        const float Scale = 1.75f;
+        var room = WithMargins(box, Scale);
+        var (widthPx, heightPx) = (room.Width / Scale, room.Height / Scale);
+        var figure = RightChoiceFigure.OnSlide(map, widthPx, heightPx);
+
+        // A long heading or legend takes room from the maps.
+        var excessPx = figure.HeightPx - Figure.MarginPx - heightPx;
+        if (excessPx > 0)
+        {
+            figure = RightChoiceFigure.OnSlide(map, widthPx, heightPx - excessPx);
+        }
+
         DiagramPlot.Draw(figure, canvas, room.Location, Scale);
     }
 

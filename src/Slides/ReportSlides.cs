@@ -13,7 +13,7 @@ internal static class ReportSlides
     private const int _mostInReview = 10;
 
     private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
-    private const string _knobs = "slide-knobs.png", _steps = "slide-steps.png";
+    private const string _knobs = "slide-knobs.png", _steps = "slide-steps.png", _rightChoice = "slide-right-choice.png";
 
     /// <summary>These are tables, which only the PDF has.</summary>
     private const string _answer = "answer", _changes = "changes", _rare = "rare";
@@ -23,6 +23,7 @@ internal static class ReportSlides
         new(_answer, StorySlides.Answer), new(_steps, StorySlides.Steps), new(_loss, StorySlides.Loss),
         new(_cluster, report => MapSlide.OfCluster(report.Findings())),
         new(_regions, report => MapSlide.OfSweep(report.Findings())),
+        new(_rightChoice, report => MapSlide.OfChoices(report.Findings().RightChoice)),
         new("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
         new(_knobs, report => SettingSlide.Of(report.Findings())),
         new("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
@@ -81,12 +82,16 @@ internal static class ReportSlides
 
         // A sweep about settings ends with them, if there is room.
         var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
+        List<Slide> ofValues = [.. Drawn(values)];
         Slide?[] story =
         [
-            First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), First(_steps), .. Drawn(examples), First(_loss),
-            .. Drawn(boundaries), First(_changes), .. Drawn(values), First(_rare), ofSettings,
+            First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), First(_rightChoice), First(_steps),
+            .. Drawn(examples), First(_loss), .. Drawn(boundaries), First(_changes), .. ofValues, First(_rare), ofSettings,
         ];
-        return [.. story.OfType<Slide>().Take(_mostInReview)];
+
+        // The values for fixed limits are the first to go. The page still has them.
+        List<Slide> review = [.. story.OfType<Slide>()];
+        return review.Count > _mostInReview ? [.. review.Except(ofValues).Take(_mostInReview)] : review;
     }
 
     /// <summary>A slide's name, and how to make it. That gives null if the sweep has no such slide.</summary>

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Charts;
 namespace WalSweep.Slides;
 
 /// <summary>A slide, which can be drawn as a PNG or as a page of a PDF.</summary>
-/// <param name="Title">It loses its final full stop. If it needs more than two lines, it gets smaller type, and up to four.</param>
+/// <param name="Title">It loses its final full stop. If it needs more than <see cref="TitleLines"/>, it gets smaller type.</param>
 /// <param name="Origin">The footer, which names the data. It gets one line and may be empty.</param>
 /// <param name="Body">Draws the rest into a box.</param>
 internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRect> Body)
@@ -23,6 +23,9 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
     /// <summary>Text below the picture. If it needs more than <see cref="CaptionLines"/>, it gets smaller type.</summary>
     internal string Caption { get; init; } = "";
+
+    /// <summary>In the smallest type, a title may still take up to four lines.</summary>
+    internal int TitleLines { get; init; } = 2;
 
     internal int CaptionLines { get; init; } = 2;
 
@@ -70,7 +73,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     {
         canvas.Clear(SKColors.White);
         var (top, font, title) = (MarginPx, SlideTheme.Title, Title.TrimEnd('.'));
-        while (font.SizePx > _smallestTitlePx && font.Wrap(title, WidthPx - (2 * MarginPx), 3).Count > 2)
+        while (font.SizePx > _smallestTitlePx && font.Wrap(title, WidthPx - (2 * MarginPx), TitleLines + 1).Count > TitleLines)
         {
             font = font with { SizePx = font.SizePx - 4 };
         }

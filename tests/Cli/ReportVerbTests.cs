@@ -17,11 +17,11 @@ public sealed class ReportVerbTests
         "recovery-ccdf.csv", "recovery-limit.csv", "recovery-narrow.svg", "recovery.svg",
         "regions-cells.csv", "regions-detail-narrow.svg", "regions-detail.svg", "regions-narrow.svg",
         "regions-ratio-narrow.svg", "regions-ratio.csv", "regions-ratio.svg", "regions.svg", "review.pdf",
-        "safety-test.csv", "safety-test.json",
+        "right-choice-narrow.svg", "right-choice.csv", "right-choice.svg", "safety-test.csv", "safety-test.json",
         "slide-boundary-break-even.png",
         "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
         "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
-        "slide-steps.png", "steps-narrow.svg", "steps.csv", "steps.json", "steps.svg",
+        "slide-right-choice.png", "slide-steps.png", "steps-narrow.svg", "steps.csv", "steps.json", "steps.svg",
         "summary.csv", "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
         "v2-chart-points.csv", "v2-choices.json", "v2-limits.csv", "verdict.json",
     ];

@@ -16,18 +16,21 @@ public sealed class ReviewTests
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Build V2 recommended…\nV2 catches up while…\n…failover cuts…\nV1.5 fails on a stale address, and V2 recommended ends…\n"
+            "Build V2 recommended…\nV2 catches up while…\nV2 rebuilds large volumes too soon…\n"
+                + "…failover cuts…\nV1.5 fails on a stale address, and V2 recommended ends…\n"
                 + "V1.5 promotes…\nRebuild only if a copy is faster…\n…writes outrun…\nFour choices…\n"
-                + "If V2 keeps fixed limits, set the retention to … and the round limit to …\nV2 was left without a primary…",
+                + "V2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         MessageAssert.Names(
             pages[0], Packed("bandwidth for live writes during a copy"), Packed("unless a copy of the volume is faster"));
-        MessageAssert.Names(pages[7], Packed(FourChoices.Condition));
-        MessageAssert.Names(pages[5], Packed(FourChoices.Formula), Packed("bandwidth for live writes during a copy"));
-        MessageAssert.Names(pages[8], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);
+        MessageAssert.Names(pages[8], Packed(FourChoices.Condition));
+        MessageAssert.Names(pages[6], Packed(FourChoices.Formula), Packed("bandwidth for live writes during a copy"));
+        var advice = BoundarySlide.Of(report.Findings(), BoundarySection.RowsInReview(report.Findings())[^1]);
+        MessageAssert.Fits("If V2 keeps fixed limits, set the retention to … and the round limit to …", advice.Title);
+        MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);
         var choice = report.Findings().BoundaryRows.Single(row => row.Name == ChoiceRow.Name);
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });

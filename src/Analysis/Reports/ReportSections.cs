@@ -26,7 +26,7 @@ internal static class ReportSections
     [
         ClusterSection.Build, RegionSection.Build, BoundarySection.Build, RecoverySection.Build, SafetySection.Build,
         SafetyTestSection.Build, RareSection.Build, SettingSection.Build, AblationSection.Build,
-        PairSection.Build, PlaneSection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build,
+        PairSection.Build, PlaneSection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build, RightChoiceSection.Build,
     ];
 
     /// <summary>
@@ -60,9 +60,10 @@ internal static class ReportSections
         Func<SweepFindings, ReportSection?>[] slow =
         [
             SafetyTestSection.Build, BoundarySection.Build, RareSection.Build, all => StepSection.Of(all, SweepAnswer.For(all)),
-            ClusterSection.Build,
         ];
-        var builds = findings.Scenarios == 0 ? [] : All.Except(slow).Reverse().Concat(hasMap ? slow : slow[..^1]).ToList();
+        Func<SweepFindings, ReportSection?>[] maps = [ClusterSection.Build, RightChoiceSection.Build];
+        var quick = All.Except([.. slow, .. maps]).Reverse();
+        var builds = findings.Scenarios == 0 ? [] : quick.Concat(slow).Concat(hasMap ? maps : []).ToList();
         List<ReportSection> sections = [Reproduce(findings)];
         foreach (var group in builds.Chunk(wanted is null ? All.Count : 1))
         {
@@ -88,7 +89,7 @@ internal static class ReportSections
         var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
         var rare = sections.FirstOrDefault(section => section.Id == RareSection.Id && section.Remarks.Count > 0);
         List<string?> story = own is null
-            ? [StepSection.Id, ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, rare?.Id]
+            ? [RightChoiceSection.Id, StepSection.Id, ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, rare?.Id]
             : [own, map?.Id];
 
         // The slides have nothing of the map's section but the map.

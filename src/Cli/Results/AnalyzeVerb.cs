@@ -18,7 +18,7 @@ internal sealed class AnalyzeVerb : Verb
     private static readonly string[] _sections =
     [
         "regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "knobs", "ablations", "reproduce",
-        "v2-boundaries", SafetyTestSection.Id, StepSection.Id, RareSection.Id,
+        "v2-boundaries", SafetyTestSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id,
     ];
 
     /// <summary>The first format is the default.</summary>
@@ -140,7 +140,7 @@ internal sealed class AnalyzeVerb : Verb
             var sections = ReportSections.ForTables(report.Findings(), hasMap, wanted);
             var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables)
                 .Where(table => table.Name is not (LimitTable.ReasonsName or RareSection.OverviewName));
-            return (sweep, [.. tables.OrderBy(table => table.Name == LimitTable.PointsName)], isEqual);
+            return (sweep, [.. tables.OrderBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id)], isEqual);
         }
 
         private (StoredSweep Sweep, ReportTable Table) Map(string name, CancellationToken stop)

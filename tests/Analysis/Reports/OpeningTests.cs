@@ -199,7 +199,10 @@ public sealed partial class OpeningTests
     {
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]));
         Assert.Equal(
-            ["cluster", "v2-boundaries", "recovery-times", "safety-test", "rare", "causes", "summary", "costs", "others", "reproduce"],
+            [
+                "cluster", "v2-boundaries", "recovery-times", "safety-test", "rare", "causes", "summary", "costs", "right-choice",
+                "others", "reproduce",
+            ],
             sections.Select(section => section.Id));
         Assert.Equal(
             [

@@ -46,6 +46,14 @@ internal static class Clearly
         internal readonly record struct Gaps(double Least, double Large);
     }
 
+    /// <summary>For one version's choice between a replay and a copy. Both ways have the same waits, so the floor is lower.</summary>
+    internal static class InChoice
+    {
+        private const double _leastS = 1;
+
+        internal static bool IsLonger(double timeS, double thanS) => timeS > Math.Max(_times * thanS, thanS + _leastS);
+    }
+
     /// <summary>For a picture, in which a smaller difference could hardly be seen.</summary>
     internal static class InPicture
     {

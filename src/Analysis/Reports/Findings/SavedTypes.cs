@@ -24,7 +24,7 @@ namespace WalSweep.Analysis.Reports;
         typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
         typeof(ArrayAsBytes<MeanSums>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
         typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>), typeof(ListAsBytes<TypicalScenarios.Entry>),
-        typeof(ValueAsBytes<CutOffTrials>), typeof(ValueAsBytes<TrialPairs>),
+        typeof(ArrayAsBytes<ChoicePoint>), typeof(ValueAsBytes<CutOffTrials>), typeof(ValueAsBytes<TrialPairs>),
     ])]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(bool[]))]
@@ -33,6 +33,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(List<byte[]>))]
 [JsonSerializable(typeof(List<List<long>>))]
 [JsonSerializable(typeof(List<List<StudyPoint>>))]
+[JsonSerializable(typeof(List<List<ChoicePanel>>))]
 [JsonSerializable(typeof(MeanSums[]))]
 [JsonSerializable(typeof(DesignResult))]
 [JsonSerializable(typeof(VersionRegions.Ended[]))]

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
@@ -57,6 +58,10 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Null without results, or if another program defines the main version.</summary>
     internal LimitStudy? LimitStudy =>
         Scenarios == 0 ? null : field ??= LimitStudy.For(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
+
+    /// <inheritdoc cref="RightChoice.Of"/>
+    internal RightChoice? RightChoice =>
+        LimitStudy is { } study ? field ??= RightChoice.Of(Config, study.Version, study.Remedies.Settings, Extra.Saved, Extra.Stop) : null;
 
     /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
     internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));

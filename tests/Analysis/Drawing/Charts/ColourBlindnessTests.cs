@@ -58,6 +58,15 @@ public sealed class ColourBlindnessTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Right_and_wrong_choices_stay_apart(bool isDark)
+    {
+        var kinds = Enumerable.Range(0, ChoiceKind.CutOff).Select(kind => (kind, ChoiceKind.Looks[kind].Fill(isDark))).ToList();
+        Assert.InRange(Least(kinds, (one, other) => one != other), 25, 100);
+    }
+
+    [Theory]
     [InlineData(OutcomeColours.CaughtUp, OutcomeColours.CaughtUpSlowed)]
     [InlineData(OutcomeColours.Rebuilt, OutcomeColours.RebuiltSlowed)]
     [InlineData(OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident)]

@@ -163,7 +163,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#cluster>details>summary");
         string[] figures =
         [
-            "regions", "steps", "boundary-examples", "lost-writes", "boundary-break-even", "boundary-retention-bytes", "cluster-map",
+            "regions", "right-choice", "steps", "boundary-examples", "lost-writes", "boundary-break-even", "boundary-retention-bytes",
+            "cluster-map",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

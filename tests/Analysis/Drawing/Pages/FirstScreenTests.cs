@@ -63,7 +63,8 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         MessageAssert.InOrder(await page.Locator(".recommendation").Last.InnerTextAsync(), "retention", "walsweep run");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
-        string[] story = [StepSection.Id, ReportSections.ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id];
+        string[] story =
+            [RightChoiceSection.Id, StepSection.Id, ReportSections.ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id];
         Assert.Equal(
             name == "boundaries" ? [.. story, RareSection.Id] : story,
             await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
@@ -110,12 +111,16 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.Equal(pictures.Prepend("review.pdf"), links);
         await page.ClickAsync("header summary");
 
-        // The deck also has the answer, the map, the steps, the loss, the choices and perhaps rare failures.
+        // The deck also has the answer, two maps, the steps, the loss, the choices and perhaps rare failures.
         string[] others = ["Eachrowadds", "Simulatedunder", "EffectonV2", "rarerthan"];
-        var deck = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf"))).Skip(2)
-            .Where(slide => !others.Any(slide.Contains)).ToList();
+        var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
+        MessageAssert.Names(slides[2], "rebuildstoosoon");
+        var deck = slides.Skip(3).Where(slide => !others.Any(slide.Contains)).ToList();
         var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
-        Assert.Equal(deck.Count, captions.Count);
+
+        // A full deck has no room for the last chart, on fixed limits.
+        var leftOut = slides.Count == 10 && !slides.Exists(slide => slide.Contains("keepsfixedlimits", StringComparison.Ordinal)) ? 1 : 0;
+        Assert.Equal(deck.Count + leftOut, captions.Count);
         Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 

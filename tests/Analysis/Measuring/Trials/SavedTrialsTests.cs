@@ -32,7 +32,8 @@ public sealed class SavedTrialsTests : IDisposable
         var findings = ReportTwice("overnight", "--count", "600", "--set", "boundary_charts.count=500");
         AssertSaved(
             "the charts of boundaries", "the charts of V2", "the scenarios for a chart", "forced replays and copies", "the safety test",
-            "the map of one cluster", "hover texts", "the map of regions", "typical scenarios", "the versions, and changes to them");
+            "the map of one cluster", "hover texts", "the map of regions", "typical scenarios", "the versions, and changes to them",
+            "the map of choices");
         Assert.Contains(findings.LimitStudy!.Findings, finding => finding.Curve is not null);
         Assert.NotNull(SafetyCase.Of(findings).Loss!.Counts);
 

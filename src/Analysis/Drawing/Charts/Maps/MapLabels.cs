@@ -55,9 +55,13 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
         {
             canvas.Text(Baseline.Moved(Direction, ToAnchorPx(Anchor, WidthPx)), Text, Style, Anchor);
         }
-        else
+        else if (IsOfEdge)
         {
             canvas.TextAlong(Baseline, Direction, Text, Style);
+        }
+        else
+        {
+            canvas.Text(Baseline, Text, Style, Anchor.Middle, turned: true);
         }
     }
 

@@ -24,6 +24,9 @@ internal sealed record MapSize(double WidthPx, double LeastPanelPx, double Panel
     internal double AxisPx { get; init; } = 44;
 
     internal double MostPanelPx { get; init; } = 590;
+
+    /// <summary>The least room for the labels of the vertical axis, so that rows over different axes line up.</summary>
+    internal double LeastLabelsPx { get; init; }
 }
 
 /// <summary>Places maps over the same axes side by side. Those that do not fit go into further rows.</summary>
@@ -40,7 +43,7 @@ internal sealed class MapLayout
     {
         var labels = y.TicksAlong(size.PanelHeightPx, isVertical: true).ConvertAll(tick => tick.Label);
         var labelsPx = labels.Max(label => DisplayText.WidthPx(label, Theme.NoteSizePx));
-        var leftPx = Math.Ceiling(36 + labelsPx);
+        var leftPx = Math.Ceiling(36 + Math.Max(labelsPx, size.LeastLabelsPx));
         var leastPx = Math.Max(size.LeastPanelPx, LeastWidthPx(maps.SelectMany(map => map.HeadingParts), x.Title));
         var roomPx = size.WidthPx - leftPx - 10 + _gapPx;
         var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))), size.GroupSize);

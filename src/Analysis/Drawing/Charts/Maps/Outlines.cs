@@ -58,6 +58,11 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         }
     }
 
+    /// <summary>The share of the square that one kind covers. A hole runs clockwise, so its area is negative.</summary>
+    internal double ShareOf(int kind) => Regions.Where(region => region.Kind == kind)
+        .SelectMany(region => Polyline.PiecesOf([.. region.Points, region.Points[0]]))
+        .Sum(piece => ((piece.From.X * piece.To.Y) - (piece.To.X * piece.From.Y)) / 2);
+
     /// <summary>Whether both have the same regions, with edges that are less than a pixel of a drawn map apart.</summary>
     internal bool LooksLike(Outlines other)
     {

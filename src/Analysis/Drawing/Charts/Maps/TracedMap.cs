@@ -13,8 +13,11 @@ internal sealed record RegionLook(string Style, string Label, string Light, stri
     /// <summary>Up to this relative luminance, white has the contrast of 4.5 that WCAG 2 asks for.</summary>
     private const double _mostLuminanceForWhite = 0.183;
 
-    /// <summary>What to write in such a region: the first that fits.</summary>
+    /// <summary>What to write in such a region: the first that fits. A name may have several lines.</summary>
     internal IReadOnlyList<string> Names { get; init; } = [];
+
+    /// <summary>Whether a name may read upwards, if the region is too narrow for all of them.</summary>
+    internal bool MayTurnName { get; init; }
 
     internal string Fill(bool isDark) => isDark ? Dark : Light;
 
@@ -28,7 +31,11 @@ internal sealed record RegionLook(string Style, string Label, string Light, stri
 }
 
 /// <summary>A stretch of an edge, and what to write along it.</summary>
-internal sealed record EdgeName(string Text, List<PointPx> Points);
+internal sealed record EdgeName(string Text, List<PointPx> Points)
+{
+    /// <summary>Whether an upright edge gets a level name on its left, with an arrow. That fits even if the edge is short.</summary>
+    internal bool PrefersArrow { get; init; }
+}
 
 /// <summary>
 /// Fits traced regions into a box, and finds places for their names. A name must fit within one region. An edge without room for its name
@@ -66,7 +73,7 @@ internal sealed class TracedMap
         List<List<EdgeName>> unnamed = [];
         foreach (var edge in Joined(names))
         {
-            var lines = edge.Select(Along).FirstOrDefault(lines => lines is not null);
+            var lines = edge.Select(name => WithArrow(name) ?? Along(name)).FirstOrDefault(lines => lines is not null);
             _labels.Add(lines);
             if (lines is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
             {
@@ -87,7 +94,9 @@ internal sealed class TracedMap
 
         foreach (var kind in outlines.Regions.Select(region => region.Kind).Distinct().Order())
         {
-            _labels.Add(looks[kind].Names.Select(name => Within(kind, name)).FirstOrDefault(lines => lines is not null));
+            PointPx[] directions = looks[kind].MayTurnName ? [new(1, 0), new(0, -1)] : [new(1, 0)];
+            var tried = directions.SelectMany(direction => looks[kind].Names.Select(name => Within(kind, name, direction)));
+            _labels.Add(tried.FirstOrDefault(lines => lines is not null));
         }
     }
 
@@ -147,6 +156,21 @@ internal sealed class TracedMap
 
     private MapLabel[] EdgeLabel(string[] lines, PointPx middle, PointPx direction) =>
         MapLabel.Lines(lines, middle, direction, KindAt(middle), isOfEdge: true);
+
+    private MapLabel[]? WithArrow(EdgeName name)
+    {
+        const double MostWidthPx = 3, GapPx = 4;
+        var edge = Polyline.BoxAround(InBox(name.Points));
+        if (!name.PrefersArrow || edge.Width > MostWidthPx)
+        {
+            return null;
+        }
+
+        var text = $"{name.Text} →";
+        var middle = new PointPx(edge.X - GapPx - (DisplayText.WidthPx(text, MapLabel.SizePx) / 2), edge.Middle.Y);
+        MapLabel[] label = [EdgeLabel([text], middle, new(1, 0))[0] with { Anchor = Anchor.End }];
+        return _labels.IsFree(label) ? label : null;
+    }
 
     /// <summary>Beside its edge. The far side of the text must be free too, or it could be taken for another edge's name.</summary>
     private MapLabel[]? Along(EdgeName name)
@@ -217,19 +241,19 @@ internal sealed class TracedMap
     }
 
     /// <summary>Where it has most room. Places are spread over each region's bounding box, so that thin bands get some too.</summary>
-    private MapLabel[]? Within(int kind, string name)
+    private MapLabel[]? Within(int kind, string name, PointPx direction)
     {
-        var label = new MapLabel(name, default, new(1, 0), kind, IsOfEdge: false);
+        var lines = MapLabel.Lines(name.Split('\n'), default, direction, kind, isOfEdge: false);
         List<LabelPlace> places = [];
         foreach (var region in _outlines.Regions.Where(region => region.Kind == kind))
         {
             var box = Polyline.BoxAround(InBox(region.Points));
-            if (box.Width > label.WidthPx)
+            if (Array.TrueForAll(lines, line => box.Width > direction.X * line.WidthPx))
             {
                 places.AddRange(MapLabels.PlacesIn(box, _placesAcross, _placesAcross));
             }
         }
 
-        return _labels.Roomiest([label], places, middle => KindAt(middle) == kind);
+        return _labels.Roomiest(lines, places, middle => KindAt(middle) == kind);
     }
 }

@@ -14,5 +14,8 @@ internal static class OutcomeColours
     /// <summary>The same outcomes where writes were held up.</summary>
     internal const string CaughtUpSlowed = "#9cc4e8", RebuiltSlowed = "#d4a53f", RebuiltByAccidentSlowed = "#755000";
 
+    /// <summary>The two wrong choices. The purple is dark, because a lighter one looks blue to colour-blind readers.</summary>
+    internal const string RebuiltTooSoon = "#c84e0c", ReplayedTooLong = "#5c1667";
+
     internal static string NotRecovered(bool isDark) => Palette.Black(isDark);
 }

@@ -1,0 +1,163 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>Simulates one version on a <see cref="ChoicePlane"/>: as it is, forced to replay, and forced to copy. For one thread.</summary>
+internal sealed class ChoiceTrials
+{
+    /// <summary>The budget of each of the three designs for one attempt. Events give the same map on every machine.</summary>
+    private const long _mostEvents = 2_000_000;
+
+    /// <summary>The cells' centres come first, and show early if even coarse edges would take too long.</summary>
+    private const long _mostEventsOfCentres = _mostEvents / 4;
+
+    /// <summary>An edge is tested at points this far apart, as a fraction of the map's side.</summary>
+    private const double _step = 1.0 / 40;
+
+    /// <summary>The device draws an edge if one this many times as large lets the replica beyond it catch up.</summary>
+    private const double _largerDevice = 2;
+
+    /// <summary>Edges are accurate to one part in this many: the first that the budget allows.</summary>
+    private static readonly int[] _resolutions = [512, 64];
+
+    private readonly ChoicePlane _plane;
+    private readonly ProtocolVersion _version;
+    private readonly ClusterTrials _own, _replays, _copies;
+
+    internal ChoiceTrials(ChoicePlane plane, ProtocolVersion version, CancellationToken stop)
+    {
+        ClusterTrials TrialsOf(ProtocolVersion design) => new(plane.Cluster, design, plane.Across, plane.Up, stop);
+        (_plane, _version) = (plane, version);
+        _own = TrialsOf(version);
+        _replays = TrialsOf(ReplayOrCopy.ForcedReplay(Design.Of(version)).AsVariant());
+        _copies = TrialsOf(ReplayOrCopy.ForcedCopy(Design.Of(version)).AsVariant());
+    }
+
+    private bool IsExhausted => _own.IsExhausted || _replays.IsExhausted || _copies.IsExhausted;
+
+    /// <summary>Null if its trials take too many events.</summary>
+    internal ChoicePanel? Trace()
+    {
+        Allow(_mostEventsOfCentres);
+        var centres = new ChoicePoint[ChoicePlane.Columns * ChoicePlane.Rows];
+        for (var cell = 0; cell < centres.Length && !IsExhausted; cell++)
+        {
+            var (x, y) = ChoicePlane.CentreOf(cell);
+            centres[cell] = new(KindAt(x, y), TimeOf(in Run(_own, x, y)), ReplayS(x, y), CopyS(x, y));
+        }
+
+        return IsExhausted ? null : _resolutions.Select(cells => Trace(cells, centres)).FirstOrDefault(panel => panel is not null);
+    }
+
+    /// <summary>+∞ if the replica never recovers, and NaN if the trial was cut off.</summary>
+    private static double TimeOf(in Outcome outcome) => PointKind.Of(in outcome) switch
+    {
+        PointKind.CutOff => double.NaN,
+        PointKind.NotRecovered => double.PositiveInfinity,
+        _ => double.IsNaN(outcome.RecoveryS) ? 0 : outcome.RecoveryS,
+    };
+
+    private static bool HasCopied(in Outcome outcome) => outcome.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild;
+
+    private void Allow(long events) => Array.ForEach([_own, _replays, _copies], trials => trials.Allow(events));
+
+    private ChoicePanel? Trace(int cells, ChoicePoint[] centres)
+    {
+        Allow(_mostEvents);
+        var outlines = Outlines.Trace(cells, KindAt);
+        var panel = new ChoicePanel(_version.Name, outlines, centres, [], []);
+        if (_version == ProtocolVersion.V2Recommended)
+        {
+            panel = panel with { BreakEven = TraceBreakEven(cells), FullDevice = FindFullDevice(outlines) };
+        }
+
+        return IsExhausted ? null : panel;
+    }
+
+    private ref readonly Outcome Run(ClusterTrials trials, double x, double y) =>
+        ref trials.Run(_plane.Across.ValueAt(x), _plane.Up.ValueAt(y));
+
+    /// <summary>A forced replay that ends in a copy has failed.</summary>
+    private double ReplayS(double x, double y)
+    {
+        ref readonly var outcome = ref Run(_replays, x, y);
+        return HasCopied(in outcome) ? double.PositiveInfinity : TimeOf(in outcome);
+    }
+
+    private double CopyS(double x, double y) => TimeOf(in Run(_copies, x, y));
+
+    private int KindAt(double x, double y)
+    {
+        if (IsExhausted)
+        {
+            return ChoiceKind.CutOff;
+        }
+
+        ref readonly var own = ref Run(_own, x, y);
+        var ownS = TimeOf(in own);
+        if (double.IsPositiveInfinity(ownS))
+        {
+            return ChoiceKind.NeverRecovers;
+        }
+
+        // A choice competes with the way not taken. A replay that was given up for a copy competes with both.
+        var replayS = HasCopied(in own) ? ReplayS(x, y) : double.PositiveInfinity;
+        var copyS = own.Path == RecoveryPath.Rebuild ? double.PositiveInfinity : CopyS(x, y);
+        if (double.IsNaN(ownS + replayS + copyS))
+        {
+            return ChoiceKind.CutOff;
+        }
+
+        if (Clearly.InChoice.IsLonger(ownS, Math.Min(replayS, copyS)))
+        {
+            return replayS < copyS ? ChoiceKind.RebuildsTooSoon : ChoiceKind.ReplaysTooLong;
+        }
+
+        return HasCopied(in own) ? ChoiceKind.Rebuilds : ChoiceKind.CatchesUp;
+    }
+
+    /// <summary>Where the missed WAL equals the formula's gap. It is traced, because the size of a copy can depend on that WAL.</summary>
+    private List<List<PointPx>> TraceBreakEven(int cells)
+    {
+        var writesWait = _plane.WritesWait;
+        bool IsBeyond(MapPoint point)
+        {
+            var (p, missedEntries) = (point.Settings, point.Outcome.BacklogEntries);
+            var writesPerS = writesWait ? 0 : p.WriteRatePerS;
+            var copyBytesPerS = p.RebuildRateBytesPerS - (p.RebuildTail == Engine.RebuildTail.Shared ? writesPerS * p.EntryBytes : 0);
+            var copyS = p.CopyBytesAfter(missedEntries) / copyBytesPerS;
+            return copyBytesPerS > 0 && missedEntries > (p.CatchupRatePerS - writesPerS) * (p.PlanDelayS + copyS);
+        }
+
+        var sides = Outlines.Trace(cells, (x, y) => !IsExhausted && IsBeyond(_own.PointAt(new(x, y))) ? 1 : 0);
+        return sides.Edges.ConvertAll(edge => edge.Points);
+    }
+
+    private List<List<PointPx>> FindFullDevice(Outlines outlines)
+    {
+        const double BeyondCells = 3;
+        bool IsMovedByDevice(LinePiece piece)
+        {
+            var beyond = piece.To.Moved(piece.From.DirectionTo(piece.To).Turned, -BeyondCells / outlines.Cells);
+            var withLarger = _own.KindAt(beyond, VolumeParameters.WalCapacityBytes, _largerDevice);
+            return withLarger is { } kind && PointKind.FateOf(kind) == Fate.CaughtUp && HasCopied(in Run(_own, beyond.X, beyond.Y));
+        }
+
+        List<List<PointPx>> stretches = [];
+        var pieces = outlines.Edges.Where(edge => edge is { Left: ChoiceKind.CatchesUp, Right: ChoiceKind.Rebuilds })
+            .SelectMany(edge => Polyline.PiecesOf(Polyline.Spaced(edge.Points, _step)));
+        foreach (var (from, to) in pieces.Where(piece => piece.From != piece.To && IsMovedByDevice(piece)))
+        {
+            if (stretches.Count == 0 || stretches[^1][^1] != from)
+            {
+                stretches.Add([from]);
+            }
+
+            stretches[^1].Add(to);
+        }
+
+        return stretches;
+    }
+}

@@ -1,0 +1,96 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>A <see cref="ChoiceKind"/>, and the recovery times of the three trials: +∞ for never, and NaN if cut off.</summary>
+internal readonly record struct ChoicePoint(int Kind, double OwnS, double ReplayS, double CopyS);
+
+/// <summary>One version's map, as plain data. Places are fractions of the axes.</summary>
+/// <param name="Version">The name of one of <see cref="RightChoice.Versions"/>.</param>
+/// <param name="Outlines">The regions of each <see cref="ChoiceKind"/>.</param>
+/// <param name="Centres">The results at each <see cref="ChoicePlane.CentreOf"/>.</param>
+/// <param name="BreakEven">The formula's line. Only V2 recommended has it.</param>
+/// <param name="FullDevice">The edges at which V2 recommended's WAL device fills.</param>
+internal sealed record ChoicePanel(
+    string Version, Outlines Outlines, ChoicePoint[] Centres, List<List<PointPx>> BreakEven, List<List<PointPx>> FullDevice);
+
+internal sealed record ChoiceMaps(ChoicePlane Plane, List<ChoicePanel> Panels);
+
+/// <summary>Where each version rebuilds too soon or replays too long, in the sweep's typical cluster.</summary>
+/// <param name="V2">V2, or the sweep's variant of it. All versions get its settings.</param>
+/// <param name="Rows">Over write rates, then over volumes. Each ends with V2 and V2 recommended. Empty if there is no map.</param>
+internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
+{
+    internal const string Name = "right-choice";
+
+    internal static List<ProtocolVersion> Versions => [ProtocolVersion.V15, ProtocolVersion.V2, ProtocolVersion.V2Recommended];
+
+    /// <summary>Why the map, or a version on it, is missing.</summary>
+    internal string? Shortfall { get; private init; }
+
+    /// <summary>Whether the second row has the advised limits.</summary>
+    internal bool IsAdvised { get; private init; }
+
+    internal double LongestSweptOutageS { get; private init; }
+
+    internal IEnumerable<ChoicePanel> Panels => Rows.SelectMany(row => row.Panels);
+
+    /// <summary>The regions that occur.</summary>
+    internal List<int> Kinds => [.. Panels.SelectMany(panel => panel.Outlines.Regions).Select(region => region.Kind).Distinct().Order()];
+
+    /// <summary>Null if the sweep lacks V2 or outages, or another model simulated it.</summary>
+    internal static RightChoice? Of(SweepConfig config, ProtocolVersion v2, List<Move> advice, SavedTrials saved, CancellationToken stop)
+    {
+        var hasOutages = config.Specs.Support(WeatherParameters.Outages).Max > 0;
+        if (v2.Base != ProtocolVersion.V2 || !hasOutages || config.ModelVersion != Simulation.ModelVersion)
+        {
+            return null;
+        }
+
+        // Limits hide each other, so the advised retention comes with the other advised limits. The hardware stays as it is.
+        var isAdvised = advice.Exists(move => move.Setting == VolumeParameters.RetentionBytes);
+        var limits = advice.FindAll(move => isAdvised && V2Limit.All.Any(limit => limit.Setting == move.Setting));
+        var planes = ChoicePlane.Both(config.With(config.Specs.For(v2), config.Durability), limits);
+        if (planes.Count == 0)
+        {
+            return new(v2, []) { Shortfall = "There is no map, because the config ties other settings to those that it must change." };
+        }
+
+        var versions = Versions.FindAll(version => version != ProtocolVersion.V15 || config.Shown.Contains(version));
+        var panels = saved.GetOrSimulate(
+            "the map of choices", config, $"{v2.Name} {versions.Count} {string.Join(' ', limits)}", () => Simulate(planes, versions, stop));
+        var missing = versions.FindAll(version => !panels.Exists(row => row[0].Version == version.Name));
+        if (missing.Exists(version => version != ProtocolVersion.V15))
+        {
+            return new(v2, []) { Shortfall = "There is no map, because its trials take too many events." };
+        }
+
+        return new(v2, [.. planes.Select((plane, row) => new ChoiceMaps(plane, panels.ConvertAll(ofVersion => ofVersion[row])))])
+        {
+            Shortfall = missing.Count > 0 ? "V1.5 is left out, because its trials take too many events." : null,
+            IsAdvised = isAdvised,
+            LongestSweptOutageS = MapPlan.Range(config.Specs, WeatherParameters.Outage).Max,
+        };
+    }
+
+    internal ProtocolVersion VersionOf(ChoicePanel panel) =>
+        panel.Version == ProtocolVersion.V2.Name ? V2 : Versions.First(version => version.Name == panel.Version);
+
+    /// <summary>By version and plane. A version that cannot afford both planes is left out.</summary>
+    private static List<List<ChoicePanel>> Simulate(List<ChoicePlane> planes, List<ProtocolVersion> versions, CancellationToken stop)
+    {
+        List<ChoicePanel> Trace(ProtocolVersion version)
+        {
+            var traced = planes.Select(plane => new ChoiceTrials(plane, version, stop).Trace());
+            return [.. traced.TakeWhile(panel => panel is not null).OfType<ChoicePanel>()];
+        }
+
+        return [.. InParallel.Map(versions, Trace, stop).Where(panels => panels.Count == planes.Count)];
+    }
+}

@@ -1,0 +1,142 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
+using static WalSweep.Analysis.ClusterMaps.ChoiceKind;
+
+namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>Says what a <see cref="RightChoice"/> map shows.</summary>
+internal sealed class RightChoiceText(RightChoice map)
+{
+    internal const string Method = "Each outage was also forced to replay and to copy.";
+
+    /// <summary>A region that covers less of its panel is a sliver, so the title does not name it.</summary>
+    private const double _leastShare = 0.02;
+
+    private static readonly int[] _flaws = [RebuildsTooSoon, ReplaysTooLong, NeverRecovers];
+    private static readonly Index _v2 = ^2, _recommended = ^1;
+
+    /// <summary>The flaws of V2, or else those of another version.</summary>
+    internal string Title
+    {
+        get
+        {
+            if (DependsOnVolume(map.Rows[^1].Panels[_v2].Outlines))
+            {
+                return $"{map.V2.Label} rebuilds large volumes too soon, and replays small ones too long";
+            }
+
+            return FlawsOf(_v2) ?? FlawsOf(_recommended) ?? FlawsOf(0) ?? WithoutFlaws();
+        }
+    }
+
+    /// <summary>How V2 recommended does.</summary>
+    internal string Verdict
+    {
+        get
+        {
+            var panels = PanelsOf(_recommended);
+            double Share(int kind) => panels.Average(panel => panel.Outlines.ShareOf(kind));
+            string Flaw(int kind) =>
+                $"{(kind == CutOff ? "runs out of events" : Looks[kind].Label)} in {NumberText.Percent(Share(kind))}";
+            var flaws = _flaws.Append(CutOff).Where(kind => Share(kind) > 0).Select(Flaw).ToList();
+            if (flaws.Count > 0)
+            {
+                return $"V2 recommended {DisplayText.Listed(flaws)} of the area of its maps.";
+            }
+
+            var hasLine = panels.Exists(panel => panel.BreakEven.Count > 0);
+            var fillsDevice = panels.Exists(panel => panel.FullDevice.Count > 0);
+
+            // It also drops WAL that would slow writes, even in a forced replay. So the map cannot judge that edge.
+            var plane = map.Rows[0].Plane;
+            var slowsFirst = plane.ValueOf(VolumeParameters.WalSlowBytes) <= plane.ValueOf(VolumeParameters.WalCapacityBytes);
+            var how = (hasLine && Share(Rebuilds) > 0, fillsDevice) switch
+            {
+                _ when slowsFirst => ", given that it keeps no WAL that would slow writes",
+                (true, true) => ": it replays until a copy is faster (the line), or the WAL device is full",
+                (true, false) => ": it replays until a copy is faster (the line)",
+                (false, true) => ": it replays until the WAL device is full",
+                _ => "",
+            };
+            return $"V2 recommended never chooses wrongly here{how}.";
+        }
+    }
+
+    /// <summary>What the titles of the axes and the headings leave out.</summary>
+    internal string Cluster
+    {
+        get
+        {
+            var plane = map.Rows[0].Plane;
+            var replay = plane.Cluster.Specs[VolumeParameters.CatchupRate] is RelativeSpec { Ratio: ConstantSpec times } multiple
+                ? $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}"
+                : plane.TextOf(VolumeParameters.CatchupRate);
+            var blocks = double.IsFinite(plane.ValueOf(RecoveryParameters.ChangedFraction)) ? "changed blocks at " : "";
+            var waiting = plane.WritesWait ? " Writes wait for the absent replica." : "";
+            return $"Typical cluster: {plane.TextOf(VolumeParameters.WalCapacityBytes)} WAL device, replays {replay}, "
+                + $"copies {blocks}{plane.TextOf(RecoveryParameters.RebuildRate)}, {Spelling.Of(plane.Cluster.Durability.Modes[0])}."
+                + waiting;
+        }
+    }
+
+    /// <summary>In the parts between which a line may break.</summary>
+    internal string[] HeadingOf(ChoicePlane plane, ChoicePanel panel)
+    {
+        var version = map.VersionOf(panel);
+        if (version == ProtocolVersion.V2Recommended)
+        {
+            return [version.Label];
+        }
+
+        var timerS = plane.ValueOf(VolumeParameters.RetentionTime);
+        var isCapped = plane.KeptBytes < plane.ValueOf(VolumeParameters.RetentionBytes);
+        var detail = (version == map.V2) switch
+        {
+            true when map.IsAdvised && plane.IsOverVolumes && !isCapped => "(advised)",
+            false when double.IsFinite(timerS) => $"for {NumberText.Duration(timerS)}",
+            _ => "of WAL",
+        };
+        return [$"{version.Label},", $"keeps {NumberText.Bytes(plane.KeptBytes)}", detail];
+    }
+
+    /// <summary>Whether both mistakes show, and the early rebuilds lie above the long replays.</summary>
+    private static bool DependsOnVolume(Outlines overVolumes)
+    {
+        if (Math.Min(overVolumes.ShareOf(RebuildsTooSoon), overVolumes.ShareOf(ReplaysTooLong)) < _leastShare)
+        {
+            return false;
+        }
+
+        double MiddleHeight(int kind) =>
+            Polyline.BoxAround([.. overVolumes.Regions.Where(region => region.Kind == kind).SelectMany(region => region.Points)]).Middle.Y;
+        return MiddleHeight(RebuildsTooSoon) > MiddleHeight(ReplaysTooLong);
+    }
+
+    private List<ChoicePanel> PanelsOf(Index version) => map.Rows.ConvertAll(row => row.Panels[version]);
+
+    private string? FlawsOf(Index version)
+    {
+        var panels = PanelsOf(version);
+        bool Shows(int kind) => panels.Exists(panel => panel.Outlines.ShareOf(kind) >= _leastShare);
+        var label = map.VersionOf(panels[0]).Label;
+        return (Shows(RebuildsTooSoon), Shows(ReplaysTooLong), Shows(NeverRecovers)) switch
+        {
+            (true, true, _) => $"{label} rebuilds too soon after some outages, and replays too long after others",
+            (true, false, true) => $"{label} rebuilds too soon after some outages, and never recovers from others",
+            (false, true, true) => $"{label} replays too long after some outages, and never recovers from others",
+            (true, false, false) => $"{label} rebuilds after outages that a replay would repair sooner",
+            (false, true, false) => $"{label} replays after outages that a copy would repair sooner",
+            (false, false, true) => $"{label} never recovers from some outages",
+            _ => null,
+        };
+    }
+
+    private string WithoutFlaws() => map.Kinds switch
+    {
+        [CatchesUp] => $"{map.V2.Label} always catches up here, and a copy is never clearly faster",
+        [.., CutOff] => "Some trials ran out of events, so their choices cannot be judged",
+        [.., Rebuilds] => "No version chooses wrongly in this cluster",
+        _ => "Wrong choices are rare in this cluster",
+    };
+}

@@ -1,0 +1,209 @@
+using System.Xml.Linq;
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Tests.Analysis.Boundaries;
+using WalSweep.Tests.Analysis.Charts;
+using WalSweep.Tests.Slides;
+using WalSweep.Tests.Sweep.Config;
+using Xunit.Abstractions;
+
+namespace WalSweep.Tests.Analysis.ClusterMaps;
+
+/// <summary>The map of where each version rebuilds too soon or replays too long.</summary>
+[Heavy]
+public sealed class RightChoiceTests(ITestOutputHelper output)
+{
+    private const double _mib = 1 << 20, _gib = 1 << 30, _entryBytes = 4096;
+
+    private const string _v15 = """
+        "parameters": { "retention_time": "none", "retention_bytes": { "of": "wal_capacity_bytes", "times": 0.984375 } }
+        """;
+
+    private const string _v2 = """
+        "parameters": { "retention_bytes": "64TiB", "max_rounds": "none", "reservation_ttl": "none", "reservation_bytes": "none",
+          "rebuild_reservation_ttl": "none" }
+        """;
+
+    /// <summary>The forced designs, as a user would write them.</summary>
+    private static readonly IReadOnlyList<ProtocolVersion> _forced = Configs.With($$"""
+        "protocols": [
+          { "name": "v1_5_replay", "of": "v1_5", {{_v15}} },
+          { "name": "v1_5_copy", "of": "v1_5", "rules": { "recoverability": "v1" }, {{_v15}} },
+          { "name": "v2_replay", "of": "v2", {{_v2}} },
+          { "name": "v2_copy", "of": "v2", "rules": { "recoverability": "v1" }, {{_v2}} },
+          { "name": "v2_recommended_replay", "of": "v2_recommended", "parameters": { "break_even_factor": 1000 } },
+          { "name": "v2_recommended_copy", "of": "v2_recommended", "rules": { "recoverability": "v1" } }
+        ]
+        """).Protocols;
+
+    /// <summary>Only points on an edge, or on an island that is too small to be found, may differ.</summary>
+    [Fact]
+    [Sampled]
+    public void At_random_points_of_generated_clusters_the_region_agrees_with_three_separate_trials()
+    {
+        const int PointsOfPanel = 40;
+        const double MostDifferentShare = 0.005;
+        var random = new Random(TestSample.Seed);
+        List<string> regions = [], different = [];
+        for (var cluster = 0; cluster < TestSample.Size(12, 150); cluster++)
+        {
+            var seed = random.Next();
+            var config = Configs.Parse(GeneratedCluster.Config(seed, scenarios: 1)).With([ProtocolVersion.V15, ProtocolVersion.V2]);
+            var map = MapOf(config, advisedGiB: random.Next(1, 15));
+            Assert.Equal(6, map.Panels.Count());
+            foreach (var (plane, panel) in map.Rows.SelectMany(row => row.Panels.Select(panel => (row.Plane, panel))))
+            {
+                for (var point = 0; point < PointsOfPanel; point++)
+                {
+                    var place = new PointPx(random.NextDouble(), random.NextDouble());
+                    var drawn = ChoiceKind.Looks[panel.Outlines.KindAt(place.X, place.Y)].Label;
+                    regions.Add(Simulate(plane, panel.Version, place).Region);
+                    different.AddRange(drawn == regions[^1] ? [] : [$"seed {seed}, {panel.Version}, {place}: {drawn}, not {regions[^1]}"]);
+                }
+
+                var cell = random.Next(panel.Centres.Length);
+                var (kept, again) = (panel.Centres[cell], Simulate(plane, panel.Version, ChoicePlane.CentreOf(cell)));
+                Assert.Equal(again.Region, ChoiceKind.Looks[kept.Kind].Label);
+                Assert.Equal(again.ReplayS, kept.ReplayS, tolerance: 1e-3);
+                Assert.Equal(again.CopyS, kept.CopyS, tolerance: 1e-3);
+            }
+        }
+
+        output.WriteLine($"{different.Count} of {regions.Count} differ: {string.Join(' ', regions.CountBy(region => region))}");
+        Assert.True(different.Count <= MostDifferentShare * regions.Count, string.Join('\n', different));
+        Assert.Equal(5, regions.Distinct().Count());
+    }
+
+    [Theory]
+    [InlineData(100, 110.1, true)]
+    [InlineData(100, 109.9, false)]
+    [InlineData(2, 3.1, true)]
+    [InlineData(2, 2.9, false)]
+    public void A_wrong_choice_takes_over_a_tenth_and_a_second_longer(double otherS, double ownS, bool isWrong) =>
+        Assert.Equal(isWrong, Clearly.InChoice.IsLonger(ownS, otherS));
+
+    [Theory]
+    [InlineData("none", double.PositiveInfinity)]
+    [InlineData("0.5", 0.5)]
+    public void Only_V2_recommended_has_the_line_and_it_follows_the_formula(string changed, double fraction)
+    {
+        var (plane, panels) = MapOf(Shipped("regions", $"parameters.changed_fraction={changed} parameters.plan_delay=2s")).Rows[0];
+        Assert.All(panels[..2], panel => Assert.Empty(panel.BreakEven.Concat(panel.FullDevice)));
+        Assert.All(Assert.Single(panels[2].BreakEven), place =>
+        {
+            var bytesPerS = _entryBytes * plane.Up.ValueAt(place.Y);
+            var missedBytes = bytesPerS * plane.Across.ValueAt(place.X);
+            var copyS = Math.Min(100 * _gib, fraction * missedBytes) / (400 * _mib);
+            Assert.Equal(1, ((400 * _mib) - bytesPerS) * (2 + copyS) / missedBytes, tolerance: 0.03);
+        });
+    }
+
+    [Fact]
+    public void A_rebuild_beyond_the_full_device_is_right_and_only_that_edge_has_its_name()
+    {
+        var map = MapOf(Shipped("regions"));
+        var (plane, panels) = map.Rows[1];
+        var fullS = 64 * _gib / (_entryBytes * plane.ValueOf(VolumeParameters.WriteRate));
+        Assert.All(Assert.Single(panels[2].FullDevice), place => Assert.Equal(1, plane.Across.ValueAt(place.X) / fullS, tolerance: 0.15));
+        int KindAfter(double outageS, ChoicePanel panel) => panel.Outlines.KindAt(plane.Across.Axis.FractionOf(outageS), 0.9);
+        Assert.All(panels, panel => Assert.Equal(ChoiceKind.Rebuilds, KindAfter(1.05 * fullS, panel)));
+        Assert.All(panels[..2], panel => Assert.Equal(ChoiceKind.RebuildsTooSoon, KindAfter(0.95 * fullS, panel)));
+        MessageAssert.Names(Drawn.Alone(RightChoiceFigure.OnPage(map, FigureShape.Wide)), "WAL device full →");
+        Assert.All(panels, panel => Assert.Equal(1, Enumerable.Range(0, ChoiceKind.CutOff).Sum(panel.Outlines.ShareOf), tolerance: 1e-6));
+    }
+
+    /// <summary>With WALSWEEP_MAPS set to a folder, the slides and figures are saved there.</summary>
+    [Theory]
+    [InlineData("regions", "", 32, "V2 rebuilds large volumes too soon, and replays small ones too long…never chooses wrongly…is full.")]
+    [InlineData("regions", "", 0, "V2 rebuilds after outages that a replay would repair sooner…")]
+    [InlineData("regions", "parameters.break_even_factor=0.1", 16, "…V2 recommended rebuilds too soon in …")]
+    [InlineData("regions", "parameters.break_even_factor=10", 16, "…V2 recommended replays too long in …")]
+    [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays after outages that a copy would repair sooner…")]
+    [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…never chooses wrongly here.")]
+    [InlineData("regions", "parameters.replicas=1", 0, "…never chooses wrongly here.")]
+    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 rebuilds large…")]
+    [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 rebuilds large…")]
+    [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
+    [InlineData("boundaries", "", 16, "V2 rebuilds large…")]
+    [InlineData("failover", "", 0, "V2 rebuilds too soon after some outages, and never recovers from others…")]
+    public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
+    {
+        var map = MapOf(Shipped(name, change), advisedGiB);
+        var slide = MapSlide.OfChoices(map)!;
+        var figures = Enum.GetValues<FigureShape>().Select(shape => RightChoiceFigure.OnPage(map, shape)).ToList();
+        if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } folder)
+        {
+            var path = Path.Combine(folder, $"{name}-{advisedGiB}-{change.Replace('/', '-')}");
+            File.WriteAllBytes($"{path}.png", slide.ToPng());
+            File.WriteAllText($"{path}.svg", Drawn.Alone(figures[0]));
+        }
+
+        MessageAssert.Fits(finding, $"{slide.Title} {slide.Caption}");
+        Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(slide), Slide.WidthPx, Slide.HeightPx));
+        Assert.All(figures, figure =>
+            Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure))), figure.WidthPx, figure.HeightPx)));
+    }
+
+    [Fact]
+    public void A_sweep_without_outages_or_without_V2_has_no_map()
+    {
+        Assert.Null(RightChoice.Of(Configs.With("\"weather\": { \"outages\": 0 }"), ProtocolVersion.V2, [], new(), default));
+        Assert.Null(RightChoice.Of(Configs.With("\"protocols\": [\"v1_5\"]"), ProtocolVersion.V15, [], new(), default));
+    }
+
+    [Fact]
+    public void A_version_whose_trials_are_long_is_left_out_with_its_reason() =>
+        MessageAssert.Names(MapOf(Shipped("regions", "parameters.sync_interval=10ms")).Shortfall!, "too many events");
+
+    [Fact]
+    [Sampled]
+    public void Any_config_gets_a_map_that_can_be_drawn_or_a_reason()
+    {
+        var random = new RandomConfig(TestSample.Seed);
+        var texts = Enumerable.Range(0, TestSample.Size(20, 400)).Select(_ => random.Next());
+        var drawn = 0;
+        foreach (var text in texts.Where(text => Configs.ErrorsOf(text).Length == 0))
+        {
+            var map = RightChoice.Of(Configs.Parse(text), ProtocolVersion.V2, [], new(), default);
+            var shown = map is { Rows.Count: > 0 } ? Drawn.Alone(RightChoiceFigure.OnPage(map, FigureShape.Wide)) : map?.Shortfall;
+            Assert.True(map is null || shown?.Contains("NaN", StringComparison.Ordinal) == false, text);
+            output.WriteLine($"{map?.Panels.Count()} panels. {map?.Shortfall}");
+            drawn += map is { Rows.Count: > 0 } ? 1 : 0;
+        }
+
+        Assert.InRange(drawn, 5, int.MaxValue);
+    }
+
+    private static SweepConfig Shipped(string name, string changes = "") => ConfigReader.LoadChanged(
+        ShippedConfigs.PathOf(name),
+        [
+            .. changes.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(change => change.Split('='))
+                .Select(change => new ConfigChange("--set", change[0], change[1])),
+        ]);
+
+    private static RightChoice MapOf(SweepConfig config, int advisedGiB = 0)
+    {
+        List<Move> advice = advisedGiB == 0 ? [] : [new(VolumeParameters.RetentionBytes, advisedGiB * _gib)];
+        return RightChoice.Of(config, ProtocolVersion.V2, advice, new(), default)!;
+    }
+
+    /// <summary>Runs a point as a sweep of one scenario.</summary>
+    private static (string Region, double ReplayS, double CopyS) Simulate(ChoicePlane plane, string version, PointPx place)
+    {
+        var point = plane.Cluster.HeldAt(plane.Cluster.Specs.With(WeatherParameters.Outage, new ConstantSpec(plane.Across.ValueAt(place.X)))
+            .With(plane.Up.Parameter, new ConstantSpec(plane.Up.ValueAt(place.Y))));
+        Outcome Run(string name) =>
+            new VersionTrials(point, _forced.Concat(ProtocolVersion.All).First(one => one.Name == name), default).Run(0).Result;
+        static double TimeOf(Outcome trial) => trial.Ended == Ending.Completed ? trial.RecoveryS : double.PositiveInfinity;
+        var (own, replay, copyS) = (Run(version), Run($"{version}_replay"), TimeOf(Run($"{version}_copy")));
+        var replayS = replay.Path == RecoveryPath.Catchup ? TimeOf(replay) : double.PositiveInfinity;
+        bool LosesTo(double otherS) => own.RecoveryS > 1.1 * otherS && own.RecoveryS > otherS + 1;
+        var region = own.Path switch
+        {
+            _ when own.Ended != Ending.Completed => "never recovers",
+            RecoveryPath.Catchup => LosesTo(copyS) ? "replays too long" : "catches up",
+            RecoveryPath.CatchupThenRebuild when copyS <= replayS && LosesTo(copyS) => "replays too long",
+            _ => LosesTo(replayS) ? "rebuilds too soon" : "rebuilds",
+        };
+        return (region, replayS, copyS);
+    }
+}
