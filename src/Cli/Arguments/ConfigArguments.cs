@@ -63,9 +63,12 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
     }
 
+    /// <summary>The config as the user named it.</summary>
+    public string WordIn(ParseResult call) => call.GetRequiredValue(path);
+
     public string PathIn(ParseResult call)
     {
-        string word = call.GetRequiredValue(path);
+        string word = WordIn(call);
         return ShippedConfigs.FindFile(word, PreferredGroup) ?? word;
     }
 
@@ -149,7 +152,7 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
         catch (ConfigException) when (File.Exists(file) && ScenarioReader.IsScenario(file))
         {
-            string word = call.GetRequiredValue(path);
+            string word = WordIn(call);
             throw new UsageException($"{word} is a scripted scenario, not a sweep. To simulate it: {CommandText.Of("compare", word)}");
         }
     }
@@ -157,17 +160,31 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>The same command, with a setting in place of those for its key.</summary>
     private static string CommandWith(ParseResult call, string setting)
     {
-        string key = setting.Split('=')[0];
+        var parts = (OperatingSystem.IsWindows() ? ShellText.WithSingleQuotes(setting) : setting).Split('=', 2);
+        return CommandText.Of(WordsWith(call, new ConfigChange(_setOption, parts[0], parts[1])));
+    }
+
+    /// <summary>The words of the same command, with some overrides in place of those for their keys.</summary>
+    public static string[] WordsWith(ParseResult call, params ConfigChange[] changes)
+    {
         var words = call.Tokens.Select(token => token.Value).ToList();
         for (int at = words.Count - 2; at >= 0; at--)
         {
-            if (words[at] == _setOption && words[at + 1].StartsWith(key, StringComparison.Ordinal))
+            string? key = words[at] switch
+            {
+                _setOption => words[at + 1].Split('=')[0],
+                _countOption => ConfigKeys.Count,
+                ConfigChange.ProtocolsOption => ConfigKeys.Protocols,
+                _ => null,
+            };
+            if (key is not null && changes.Any(change => $"{key}.".StartsWith($"{change.Path}.", StringComparison.Ordinal)))
             {
                 words.RemoveRange(at, 2);
             }
         }
 
-        return CommandText.Of([.. words, _setOption, OperatingSystem.IsWindows() ? ShellText.WithSingleQuotes(setting) : setting]);
+        static string[] WordsOf(ConfigChange change) => change.Origin == _countOption ? [_countOption, change.Value] : change.Arguments;
+        return [.. words, .. changes.SelectMany(WordsOf)];
     }
 
     private static Option<string?> CountOption() =>

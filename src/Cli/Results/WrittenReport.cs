@@ -87,17 +87,18 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
     }
 
-    private List<string> AnswerLines(Streams streams)
+    private List<string> AnswerLines(Streams streams, TypedRun? typed = null)
     {
         // The new folder is named after this one, which "." and ".." do not allow.
         var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
         var commands = new SweepCommands(Sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
-        string CommandOf(Recommendation advice) => advice.CommandFor(commands) is [_, .. var words] ? CommandText.Of(words) : "";
+        string CommandOf(Recommendation advice) =>
+            advice.CommandFor(commands) is [_, .. var words] ? CommandText.Of(typed?.Shorten(words, Sweep.Config) ?? words) : "";
         return Answer?.Lines(streams.Width, streams.OutputIsTerminal, CommandOf) ?? [];
     }
 
     /// <summary>Prints the answer as the command's output.</summary>
-    public void GiveAnswer(Streams streams) => streams.Give(Answer is null ? [] : AnswerLines(streams).Prepend(""));
+    public void GiveAnswer(Streams streams, TypedRun? typed) => streams.Give(Answer is null ? [] : AnswerLines(streams, typed).Prepend(""));
 
     /// <summary>Prints the answer and the report's path as messages, and returns the exit code.</summary>
     public int Conclude(Streams streams)

@@ -80,7 +80,9 @@ internal sealed class RunVerb : Verb
                 new ReportRequest(!result.GetValue(noReport), !result.GetValue(noSlides), result.GetValue(png), result.GetValue(verbose)),
                 result.GetValue(open),
                 result.GetValue(duration));
-            return Run(sweep, canStartOver: result.GetValue(folder) is null, request, streams);
+            bool hasDefaultFolder = result.GetValue(folder) is null;
+            var typed = hasDefaultFolder && request.Duration is null ? new TypedRun(result, config) : null;
+            return Run(sweep, canStartOver: hasDefaultFolder, request with { Typed = typed }, streams);
         });
         return command;
     }
@@ -194,7 +196,7 @@ internal sealed class RunVerb : Verb
         int exitCode;
         try
         {
-            written.GiveAnswer(streams);
+            written.GiveAnswer(streams, request.Typed);
         }
         finally
         {
@@ -301,6 +303,9 @@ internal sealed class RunVerb : Verb
     private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration)
     {
         public bool SharesCores { get; init; }
+
+        /// <summary>Null if the command cannot be repeated with a change: it names a folder, or its count depends on the time.</summary>
+        public TypedRun? Typed { get; init; }
 
         /// <summary>Null unless a comparison takes the place of the report.</summary>
         public WrittenComparison? Comparison { get; init; }
