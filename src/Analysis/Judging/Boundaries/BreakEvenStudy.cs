@@ -85,7 +85,7 @@ internal sealed record BreakEvenStudy(
             own.Length, compared.Count, points[.._factors.Length], points[_factors.Length..], medianGap, gaps[0] == gaps[^1], highPeak);
     }
 
-    /// <summary>Each scenario's break-even gap in bytes, at its usual write rate and for a copy of the whole volume.</summary>
+    /// <summary>Each scenario's break-even gap in bytes, at its usual write rate.</summary>
     private static (double[] Gaps, double[] Devices) SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
     {
         var drawn = new VersionTrials(config, recommended.AsVariant(), stop).Drawn;
@@ -111,7 +111,13 @@ internal sealed record BreakEvenStudy(
         }
 
         var gainBytesPerS = Math.Max(0, p.CatchupRatePerS - p.WriteRatePerS) * p.EntryBytes;
-        return gainBytesPerS * (p.PlanDelayS + (p.VolumeBytes / p.CopyBytesPerS));
+        var forWholeVolume = gainBytesPerS * (p.PlanDelayS + (p.VolumeBytes / p.CopyBytesPerS));
+
+        // A copy of the changed blocks grows with the gap too. If it grows more slowly, it only has to make up for the plan delay.
+        var copyTimePerReplayTime = p.ChangedFraction * gainBytesPerS / p.CopyBytesPerS;
+        return copyTimePerReplayTime < 1
+            ? Math.Min(forWholeVolume, gainBytesPerS * p.PlanDelayS / (1 - copyTimePerReplayTime))
+            : forWholeVolume;
     }
 
     /// <summary>A ladder from the default retention, and the gap itself, which is the tuned retention of one cluster.</summary>

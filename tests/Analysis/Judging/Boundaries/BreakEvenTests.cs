@@ -21,6 +21,26 @@ public sealed class BreakEvenTests
     public void A_shared_link_makes_the_gap_larger() =>
         Assert.Equal(10, StudyOf("\"9000MiB\", \"rebuild_tail\": \"shared\"").GapBytes / _gib, precision: 6);
 
+    /// <summary>A replay of 320 MiB takes 3.2 s. So do the plan delay of 2.4 s and a copy of a quarter of that.</summary>
+    [Theory]
+    [InlineData("0.25", 320)]
+    [InlineData("0.99", 10_240)]
+    [InlineData("1", 10_240)]
+    public void A_copy_of_the_changed_blocks_wins_from_a_smaller_gap(string fraction, double gapMib)
+    {
+        var volume = $"\"10000MiB\", \"changed_fraction\": {fraction}";
+        Assert.Equal(gapMib, StudyOf(volume).GapBytes / (1 << 20), precision: 6);
+
+        RecoveryPath PathAt(double multiple)
+        {
+            const double WrittenMibPerS = 10;
+            var config = ConfigOf(volume, outage: $"\"{(int)(multiple * gapMib / WrittenMibPerS)}s\"");
+            return new VersionTrials(config, ProtocolVersion.V2Recommended, default).Run(0).Result.Path;
+        }
+
+        Assert.Equal((RecoveryPath.Catchup, RecoveryPath.Rebuild), (PathAt(0.8), PathAt(1.2)));
+    }
+
     [Fact]
     public void A_boundary_that_no_outage_reaches_gets_no_chart() =>
         Assert.Null(new BreakEvenRow(StudyOf("\"10000MiB\"", outage: "\"2s\"")).Build());
@@ -54,15 +74,15 @@ public sealed class BreakEvenTests
 
     private static BoundaryRow RowOf(BreakEvenStudy study) => new BreakEvenRow(study).Build()!;
 
-    private static BreakEvenStudy StudyOf(string volume, string outage = """{ "log_uniform": ["10s", "3h"] }""")
-    {
-        var config = Configs.With($$"""
+    private static BreakEvenStudy StudyOf(string volume, string outage = """{ "log_uniform": ["10s", "3h"] }""") =>
+        BreakEvenStudy.For(ConfigOf(volume, outage).EndingAt(300), ProtocolVersion.V2, new(), default);
+
+    private static SweepConfig ConfigOf(string volume, string outage) =>
+        Configs.With($$"""
             "weather": { "outage": {{outage}} },
             "parameters": {
               "write_rate": "10MiB/s", "catchup_rate": "110MiB/s", "rebuild_rate": "100MiB/s", "plan_delay": "2.4s",
               "wal_capacity_bytes": "200GiB", "volume_bytes": {{volume}}
             }
             """);
-        return BreakEvenStudy.For(config.EndingAt(300), ProtocolVersion.V2, new(), default);
-    }
 }
