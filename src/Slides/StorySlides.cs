@@ -1,5 +1,6 @@
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Timeline;
 
@@ -8,7 +9,7 @@ namespace WalSweep.Slides;
 /// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
-    /// <summary>If there is a design to build, the title names it, with its condition. The caption has two short sentences.</summary>
+    /// <summary>If there is a design to build, the title names it. The caption has two short sentences, with its condition.</summary>
     internal static Slide? Answer(SweepReport report)
     {
         const int MostSentences = 2;
@@ -21,12 +22,10 @@ internal static class StorySlides
         List<string> sentences = [.. answer.ToBuild?.OnSlide ?? [], .. answer.Opening];
         var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
 
-        var choices = answer.ToBuild is { IsOfFourChoices: true } ? ChoicesColumn.For(findings, table) : null;
-        var amended = findings.Versions.Exists(VariantText.IsAmended) ? "V2 amended, the fallback, slows writes during a copy." : null;
-        var mixed = answer.Mixed is null ? "" : $", with {answer.Mixed.InWords}";
-        string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", choices?.Origin, amended, ControlPlaneShare.Assumption(findings)];
-        return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
-        { Caption = string.Join(' ', caption) };
+        var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.InWords}";
+        string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", answer.SampleNote, ControlPlaneShare.Assumption(findings)];
+        var shown = WithoutAmended(table, findings, [sentences[0], .. caption]);
+        return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), shown) with { Caption = string.Join(' ', caption) };
     }
 
     internal static Slide? Steps(SweepReport report)
@@ -45,10 +44,18 @@ internal static class StorySlides
         { Caption = loss.Caption }
         : null;
 
-    internal static Slide? Changes(SweepReport report) => ChangeSection.Of(report.Findings()) is { } section
-        ? TableSlide.Of(section.Paragraphs[0], string.Concat(section.Remarks.Skip(1)), section.Tables[0]) with
-        { Caption = section.Remarks[0] }
-        : null;
+    /// <summary>It states the design's condition only if the first slide does not.</summary>
+    internal static Slide? Changes(SweepReport report)
+    {
+        if (ChangeSection.Of(report.Findings()) is not { Remarks: [var condition, var result, var assumption] } section)
+        {
+            return null;
+        }
+
+        var isStated = Answer(report)?.Caption.Contains(condition, StringComparison.Ordinal) == true;
+        var caption = isStated ? result : $"{condition} {result}";
+        return TableSlide.Of(section.Paragraphs[0], assumption, section.Tables[0]) with { Caption = caption };
+    }
 
     internal static Slide? Rare(SweepReport report)
     {
@@ -59,8 +66,26 @@ internal static class StorySlides
         }
 
         var section = RareSection.Build(findings);
-        return TableSlide.Of(section.Paragraphs[0], RareSection.Origin(findings), section.Tables[0]) with
+        var shown = WithoutAmended(section.Tables[0], findings, section.Paragraphs);
+        return TableSlide.Of(section.Paragraphs[0], RareSection.Origin(findings), shown) with
         { Caption = string.Join(' ', section.Remarks.Concat(section.Paragraphs.Skip(1))) };
+    }
+
+    /// <summary>The slides do not explain V2 amended. It stays only if the slide names it, or would have nothing to compare.</summary>
+    private static ReportTable WithoutAmended(ReportTable table, SweepFindings findings, IEnumerable<string> sentences)
+    {
+        const int LeastCompared = 2;
+        var amended = findings.Versions.Count > LeastCompared ? findings.Versions.Find(VariantText.IsAmended) : null;
+        if (amended is null || sentences.Any(sentence => sentence.Contains(amended.Label, StringComparison.Ordinal)))
+        {
+            return table;
+        }
+
+        return table with
+        {
+            Rows = [.. table.Rows.Where(row => row.Version != amended.Name)],
+            Columns = [.. table.Columns.Select(column => column.Version == amended.Name ? column with { Heading = null } : column)],
+        };
     }
 
     /// <summary>Draws one of the page's figures, laid out for a width, at the largest scale that fits.</summary>

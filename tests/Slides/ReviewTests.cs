@@ -17,17 +17,17 @@ public sealed class ReviewTests
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "Build V2 recommended…\nV2 catches up while…\nV2 rebuilds large volumes too soon…\n"
-                + "…failover cuts…\nV1.5 fails on a stale address, and V2 recommended ends…\n"
+                + "…failover cuts…\nV1.5 fails on a stale address, and a streamed copy ends…\n"
                 + "V1.5 promotes…\nRebuild only if a copy is faster…\n…writes outrun…\nFour choices…\n"
                 + "V2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(
-            pages[0], Packed("bandwidth for live writes during a copy"), Packed("unless a copy of the volume is faster"));
-        MessageAssert.Names(pages[8], Packed(FourChoices.Condition));
-        MessageAssert.Names(pages[6], Packed(FourChoices.Formula), Packed("bandwidth for live writes during a copy"));
+        MessageAssert.Names(pages[0], Packed(FourChoices.Condition), Packed("unless a copy is faster"), Packed("alone, V2 recovers"));
+        Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
+        Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
+        MessageAssert.Names(pages[6], Packed(FourChoices.Formula), Packed("Both designs stream"));
         var advice = BoundarySlide.Of(report.Findings(), BoundarySection.RowsInReview(report.Findings())[^1]);
         MessageAssert.Fits("If V2 keeps fixed limits, set the retention to … and the round limit to …", advice.Title);
         MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);

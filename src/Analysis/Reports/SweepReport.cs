@@ -87,7 +87,8 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     {
         var stoppedWrites = findings.Scenarios == 0 ? null : findings.Extra.WriteStops.Value?.Text;
         var cautions = answer.Sentences.Skip(1).Concat(answer.Warnings).OrderBy(sentence => sentence != stoppedWrites);
-        return answer.Mixed is null ? [.. cautions] : [.. cautions, answer.Mixed.Notice];
+        string[] onMix = answer.Mixed is null ? [] : [answer.Mixed.Notice];
+        return [.. cautions, .. onMix, .. answer.TableNotes];
     }
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)

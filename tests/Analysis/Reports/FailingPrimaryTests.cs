@@ -33,7 +33,7 @@ public sealed class FailingPrimaryTests
 
         Assert.True(stopped > 0);
         Assert.Equal(stopped, chart.Table.Rows[^1].InFailovers.CountOf(StepMeasures.NeverResumes).Count);
-        Assert.Equal([StepMeasures.WritePause, StepMeasures.NeverResumes], chart.Columns[3..].Select(column => column.Measure));
+        Assert.Equal([StepMeasures.WritePause, StepMeasures.NeverResumes], chart.Columns[4..].Select(column => column.Measure));
         MessageAssert.Names(chart.Caption, "the primary fails during an outage");
     }
 

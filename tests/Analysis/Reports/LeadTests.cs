@@ -23,7 +23,8 @@ public sealed class LeadTests
     [InlineData(
         """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
         "V1.5 recovers its replicas in every scenario, and V2 in none. The gap comes from V2's reservations.",
-        "Is the outcome explicit? 0 % 0 %", "Build V2 recommended", "not recovered 100 % → 0 %")]
+        "Does recovery complete? 100 % 0 % 100 %", "Is the outcome explicit? 0 % 0 %", "alone, V2 recovers in 100 %",
+        "Build V2 recommended")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
         "V1.5 catches up in every scenario, and V2 in none. The gap comes from V2's reservations.")]

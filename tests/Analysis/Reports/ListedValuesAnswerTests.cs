@@ -9,10 +9,10 @@ namespace WalSweep.Tests.Analysis.Reports;
 public sealed class ListedValuesAnswerTests
 {
     [Theory]
-    [InlineData(""" "parameters": { "replicas": { "choice": [1, 2] } } """, "replicas. Try --compare replicas.")]
+    [InlineData(""" "parameters": { "replicas": { "choice": [1, 2] } } """, "replicas values. To split it, add --compare replicas.")]
     [InlineData(
         """ "durability": { "choice": ["sync_all", "best_effort"] }, "weather": { "outage": { "choice": ["1s", "9s"] } } """,
-        "2 keys. Try --compare durability --compare outage.")]
+        "durability and outage values. To split it, add --compare durability --compare outage.")]
     [InlineData(""" "parameters": { "replicas": { "choice": { "values": [1, 2], "weights": [1, 1] } } } """, null)]
     [InlineData(""" "parameters": { "replicas": { "choice": [2] } } """, null)]
     [InlineData(
@@ -22,13 +22,14 @@ public sealed class ListedValuesAnswerTests
     public void Only_an_unweighted_choice_that_a_version_uses_is_a_mix(string members, string? ending)
     {
         var config = Configs.With(members);
-        Assert.Equal(ending is null ? null : $"The table mixes values of {ending}", MixedChoices.Find(config, config.Protocols)?.Notice);
+        var notice = MixedChoices.Find(config, config.Protocols)?.Notice;
+        Assert.Equal(ending is null ? null : $"The table averages over the listed {ending}", notice);
     }
 
     /// <summary>The outages miss up to 14 GiB, and a copy takes 26 min.</summary>
     [Theory]
     [Heavy]
-    [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.\nUnder", "Gain over mixed WAL device:")]
+    [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.\nUnder", "Gain, averaged over the listed WAL device")]
     [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "Gain:")]
     public void The_advised_retention_fits_the_smallest_device(string devices, params string[] facts)
     {
@@ -46,7 +47,8 @@ public sealed class ListedValuesAnswerTests
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");
         var screens = Enumerable.Range(75, 60).Select(width => string.Join('\n', sweep.Opening.Lines(width, true, _ => "walsweep")));
-        Assert.All(screens, screen => Assert.Matches("(?si)The table mixes.*first.*recovery.*Build", screen));
+        Assert.All(screens, screen => Assert.Matches("(?si)The table averages.*first.*recovery.*Build", screen));
+        Assert.InRange(sweep.Opening.Lines(80, true, _ => "walsweep").Count, 1, 22);
         Assert.Contains(screens, screen => screen.Contains("Catch-up instead", StringComparison.Ordinal)
             && !screen.Contains("explicit", StringComparison.Ordinal));
     }
@@ -71,7 +73,7 @@ public sealed class ListedValuesAnswerTests
             "weather": { "outage": "20min" }
             """);
         var (quick, usual) = (sweep.Cell("quick", "recovery_s_mean"), sweep.Cell("v2", "recovery_s_mean"));
-        MessageAssert.InOrder(sweep.Text, $"quick recovers in {quick} on average, and V2 in {usual}.", "First recovery, mean");
+        MessageAssert.InOrder(sweep.Text, $"quick recovers in {quick} on average, and V2 in {usual}.", "Mean time to first recovery");
         Assert.Empty(sweep.Faults());
     }
 

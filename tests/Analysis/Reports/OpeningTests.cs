@@ -100,7 +100,7 @@ public sealed partial class OpeningTests
             ["v1_5", "v2", "v2_shared_control"],
             Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 60 }, _caughtUp, _byRule])));
         Assert.Equal(ProtocolVersion.V2, opening.Versions!.Choice);
-        Assert.Equal(["V1.5", "V2", "V2 shared control"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
+        Assert.Equal(["V1.5", "V2", "V2 shared control", "V2 recommended"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
         Assert.Contains("V2 assumes a faster control plane than V1.5.", opening.Notes);
         Assert.Equal("0\u00a0%", Cell(opening, "v2_shared_control", "caught_up").Text);
     }

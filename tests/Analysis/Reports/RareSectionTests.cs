@@ -47,6 +47,8 @@ public sealed class RareSectionTests : IDisposable
         var findings = FindingsIn(_folder["out"]);
         var section = RareSection.Build(findings);
         Assert.Equal("V2 was left without a primary in 1 of 3,000 scenarios where the primary failed too.", section.Paragraphs[0]);
+        var rates = section.Tables[0].Rows.SelectMany(row => row.Cells.Skip(1));
+        Assert.All(rates, cell => Assert.Equal(cell.Text != "none", cell.IsBroken));
         Assert.InRange(section.Commands.Count, 5, 20);
         foreach (var (purpose, line) in section.Commands)
         {

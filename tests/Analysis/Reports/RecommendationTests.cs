@@ -40,7 +40,7 @@ public sealed class RecommendationTests
               "rebuild_rate": "1GiB/s", "retention_bytes": { "choice": ["1.5GiB", "5GiB", "10GiB"] } }
             """);
         MessageAssert.InOrder(
-            answer.ToSet!.Text, "set the retention to 1.5 GiB. Gain over mixed retention: mean recovery time",
+            answer.ToSet!.Text, "set the retention to 1.5 GiB. Gain, averaged over the listed retention values: mean recovery time",
             "Price: data sent", "GiB →");
     }
 
@@ -98,7 +98,8 @@ public sealed class RecommendationTests
             "parameters": { "volume_bytes": "300GiB", "retention_bytes": "10GiB", "retention_time": { "choice": ["5min", "1h"] } }
             """,
             scenarios: 600).ToSet!;
-        MessageAssert.InOrder(advice.Text, "set the retention time to 1 h. Gain over mixed retention time: mean recovery time");
+        MessageAssert.InOrder(
+            advice.Text, "set the retention time to 1 h. Gain, averaged over the listed retention time values: mean recovery time");
         Assert.Contains("parameters.retention_time=1h", advice.CommandFor(new(Configs.With("\"seed\": 1"), "x")));
     }
 

@@ -9,8 +9,8 @@ internal static class FourChoices
     internal const string Definition =
         "V2 recommended rebuilds at the break-even gap, streams WAL during a copy, keeps the old data, and lets a new primary wait.";
 
-    /// <summary>Whatever recommends the design must say this too.</summary>
-    internal const string Condition = "For V2 recommended, the link and the replica must have bandwidth for live writes during a copy.";
+    /// <summary>What streaming needs. <see cref="LinkLoad"/> tells whether a sweep comes near it.</summary>
+    internal const string Condition = "The link must carry more than the write rate, for each replica that recovers at once.";
 
     internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
 

@@ -18,6 +18,17 @@ internal sealed record DesignResult(MeanSums[] Sums, Measured[] Medians)
 
     internal int Scenarios => (int)SumsOf(Measure.NotRecovered).Count;
 
+    /// <summary>NaN if most first recoveries never end, because the mean of the others would mislead.</summary>
+    internal double MeanRecoveryS
+    {
+        get
+        {
+            var ended = SumsOf(Measure.Mean).Count;
+            var endless = Math.Min(SumsOf(Measure.NotRecovered).Sum, Scenarios - ended);
+            return endless > ended ? double.NaN : this[Measure.Mean];
+        }
+    }
+
     public double this[Measure measure] => Estimate(measure).Value;
 
     /// <summary>Keeps no trial, so any number of them fits in memory.</summary>

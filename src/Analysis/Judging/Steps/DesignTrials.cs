@@ -39,6 +39,13 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
         return Run(Sweep, version, (int)Sweep.Count, SkipsBestEffort);
     }
 
+    /// <summary>Like <see cref="AsSwept"/>, but on up to <paramref name="most"/> scenarios if the usual sample has fewer.</summary>
+    public DesignResult OnLargerSample(ProtocolVersion version, int most)
+    {
+        var affordable = WorkBudget.ScenariosOf(whole.With([version]), most, stop: stop);
+        return affordable > Sweep.Count ? Run(whole, version, affordable, SkipsBestEffort) : AsSwept(version);
+    }
+
     /// <summary>The results in the sweep if its primaries fail, and otherwise in its safety test. Empty if that test cannot run.</summary>
     public DesignResult WithFailingPrimary(ProtocolVersion version)
     {

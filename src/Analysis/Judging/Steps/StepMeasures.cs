@@ -60,7 +60,7 @@ internal static class StepMeasures
     public static List<Measure> InFile { get; } =
     [
         Lost, Measure.Leaked, Measure.WithoutWrites, Measure.WithoutPrimary, Measure.CaughtUp, NoRebuild, ByAccident, NotExplicit,
-        LongStop, Measure.NotRecovered, Measure.WalKept,
+        LongStop, Measure.NotRecovered, Measure.WalKept, Measure.Mean,
     ];
 
     public static List<Measure> All { get; } = [.. InFile, LongerStop, LeftWithoutPrimary, DowntimeInFailover];

@@ -15,7 +15,7 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
     /// <summary>False for a version that the table starts from.</summary>
     public bool IsStep { get; init; }
 
-    public double this[Measure measure] => ResultFor(measure)[measure];
+    public double this[Measure measure] => measure == Measure.Mean ? AsSwept.MeanRecoveryS : ResultFor(measure)[measure];
 
     public DesignResult ResultFor(Measure measure) => StepMeasures.OfFailovers.Contains(measure) ? InFailovers : AsSwept;
 }
@@ -23,14 +23,15 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
 /// <summary>The results of a <see cref="StepWalk"/>: a row for each design, and which measures each step clearly moves.</summary>
 internal sealed class StepTable
 {
-    public const string Recommended = "recommended";
+    public const string Streaming = "streaming", Recommended = "recommended";
 
     private readonly List<StepRow> _rows = [];
 
     /// <param name="walk">The steps.</param>
     /// <param name="earlier">A version for the row above them; null for none.</param>
     /// <param name="recommended">The last version with its open choices, for the row below them; null for none.</param>
-    public StepTable(StepWalk walk, ProtocolVersion? earlier, ProtocolVersion? recommended)
+    /// <param name="streaming">The last version with only the choice to stream, for the row before that; null for none.</param>
+    public StepTable(StepWalk walk, ProtocolVersion? earlier, ProtocolVersion? recommended, ProtocolVersion? streaming = null)
     {
         Walk = walk.SimulateAll();
         if (earlier is not null)
@@ -45,9 +46,16 @@ internal sealed class StepTable
             Add(step.Name, StepWords.For(plan, step), versionAfter, isStep: true);
         }
 
+        if (streaming is not null)
+        {
+            var words = new StepWords("stream during a copy", Action: "", Cause: "", "any version can do this");
+            Add(Streaming, words, streaming, isStep: true);
+        }
+
         if (recommended is not null)
         {
-            Add(Recommended, new StepWords("four choices", Action: "making the open choices", Cause: ""), recommended, isStep: true);
+            var words = new StepWords("copy only if faster", Action: "", Cause: "", "includes two safety choices");
+            Add(Recommended, words, recommended, isStep: true);
         }
     }
 
@@ -72,6 +80,12 @@ internal sealed class StepTable
     {
         var change = after[measure] - before[measure];
         if (double.IsNaN(change))
+        {
+            return 0;
+        }
+
+        // The mean leaves out stranded replicas, which are the slow ones. So stranding them lowers it, and saving them raises it.
+        if (measure == Measure.Mean && change * ClearChange(before, after, Measure.NotRecovered) < 0)
         {
             return 0;
         }

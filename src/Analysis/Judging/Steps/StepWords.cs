@@ -25,8 +25,18 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
             return ForSettings(plan, step);
         }
 
+        if (step.Rules.Contains((Rule.RebuildGrant, Behaviour.LiveCopy)))
+        {
+            return ForStreaming(plan.To.Label, changesOtherRules: step.Rules.Count > 1);
+        }
+
         return LeadsToV2(plan, step) ? ForRulesOfV2(step.Name, plan.To.Label) : ForOtherRules(step.Name, plan.To.Label);
     }
+
+    /// <summary>Streaming shares an axis with the rules for keeping WAL, which must not get the credit for it.</summary>
+    private static StepWords ForStreaming(string owner, bool changesOtherRules) => changesOtherRules
+        ? new("stream during a copy", "streaming, with new WAL rules,", "streaming during a copy, with new WAL rules", "and new WAL rules")
+        : new("stream during a copy", "streaming during a copy", "streaming during a copy", $"as in {owner}");
 
     private static StepWords ForTimer(StepPlan plan)
     {

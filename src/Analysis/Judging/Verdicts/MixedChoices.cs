@@ -13,18 +13,18 @@ internal sealed record MixedChoices(List<string> Keys)
     /// <summary>As many as <c>--compare</c> takes.</summary>
     private const int _mostNamedKeys = 2;
 
-    /// <summary>Such as "mixed retention and outage". Slides show it, so it has names instead of keys.</summary>
-    internal string InWords =>
-        Keys.Count > _mostNamedKeys ? $"mixed values of {Keys.Count} parameters" : $"mixed {DisplayText.Listed(Keys.Select(NameOf))}";
+    /// <summary>Such as "the listed retention values". Slides show it, so it has names instead of keys.</summary>
+    internal string InWords => Keys.Count > _mostNamedKeys
+        ? $"the listed values of {Keys.Count} parameters"
+        : $"the listed {DisplayText.Listed(Keys.Select(NameOf))} values";
 
     /// <summary>One line for above a table, with the flag that separates the values.</summary>
     internal string Notice
     {
         get
         {
-            var subject = Keys is [var only] ? only : $"{Keys.Count} keys";
             var flags = Keys.Take(_mostNamedKeys).Select(key => $"--compare {key}");
-            return $"The table mixes values of {subject}. Try {string.Join(' ', flags)}.";
+            return $"The table averages over {InWords}. To split it, add {string.Join(' ', flags)}.";
         }
     }
 
@@ -45,9 +45,9 @@ internal sealed record MixedChoices(List<string> Keys)
         return keys.Count == 0 ? null : new(keys);
     }
 
-    /// <summary>What a gain starts from, such as "V2" or "V2 with mixed retention".</summary>
+    /// <summary>What a gain starts from, such as "V2" or "V2 (averaged over the listed retention values)".</summary>
     internal static string BaselineOf(SweepConfig config, ProtocolVersion version) =>
-        Find(config, [version]) is { } mixed ? $"{version.Label} with {mixed.InWords}" : version.Label;
+        Find(config, [version]) is { } mixed ? $"{version.Label} (averaged over {mixed.InWords})" : version.Label;
 
     private static string NameOf(string key) => ParameterSpace.Find(key) is { } parameter ? SettingNames.Of(parameter) : key;
 

@@ -17,7 +17,8 @@ internal static class AnswerTable
     private static readonly string[] _lesserQuestions = ["otherwise", "explicit", "stays_out"];
 
     /// <summary>A measure that the headline <paramref name="named"/> is added if the table lacks it.</summary>
-    internal static ReportTable Build(SweepFindings findings, IReadOnlyList<(ProtocolVersion Better, Measure Measure)> named)
+    internal static ReportTable Build(
+        SweepFindings findings, IReadOnlyList<(ProtocolVersion Better, Measure Measure)> named, ChoicesColumn? recommended = null)
     {
         var lost = findings.Summary.TellsSafety ? Measure.Lost : Measure.LostInTest;
         var columns = Questions(findings, lost);
@@ -39,6 +40,7 @@ internal static class AnswerTable
         var hasManyVariants = findings.Config.VariantOrder.Count > 0;
         var versions = hasManyVariants ? findings.Config.InListedOrder.Intersect(findings.Versions) : findings.Versions;
         var table = columns.Of("opening", "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
+        table = recommended?.AddTo(table) ?? table;
         return hasManyVariants ? Shortened(table) : table with { IsTurned = true };
     }
 
@@ -50,20 +52,24 @@ internal static class AnswerTable
     internal static IEnumerable<ReportTable> LongestFirst(ReportTable table)
     {
         yield return table;
-        if (!table.IsTurned)
+        if (table.IsTurned)
         {
-            yield break;
+            foreach (var lesser in _lesserQuestions)
+            {
+                table = Without(table, lesser);
+                yield return table;
+            }
+
+            table = Shortened(table);
+            yield return table;
         }
 
-        var columns = table.Columns;
-        foreach (var lesser in _lesserQuestions)
-        {
-            columns = [.. columns.Select(column => column.Name == lesser ? column with { Heading = null } : column)];
-            yield return table with { Columns = columns };
-        }
-
-        yield return Shortened(table);
+        // With a name as long as "V2 recommended", 80 columns have room for one measure less.
+        yield return Without(table, "blocked_long");
     }
+
+    private static ReportTable Without(ReportTable table, string name) =>
+        table with { Columns = [.. table.Columns.Select(column => column.Name == name ? column with { Heading = null } : column)] };
 
     internal static ReportCell CellOf(Kept kept) => kept switch
     {
@@ -82,7 +88,7 @@ internal static class AnswerTable
         // If primaries fail, the time without one counts too.
         var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
         var hasStranding = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
-        var recoveryHeading = hasStranding ? "Mean first recovery, if it ends" : "First recovery, mean";
+        var recoveryHeading = hasStranding ? "Mean time to first recovery, if any" : "Mean time to first recovery";
         var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
 
         ReportCell Share(long count) => TableCells.Share(count, findings.Scenarios);

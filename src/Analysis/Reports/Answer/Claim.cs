@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Statistics;
@@ -91,7 +90,7 @@ internal sealed record Claim(string Headline)
         var claim = Describe(findings, pair);
         if (pair.Choice.Origin == ProtocolVersion.V2Recommended && pair.Stance is Stance.Build or Stance.Prefer)
         {
-            claim = claim.WithCondition();
+            claim = claim.WithCondition(Recommendation.WarnOfLink(findings, pair.Choice));
         }
 
         return claim with
@@ -125,11 +124,11 @@ internal sealed record Claim(string Headline)
         return Compose(version, advice, worst: null, AllUrgent(VersionFlaw.FindAll(findings, version)));
     }
 
-    /// <summary>Makes the condition of V2 recommended the first sentence after the headline.</summary>
-    private Claim WithCondition() => this with
+    /// <summary>Makes the condition of V2 recommended, if the sweep comes near it, the first warning after the headline.</summary>
+    private Claim WithCondition(string? condition) => condition is null ? this : this with
     {
-        Overflow = FourChoices.Condition,
-        OtherFlaws = Overflow is null or FourChoices.Condition ? OtherFlaws : [Overflow, .. OtherFlaws],
+        Overflow = condition,
+        OtherFlaws = Overflow is null ? OtherFlaws : [Overflow, .. OtherFlaws],
     };
 
     /// <summary>Says that a version can lose writes, or else how often it catches up.</summary>
@@ -196,7 +195,6 @@ internal sealed record Claim(string Headline)
             return new(Recommendation.SayBuildFourChoices(recommended!))
             {
                 ToBuild = recommended,
-                Overflow = FourChoices.Condition,
                 OtherFlaws = [.. flaws.Select(flaw => SentenceOn(pair.Choice, flaw))],
             };
         }

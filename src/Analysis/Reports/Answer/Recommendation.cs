@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -20,8 +19,6 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
 
     private const int _mostGains = 2;
 
-    private const string _condition = "The link and the replica must have bandwidth for live writes during a copy.";
-
     /// <summary>Whether it says to build V2 recommended, or a variant of V2 with its four choices.</summary>
     internal bool IsOfFourChoices { get; private init; }
 
@@ -38,7 +35,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         var choices = findings.Choices;
         if (claim.ToBuild is { } chosen)
         {
-            return chosen.Equals(choices?.Recommended) ? MakeFourChoices(findings, choices!) : BuildVersion(chosen, claim);
+            return chosen.Equals(choices?.Recommended) ? MakeFourChoices(findings, choices!) : BuildVersion(findings, chosen, claim);
         }
 
         // If the sweep has V2 recommended or a variant of it, the claim has already judged it on all scenarios.
@@ -50,8 +47,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         return choices is { IsSound: true } ? MakeFourChoices(findings, choices) : Stream(findings);
     }
 
-    /// <summary>Null unless other values show a clear gain.</summary>
-    internal static Recommendation? ToSet(SweepFindings findings, bool isAlternative)
+    /// <summary>Null unless other values show a clear gain. The baseline is shown if the table has the version as it is.</summary>
+    internal static Recommendation? ToSet(SweepFindings findings, bool isAlternative, bool isBaselineShown)
     {
         if (findings.LimitStudy is not { Remedies: { OfSettings: { } effect, Settings: var moves } } study)
         {
@@ -59,7 +56,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var opening = isAlternative ? $"Or keep {study.Version.Label}, and" : $"For {study.Version.Label},";
-        List<string> sentences = [.. Describe(effect, GainHeading(study))];
+        List<string> sentences = [.. Describe(effect, study, isBaselineShown)];
         if (study.DecisiveDefaults.Count > 0 && moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes))
         {
             sentences.Add($"This assumes {LimitText.DecisiveValues(study)}.");
@@ -78,46 +75,60 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var action = $"For {study.Version.Label}, {LimitText.Instruction(moves)}.";
-        return new(action, [.. Describe(effect, GainHeading(study))], RunWith(findings, moves, "advised"));
+        return new(action, [.. Describe(effect, study, isBaselineShown: false)], RunWith(findings, moves, "advised"));
     }
 
     internal static string SayBuildFourChoices(ProtocolVersion design) =>
         $"Build {design.Label}: it replays missed WAL unless a copy is faster.";
 
-    private static Recommendation MakeFourChoices(SweepFindings findings, OpenChoices choices)
+    /// <inheritdoc cref="LinkLoad.Warning"/>
+    internal static string? WarnOfLink(SweepFindings findings, ProtocolVersion version) =>
+        LinkLoad.Warning(findings.Config.EndingAt(findings.Scenarios), version);
+
+    /// <summary>Keeps the table from crediting the whole design with the replicas that streaming saves. Null if it saves none.</summary>
+    internal static string? CreditStreaming(SweepFindings findings)
     {
-        var (today, design) = (choices.Version, choices.Recommended);
-        List<string> sentences = [_condition];
-        if (findings.Keeps(today, Promise.Lost) == Kept.UnlessDiskDies)
+        if (findings.Choices is not { StreamRecoversMore: true, WithStreaming: { } streaming } choices)
         {
-            sentences.Add("It loses no write if a disk dies, but needs space for a second copy.");
+            return null;
         }
 
-        var baseline = MixedChoices.BaselineOf(findings.Config, today);
-        sentences.AddRange(Describe(findings.LimitStudy!.Remedies.OfFourChoices!, $"Gain over {baseline}"));
-        var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, today, design, "recommended");
-        return new($"{SayBuildFourChoices(design)} {SayWhereCopyWins(findings)}", sentences, command)
-        { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design) };
+        var recovered = NumberText.Percent(1 - findings.FirstTrials.AsSwept(streaming)[Measure.NotRecovered]);
+        return $"{choices.Recommended.Label} streams writes during a copy; "
+            + $"with that alone, {choices.Version.Label} recovers in {recovered} of scenarios.";
+    }
+
+    private static List<string> ConditionIfNear(SweepFindings findings, ProtocolVersion version) =>
+        WarnOfLink(findings, version) is { } warning ? [warning] : [];
+
+    /// <summary>The design has a column in the table, so the sentences need no gain or price.</summary>
+    private static Recommendation MakeFourChoices(SweepFindings findings, OpenChoices choices)
+    {
+        var design = choices.Recommended;
+        var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, choices.Version, design, "recommended");
+        return new($"{SayBuildFourChoices(design)} {SayWhereCopyWins(findings)}", ConditionIfNear(findings, design), command)
+        { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design, CreditStreaming(findings)) };
     }
 
     private static string SayWhereCopyWins(SweepFindings findings) =>
         BreakEvenStudy.TypicalGapOf(findings.LimitStudy!, findings.Extra.Stop) switch
         {
             { FillsDeviceFirst: true } gap => $"Here a full WAL device forces a copy sooner, at about {NumberText.Bytes(gap.Bytes)}.",
-            { Bytes: 0 } => "Here the writes mostly outrun the replay.",
+            { Bytes: 0 } => "Here a copy typically wins after any outage.",
             var gap => $"Here a copy typically wins from {NumberText.Bytes(gap.Bytes)} of missed WAL.",
         };
 
     /// <summary>The table has the effect of a version that is in the sweep.</summary>
-    private static Recommendation BuildVersion(ProtocolVersion version, Claim claim) => version.Origin == ProtocolVersion.V2Recommended
-        ? new(claim.Headline, [_condition], Check(version)) { OnSlide = SlideOfFourChoices(version) }
-        : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
+    private static Recommendation BuildVersion(SweepFindings findings, ProtocolVersion version, Claim claim) =>
+        version.Origin == ProtocolVersion.V2Recommended
+            ? new(claim.Headline, ConditionIfNear(findings, version), Check(version)) { OnSlide = SlideOfFourChoices(version) }
+            : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
 
-    private static List<string> SlideOfFourChoices(ProtocolVersion design) =>
+    private static List<string> SlideOfFourChoices(ProtocolVersion design, string? onStreaming = null) =>
     [
-        $"Build {design.Label}, if the link and the replica have bandwidth for live writes during a copy",
-        "It replays missed WAL unless a copy of the volume is faster.",
-        "During a copy, it streams new writes and keeps the replica's old data.",
+        SayBuildFourChoices(design),
+        onStreaming ?? "During a copy, it streams new writes and keeps the replica's old data.",
+        FourChoices.Condition,
     ];
 
     private static Recommendation? Stream(SweepFindings findings)
@@ -128,25 +139,54 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var action = $"Let {study.Version.Label} stream new writes to the replica during a copy.";
-        List<string> sentences = [_condition, .. Describe(effect, GainHeading(study))];
+        List<string> sentences = [.. Describe(effect, study, isBaselineShown: true), .. ConditionIfNear(findings, study.Version)];
         return new(action, sentences, RunWith(findings, [FourChoices.Streaming], "streamed"));
     }
 
     private static string GainHeading(LimitStudy study) =>
-        MixedChoices.Find(study.Config, [study.Version]) is { } mixed ? $"Gain over {mixed.InWords}" : "Gain";
+        MixedChoices.Find(study.Config, [study.Version]) is { } mixed ? $"Gain, averaged over {mixed.InWords}" : "Gain";
 
-    private static IEnumerable<string> Describe(ConfirmedEffect effect, string gainHeading)
+    /// <summary>
+    /// An effect comes from other scenarios than the table, so its measures start from slightly different values. Beside the table, only
+    /// their change is given.
+    /// </summary>
+    private static string ChangeBesideTable(ConfirmedEffect effect, Measure measure)
+    {
+        var before = effect.Before[measure];
+        var change = effect.After[measure] - before;
+        var verb = change < 0 ? "falls" : "rises";
+        if (measure == Measure.WalKept)
+        {
+            return $"peak WAL {verb} by {measure.Text(Math.Abs(change))}";
+        }
+
+        if (measure == Measure.Mean)
+        {
+            return $"mean recovery time {verb} by {(change < 0 ? NumberText.Percent(-change / before) : measure.Text(change))}";
+        }
+
+        if (measure == Measure.NotRecovered && change < 0)
+        {
+            return effect.After[measure] == 0 ? "every replica recovers" : $"{NumberText.Percent(-change / before)} fewer recoveries fail";
+        }
+
+        return LimitText.Changes(effect.Before, effect.After, [measure]);
+    }
+
+    private static IEnumerable<string> Describe(ConfirmedEffect effect, LimitStudy study, bool isBaselineShown)
     {
         // The p99 adds little once the mean is named.
         string Changes(List<Measure> measures, int most)
         {
             var named = measures.Contains(Measure.Mean) ? measures.Except([Measure.Tail]) : measures;
-            return LimitText.Changes(effect.Before, effect.After, named.Take(most));
+            return isBaselineShown
+                ? string.Join(", ", named.Take(most).Select(measure => ChangeBesideTable(effect, measure)))
+                : LimitText.Changes(effect.Before, effect.After, named.Take(most));
         }
 
         if (effect.Gains.Count > 0)
         {
-            yield return $"{gainHeading}: {Changes(effect.Gains, _mostGains)}.";
+            yield return $"{GainHeading(study)}: {Changes(effect.Gains, _mostGains)}.";
         }
 
         if (effect.Prices.Count > 0)

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -40,6 +39,12 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <summary>The choices whose values the table averages together; null if there are none.</summary>
     internal MixedChoices? Mixed { get; private init; }
 
+    /// <inheritdoc cref="ChoicesColumn.Origin"/>
+    internal string? SampleNote { get; private init; }
+
+    /// <summary>What a reader needs to compare the column of V2 recommended fairly with the others.</summary>
+    internal List<string> TableNotes => [.. new[] { StreamingNote, SampleNote }.OfType<string>()];
+
     /// <inheritdoc cref="Recommendation.ToBuild"/>
     internal Recommendation? ToBuild { get; private init; }
 
@@ -49,7 +54,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal List<Recommendation> Recommendations => [.. new[] { ToBuild, ToSet }.OfType<Recommendation>()];
 
     /// <summary>What stands above the table: the sentences and warnings that the recommendation on what to build does not repeat.</summary>
-    internal List<string> Opening => [.. Sentences.Concat(Warnings).Except(IsDecision ? [Headline, FourChoices.Condition] : [])];
+    internal List<string> Opening => [.. Sentences.Concat(Warnings).Except(IsDecision ? [Headline, .. ToBuild?.Effect ?? []] : [])];
 
     /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
@@ -62,6 +67,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     /// <summary>Whether the headline says what to build.</summary>
     private bool IsDecision { get; init; }
+
+    /// <inheritdoc cref="Recommendation.CreditStreaming"/>
+    private string? StreamingNote { get; init; }
 
     private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
 
@@ -100,8 +108,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
     {
         List<ReportTable?> tables = Table is null ? [null] : [.. AnswerTable.LongestFirst(Table)];
-        var forms = tables.ConvertAll(table => LinesWith(table, width, isTerminal, commandOf));
-        var lines = forms.Find(form => form.Count(line => line.Length > 0) <= _mostLines) ?? forms[^1];
+        var commands = Recommendations.ConvertAll(recommendation => commandOf?.Invoke(recommendation) ?? "");
+        var forms = tables.ConvertAll(table => LinesWith(table, width, isTerminal, commands));
+        var lines = forms.Find(form => form.Count(line => line.Length > 0) <= _mostLines) ?? forms.MinBy(form => form.Count)!;
         return lines.Count <= _mostLines ? lines : lines.FindAll(line => line.Length > 0);
     }
 
@@ -167,14 +176,18 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var shownWarnings = _mostWarnings + (findings.Extra.WriteStops.Value is null ? 0 : 1);
         var toBuild = claim.LacksEvidence || ownTable is not null ? null : Recommendation.ToBuild(findings, claim);
         var replacesStudied = toBuild is not null && claim.ToBuild != findings.LimitStudy?.Version;
+        var recommendsChoices = toBuild is { IsOfFourChoices: true };
+        var addedColumn = recommendsChoices ? ChoicesColumn.For(findings) : null;
         return new(question, claim.Headline)
         {
             Warnings = [.. warnings.Take(shownWarnings)],
-            Table = ownTable ?? AnswerTable.Build(findings, claim.NamedDifferences),
+            Table = ownTable ?? AnswerTable.Build(findings, claim.NamedDifferences, addedColumn),
+            SampleNote = addedColumn?.Origin,
+            StreamingNote = recommendsChoices ? Recommendation.CreditStreaming(findings) : null,
             Mixed = MixedChoices.Find(findings.Config, findings.Versions),
             IsDecision = claim.ToBuild is not null,
             ToBuild = toBuild,
-            ToSet = claim.LacksEvidence ? null : Recommendation.ToSet(findings, isAlternative: replacesStudied),
+            ToSet = claim.LacksEvidence ? null : Recommendation.ToSet(findings, replacesStudied, isBaselineShown: ownTable is null),
             Notes = [.. warnings.Skip(shownWarnings), .. AnswerWarnings.Assumptions(findings)],
             SettingsToRaise = claim.IsCheckedAgainstCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
         };
@@ -194,7 +207,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         return crossedBoundaries >= _manyBoundaries || (hasOutageMap && hasRivalOfV2);
     }
 
-    private List<string> LinesWith(ReportTable? table, int width, bool isTerminal, Func<Recommendation, string>? commandOf)
+    private List<string> LinesWith(ReportTable? table, int width, bool isTerminal, List<string> commands)
     {
         IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
         List<string> lines = [.. Opening.SelectMany(Wrap)];
@@ -204,14 +217,14 @@ internal sealed record SweepAnswer(string Question, string Headline)
             headings[0] = table.Columns[0].Heading!;
             var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
             var notice = Mixed is null ? [] : Wrap(Mixed.Notice);
-            lines.AddRange(["", .. notice, .. layout.Lines(width, isTerminal)]);
+            lines.AddRange(["", .. notice, .. layout.Lines(width, isTerminal), .. TableNotes.SelectMany(Wrap)]);
         }
 
-        foreach (var recommendation in Recommendations)
+        foreach (var (recommendation, command) in Recommendations.Zip(commands))
         {
             string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
             lines.AddRange(["", .. isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""])]);
-            if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
+            if (command.Length > 0)
             {
                 lines.Add(recommendation == ToSet ? $"To try the advice: {command}" : $"To test it: {command}");
             }

@@ -17,7 +17,7 @@ internal static class ChangeSection
 
     private const string _throttle = "We assume that the catch-up rate is a throttle on replay, and does not limit the stream.";
 
-    /// <summary>Its first paragraph is its claim. Null if V2 needs none of the choices.</summary>
+    /// <summary>Its paragraph is its claim. Its remarks are a condition, a result and an assumption. Null if V2 needs no choice.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
         if (findings.Choices is not { } choices)
@@ -46,7 +46,7 @@ internal static class ChangeSection
                     [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
                 { IsOfPageOnly = true },
             ],
-            Remarks = [$"{FourChoices.Condition} {Outcome(choices)}", _throttle],
+            Remarks = [FourChoices.Condition, Outcome(choices), _throttle],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
         };
@@ -117,7 +117,7 @@ internal static class ChangeSection
         return
         [
             "Keep WAL for an absent replica until a copy would be faster than a replay",
-            gain is null ? "None found." : $"Against this sweep's untuned limits: {LimitText.Changes(before, after, [gain])}.",
+            gain is null ? "None found." : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
             $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" {Sentence(before, after, prices)}")}",
         ];
     }

@@ -6,30 +6,33 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>V2 recommended as a column of the first slide, in a sweep that lacks it. The first scenarios run again.</summary>
+/// <summary>V2 recommended as a column of the answer's table, in a sweep that lacks it. The sweep's scenarios run again.</summary>
 internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
 {
+    /// <summary>These take a fraction of a second. A longer sweep must not run twice.</summary>
+    private const int _mostScenarios = 200_000;
+
     private const string _ofTest = "test_";
 
-    private readonly DesignResult _asSwept = findings.FirstTrials.AsSwept(choices.Recommended);
+    // Each cell covers the same scenarios as its neighbours. Those come from the sweep's counts, its first trials or its safety test.
+    private readonly DesignResult _asCounted = findings.FirstTrials.OnLargerSample(choices.Recommended, _mostScenarios);
+    private readonly DesignResult _inFirstTrials = findings.FirstTrials.AsSwept(choices.Recommended);
     private readonly DesignResult _inFailovers = findings.FirstTrials.WithFailingPrimary(choices.Recommended);
 
-    internal string Origin => $"{Label} is from the first {NumberText.Count(_asSwept.Scenarios)}.";
+    /// <summary>Null if the column covers all scenarios.</summary>
+    internal string? Origin =>
+        _asCounted.Scenarios < findings.Scenarios ? $"{Label} ran the first {NumberText.Counted(_asCounted.Scenarios, "scenario")}." : null;
 
     private string Label => choices.Recommended.Label;
 
-    /// <summary>Null if no choice is advised, if the sweep has V2 recommended, or if the table has a row for each version.</summary>
-    internal static ChoicesColumn? For(SweepFindings findings, ReportTable table) =>
-        findings.Choices is { } choices && table.IsTurned && !findings.Versions.Contains(choices.Recommended)
-            ? new(findings, choices)
-            : null;
+    /// <summary>Null if no choice is advised, or if the sweep has V2 recommended.</summary>
+    internal static ChoicesColumn? For(SweepFindings findings) =>
+        findings.Choices is { } choices && !findings.Versions.Contains(choices.Recommended) ? new(findings, choices) : null;
 
     internal ReportTable AddTo(ReportTable table)
     {
-        var rows = table.Rows.ToList();
         var cells = table.Columns.Select(column => CellOf(column.Name)).ToList();
-        rows.Insert(rows.FindIndex(row => row.Version == choices.Version.Name) + 1, new(cells));
-        return table with { Rows = rows };
+        return table with { Rows = [.. table.Rows, new(cells)] };
     }
 
     /// <summary>A dash stands for a measure that only the sweep's own counts have.</summary>
@@ -38,21 +41,34 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
         "protocol" => ReportCell.Of(Label),
         "safe" => PromiseCell(Promise.Lost, StepMeasures.Lost),
         "stays_out" => PromiseCell(Promise.CameBack, Measure.Leaked),
-        "losses" or "test_losses" => TableCells.Harm(_inFailovers.CountOf(StepMeasures.Lost)),
-        "recovered" => TableCells.Percent(1 - _asSwept[Measure.NotRecovered]),
-        "explicit" => TableCells.Percent(1 - _asSwept[StepMeasures.NotExplicit]),
-        "blocked_long" => TableCells.Percent(_asSwept[StepMeasures.LongStop]),
-        "recovery_s_mean" => ReportCell.Of(Measure.Mean.Text(_asSwept[Measure.Mean])),
-        _ => row.StartsWith(_ofTest, StringComparison.Ordinal) ? CellOf(row[_ofTest.Length..], _inFailovers) : CellOf(row, _asSwept),
+        "two_primaries_possible" when choices.Search!.KeepsAll => ReportCell.Of("no"),
+        "losses" => TableCells.Harm(_asCounted.CountOf(StepMeasures.Lost)),
+        "test_losses" => TableCells.Harm(_inFailovers.CountOf(StepMeasures.Lost)),
+        "recovered" => ShareWithout(Measure.NotRecovered),
+        "explicit" => ShareWithout(StepMeasures.NotExplicit),
+        "blocked_long" => TableCells.Percent((findings.Summary.TellsSafety ? _inFirstTrials : _asCounted)[StepMeasures.LongStop]),
+        "writes_stuck" => CellOf(row, _inFirstTrials),
+        _ => row.StartsWith(_ofTest, StringComparison.Ordinal) ? CellOf(row[_ofTest.Length..], _inFailovers) : CellOf(row, _asCounted),
     };
 
     private static ReportCell CellOf(string name, DesignResult result) =>
-        ReportCell.Of(StepMeasures.All.Find(measure => measure.Name == name) is { } found ? found.Text(result[found]) : "–");
+        StepMeasures.All.Concat(Measure.OfTrials).FirstOrDefault(measure => measure.Name == name) switch
+        {
+            null => ReportCell.Of("–"),
+            { Topic: Topic.Safety } harm => TableCells.Harm(result.CountOf(harm)),
+            var measure => ReportCell.Of(measure.Text(result[measure])),
+        };
+
+    private ReportCell ShareWithout(Measure harm)
+    {
+        var (harmed, trials) = _asCounted.CountOf(harm);
+        return TableCells.Share(trials - harmed, trials);
+    }
 
     private ReportCell PromiseCell(Promise promise, Measure harm)
     {
         var kept = choices.Search!.Keeps(promise);
-        var isBrokenOnlyInSample = kept is Kept.Yes or Kept.Undecided && _inFailovers[harm] > 0;
+        var isBrokenOnlyInSample = kept is Kept.Yes or Kept.Undecided && (_inFailovers[harm] > 0 || _asCounted[harm] > 0);
         return isBrokenOnlyInSample ? new("not always", "") { IsBroken = true } : AnswerTable.CellOf(kept);
     }
 }

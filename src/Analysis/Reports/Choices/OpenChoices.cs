@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all four as V2 recommended.</summary>
 internal sealed class OpenChoices
 {
-    /// <summary>A design runs in half of the study's scenarios, but in at least this many if the study has them.</summary>
+    /// <summary>A design runs in the same scenarios as the steps, but in at least this many if the study has them.</summary>
     private const int _leastScenarios = 10_000;
 
     private const int _mostScenariosForPause = 2_000;
@@ -72,10 +72,24 @@ internal sealed class OpenChoices
     /// <summary>V2 with only the choices that it needs, as released files have it.</summary>
     internal Variant WithNeeded => VariantWith([.. Needed]);
 
+    /// <summary>V2 with only the choice to stream. Null if it streams already.</summary>
+    internal Variant? WithStreaming
+    {
+        get
+        {
+            var leastTail = _study.Config.Specs.For(Version).Support(RecoveryParameters.RebuildTail).Min;
+            var streamsAlready = leastTail >= (double)RebuildTail.Streamed || Version.Rules is { CopiesLive: true };
+            var design = Design.Of(Version).With(SharesLink ? FourChoices.LiveCopy : FourChoices.Stream);
+            return streamsAlready ? null : design.AsVariant("step_streaming", "streaming step", Version);
+        }
+    }
+
     internal bool SharesLink => _study.Config.Specs.For(Version).Support(RecoveryParameters.RebuildTail).Max == (double)RebuildTail.Shared;
 
     /// <summary>V2's rare failures, simulated again under V2 recommended.</summary>
     internal RareRetries RareRetries => new RareFailures(_findings).Retry(Version, Recommended);
+
+    private int UsualScenarios => Math.Max((int)_findings.FirstTrials.Sweep.Count, Math.Min(_study.Scenarios, _leastScenarios));
 
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
     internal static OpenChoices? Simulate(SweepFindings findings)
@@ -102,11 +116,11 @@ internal sealed class OpenChoices
     /// <summary>V2 with some changes, in the sweep's first scenarios.</summary>
     internal StudyPoint Run(params Change[] changes) => Run(Version, changes);
 
-    internal StudyPoint Run(ProtocolVersion version, params Change[] changes)
+    internal StudyPoint Run(ProtocolVersion version, params Change[] changes) => RunFirst(UsualScenarios, Design.Of(version).With(changes));
+
+    private StudyPoint RunFirst(int count, Design design)
     {
-        var wanted = Math.Max(_leastScenarios, _study.Scenarios / 2);
-        var count = Math.Min(_study.Scenarios, wanted);
-        var result = _findings.FirstTrials.OnFirst(count, _study.Config, Design.Of(version).With(changes));
+        var result = _findings.FirstTrials.OnFirst(count, _study.Config, design);
         return new(At: 0, count, [.. StudyPoint.Measures.Select(result.Estimate)]);
     }
 
@@ -195,7 +209,7 @@ internal sealed class OpenChoices
             return false;
         }
 
-        var sample = Run(chosen);
+        var sample = RunFirst(Math.Max(UsualScenarios, _study.Scenarios / 2), Design.Of(chosen));
         var harms = StudyPoint.OfSafety.Append(Measure.NotRecovered);
         if (harms.Any(harm => sample[harm] != 0))
         {

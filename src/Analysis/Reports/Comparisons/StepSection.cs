@@ -21,7 +21,7 @@ internal static class StepSection
 
         var startsWithV1 = walk.Plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
         var choices = findings.Choices?.Version == walk.Plan.To ? findings.Choices : null;
-        var table = new StepTable(walk, startsWithV1 ? ProtocolVersion.V1 : null, choices?.Recommended);
+        var table = new StepTable(walk, startsWithV1 ? ProtocolVersion.V1 : null, choices?.Recommended, choices?.WithStreaming);
         return new(table, lead.Harm?.Measure);
     }
 

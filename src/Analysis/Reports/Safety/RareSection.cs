@@ -55,6 +55,10 @@ internal static class RareSection
     private static string Finding(FailureLine featured, List<FailureLine> lines)
     {
         var spared = lines.FindAll(line => (line.IsInTest, line.Failure, line.Cases.Count) == (featured.IsInTest, featured.Failure, 0));
+
+        // The slide has no column for V2 amended. And streaming saves replicas in any version, so that is no merit of one design.
+        spared.RemoveAll(line => VariantText.IsAmended(line.Version));
+        spared.RemoveAll(line => line is { Failure: RareFailure.NoRecovery, Version.Rules.CopiesLive: true });
         var rival = spared.Find(line => line.Version == ProtocolVersion.V2Recommended) ?? spared.LastOrDefault();
         var finding = $"{WhatFailed(featured)} in {NumberText.Count(featured.Cases.Count)} of {NumberText.Count(featured.Scenarios)}";
         if (featured.IsInTest)
@@ -74,7 +78,7 @@ internal static class RareSection
             yield break;
         }
 
-        yield return "Orange is rarer than 1 in 1,000.";
+        yield return "Orange marks any failure.";
         if (findings.Choices is { RareRetries: { Tried: > 0 } retries } choices)
         {
             var name = choices.Version.Label;
@@ -105,9 +109,14 @@ internal static class RareSection
 
     private static ReportCell Rate(FailureLine? line)
     {
-        if (line is not { IsRare: true })
+        if (line is not { Cases.Count: > 0 })
         {
-            return ReportCell.Of(line is null ? "not tested" : line.Cases.Count == 0 ? "none" : NumberText.Percent(line.Share));
+            return ReportCell.Of(line is null ? "not tested" : "none");
+        }
+
+        if (!line.IsRare)
+        {
+            return ReportCell.Of(NumberText.Percent(line.Share)) with { IsBroken = true };
         }
 
         var oneIn = NumberText.Count((long)NumberText.TwoDigits(1 / line.Share));

@@ -46,13 +46,16 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .numbers tr").AllInnerTextsAsync());
         var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
         string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
-        var inTerminal = sentences.Except([FourChoices.Condition]).Concat(rows).Concat(advice);
+        var inTerminal = sentences.Concat(rows).Concat(advice);
         MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), advice);
-        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.Names(text, "BuildV2recommended", "bandwidth"));
+        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.Names(text, "BuildV2recommended"));
+        Assert.Equal(name == "boundaries", printed.Contains(FourChoices.Condition, StringComparison.Ordinal));
 
-        // The slide has one more column after V2's.
-        Assert.All(rows, row => MessageAssert.Has(ReviewTests.Packed(row.Replace('\t', '…')), slide));
+        // The slide has no column for V2 amended.
+        var amended = Array.FindIndex(rows[0].Split('\t'), heading => heading.Contains("amended", StringComparison.Ordinal));
+        var onSlide = rows.Select(row => string.Concat(row.Split('\t').Where((_, column) => column != amended)));
+        Assert.All(onSlide, row => MessageAssert.Has(ReviewTests.Packed(row), slide));
         Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", printed);
         var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
 
@@ -112,7 +115,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await page.ClickAsync("header summary");
 
         // The deck also has the answer, two maps, the steps, the loss, the choices and perhaps rare failures.
-        string[] others = ["Eachrowadds", "Simulatedunder", "EffectonV2", "rarerthan"];
+        string[] others = ["Eachrowadds", "Simulatedunder", "EffectonV2", "Orangemarks"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
         MessageAssert.Names(slides[2], "rebuildstoosoon");
         var deck = slides.Skip(3).Where(slide => !others.Any(slide.Contains)).ToList();

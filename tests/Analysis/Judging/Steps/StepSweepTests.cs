@@ -13,7 +13,8 @@ public sealed class StepSweepTests : IDisposable
 
     [Theory]
     [Heavy]
-    [InlineData("boundaries", "v1,v1_5,v2", "v1 v1_5 no_time_limit reservations restarts tail_chasing lineage open_choices recommended")]
+    [InlineData(
+        "boundaries", "v1,v1_5,v2", "v1 v1_5 no_time_limit reservations restarts tail_chasing lineage streaming open_choices recommended")]
     [InlineData("failover", "v1_5,v2_3", "v1_5 no_time_limit reservations restarts tail_chasing lineage")]
     public void The_rows_of_the_steps_own_sweep_give_every_number(string config, string versions, string steps)
     {
@@ -54,6 +55,7 @@ public sealed class StepSweepTests : IDisposable
             "no_writes_over_a_minute" => Share(rows, row => StoppedS(row) >= 60.5),
             "not_recovered" => Share(rows, row => !Recovers(row)),
             "wal_peak_bytes_mean" => rows.Select(row => row.Number("wal_peak_bytes")),
+            "recovery_s_mean" => rows.Where(row => row["recovery_s"] != "NULL").Select(row => row.Number("recovery_s")),
             _ => throw new ArgumentException($"no recount for {measure}", nameof(measure)),
         };
     }

@@ -27,7 +27,10 @@ internal sealed class JudgedSweep : IDisposable
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
         Opening = SweepAnswer.For(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
-        Table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings, []);
+        var table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings, []);
+
+        // An added column for V2 recommended has no stored rows. EqualTermsTests checks it.
+        Table = table with { Rows = [.. table.Rows.Where(row => row.Version is not null)] };
     }
 
     public SweepFindings Findings { get; }
@@ -106,8 +109,9 @@ internal sealed class JudgedSweep : IDisposable
             yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";
         }
 
+        var recommended = Opening.ToBuild is { IsOfFourChoices: true } ? Findings.Choices!.Recommended.Label : "Build V2 recommended";
         var rest = listed.OrderBy(one => -one.Label.Length)
-            .Aggregate(Text.Replace("Build V2 recommended", "", StringComparison.Ordinal),
+            .Aggregate(Text.Replace(recommended, "", StringComparison.Ordinal),
                 (text, one) => Regex.Replace(text, $@"{Regex.Escape(one.Label)}(?!\.\d)", ""));
         if (rest.Contains("V1", StringComparison.Ordinal) || rest.Contains("V2", StringComparison.Ordinal))
         {

@@ -108,15 +108,14 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var size = double.IsFinite(study.GapBytes)
             ? $"{subject} is {NumberText.Bytes(study.GapBytes)} here, {peak}."
             : "On this shared link, most copies never end.";
-        return $"A full copy is faster once the missed WAL exceeds {FourChoices.Formula}. {size}";
+        return $"A copy is faster once the missed WAL exceeds {FourChoices.Formula}. {size}";
     }
 
     private string Origin()
     {
         var leftOut = study.Scenarios - study.Compared;
         var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} unrecovered";
-        return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. "
-            + "Both designs need bandwidth for live writes during a copy";
+        return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. Both designs stream writes during a copy";
     }
 
     private BoundaryChart Numbers(string measure, string heading, AxisUnit unit, Func<TriedBoundary, Measured> valueOf)

@@ -58,12 +58,13 @@ internal static class ExampleRow
 
         if (Example(ExampleKind.Outrun)?.Courses.FindAll(course => course.Recovers) is [var only])
         {
-            findings.Add($"{only.Version.Label} ends the tail chase");
+            var isByStreaming = only.Version.Rules is { CopiesLive: true } && only.Outcome.Rebuilds > 0;
+            findings.Add($"{(isByStreaming ? "a streamed copy" : only.Version.Label)} ends the tail chase");
         }
 
         if (findings.Count > 0)
         {
-            return string.Join(", and ", findings);
+            return DisplayText.Capital(string.Join(", and ", findings));
         }
 
         bool Replays(ProtocolVersion version) => Example(ExampleKind.Brief)?.Under(version).Outcome.Path == RecoveryPath.Catchup;

@@ -120,7 +120,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             Name = Chase,
             Title = TitleOfChase(old, Under(Design.Of(study.Version)), Under(Recommended)),
             Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes. "
-                + $"V2 recommended leaves {Stranded(Recommended)} unrecovered{shared}.",
+                + $"By streaming during a copy, V2 recommended leaves {Stranded(Recommended)} unrecovered{shared}.",
             Origin = "Writes count until the replica recovers, or the trial ends",
         };
     }
@@ -158,7 +158,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         findings.Add($"{study.Version.Label} {(givesUp ? "gives up" : "still recovers most replicas")}");
         if (givesUp && recommended[Measure.NotRecovered] < _fewShare)
         {
-            findings.Add("V2 recommended recovers");
+            findings.Add("a streamed copy succeeds");
         }
 
         return $"When writes outrun the replay, {DisplayText.Listed(findings)}";

@@ -36,6 +36,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
                 all.Add(new(StepMeasures.LongStop, "no writes for over 1\u00a0min", "long write stops"));
             }
 
+            all.Add(new(Measure.Mean, "mean time to first recovery", "the mean recovery time"));
             all.Add(new(StepMeasures.WritePause, "median write pause*", "the median write pause"));
             all.Add(new(StepMeasures.NeverResumes, "writes never resume*", "permanent write stops"));
             return all.FindAll(column => Table.Rows.Any(row => !double.IsNaN(row[column.Measure])));
@@ -65,7 +66,9 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             var sweep = Table.Walk.Trials.Sweep;
             var failing = Table.Rows[0].InFailovers.CountOf(StepMeasures.NeverResumes).Trials;
             var starred = failing == sweep.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
-            return $"{sweep.Name}: the first {NumberText.Counted(sweep.Count, "scenario")}{starred}.";
+            var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
+            var leftOut = strands ? " The mean time leaves out recoveries that never end." : "";
+            return $"{sweep.Name}: the first {NumberText.Counted(sweep.Count, "scenario")}{starred}.{leftOut}";
         }
     }
 
@@ -82,7 +85,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     /// <summary>None if no step between the two versions clearly moves the measure.</summary>
     private IEnumerable<Finding> FindingOn(Measure measure, string noun)
     {
-        var steps = Table.Rows.Where(row => row.IsStep && row.Name != StepTable.Recommended);
+        var steps = Table.Rows.Where(row => row.IsStep && row.Name is not (StepTable.Streaming or StepTable.Recommended));
         var largest = steps.MaxBy(row => Math.Abs(Table.ClearChange(row, measure)))!;
         if (Table.ClearChange(largest, measure) == 0)
         {

@@ -85,9 +85,6 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
     /// <summary>Without moves, this is the config as it is. Each design is simulated only once. Several threads may call this.</summary>
     public TrialSample Simulate(List<Move> moves) => _samples.GetOrAdd(DesignWith(moves), SimulateDesign);
 
-    /// <summary>The config's own design with the four choices of V2 recommended.</summary>
-    public TrialSample SimulateFourChoices() => SimulateDesign(Design.Of(FourChoices.MadeBy(configured.AsVariant(), [])));
-
     /// <summary>Compares the design with a limit and without it, in the scenarios that the limit decides.</summary>
     public LimitFinding CompareWithLifted(V2Limit limit)
     {

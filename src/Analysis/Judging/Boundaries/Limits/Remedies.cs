@@ -6,9 +6,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Settings">The values to set on the version as it is.</param>
 /// <param name="OfSettings">Their effect.</param>
 /// <param name="OfStreaming">The effect of only streaming WAL during a copy.</param>
-/// <param name="OfFourChoices">The effect of making V2 into V2 recommended; null for any other version.</param>
-internal sealed record Remedies(
-    List<Move> Settings, ConfirmedEffect? OfSettings = null, ConfirmedEffect? OfStreaming = null, ConfirmedEffect? OfFourChoices = null)
+internal sealed record Remedies(List<Move> Settings, ConfirmedEffect? OfSettings = null, ConfirmedEffect? OfStreaming = null)
 {
     /// <summary>The settings are <paramref name="withCure"/> if that shows a clear gain, and otherwise the study's limits.</summary>
     public static Remedies Confirm(LimitStudy study, LimitTrials confirming, List<Move> withCure)
@@ -25,7 +23,6 @@ internal sealed record Remedies(
         {
             OfSettings = settings.Count > 0 ? ConfirmedEffect.Of(now, trials.Simulate(settings)) : null,
             OfStreaming = streamingHelps ? ConfirmedEffect.Of(now, trials.Simulate(streaming)) : null,
-            OfFourChoices = study.Version.Base == ProtocolVersion.V2 ? ConfirmedEffect.Of(now, trials.SimulateFourChoices()) : null,
         };
     }
 }

@@ -1,0 +1,88 @@
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Config;
+
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>The report compares V2 recommended fairly, and credits it only with what it earns.</summary>
+public sealed class EqualTermsTests
+{
+    /// <summary>The first count is above the report's usual sample.</summary>
+    [Theory]
+    [Heavy]
+    [InlineData("regions", "25000")]
+    [InlineData("boundaries", "1500")]
+    public void The_added_column_equals_that_of_a_sweep_with_the_design(string config, string count)
+    {
+        using var without = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2");
+        using var with = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2,v2_recommended");
+        var table = without.Opening.Table!;
+        var added = table.ShownColumns().ToDictionary(column => table.Columns[column].Name, column => table.Rows[^1].Cells[column].Text);
+
+        // A sweep takes this mean from a histogram, so its last digit can differ from that of the trials.
+        var trials = Boundaries.Rivalry.Simulate(with.Findings.Config, ProtocolVersion.V2Recommended);
+        added.Remove(Measure.Mean.Name, out var mean);
+        Assert.Equal(Measure.Mean.Text(trials.Select(trial => trial.RecoveryS).Where(double.IsFinite).Average()), mean);
+        Assert.All(added, cell => Assert.Equal(with.Cell("v2_recommended", cell.Key), cell.Value.Replace('\u00a0', ' ')));
+        Assert.Null(without.Opening.SampleNote);
+        Assert.Equal(2, without.Opening.ToBuild!.Action.Split(". ").Length);
+
+        // The table has V2's numbers, so the advice must not give other values for them.
+        Assert.DoesNotMatch(@"(not recovered|mean recovery time|peak WAL) \d", without.Text);
+        MessageAssert.InOrder(without.Text, "Build V2 recommended", "Or keep V2", "mean recovery time falls by");
+    }
+
+    [Fact]
+    [Heavy]
+    public void Streaming_saves_the_replicas_and_the_boundary_saves_time()
+    {
+        using var sweep = new JudgedSweep("boundaries", "--count", "8000", "--protocols", "v1_5,v2");
+        var chart = StepSection.ChartOf(sweep.Findings, sweep.Opening)!;
+        Assert.Contains(chart.Columns, column => column.Measure == Measure.Mean);
+
+        var steps = chart.Table;
+        (int Stranded, int Time) ChangeIn(StepRow row) =>
+            (Math.Sign(steps.ClearChange(row, Measure.NotRecovered)), Math.Sign(steps.ClearChange(row, Measure.Mean)));
+        var (streaming, boundary) = (steps.Rows[^2], steps.Rows[^1]);
+
+        // The saved replicas are slow ones. They raise the mean, which is no price.
+        Assert.True(streaming[Measure.Mean] > steps.Above(streaming)[Measure.Mean]);
+        Assert.Equal((-1, 0), ChangeIn(streaming));
+        Assert.Equal((0, -1), ChangeIn(boundary));
+        MessageAssert.InOrder(sweep.Text, "streams writes during a copy; with that alone, V2 recovers in 100 %", FourChoices.Condition);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_config_that_streams_already_has_no_step_for_it()
+    {
+        using var sweep = new JudgedSweep("regions", "--count", "300", "--set", "parameters.rebuild_tail=streamed");
+        var rows = StepSection.ChartOf(sweep.Findings, sweep.Opening)!.Table.Rows;
+        Assert.Equal([StepPlan.Lineage, StepTable.Recommended], rows.TakeLast(2).Select(row => row.Name));
+    }
+
+    [Fact]
+    public void A_step_that_includes_streaming_names_it()
+    {
+        var plan = new StepPlan(Configs.With("\"seed\": 1").Specs, ProtocolVersion.V2, ProtocolVersion.V2Recommended);
+        MessageAssert.Names(StepWords.For(plan, plan.Steps[0]).Cause, "streaming during a copy");
+    }
+
+    [Theory]
+    [InlineData("sync_quorum", 2, 89, 1, null)]
+    [InlineData("sync_quorum", 2, 91, 0, "100 %")]
+    [InlineData("sync_quorum", 4, 46, 0.25, "25 %")]
+    [InlineData("best_effort", 2, 46, 1, "100 %")]
+    [InlineData("sync_all", 2, 91, 0, null)]
+    public void The_condition_comes_with_the_share_of_scenarios_near_it(
+        string mode, int replicas, int percentOfLink, double correlated, string? share)
+    {
+        var config = Configs.With(FormattableString.Invariant($$"""
+            "durability": "{{mode}}", "weather": { "correlated_probability": {{correlated}} },
+            "parameters": { "replicas": {{replicas}}, "write_rate": "{{percentOfLink}}MB/s", "rebuild_rate": "100MB/s" }
+            """));
+        var warning = LinkLoad.Warning(config.EndingAt(20_000), ProtocolVersion.V2Recommended)?.Replace('\u00a0', ' ');
+        Assert.Equal(share is null ? null : $"{FourChoices.Condition} In {share}", warning?.Split(" of scenarios")[0]);
+    }
+}
