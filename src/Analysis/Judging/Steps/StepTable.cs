@@ -54,7 +54,7 @@ internal sealed class StepTable
 
         if (recommended is not null)
         {
-            var words = new StepWords("copy only if faster", Action: "", Cause: "", "includes two safety choices");
+            var words = new StepWords("copy only if faster", Action: "", Cause: "", "with two safety fixes");
             Add(Recommended, words, recommended, isStep: true);
         }
     }
