@@ -28,11 +28,13 @@ internal sealed record ComparedMeasure(
     public static Measure OutOfEvents { get; } =
         Measure.Unweighed("out_of_events", trial => trial.Outcome.Ended == Ending.EventBudget ? 1 : 0);
 
-    /// <summary>What the experiments of a comparison measure.</summary>
+    public static IReadOnlyList<Measure> OfSafetyTest { get; } = [StepMeasures.Lost, LostWithoutDiskLoss, OutOfEvents];
+
+    /// <summary>What a comparison measures in the sweep's own scenarios.</summary>
     public static IReadOnlyList<Measure> OfTrials { get; } =
     [
-        StepMeasures.Lost, LostWithoutDiskLoss, OutOfEvents, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck,
-        Measure.WithoutWrites.InFiles, _slowestS, Measure.Sent.InFiles,
+        .. OfSafetyTest, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck, Measure.WithoutWrites.InFiles, _slowestS,
+        Measure.Sent.InFiles,
     ];
 
     public static ComparedMeasure LostWrites { get; } = new(

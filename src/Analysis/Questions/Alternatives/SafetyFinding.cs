@@ -12,8 +12,7 @@ namespace WalSweep.Analysis.Alternatives;
 /// <param name="Kept">The answer.</param>
 internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Values, Kept Kept)
 {
-    public static List<SafetyFinding> FindAll(
-        SweepConfig sweep, ComparisonQuestion question, IReadOnlyList<ComparedRow> rows, CancellationToken stop)
+    public static List<SafetyFinding> SearchAll(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
     {
         // One search covers a range of numbers. A mode, an option or another quorum changes the protocol, and gets a search of its own.
         List<ComparedKey> apart = [];
@@ -35,13 +34,19 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
             var searched = Search(ComparedValue.SetAll(sweep, values), stop);
             foreach (var version in sweep.Protocols)
             {
-                var sampled = rows.Where(row => row.Version == version && values.All(row.Values.Contains)).Select(KeptInSample);
                 var found = searched.Versions.Where(result => result.Version == version).Select(result => result.Keeps(Promise.Lost));
-                findings.Add(new(version, values, WorstOf([.. sampled, .. found])));
+                findings.Add(new(version, values, WorstOf([.. found])));
             }
         }
 
         return findings;
+    }
+
+    /// <summary>Scenarios are longer than the sequences of the search, so they can lose writes where it found no way.</summary>
+    public SafetyFinding WithLossesIn(IReadOnlyList<ComparedRow> rows)
+    {
+        var sampled = rows.Where(row => row.Version == Version && Values.All(row.Values.Contains)).Select(KeptInSample);
+        return this with { Kept = WorstOf([Kept, .. sampled]) };
     }
 
     private static CheckResult Search(SweepConfig config, CancellationToken stop)

@@ -41,6 +41,9 @@ internal sealed record ValueComparison(
         SweepConfig config, ComparisonQuestion question, long swept, ExperimentRunner runner, CancellationToken stop)
     {
         var sweep = WithComparedVersions(config);
+
+        // Much of the search uses one thread, so it runs beside the experiments.
+        var search = InParallel.Begin(() => SafetyFinding.SearchAll(sweep, question, stop));
         var planned = Plan(sweep, question, SizeFor(sweep, swept), SafetyTest.SizeFor(sweep, swept));
         var experiments = ExperimentsOf(planned);
         var results = runner.Run(experiments);
@@ -54,7 +57,7 @@ internal sealed record ValueComparison(
         }
 
         var rows = InParallel.Map(planned, Finish, stop);
-        return new(sweep, question, rows, SafetyFinding.FindAll(sweep, question, rows, stop));
+        return new(sweep, question, rows, search.GetAwaiter().GetResult().ConvertAll(finding => finding.WithLossesIn(rows)));
     }
 
     /// <summary>Roughly how long <see cref="Run"/> takes for a finished sweep.</summary>
@@ -124,7 +127,7 @@ internal sealed record ValueComparison(
         var test = ComparedValue.SetAll(usual.Config, values.Where(value => value.Parameter?.Section == ParameterSection.Weather));
         var version = test.Protocols[0];
         var isValid = SpaceRules.Check(test.Specs.For(version)).Count == 0;
-        return isValid ? new(version, usual with { Config = test }, ComparedMeasure.OfTrials) : null;
+        return isValid ? new(version, usual with { Config = test }, ComparedMeasure.OfSafetyTest) : null;
     }
 
     private sealed record PlannedRow(ComparedValue[] Values, Experiment Own, Experiment? WithFailingPrimary);
