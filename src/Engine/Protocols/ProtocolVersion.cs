@@ -26,7 +26,7 @@ public abstract partial class ProtocolVersion
     public static readonly ProtocolVersion V23 = Of<ProtocolV23>("v2_3", "V2.3", Behaviour.V23, V2);
 
     /// <summary>
-    /// The design that WalSweep recommends, if the link and the replica have bandwidth for live writes during a copy. It is V2 with four
+    /// The design that WalSweep recommends, if the link carries more than the write rate for each recovering replica. It is V2 with four
     /// choices, and rebuilds at the break-even gap. It ignores <see cref="ScenarioParameters.RetentionBytes"/> and
     /// <see cref="ScenarioParameters.RebuildTarget"/>, and every <see cref="ScenarioParameters.RebuildTail"/> but a shared one.
     /// </summary>

@@ -118,7 +118,7 @@ internal sealed class RightChoiceFigure : Figure
 
         if (_map.Rows.Exists(row => row.Plane.Across.Axis.Max > _map.LongestSweptOutageS))
         {
-            yield return LegendItem.Note($"The sweep's outages last up to {NumberText.Duration(_map.LongestSweptOutageS)}.");
+            yield return LegendItem.Note($"The config's longest outage is {NumberText.Duration(_map.LongestSweptOutageS)}.");
         }
     }
 

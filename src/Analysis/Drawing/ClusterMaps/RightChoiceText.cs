@@ -93,7 +93,7 @@ internal sealed class RightChoiceText(RightChoice map)
         var isCapped = plane.KeptBytes < plane.ValueOf(VolumeParameters.RetentionBytes);
         var detail = (version == map.V2) switch
         {
-            true when map.IsAdvised && plane.IsOverVolumes && !isCapped => "(advised)",
+            true when map.IsAdvised && plane.IsOverVolumes && !isCapped => "(tuned)",
             false when double.IsFinite(timerS) => $"for {NumberText.Duration(timerS)}",
             _ => "of WAL",
         };

@@ -45,6 +45,6 @@ public sealed class RightChoicePageTests(Browser browser) : IClassFixture<Browse
             await page.Keyboard.PressAsync("Escape");
         }
 
-        MessageAssert.Names((await page.TextContentAsync("#right-choice"))!, "(advised)", "Typical cluster");
+        MessageAssert.Names((await page.TextContentAsync("#right-choice"))!, "(tuned)", "Typical cluster");
     }
 }

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Repository.Claims;
 
 /// <summary>The tables on streaming and on bitmaps in results/README.md are what their commands simulate.</summary>
 [Heavy]
-public sealed class EqualTermsTests
+public sealed class ResultTablesTests
 {
     private const string _page = "results/README.md";
     private const int _scenarios = 50_000;
