@@ -38,6 +38,12 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         var (sweep, counted) = StoredSweep.Count(layout, streams, stop, request.Map);
+        if (request.Report && HasUncorrectedLink(sweep, stop))
+        {
+            streams.Say("warning: an earlier release stored these results, and this one corrects its shared link. "
+                + "The report mixes both, so run the sweep again into a new folder.");
+        }
+
         var start = request.Start ?? (request.Report ? HeadStart.In(layout) : new());
         var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts) { Stop = stop, Start = start };
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => start.Saved.Running);
@@ -73,6 +79,15 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         return new WrittenReport(sweep, files, written is null ? null : report.Answer());
+    }
+
+    /// <summary>Simulates the first part again, if a version shares its link. Unlike other corrections, that one moves totals.</summary>
+    private static bool HasUncorrectedLink(StoredSweep sweep, CancellationToken stop)
+    {
+        var config = sweep.Config;
+        var canSimulate = config.ModelVersion == Simulation.ModelVersion && config.Protocols.All(version => version.IsBuiltIn);
+        return canSimulate && config.SharesLink && sweep.Audit.Finished is [var first, ..]
+            && PartSimulator.DigestOf(config, first.Range, sweep.Layout.Root, stop) != first.Sha256;
     }
 
     private static void Save(SavedTrials saved, ResultsLayout layout, Streams streams)

@@ -132,12 +132,11 @@ public sealed class SweepConfig
     internal SweepConfig Uncorrected() => WithOnly(Corrections.None);
 
     /// <summary>The same sweep as earlier releases simulated it, latest first. A stored row is intact if one of them gives it.</summary>
-    internal SweepConfig[] AsInEarlierReleases()
-    {
-        bool sharesLink = Protocols.Any(
-            version => Specs.For(version).Support(RecoveryParameters.RebuildTail).Max == (double)RebuildTail.Shared);
-        return sharesLink ? [WithOnly(Corrections.AllButSharedLink), Uncorrected()] : [Uncorrected()];
-    }
+    internal SweepConfig[] AsInEarlierReleases() => SharesLink ? [WithOnly(Corrections.AllButSharedLink), Uncorrected()] : [Uncorrected()];
+
+    /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
+    internal bool SharesLink =>
+        Protocols.Any(version => Specs.For(version).Support(RecoveryParameters.RebuildTail).Max == (double)RebuildTail.Shared);
 
     private SweepConfig WithOnly(Corrections corrections)
     {

@@ -60,5 +60,18 @@ public sealed class SharedLinkFolderTests
         MessageAssert.Names(replay, "The stored row is intact");
     }
 
+    [Fact]
+    [Heavy]
+    public void A_report_warns_of_uncorrected_results_but_not_of_new_ones()
+    {
+        const string Warning = "corrects its shared link";
+        using var folder = new TemporaryFolder();
+        using var fresh = new TemporaryFolder();
+        StoredFolder.Copy(_byParameter, folder.Path);
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "report", folder.Path, "--no-slides").Errors, Warning);
+        var (_, errors) = TestCli.Expect(ExitCode.Done, "run", folder["config.lock.json"], "--out", fresh.Path, "--no-slides");
+        Assert.DoesNotContain(Warning, errors, StringComparison.Ordinal);
+    }
+
     private static string Succeed(params string[] arguments) => TestCli.Expect(ExitCode.Done, arguments).Output;
 }
