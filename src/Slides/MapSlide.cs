@@ -48,7 +48,7 @@ internal static class MapSlide
         {
             TitleLines = 1,
             Caption = text.Verdict,
-            CaptionLines = 1,
+            CaptionLines = text.Caveats.Count == 0 ? 1 : 2,
             IsBlank = map.Kinds.Count == 1,
         };
     }

@@ -46,8 +46,8 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     /// <summary>Over write rates, and then over volumes with the advised limits. Empty if some point would be invalid.</summary>
     internal static List<ChoicePlane> Both(SweepConfig sweep, List<Move> advice)
     {
-        // The axes can reach beyond the sweep's horizon.
-        Changes held = new() { [Horizon] = Horizon.Default };
+        // The axes can reach beyond the sweep's horizon. The default one does not allow for a copy that writes slow down.
+        Changes held = new() { [Horizon] = SharesLink(sweep.Specs) ? new ConstantSpec(Horizon.Max) : Horizon.Default };
         var typical = new OneCluster(sweep.Specs, [], new(Outage, WriteRate, held));
         if (typical.Problem is not null)
         {
@@ -74,6 +74,9 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
 
         return Over(VolumeBytes, sweep, held) is { } lower ? [upper, lower] : [];
     }
+
+    internal static bool SharesLink(SpaceSpecs specs) =>
+        specs.Support(RecoveryParameters.RebuildTail).Min == (double)Engine.RebuildTail.Shared;
 
     internal double ValueOf(ParameterDefinition parameter) => Cluster.Specs.Support(parameter).Min;
 

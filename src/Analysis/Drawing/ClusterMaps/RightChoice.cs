@@ -37,6 +37,9 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
     /// <summary>Whether the second row has the advised limits.</summary>
     internal bool IsAdvised { get; private init; }
 
+    /// <summary>Whether the sweep has variants of V2 recommended, which may choose differently.</summary>
+    internal bool OmitsVariants { get; private init; }
+
     internal double LongestSweptOutageS { get; private init; }
 
     internal IEnumerable<ChoicePanel> Panels => Rows.SelectMany(row => row.Panels);
@@ -53,9 +56,11 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
             return null;
         }
 
-        // Limits hide each other, so the advised retention comes with the other advised limits. The hardware stays as it is.
-        var isAdvised = advice.Exists(move => move.Setting == VolumeParameters.RetentionBytes);
-        var limits = advice.FindAll(move => isAdvised && V2Limit.All.Any(limit => limit.Setting == move.Setting));
+        // Limits hide each other, so the advised retention comes with the other advised limits. The map keeps the config's hardware,
+        // so it cannot use a retention that was advised for a larger device or a faster replay.
+        var changesOnlyLimits = advice.TrueForAll(move => V2Limit.All.Any(limit => limit.Setting == move.Setting));
+        var isAdvised = changesOnlyLimits && advice.Exists(move => move.Setting == VolumeParameters.RetentionBytes);
+        var limits = isAdvised ? advice : [];
         var planes = ChoicePlane.Both(config.With(config.Specs.For(v2), config.Durability), limits);
         if (planes.Count == 0)
         {
@@ -75,6 +80,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         {
             Shortfall = missing.Count > 0 ? "V1.5 is left out, because its trials take too many events." : null,
             IsAdvised = isAdvised,
+            OmitsVariants = config.Shown.Any(version => version.IsVariant && version.Origin == ProtocolVersion.V2Recommended),
             LongestSweptOutageS = MapPlan.Range(config.Specs, WeatherParameters.Outage).Max,
         };
     }

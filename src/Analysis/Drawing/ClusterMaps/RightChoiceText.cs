@@ -31,7 +31,30 @@ internal sealed class RightChoiceText(RightChoice map)
     }
 
     /// <summary>How V2 recommended does.</summary>
-    internal string Verdict
+    internal string Verdict => string.Join(' ', Caveats.Prepend(Finding));
+
+    /// <summary>What a reader would otherwise credit to the boundary, or to a design that is not drawn.</summary>
+    internal List<string> Caveats
+    {
+        get
+        {
+            List<string> caveats = [];
+            var othersStream = map.Rows[0].Plane.ValueOf(RecoveryParameters.RebuildTail) >= (double)RebuildTail.Streamed;
+            if (!othersStream && map.Kinds.Contains(NeverRecovers))
+            {
+                caveats.Add("Only V2 recommended also streams writes during a copy, on bandwidth of their own.");
+            }
+
+            if (map.OmitsVariants)
+            {
+                caveats.Add("Your variants of it are not drawn.");
+            }
+
+            return caveats;
+        }
+    }
+
+    private string Finding
     {
         get
         {
@@ -74,8 +97,9 @@ internal sealed class RightChoiceText(RightChoice map)
                 : plane.TextOf(VolumeParameters.CatchupRate);
             var blocks = double.IsFinite(plane.ValueOf(RecoveryParameters.ChangedFraction)) ? "changed blocks at " : "";
             var waiting = plane.WritesWait ? " Writes wait for the absent replica." : "";
+            var link = ChoicePlane.SharesLink(plane.Cluster.Specs) ? " minus the writes" : "";
             return $"Typical cluster: {plane.TextOf(VolumeParameters.WalCapacityBytes)} WAL device, replays {replay}, "
-                + $"copies {blocks}{plane.TextOf(RecoveryParameters.RebuildRate)}, {Spelling.Of(plane.Cluster.Durability.Modes[0])}."
+                + $"copies {blocks}{plane.TextOf(RecoveryParameters.RebuildRate)}{link}, {Spelling.Of(plane.Cluster.Durability.Modes[0])}."
                 + waiting;
         }
     }
@@ -122,7 +146,8 @@ internal sealed class RightChoiceText(RightChoice map)
         var label = map.VersionOf(panels[0]).Label;
         return (Shows(RebuildsTooSoon), Shows(ReplaysTooLong), Shows(NeverRecovers)) switch
         {
-            (true, true, _) => $"{label} rebuilds too soon after some outages, and replays too long after others",
+            (true, true, true) => $"{label} rebuilds too soon, replays too long, or never recovers after some outages",
+            (true, true, false) => $"{label} rebuilds too soon after some outages, and replays too long after others",
             (true, false, true) => $"{label} rebuilds too soon after some outages, and never recovers from others",
             (false, true, true) => $"{label} replays too long after some outages, and never recovers from others",
             (true, false, false) => $"{label} rebuilds after outages that a replay would repair sooner",

@@ -111,6 +111,14 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         Assert.All(panels, panel => Assert.Equal(1, Enumerable.Range(0, ChoiceKind.CutOff).Sum(panel.Outlines.ShareOf), tolerance: 1e-6));
     }
 
+    [Fact]
+    public void A_retention_that_is_advised_for_a_larger_device_is_not_drawn_on_the_configured_one()
+    {
+        List<Move> advice = [new(VolumeParameters.WalCapacityBytes, 256 * _gib), new(VolumeParameters.RetentionBytes, 200 * _gib)];
+        var map = RightChoice.Of(Shipped("regions"), ProtocolVersion.V2, advice, new(), default)!;
+        Assert.Equal((false, _gib), (map.IsAdvised, map.Rows[1].Plane.KeptBytes));
+    }
+
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides and figures are saved there.</summary>
     [Theory]
     [InlineData("regions", "", 32, "V2 rebuilds large volumes too soon, and replays small ones too long…never chooses wrongly…is full.")]
@@ -120,7 +128,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays after outages that a copy would repair sooner…")]
     [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…never chooses wrongly here.")]
     [InlineData("regions", "parameters.replicas=1", 0, "…never chooses wrongly here.")]
-    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 rebuilds large…")]
+    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 rebuilds large…Only V2 recommended also streams…")]
     [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 rebuilds large…")]
     [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
     [InlineData("boundaries", "", 16, "V2 rebuilds large…")]
