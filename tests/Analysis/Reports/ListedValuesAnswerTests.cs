@@ -74,6 +74,7 @@ public sealed class ListedValuesAnswerTests
             """);
         var (quick, usual) = (sweep.Cell("quick", "recovery_s_mean"), sweep.Cell("v2", "recovery_s_mean"));
         MessageAssert.InOrder(sweep.Text, $"quick recovers in {quick} on average, and V2 in {usual}.", "Mean time to first recovery");
+        MessageAssert.InOrder(sweep.Text, "Build V2 recommended", "But quick recovers much sooner here.");
         Assert.Empty(sweep.Faults());
     }
 

@@ -63,7 +63,7 @@ public sealed class SafetyTestTests : IDisposable
     public void The_first_table_shows_it_and_each_listed_example_replays_its_loss()
     {
         var (output, _) = Run($"\"weather\": {{ {_bothFail} }}");
-        Assert.Matches(@"lost if the primary fails too +[\d.]+.% +[\d.]+.% +none in 2,000\n", output);
+        Assert.Matches(@"lost if the primary fails too +[\d.]+.% +[\d.]+.%( +none in 2,000){2}\n", output);
 
         var lines = StoredRows.OfCsv(File.ReadAllText(_folder["out/report/safety-test.csv"]));
         var config = _folder["out/report/safety-test.json"];

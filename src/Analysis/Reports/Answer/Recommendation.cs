@@ -94,8 +94,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var recovered = NumberText.Percent(1 - findings.FirstTrials.AsSwept(streaming)[Measure.NotRecovered]);
-        return $"{choices.Recommended.Label} streams writes during a copy; "
-            + $"with that alone, {choices.Version.Label} recovers in {recovered} of scenarios.";
+        return $"If {choices.Version.Label} also streamed writes during a copy, it would recover in {recovered} of scenarios.";
     }
 
     private static List<string> ConditionIfNear(SweepFindings findings, ProtocolVersion version) =>
@@ -106,14 +105,31 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     {
         var design = choices.Recommended;
         var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, choices.Version, design, "recommended");
-        return new($"{SayBuildFourChoices(design)} {SayWhereCopyWins(findings)}", ConditionIfNear(findings, design), command)
-        { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design, CreditStreaming(findings)) };
+        var fasterVariant = NameFasterVariant(findings, design);
+        var action = $"{SayBuildFourChoices(design)} {fasterVariant ?? SayWhereCopyWins(findings)}";
+        return new(action, ConditionIfNear(findings, design), command)
+        { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design, fasterVariant ?? CreditStreaming(findings)) };
+    }
+
+    /// <summary>The advice must not read as "the fastest" if the user's own variant is faster. Null if none clearly is.</summary>
+    private static string? NameFasterVariant(SweepFindings findings, ProtocolVersion design)
+    {
+        bool IsFaster(ProtocolVersion variant)
+        {
+            var own = findings.FirstTrials.AsSwept(variant);
+            var contrast = own.Against(findings.FirstTrials.AsSwept(design), Measure.Mean);
+            return own[Measure.NotRecovered] == 0 && contrast is { IsGain: true, Weight: >= Weight.Large };
+        }
+
+        var faster = findings.Versions.Find(version => version is Variant { Settings.Count: > 0 } && IsFaster(version));
+        return faster is null ? null : $"But {faster.Label} recovers much sooner here.";
     }
 
     private static string SayWhereCopyWins(SweepFindings findings) =>
         BreakEvenStudy.TypicalGapOf(findings.LimitStudy!, findings.Extra.Stop) switch
         {
-            { FillsDeviceFirst: true } gap => $"Here a full WAL device forces a copy sooner, at about {NumberText.Bytes(gap.Bytes)}.",
+            { FillsDeviceFirst: true } gap =>
+                $"Here a full WAL device would force a copy sooner, at about {NumberText.Bytes(gap.Bytes)}.",
             { Bytes: 0 } => "Here a copy typically wins after any outage.",
             var gap => $"Here a copy typically wins from {NumberText.Bytes(gap.Bytes)} of missed WAL.",
         };
@@ -124,10 +140,10 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             ? new(claim.Headline, ConditionIfNear(findings, version), Check(version)) { OnSlide = SlideOfFourChoices(version) }
             : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
 
-    private static List<string> SlideOfFourChoices(ProtocolVersion design, string? onStreaming = null) =>
+    private static List<string> SlideOfFourChoices(ProtocolVersion design, string? remark = null) =>
     [
         SayBuildFourChoices(design),
-        onStreaming ?? "During a copy, it streams new writes and keeps the replica's old data.",
+        remark ?? "During a copy, it streams new writes and keeps the replica's old data.",
         FourChoices.Condition,
     ];
 
@@ -138,7 +154,10 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             return null;
         }
 
-        var action = $"Let {study.Version.Label} stream new writes to the replica during a copy.";
+        var tail = study.Config.Specs.For(study.Version).Support(RecoveryParameters.RebuildTail).Min;
+        var action = tail == (double)RebuildTail.Shared
+            ? $"Give the writes that {study.Version.Label} streams during a copy a link of their own."
+            : $"Let {study.Version.Label} stream new writes to the replica during a copy.";
         List<string> sentences = [.. Describe(effect, study, isBaselineShown: true), .. ConditionIfNear(findings, study.Version)];
         return new(action, sentences, RunWith(findings, [FourChoices.Streaming], "streamed"));
     }

@@ -35,7 +35,7 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
         return table with { Rows = [.. table.Rows, new(cells)] };
     }
 
-    /// <summary>A dash stands for a measure that only the sweep's own counts have.</summary>
+    /// <summary>Only the sweep's own counts have the quantiles and the pairs.</summary>
     private ReportCell CellOf(string row) => row switch
     {
         "protocol" => ReportCell.Of(Label),
@@ -44,6 +44,7 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
         "two_primaries_possible" when choices.Search!.KeepsAll => ReportCell.Of("no"),
         "losses" => TableCells.Harm(_asCounted.CountOf(StepMeasures.Lost)),
         "test_losses" => TableCells.Harm(_inFailovers.CountOf(StepMeasures.Lost)),
+        "otherwise" => ReportCell.Of("–"),
         "recovered" => ShareWithout(Measure.NotRecovered),
         "explicit" => ShareWithout(StepMeasures.NotExplicit),
         "blocked_long" => TableCells.Percent((findings.Summary.TellsSafety ? _inFirstTrials : _asCounted)[StepMeasures.LongStop]),
@@ -54,7 +55,7 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
     private static ReportCell CellOf(string name, DesignResult result) =>
         StepMeasures.All.Concat(Measure.OfTrials).FirstOrDefault(measure => measure.Name == name) switch
         {
-            null => ReportCell.Of("–"),
+            null => ReportCell.Of("not counted"),
             { Topic: Topic.Safety } harm => TableCells.Harm(result.CountOf(harm)),
             var measure => ReportCell.Of(measure.Text(result[measure])),
         };
