@@ -46,6 +46,8 @@ internal sealed class ComparisonSlide
     /// <summary>With too many rows to read on 16:9, the slide gets taller.</summary>
     internal static Slide Of(ValueComparison comparison)
     {
+        // If Skia cannot be loaded, this throws before a finalizer can end the process.
+        _ = SkiaSharpVersion.Native;
         var drawing = new ComparisonSlide(comparison);
         var neededPx = _marginsPx + drawing.NotesPx + (drawing._heightInRows * _lowestRowPx);
         return new(comparison.Question.Title, ComparisonNotes.Origin(comparison), drawing.Draw)

@@ -124,7 +124,8 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         var problem = PngPictures.ProblemOf(() =>
         {
             var slide = ComparisonSlide.Of(comparison);
-            pictures = new() { [ComparisonPage.PngName] = slide.ToPng(), [ComparisonPage.SvgName] = slide.ToSvg() };
+            var png = InParallel.Within(request.Threads, () => InParallel.Begin(slide.ToPng));
+            pictures = new() { [ComparisonPage.SvgName] = slide.ToSvg(), [ComparisonPage.PngName] = png.GetAwaiter().GetResult() };
         });
         streams.Say(problem is null ? [] : [$"The comparison has no slide: {problem}"]);
         return pictures;

@@ -179,7 +179,7 @@ internal sealed class RunVerb : Verb
         {
             SayWhatIsDone(runner, audit, streams);
             Simulate(runner, audit, streams, stop, request.SharesCores);
-            if (streams.OwnsProcess)
+            if (streams.OwnsProcess && request.Comparison is null)
             {
                 // Gives back the threads' buffers, so that the report's memory does not come on top of them.
                 GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);

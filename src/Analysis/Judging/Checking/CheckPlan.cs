@@ -46,6 +46,9 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>A set of promises. If it has any, a version's search ends once one is broken.</summary>
     public int EndsAt { get; init; }
 
+    /// <summary>Whether a version's search ends once it has lost a write with every disk intact.</summary>
+    public bool EndsAtLossWithIntactDisks { get; init; }
+
     /// <summary>Undecided trials are slow, and a search that has one can no longer show that a promise holds.</summary>
     public bool EndsIfUndecided { get; init; }
 

@@ -15,7 +15,8 @@ internal sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Dur
         {
             var hasBrokenEnough = (Result.Broken & plan.EndsAt) != 0;
             var givesUp = plan.EndsIfUndecided && _counts.Undecided > 0;
-            if (hasBrokenEnough || givesUp)
+            var hasWorstLoss = plan.EndsAtLossWithIntactDisks && _examples[Promises.Count + (int)Promise.Lost] is not null;
+            if (hasBrokenEnough || hasWorstLoss || givesUp)
             {
                 return 0;
             }

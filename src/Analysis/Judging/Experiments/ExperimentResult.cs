@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -13,6 +14,9 @@ internal sealed class ExperimentResult(Experiment experiment)
     private readonly MeanSums[] _sums = new MeanSums[experiment.Measures.Count];
     private readonly int[] _reasons = new int[_causeCount];
     private readonly ExactP99 _slowestS = new(experiment.Scenarios.Count);
+
+    /// <summary>An exact interval takes a search, and a table asks for each share many times.</summary>
+    private readonly ConcurrentDictionary<string, Measured> _shares = [];
 
     public int Count { get; private set; }
 
@@ -33,11 +37,11 @@ internal sealed class ExperimentResult(Experiment experiment)
     public MeanSums SumsOf(Measure measure) => _sums[Array.IndexOf(_measures, measure)];
 
     /// <summary>A share's interval is binomial, so it has a width even if nothing happened.</summary>
-    public Measured ShareOf(Measure share)
+    public Measured ShareOf(Measure share) => _shares.GetOrAdd(share.Name, _ =>
     {
         var sums = SumsOf(share);
         return sums.Mean with { Interval = Proportion.Of((long)sums.Sum, (long)sums.Count) };
-    }
+    });
 
     public void Add(FinishedTrial trial)
     {

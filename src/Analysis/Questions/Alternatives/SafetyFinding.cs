@@ -52,7 +52,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
     private static CheckResult Search(SweepConfig config, CancellationToken stop)
     {
         var modes = config.Durability.Modes;
-        var plan = CheckPlan.OfReport(config, config.Protocols, modes[0]) with { Modes = modes };
+        var plan = CheckPlan.OfReport(config, config.Protocols, modes[0]) with { Modes = modes, EndsAtLossWithIntactDisks = true };
         var result = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
         stop.ThrowIfCancellationRequested();
         return result;
