@@ -75,7 +75,7 @@ public sealed class RecommendationTests
             "parameters": { "write_rate": "1k/s", "catchup_rate": "50k/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "4GiB" }
             """);
         MessageAssert.InOrder(answer.ToSet!.Action, "WAL device to 24 GiB and the retention to 16 GiB");
-        MessageAssert.InOrder(answer.ToBuild!.Action, "a full WAL device forces a copy");
+        MessageAssert.InOrder(answer.ToBuild!.Action, "a full WAL device would force a copy");
     }
 
     /// <summary>A replica that is being rebuilt cannot take over. One that has caught up can, and lacks the latest writes.</summary>
