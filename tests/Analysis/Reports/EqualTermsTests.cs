@@ -50,7 +50,7 @@ public sealed class EqualTermsTests
         Assert.True(streaming[Measure.Mean] > steps.Above(streaming)[Measure.Mean]);
         Assert.Equal((-1, 0), ChangeIn(streaming));
         Assert.Equal((0, -1), ChangeIn(boundary));
-        MessageAssert.InOrder(sweep.Text, "V2 also streamed writes during a copy, it would recover in 100 %", FourChoices.Condition);
+        MessageAssert.InOrder(sweep.Text, "streams writes during a copy; with that alone, V2 recovers in 100 %", FourChoices.Condition);
     }
 
     [Fact]

@@ -94,7 +94,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var recovered = NumberText.Percent(1 - findings.FirstTrials.AsSwept(streaming)[Measure.NotRecovered]);
-        return $"If {choices.Version.Label} also streamed writes during a copy, it would recover in {recovered} of scenarios.";
+        return $"{choices.Recommended.Label} streams writes during a copy; "
+            + $"with that alone, {choices.Version.Label} recovers in {recovered} of scenarios.";
     }
 
     private static List<string> ConditionIfNear(SweepFindings findings, ProtocolVersion version) =>

@@ -117,7 +117,7 @@ internal static class ChangeSection
         return
         [
             "Keep WAL for an absent replica until a copy would be faster than a replay",
-            gain is null ? "None found." : $"Compared with a V2 that streams: {LimitText.Changes(before, after, [gain])}.",
+            gain is null ? "None found." : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
             $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" {Sentence(before, after, prices)}")}",
         ];
     }
