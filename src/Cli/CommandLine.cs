@@ -52,7 +52,7 @@ public static class CommandLine
             var command = call.CommandResult.Command;
             verb = Array.Find(Verbs, candidate => candidate.Name == command.Name);
             string help = command is RootCommand ? CommandText.Of("--help") : CommandText.Of(command.Name, "--help");
-            string example = CommandText.Of(verb ?? Verbs[0]);
+            string example = CommandText.OfExample((verb ?? Verbs[0]).Example);
             return NameSkipped(() => CommandFiles.Watch(() => CommandCall.CarryOut(call, help, streams, example)), streams);
         }
 #pragma warning disable CA1031 // The last resort: an unexpected exception is printed whole and reported as an internal error.
@@ -192,30 +192,4 @@ internal static class CommandCall
             ProcessTerminationTimeout = null,
         });
     }
-}
-
-/// <summary>The exit codes of the program.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ExitCode
-{
-    /// <summary>Done.</summary>
-    public const int Done = 0;
-
-    /// <summary>The program has a bug; the message says where.</summary>
-    public const int Internal = 1;
-
-    /// <summary>The command line, the configuration or a folder named in it cannot be used.</summary>
-    public const int Usage = 2;
-
-    /// <summary>Part of a sweep is missing, the disk failed or filled up, or an output is open elsewhere. Repeat the command.</summary>
-    public const int Incomplete = 3;
-
-    /// <summary>A comparison found a difference, an expectation failed, or a file is damaged.</summary>
-    public const int Unequal = 4;
-
-    /// <summary>The results folder contains another sweep.</summary>
-    public const int OtherSweep = 5;
-
-    /// <summary>Interrupted; the same command resumes.</summary>
-    public const int Interrupted = 75;
 }

@@ -30,7 +30,7 @@ public sealed class ReadmeTests
     {
         Assert.StartsWith($"{Program}run ", _run, StringComparison.Ordinal);
         Assert.True(File.Exists(Golden.PathOf("src/Cli/WalSweep.Cli.csproj")));
-        string leftBehind = RunVerb.FolderFor(ConfigReader.Load(Golden.PathOf(ConfigPath)).Name, given: null);
+        string leftBehind = SweepArguments.FolderFor(ConfigReader.Load(Golden.PathOf(ConfigPath)).Name, given: null);
         foreach (string command in _commands.Where(command =>
             command.StartsWith(Program, StringComparison.Ordinal) || command.StartsWith(Installed, StringComparison.Ordinal)))
         {

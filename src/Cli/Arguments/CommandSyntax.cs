@@ -15,6 +15,8 @@ internal static class CommandSyntax
     public static Option<string?> PathOption(string name, string value, string description, string expected) =>
         TextOption(name, value, description).Expecting(expected, text => text.Length > 0 && !IsOption(text));
 
+    public static Option<string?> OutputOption(string name, string description) => PathOption(name, "FILE", description, "a file to write");
+
     /// <summary>Whether the user forgot a path, so that the next option took its place.</summary>
     private static bool IsOption(string text) => text.StartsWith("--", StringComparison.Ordinal) && !Path.Exists(text);
 

@@ -97,7 +97,7 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
 
         var (today, notice) = new StoredValues(folder).Load(ReadWithComparedValues);
-        string root = RunVerb.FolderFor(today.Name, folder);
+        string root = SweepArguments.FolderFor(today.Name, folder);
         var sweep = new SweepToRun(today, root, changes.Any(change => change.Origin != _countOption) ? root : PathIn(call));
         if (notice is not null)
         {

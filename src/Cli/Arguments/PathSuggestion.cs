@@ -41,7 +41,7 @@ internal static class PathSuggestion
             : File.Exists(path) ? first.Path.Length == 0 && IsLog(path)
                 ? $"For an outage log: {CommandText.Of("size", "--outages", path)}"
                 : null
-            : IsResults(path) ? $"To resume the sweep in this results folder: {StoredSweep.ResumeCommandOf(new ResultsLayout(path))}"
+            : IsResults(path) ? $"To resume the sweep in this results folder: {CommandText.ToResume(new ResultsLayout(path))}"
             : For(path, _configs, Configs) ?? (ShippedConfigs.Nearest(path) is { } shipped ? $"Did you mean {shipped}?" : null);
     }
 

@@ -19,6 +19,8 @@ internal static class SweepArguments
 
     public static Argument<string> Folder() => Required("DIR", "A results folder, such as results/regions.", "a results folder");
 
+    public static string FolderFor(string name, string? given) => given ?? Path.Combine("results", name);
+
     /// <summary>A required path or name. <paramref name="expected"/> describes it in error messages.</summary>
     public static Argument<string> Required(string name, string description, string expected)
     {

@@ -35,7 +35,7 @@ internal sealed class DiffVerb : Verb
             }
         });
         SweepArguments.RequireWords(versions, "a version of the protocol");
-        var csv = OutputFile.Option("--csv", "Also lists the changed scenarios in this file.");
+        var csv = CommandSyntax.OutputOption("--csv", "Also lists the changed scenarios in this file.");
         var strict = new Option<bool>("--strict")
         {
             Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover.",

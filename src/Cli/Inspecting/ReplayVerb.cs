@@ -29,8 +29,8 @@ internal sealed class ReplayVerb : Verb
             "--protocol", "v", "The version to replay. [default: every version of the sweep, or every version that compare runs]");
         protocol.CompletionSources.Add(Suggestions.Versions);
         var json = new Option<bool>("--json") { Description = "Prints one JSON object per line (see docs/trace-format.md)." };
-        var svg = OutputFile.Option("--svg", "Also draws the timeline of one version into this file.");
-        var png = OutputFile.Option("--png", "Draws the timeline as a slide, without the list of events.");
+        var svg = OutputOption("--svg", "Also draws the timeline of one version into this file.");
+        var png = OutputOption("--png", "Draws the timeline as a slide, without the list of events.");
         var map = new MapOptions("Replays a point of a sweep's map of one cluster");
         const string Purpose = "Replays a scenario event by event. Explains each decision. Exits with 4 if the stored row differs.";
         var command = new Command(Name, Purpose) { source, scenario, map.At, protocol, json, svg, png };

@@ -1,14 +1,10 @@
-using System.CommandLine;
 using WalSweep.Sweep.Results;
-using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
 /// <summary>Output files named by the user: checked before the work starts, and written atomically.</summary>
 internal static class OutputFile
 {
-    public static Option<string?> Option(string name, string description) => PathOption(name, "FILE", description, "a file to write");
-
     /// <summary>Checks that a file can be written, and reserves it. Ignores a null path.</summary>
     /// <exception cref="UsageException">It is an input of the command, or another of its outputs.</exception>
     /// <exception cref="StorageException">It cannot be written, or it belongs to a results folder.</exception>

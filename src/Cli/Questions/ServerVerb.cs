@@ -27,7 +27,7 @@ internal sealed class ServerVerb : Verb
         SweepArguments.RequireWords(path, "a config");
         path.Suggest(() => [ShippedConfigs.Server]);
         var config = new ConfigArguments(path) { IsOfServer = true };
-        var (table, threads) = (OutputFile.Option("--csv", "Also writes all numbers into this file."), SweepArguments.Threads());
+        var (table, threads) = (CommandSyntax.OutputOption("--csv", "Also writes all numbers into this file."), SweepArguments.Threads());
         var folder = SweepArguments.Out("Also draws a slide, and one scenario with a bar for each volume, into this folder.");
         var command = new Command(Name, "Finds when a server with many volumes is whole again, and how many should recover at once.")
         {

@@ -20,8 +20,8 @@ internal sealed class SettingsVerb : Verb
             "CONFIG", "A config with a \"choice\" of values: a file, or a shipped one such as probing.", "a sweep's configuration");
         path.Suggest(() => ShippedConfigs.QuestionNames());
         var config = new ConfigArguments(path) { PreferredGroup = ShippedConfigs.Questions };
-        var picture = OutputFile.Option("--svg", "Also draws the results into this file.");
-        var table = OutputFile.Option("--csv", "Also writes all numbers into this file.");
+        var picture = CommandSyntax.OutputOption("--svg", "Also draws the results into this file.");
+        var table = CommandSyntax.OutputOption("--csv", "Also writes all numbers into this file.");
         var threads = SweepArguments.Threads();
         const string Purpose = "Shows which value of a setting is best, on the same scenarios.";
         var command = new Command(Name, Purpose) { picture, table, threads };

@@ -40,7 +40,7 @@ internal sealed class PlotVerb : Verb
         var size = ParsedOption(
             "--size", "WxH", "The size in pixels. [default: 1600x900, or more for many panels]", PlotSize.Limits, PlotSize.Parse);
         var title = TextOption("--title", "TEXT", "Replaces the title.");
-        var csv = OutputFile.Option("--csv", "Also writes the plotted numbers.");
+        var csv = OutputOption("--csv", "Also writes the plotted numbers.");
         var threads = SweepArguments.Threads();
         const string Purpose = "Plots a sweep's rows over any axes. Without options, draws where replicas catch up. "
             + "If the sweep is unfinished, uses the finished parts and exits with 3.";

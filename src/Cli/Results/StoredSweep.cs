@@ -21,7 +21,7 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
     public string ResumeHint => Config.Protocols.FirstOrDefault(version => !version.IsBuiltIn) is { } version
         ? $"Resume it with the program that began it, which defines {version}."
         : Config.ModelVersion == Simulation.ModelVersion
-        ? RunBeacon.Find(Layout).Count > 0 ? "A run is going on." : $"Resume it with: {ResumeCommandOf(Layout)}"
+        ? RunBeacon.Find(Layout).Count > 0 ? "A run is going on." : $"Resume it with: {CommandText.ToResume(Layout)}"
         : string.Create(
             CultureInfo.InvariantCulture,
             $"Resume it with the version of walsweep that began it: it has model version {Config.ModelVersion}, and this program has "
@@ -43,19 +43,12 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
         throw new UsageException(PathSuggestion.WithResults($"{layout.Root} is not a results folder: {reason}", layout.Root));
     }
 
-    /// <summary>The command that resumes a sweep from its stored config, with the time limit of its last run.</summary>
-    public static string ResumeCommandOf(ResultsLayout layout) =>
-        TimeLimitNote.Find(layout) is { } limit ? RunCommand(layout, "--for", TimeLimitNote.TextOf(limit)) : RunCommand(layout);
-
-    public static string CommandWithCount(ResultsLayout layout, long count) =>
-        RunCommand(layout, "--count", FormattableString.Invariant($"{count}"));
-
     /// <summary>How to declare a stopped sweep finished; nothing if no part is, or the last one is.</summary>
     public static IEnumerable<string> FinishHint(ResultsLayout layout, PartPlan plan)
     {
         long count = FolderAudit.FinishedCount(layout, plan);
         return count > 0 && count < plan.Count
-            ? [$"To end the sweep where it stopped, and get its report: {CommandWithCount(layout, count)}"]
+            ? [$"To end the sweep where it stopped, and get its report: {CommandText.ToEndAt(layout, count)}"]
             : [];
     }
 
@@ -104,9 +97,6 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
         DamagedResultsException => RunAgainHint("Remove that file", "run the sweep"),
         _ => null,
     };
-
-    private static string RunCommand(ResultsLayout layout, params string[] options) =>
-        CommandText.Of(["run", layout.ConfigLockPath, "--out", layout.Root, .. options]);
 
     private static StoredSweep Look(
         ResultsLayout layout, SweepConfig config, Action<PartReceipt>? visit, Streams streams, CancellationToken stop)

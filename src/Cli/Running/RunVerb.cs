@@ -98,11 +98,11 @@ internal sealed class RunVerb : Verb
         OtherSweepException { IsOtherVersion: true } =>
             "Choose another folder with --out, or add scenarios to this one with the version that wrote it.",
         OtherSweepException { IsOfCount: true, Folder: { } root, LeastCount: { } least } =>
-            $"To end the sweep with the scenarios that are finished: {StoredSweep.CommandWithCount(new(root), least)}\n"
+            $"To end the sweep with the scenarios that are finished: {CommandText.ToEndAt(new(root), least)}\n"
             + "Or choose another folder with --out.",
         OtherSweepException { IsOfCount: true } => "Repeat the --count that it was run with, or choose another folder with --out.",
         OtherSweepException { Folder: { } root } =>
-            $"To resume the existing sweep: {StoredSweep.ResumeCommandOf(new ResultsLayout(root))}\n"
+            $"To resume the existing sweep: {CommandText.ToResume(new ResultsLayout(root))}\n"
             + "Choose another folder with --out, or delete this one if you no longer need its rows.",
         ResultsFolderException { Problem: FolderProblem.OtherSweep } =>
             "Choose another folder with --out, or delete this one if you no longer need its rows.",
@@ -112,8 +112,6 @@ internal sealed class RunVerb : Verb
         ResultsFolderException { Problem: FolderProblem.Unusable or FolderProblem.NotEmpty } => "Choose another folder with --out.",
         _ => null,
     };
-
-    internal static string FolderFor(string name, string? given) => given ?? Path.Combine("results", name);
 
     /// <summary>Loads code while the config is read. Nobody waits for it: a failure happens again in the work that needs it.</summary>
     private static void WarmUpOnIdleCore() => _ = Task.Run(() =>

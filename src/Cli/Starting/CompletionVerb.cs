@@ -1,5 +1,4 @@
 using System.CommandLine;
-using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
@@ -83,17 +82,4 @@ internal sealed record CompletedWord(string Name, string Description, string Val
     public bool TakesFile => ValueName.Split('|').Intersect(_files).Any();
 
     public bool TakesFolder => !TakesFile && ValueName.Split('|').Contains("DIR");
-}
-
-/// <summary>Values for tab completion.</summary>
-internal static class Suggestions
-{
-    /// <summary>Adds completions to an argument without listing them in the help.</summary>
-    public static void Suggest(this Argument argument, Func<IEnumerable<string>> values)
-    {
-        argument.HelpName = argument.Name;
-        argument.CompletionSources.Add(_ => values().Select(value => new System.CommandLine.Completions.CompletionItem(value)));
-    }
-
-    public static string[] Versions { get; } = [.. Variant.Named.Select(version => version.Name)];
 }

@@ -46,7 +46,7 @@ internal sealed class ConfigsVerb : Verb
             {
                 return result.GetValue(folder) is null
                     ? List(streams)
-                    : throw new UsageException($"--out: name the config to copy. For example: {CommandText.Of(this)}");
+                    : throw new UsageException($"--out: name the config to copy. For example: {CommandText.OfExample(Example)}");
             }
 
             string path = Find(word);

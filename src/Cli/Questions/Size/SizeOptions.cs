@@ -33,7 +33,7 @@ internal sealed class SizeOptions
         _config.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         command.Add(_config);
         Array.ForEach<Option>([_cluster.WriteRate, _history, _outage, _outages, _cluster.Retention, _target], command.Add);
-        CommandHelp.AddGroups(
+        OptionGroup.AddTo(
             command,
             new("The cluster", _cluster.Numbers),
             new("The answer", [_perMonth, _save, _out, _json, _threads]),

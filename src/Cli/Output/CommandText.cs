@@ -1,31 +1,7 @@
-using System.CommandLine;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Results;
 
 namespace WalSweep.Cli;
-
-/// <summary>A command of the program, such as <c>run</c>.</summary>
-internal abstract class Verb
-{
-    public abstract string Name { get; }
-
-    /// <summary>An example for the help, beginning with <c>walsweep</c>.</summary>
-    public abstract string Example { get; }
-
-    /// <summary>The exit code when a disk or a folder fails.</summary>
-    public virtual int StorageFailureCode => ExitCode.Usage;
-
-    /// <summary>Whether reports suggest it for their own sweep. It then has <see cref="SweepIdOption"/>.</summary>
-    public virtual bool TakesSweepId => false;
-
-    /// <summary>The first sentence of the command's description appears in the main help.</summary>
-    public abstract Command Build(Streams streams);
-
-    /// <summary>Advice for a failure; null if its message is enough.</summary>
-    public virtual string? Hint(Exception failure) => null;
-}
-
-/// <summary>An invalid command line.</summary>
-internal class UsageException(string message) : Exception(message);
 
 /// <summary>Formats the commands that messages suggest.</summary>
 internal static class CommandText
@@ -43,7 +19,17 @@ internal static class CommandText
     /// <summary>The same for any program in the repository.</summary>
     public static string For(string program, IEnumerable<string> words) => string.Join(' ', words.Select(ShellText.Quote).Prepend(program));
 
-    public static string Of(Verb verb) => Program + verb.Example[_name.Length..];
+    public static string OfExample(string example) => Program + example[_name.Length..];
+
+    /// <summary>The command that resumes a sweep from its stored config, with the time limit of its last run.</summary>
+    public static string ToResume(ResultsLayout layout) =>
+        TimeLimitNote.Find(layout) is { } limit ? RunCommand(layout, "--for", TimeLimitNote.TextOf(limit)) : RunCommand(layout);
+
+    public static string ToEndAt(ResultsLayout layout, long count) =>
+        RunCommand(layout, "--count", FormattableString.Invariant($"{count}"));
+
+    private static string RunCommand(ResultsLayout layout, params string[] options) =>
+        Of(["run", layout.ConfigLockPath, "--out", layout.Root, .. options]);
 
     /// <summary>In a clone, the binaries are three folders below their project.</summary>
     internal static string ProgramIn(string programFolder, string currentFolder)

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Cli;
@@ -23,18 +22,6 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
         (ExitCode.Interrupted, "Interrupted. Run the same command again to resume."),
     ];
 
-    private static readonly ConditionalWeakTable<Command, OptionGroup[]> _groups = [];
-
-    /// <summary>Adds options that the help lists under headings, after the command's other options.</summary>
-    public static void AddGroups(Command command, params OptionGroup[] groups)
-    {
-        _groups.Add(command, groups);
-        foreach (var option in groups.SelectMany(group => group.Options))
-        {
-            command.Add(option);
-        }
-    }
-
     /// <inheritdoc/>
     public override int Invoke(ParseResult parseResult)
     {
@@ -52,7 +39,7 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
                 argument.HelpName ??= argument.Name;
             }
 
-            var groups = _groups.TryGetValue(command, out var found) ? found : [];
+            var groups = OptionGroup.Of(command);
             foreach (var option in groups.SelectMany(group => group.Options))
             {
                 option.Hidden = true;
@@ -100,23 +87,5 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
     {
         streams.Give(heading);
         streams.Give(lines.Select(line => $"  {line}"));
-    }
-}
-
-/// <summary>Options under one heading of the help.</summary>
-internal sealed record OptionGroup(string Heading, IReadOnlyList<Option> Options)
-{
-    /// <summary>An option such as <c>--writes</c>. Its twins of other options, such as <c>--writes-unit</c>, are only named.</summary>
-    public string? TwinsFor { get; init; }
-
-    public IEnumerable<string> Lines(int width)
-    {
-        Option[] twins = [.. Options.Where(option => Options.Any(other => option.Name == TwinsFor + other.Name[1..]))];
-        var lines = TerminalLayout.List(
-            Options.Except(twins).Select(option => (option.HelpName is { } value ? $"{option.Name} <{value}>" : option.Name,
-                option.Description ?? "")),
-            width);
-        return twins.Length == 0 ? lines
-            : lines.Concat(TerminalLayout.Wrap($"For {TwinsFor}, these are {string.Join(", ", twins.Select(twin => twin.Name))}.", width));
     }
 }

@@ -52,7 +52,7 @@ internal sealed class TypedRun(ParseResult call, ConfigArguments arguments)
         }
 
         var sweep = arguments.Read(fromTyped);
-        var isFolderTaken = Path.Exists(RunVerb.FolderFor(sweep.Name, given: null));
+        var isFolderTaken = Path.Exists(SweepArguments.FolderFor(sweep.Name, given: null));
         return !isFolderTaken && AreSame(sweep, arguments.Read(fromStored)) ? words : null;
     }
 

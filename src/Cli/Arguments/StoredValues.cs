@@ -51,7 +51,7 @@ internal sealed class StoredValues(string? folder)
     {
         if (_root is null)
         {
-            _root = RunVerb.FolderFor(name, folder);
+            _root = SweepArguments.FolderFor(name, folder);
             _stored = EarlierSweepIn(new(_root));
         }
 
