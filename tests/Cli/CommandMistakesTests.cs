@@ -7,6 +7,9 @@ namespace WalSweep.Tests.Cli;
 /// <summary>Help texts, and errors for mistyped commands.</summary>
 public sealed class CommandMistakesTests
 {
+    [Fact]
+    public void Two_swapped_letters_count_as_one_typo() => Assert.Equal("run", NearestWord.To("rnu", ["plan", "run"]));
+
     [Theory]
     [InlineData("run", "walsweep run regions", "--threads <n>")]
     [InlineData("run", "walsweep run regions", "--verbose")]

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Cli;
 
@@ -91,7 +92,7 @@ internal static class NearestWord
             .Where(found => found.Typos <= mostTypos).OrderBy(found => found.Typos).FirstOrDefault().Candidate;
     }
 
-    /// <summary>The Levenshtein distance, except that it is 1 if either word is a prefix of the other.</summary>
+    /// <summary>The edit distance, except that it is 1 if either word is a prefix of the other.</summary>
     private static int Typos(string word, string candidate)
     {
         if (word != candidate && word.Length > 0
@@ -100,20 +101,6 @@ internal static class NearestWord
             return 1;
         }
 
-        int[] above = [.. Enumerable.Range(0, candidate.Length + 1)];
-        for (int row = 1; row <= word.Length; row++)
-        {
-            int[] current = new int[above.Length];
-            current[0] = row;
-            for (int column = 1; column < current.Length; column++)
-            {
-                int replaced = above[column - 1] + (word[row - 1] == candidate[column - 1] ? 0 : 1);
-                current[column] = Math.Min(replaced, 1 + Math.Min(above[column], current[column - 1]));
-            }
-
-            above = current;
-        }
-
-        return above[^1];
+        return NearestKey.Distance(word, candidate);
     }
 }

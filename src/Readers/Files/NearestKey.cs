@@ -20,7 +20,7 @@ internal static class NearestKey
     }
 
     /// <summary>The least number of insertions, deletions, substitutions and swaps of neighbours (optimal string alignment).</summary>
-    private static int Distance(string a, string b)
+    public static int Distance(string a, string b)
     {
         if (a.Length > _longestKey)
         {
