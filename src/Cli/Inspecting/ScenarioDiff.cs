@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Replay;
-using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Cli;
@@ -47,7 +46,8 @@ internal static class ScenarioDiff
     /// <summary>A trial's row, and its replay if that gives the same row.</summary>
     private static (SweepReplay? Replay, TrialRow Row) Find(StoredSweep sweep, long scenario, ProtocolVersion version, Streams streams)
     {
-        var stored = StoredRow(sweep, scenario, version);
+        var isFinished = sweep.Audit.Finished.Any(part => part.FirstScenario <= scenario && scenario < part.EndScenario);
+        var stored = isFinished ? SweepReplay.StoredRow(sweep.Layout, sweep.Config, scenario, version) : null;
         if (!version.IsBuiltIn)
         {
             var onlyItsProgram = $"only the program that defines {version} can simulate it";
@@ -65,24 +65,6 @@ internal static class ScenarioDiff
         }
 
         return (replay, simulated);
-    }
-
-    private static TrialRow? StoredRow(StoredSweep sweep, long scenario, ProtocolVersion version)
-    {
-        var (every, versions) = (sweep.Config.RowsEvery, sweep.Config.Protocols.ToList());
-        var part = sweep.Audit.Finished.FirstOrDefault(part => part.FirstScenario <= scenario && scenario < part.EndScenario);
-        if (part is null || scenario % every != 0)
-        {
-            return null;
-        }
-
-        var path = sweep.Layout.RowsPath(part.Part);
-        var storedBefore = (scenario - part.FirstScenario) / every;
-        return StorageException.Guard(path, () =>
-        {
-            using var reader = RowReader.Open(path);
-            return TrialRow.Read(reader, (storedBefore * versions.Count) + versions.IndexOf(version));
-        });
     }
 
     private static void ShowTraces(ReplaySource source, TracePair pair, (string First, string Second) names, Streams streams)

@@ -78,30 +78,33 @@ public sealed class SweepReplay : ReplaySource
     /// <summary>The row stored in a results folder, or null.</summary>
     /// <exception cref="Parquet.ParquetFormatException">The row's file is damaged.</exception>
     /// <exception cref="StorageException">It cannot be read.</exception>
-    public TrialRow? StoredRow(ResultsLayout layout, ProtocolVersion protocol)
+    public TrialRow? StoredRow(ResultsLayout layout, ProtocolVersion protocol) => StoredRow(layout, _config, _scenario, protocol);
+
+    /// <summary>The same without a replay, which a version from another program does not have.</summary>
+    internal static TrialRow? StoredRow(ResultsLayout layout, SweepConfig config, long scenario, ProtocolVersion protocol)
     {
-        string path = StoredPath(layout);
-        if (_scenario % _config.RowsEvery != 0 || !File.Exists(path))
+        var part = PartOf(layout, config, scenario);
+        string path = layout.RowsPath(part.Index);
+        if (scenario % config.RowsEvery != 0 || !File.Exists(path))
         {
             return null;
         }
 
-        long firstScenario = Plan.PartOf(_scenario).FirstScenario;
-        long storedBefore = Plan.StoredScenariosOf(new Part(0, firstScenario, _scenario - firstScenario));
+        long storedBefore = (scenario - part.FirstScenario) / config.RowsEvery;
         return StorageException.Guard(path, () =>
         {
             using var reader = RowReader.Open(path);
-            if (reader.Schema.Columns.Zip(SweepColumns.SchemaOf(_config).Columns).Any(pair => pair.First.Name != pair.Second.Name))
+            if (reader.Schema.Columns.Zip(SweepColumns.SchemaOf(config).Columns).Any(pair => pair.First.Name != pair.Second.Name))
             {
                 throw new ParquetFormatException($"{path}: expected the columns of this sweep, found those of another");
             }
 
-            return TrialRow.Read(reader, (storedBefore * _config.Protocols.Count) + _config.Protocols.ToList().IndexOf(protocol));
+            return TrialRow.Read(reader, (storedBefore * config.Protocols.Count) + config.Protocols.ToList().IndexOf(protocol));
         });
     }
 
     /// <summary>The file with the scenario's rows, if they are stored.</summary>
-    public string StoredPath(ResultsLayout layout) => layout.RowsPath(Plan.PartOf(_scenario).Index);
+    public string StoredPath(ResultsLayout layout) => layout.RowsPath(PartOf(layout, _config, _scenario).Index);
 
     internal override ScenarioParameters ParametersOf(ProtocolVersion protocol)
     {
@@ -114,5 +117,7 @@ public sealed class SweepReplay : ReplaySource
     private protected override Exception Failure(ProtocolVersion protocol, ModelViolationException violation) =>
         new TrialFailedException(_job.Options.Origin, _config.Seed, _scenario, protocol.Name, violation);
 
-    private PartPlan Plan => new(_config.Count, _config.RowsEvery);
+    /// <summary>A timed or extended sweep may have shorter parts than its count implies.</summary>
+    private static Part PartOf(ResultsLayout layout, SweepConfig config, long scenario) =>
+        FolderAudit.InFolder(layout, new(config.Count, config.RowsEvery)).PartOf(scenario);
 }

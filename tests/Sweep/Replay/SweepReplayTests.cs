@@ -34,6 +34,17 @@ public sealed class SweepReplayTests
         MessageAssert.Fits($"{path}: …row 300…300 rows", missing.Message);
     }
 
+    [Fact]
+    public void A_stored_row_is_found_in_parts_shorter_than_the_count_implies()
+    {
+        using var folder = new TemporaryFolder();
+        var config = SmallSweep.Config(2 * SmallSweep.ScenariosPerPart);
+        SmallSweep.Run(folder.Path, config, 1);
+        var replay = SweepReplay.Draw(config, SmallSweep.ScenariosPerPart + Scenario, folder.Path);
+
+        Assert.Empty(replay.Row(ProtocolVersion.V2).DifferencesFrom(replay.StoredRow(new(folder.Path), ProtocolVersion.V2)!));
+    }
+
     /// <summary>Reports a violation after a number of events.</summary>
     private sealed class BrokenAfter(int events) : TrialWatcher
     {
