@@ -11,6 +11,7 @@ public sealed partial class FolderTests
 
     [Theory]
     [MemberData(nameof(Projects))]
+    [InlineData("Cli")]
     public void The_architecture_page_lists_every_source_folder(string project) =>
         Assert.Equal(RoomsOf($"src/{project}"), ListedFolders(project).Order(StringComparer.Ordinal));
 
@@ -21,22 +22,30 @@ public sealed partial class FolderTests
 
     [Theory]
     [MemberData(nameof(Projects))]
-    public void Each_folder_has_its_own_namespace_and_uses_only_those_before_it(string project)
+    public void Each_folder_has_its_own_namespace(string project)
     {
-        string[] namespaces = [.. ListedFolders(project).Select(folder => $"WalSweep.{project}.{Path.GetFileName(folder)}")];
-        foreach (var (index, folder) in ListedFolders(project).Index())
+        foreach (var folder in ListedFolders(project))
         {
-            Assert.All(Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories), file =>
-            {
-                var lines = File.ReadAllLines(file);
-                var keepsReleasedName = Path.GetFileName(file) is "Interval.cs" or "AxisUnit.cs";
-                Assert.True(keepsReleasedName || lines.Contains($"namespace {namespaces[index]};"), $"expected {namespaces[index]}");
-                var uses = lines.Where(line => line.StartsWith("using ", StringComparison.Ordinal))
-                    .Where(line => line.Split(' ')[1] is not ("Interval" or "AxisUnit"));
-                Assert.DoesNotContain(uses, line => namespaces[(index + 1)..].Any(later => Regex.IsMatch(line, $@" {later}\b")));
-            });
+            // Two released types keep their namespaces.
+            var files = Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories)
+                .Where(file => Path.GetFileName(file) is not ("Interval.cs" or "AxisUnit.cs"));
+            Assert.All(files, file => Assert.Contains($"namespace WalSweep.{project}.{Path.GetFileName(folder)};", File.ReadLines(file)));
         }
     }
+
+    [Theory]
+    [Heavy]
+    [MemberData(nameof(Projects))]
+    [InlineData("Cli")]
+    public void Each_folder_uses_only_the_types_of_earlier_ones(string project) => AssertOrder($"src/{project}", ListedFolders(project));
+
+    [Theory]
+    [Heavy]
+    [InlineData("HelpVerb (src/Cli) uses CommandSyntax (src/Cli/Arguments)")]
+    [InlineData("CommandLine (src/Cli) uses CommandFiles (src/Cli/Output)")]
+    [InlineData("Verb (src/Cli/Commands) uses ExitCode (src/Cli/Output)")]
+    public void A_call_a_lambda_and_a_constant_each_count_as_a_use(string use) =>
+        Assert.Contains(use, TypeUses.Where((user, _) => user.IsIn("src/Cli")));
 
     /// <summary>Each folder uses only earlier ones, so the top level runs one way if the page lists its folders together.</summary>
     [Fact]
@@ -65,6 +74,16 @@ public sealed partial class FolderTests
         Assert.Empty(used.Intersect(inner));
     }
 
+    /// <summary>The files at the top of <paramref name="root"/> come last.</summary>
+    private static void AssertOrder(string root, string[] folders)
+    {
+        List<string> order = [.. folders.Select(folder => $"{root}/{folder}"), root];
+        int PlaceOf(SourceType type) => order.FindIndex(type.IsIn);
+
+        Assert.Equal(RoomsOf(root), folders.Order(StringComparer.Ordinal));
+        TypeUses.AssertNone((user, used) => user.IsIn(root) && PlaceOf(used) > PlaceOf(user));
+    }
+
     private static IEnumerable<string> SourcesIn(string path) => Directory.GetFiles(Golden.PathOf(path), "*.cs")
         .Concat(FoldersOf(path).SelectMany(folder =>
             Directory.GetFiles(Golden.PathOf($"{path}/{folder}"), "*.cs", SearchOption.AllDirectories)))
@@ -77,7 +96,7 @@ public sealed partial class FolderTests
     [GeneratedRegex(@"(?<!//.*|\.)\b[A-Z]\w+(?=[.(<]| [a-z]\w*[,;) ])")]
     private static partial Regex UsedType();
 
-    /// <summary>The folders that have a namespace of their own. One without code only groups others.</summary>
+    /// <summary>The folders that hold code. One without code only groups others.</summary>
     private static IEnumerable<string> RoomsOf(string path) => FoldersOf(path)
         .SelectMany(folder => Directory.GetFiles(Golden.PathOf($"{path}/{folder}"), "*.cs").Length > 0
             ? [folder]
@@ -89,7 +108,9 @@ public sealed partial class FolderTests
 
     /// <summary>The first cells of the table under the project's heading.</summary>
     private static string[] ListedFolders(string project) =>
-        [.. FirstCell().Matches(Golden.Read(Page).Split($"\n## src/{project}\n")[1].Split("\n## ")[0]).Select(match => match.Value)];
+        FirstCells(Golden.Read(Page).Split($"\n## src/{project}\n")[1].Split("\n## ")[0]);
+
+    private static string[] FirstCells(string text) => [.. FirstCell().Matches(text).Select(match => match.Value)];
 
     [GeneratedRegex(@"(?<=^\| `)[\w/]+(?=` \|)", RegexOptions.Multiline)]
     private static partial Regex FirstCell();
