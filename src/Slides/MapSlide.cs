@@ -23,8 +23,8 @@ internal static class MapSlide
             return null;
         }
 
-        var maps = findings.Extra.ClusterMaps.Value;
-        return maps.First is { } row
+        var maps = findings.ClusterViews;
+        return new ClusterRows(maps).First is { } row
             ? new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps * row.GroupSize), canvas, box))
             { IsBlank = maps.IsFlat }
             : null;

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
@@ -19,7 +20,7 @@ internal static class RecoverySlide
         var versions = findings.Config.Protocols;
         List<RecoveryCurve> all =
         [
-            .. OverviewMaps.VersionsOf(findings.Config).Select(index => RecoveryCurve.Of(versions[index], findings.Counts.TotalsOf(index)))
+            .. FineMaps.OnOverviews(findings.Config).Select(index => RecoveryCurve.Of(versions[index], findings.Counts.TotalsOf(index)))
                 .Where(curve => curve.Times.Points.Count > 0),
         ];
         if (all.Count == 0)

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
@@ -105,7 +106,7 @@ internal static class SettingSlide
         var versions = findings.Config.Protocols;
         List<Panel> all =
         [
-            .. OverviewMaps.VersionsOf(findings.Config).Union([main]).Select(index => new Panel(versions[index].Label, settings, index))
+            .. FineMaps.OnOverviews(findings.Config).Union([main]).Select(index => new Panel(versions[index].Label, settings, index))
                 .Where(panel => panel.Bars.Count >= 2),
         ];
         var newest = findings.IndexOf(OverviewMaps.NewestOf(all.Select(panel => versions[panel.Version])));

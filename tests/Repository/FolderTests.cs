@@ -26,9 +26,9 @@ public sealed partial class FolderTests
     {
         foreach (var folder in ListedFolders(project))
         {
-            // Two released types keep their namespaces.
+            // A few released types keep their namespaces.
             var files = Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories)
-                .Where(file => Path.GetFileName(file) is not ("Interval.cs" or "AxisUnit.cs"));
+                .Where(file => Path.GetFileName(file) is not ("Interval.cs" or "AxisUnit.cs" or "Geometry.cs"));
             Assert.All(files, file => Assert.Contains($"namespace WalSweep.{project}.{Path.GetFileName(folder)};", File.ReadLines(file)));
         }
     }

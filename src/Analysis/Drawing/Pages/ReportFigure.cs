@@ -30,7 +30,7 @@ public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
 }
 
 /// <summary>Other views of a figure, which have no files, and the data for the pointer in all views.</summary>
-internal sealed record FigureViews(IReadOnlyList<ReportFigure> Others, IReadOnlyList<FigureSwitch> Switches, Lazy<JsonObject> Pointer);
+internal sealed record FigureViews(IReadOnlyList<ReportFigure> Others, IReadOnlyList<FigureSwitch> Switches, JsonObject Pointer);
 
 /// <summary>A switch, with its position in each view. The figure itself is the first view.</summary>
 internal sealed record FigureSwitch(string Label, IReadOnlyList<(string Label, double Order)> Positions);

@@ -95,7 +95,7 @@ internal static class SectionWriter
             .. views.Others.Prepend(figure).Select((view, index) => Html.Of(
                 "div", ("data-view", string.Join('|', views.Switches.Select(one => one.Positions[index].Label))),
                 ("hidden", index == 0 ? null : ""), Layouts(view))),
-            Html.Data("points", json => views.Pointer.Value.WriteTo(json)),
+            Html.Data("points", json => views.Pointer.WriteTo(json)),
         ];
         return Html.Of(
             "figure",

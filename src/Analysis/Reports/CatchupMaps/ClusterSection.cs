@@ -4,13 +4,12 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The map of one cluster in the report, with switches for the fault and the retention. It needs no counts.</summary>
-internal sealed class ClusterSection
+/// <summary>The map of one cluster in the report, with switches for the fault and the retention.</summary>
+internal static class ClusterSection
 {
     internal const string Id = "cluster";
 
@@ -30,101 +29,38 @@ internal sealed class ClusterSection
         "Point at the map for each version's result, and click to keep the command that replays the point.",
     ];
 
-    private static readonly ProtocolVersion[] _compared = [ProtocolVersion.V15, ProtocolVersion.V2];
-
-    /// <summary>The indexes of the views at each position of the switches. The report opens with the first.</summary>
-    private readonly List<int[]> _shown = [];
-
-    private readonly OwnValues _own;
-    private readonly List<ProtocolVersion> _versions;
-    private readonly string? _obstacle;
-    private readonly int _wantedViews;
-
-    internal ClusterSection(SweepConfig config, CancellationToken stop, SavedTrials? saved = null)
-    {
-        _versions = [.. OverviewMaps.VersionsOf(config).Select(index => config.Protocols[index])];
-        _own = new(config);
-        var cluster = new OneCluster(config.Specs, config.Protocols, config.Map);
-        _obstacle = config switch
-        {
-            { ModelVersion: not Simulation.ModelVersion } => "the sweep was simulated with another model version",
-            _ when config.Map == MapChoice.Default && config.Specs.Support(WeatherParameters.Outages).Max == 0 => "no replica drops out",
-            _ => cluster.Problem,
-        };
-        if (_obstacle is not null)
-        {
-            return;
-        }
-
-        var (known, retentions) = (_versions.FindAll(version => version.Record is null), _own.Retentions(cluster));
-        if (known.Count > 0 && known.TrueForAll(version => version.Rules?.ReservesToBreakEven == true))
-        {
-            // V2 recommended ignores the retention, so its maps would all be the same.
-            retentions = retentions[..1];
-        }
-
-        List<ClusterMap> maps =
-        [
-            .. from fault in _own.Faults()
-               where cluster.Allows(fault.Changes)
-               from bytes in retentions
-               select new ClusterMap(config, cluster, fault, bytes),
-        ];
-        try
-        {
-            SavedPanels Simulate() => SavedPanels.From(Trace(maps, known, stop));
-            var panels = (saved ?? new()).GetOrSimulate("the map of one cluster", config, $"{InputsOf(config)}", Simulate).ToViews(known);
-            (Views, _wantedViews) = ([.. maps.Zip(panels)], maps.Count);
-            _shown = [.. SideBySide(), .. Views.Select((_, index) => new[] { index })];
-        }
-        catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
-        {
-            // The axes can reach beyond the sweep, where another program's protocol may fail. The rest of the report still holds.
-            _obstacle = $"a trial failed: {failure.Message.TrimEnd('.')}";
-        }
-    }
-
-    /// <summary>By fault, and then by retention, starting with the cluster's own.</summary>
-    internal List<(ClusterMap Map, List<ClusterPanel> Panels)> Views { get; } = [];
-
-    /// <summary>The view that the report opens with; null if no map could be drawn.</summary>
-    internal MapRow? First => Views.Count > 0 ? RowOf(0) : null;
-
-    /// <summary>Whether every map has a single colour.</summary>
-    internal bool IsFlat => Views.TrueForAll(view => view.Panels.TrueForAll(panel => panel.IsFlat));
-
     internal static ReportSection Build(SweepFindings findings)
     {
-        var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "The map of one cluster"));
-        if (maps.First is not { } first)
+        var (maps, section) = (findings.ClusterViews, new ReportSection(Id, "The map of one cluster"));
+        var rows = new ClusterRows(maps);
+        var shortfalls = Shortfalls(maps, new(findings.Config));
+        if (rows.First is not { } first)
         {
-            return section with { Paragraphs = maps._obstacle is { } why ? [$"There is no map: {why}."] : [.. maps.Shortfalls()] };
+            return section with { Paragraphs = maps.Obstacle is { } why ? [$"There is no map: {why}."] : [.. shortfalls] };
         }
 
         static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
         if (maps.IsFlat)
         {
             var sentences = string.Join(' ', first.FlatSentences.Prepend(first.Subtitle).Append("The map would have no edges."));
-            return section with { Paragraphs = [sentences, .. maps.Shortfalls()], OffPage = [FigureOf(first)], Tables = [maps.Table()] };
+            return section with { Paragraphs = [sentences, .. shortfalls], OffPage = [FigureOf(first)], Tables = [Table(maps.Views)] };
         }
 
         static string Marked(string label, bool isOwn) => isOwn ? label : $"{label} (what if)";
-        var others = Enumerable.Range(1, maps._shown.Count - 1).Select(index => FigureOf(maps.RowOf(index)));
-        var shown = maps._shown.ConvertAll(views => (maps.Views[views[0]].Map, IsAlone: views.Length == 1));
+        var others = Enumerable.Range(1, rows.Shown.Count - 1).Select(index => FigureOf(rows.At(index)));
+        var shown = rows.Shown.ConvertAll(views => (views[0].Map, IsAlone: views.Count == 1));
         var faults = new FigureSwitch("Fault", shown.ConvertAll(one =>
             (Marked(one.Map.Fault.Label, one.Map.HasOwnFault), (double)shown.FindIndex(other => other.Map.Fault == one.Map.Fault))));
         var retentions = new FigureSwitch("Retention", shown.ConvertAll(one => one.IsAlone
             ? (Marked(NumberText.Bytes(one.Map.RetentionBytes), one.Map.HasOwnRetention), one.Map.RetentionBytes)
             : ("side by side", -1)));
-        var pointer = new Lazy<JsonObject>(() => findings.Extra.Saved.GetOrSimulate(
-            "the map's hover texts", findings.Config, $"{InputsOf(findings.Config)}",
-            () => PointerData.Of(maps.Views, maps._shown, findings.Commands.Replay, findings.Extra.Stop)));
+        var pointer = PointerData(maps.Views, rows.Shown, maps.Pointer!, findings.Commands.Replay);
         return section with
         {
-            Paragraphs = [.. maps.Shortfalls()],
+            Paragraphs = [.. shortfalls],
             Guide = _guide,
             Figures = [FigureOf(first) with { Views = new([.. others], [faults, retentions], pointer) }],
-            Tables = [maps.Table()],
+            Tables = [Table(maps.Views)],
             Commands =
             [
                 findings.Commands.Of(
@@ -134,58 +70,47 @@ internal sealed class ClusterSection
         };
     }
 
-    private static string InputsOf(SweepConfig config) => Encoding.UTF8.GetString(ConfigLock.Write(config.EndingAt(1)));
-
-    /// <summary>The switches need every view. If one has no panel, the first view is alone, and gets the whole budget of work.</summary>
-    private static List<List<ClusterPanel>> Trace(List<ClusterMap> maps, List<ProtocolVersion> versions, CancellationToken stop)
+    private static JsonObject PointerData(List<ClusterView> views, List<List<ClusterView>> shown, PointerTexts pointer, string replay)
     {
-        var views = ClusterMap.Trace(maps, versions, ClusterMap.FinestCells, stop);
-        return views.TrueForAll(panels => panels.Count > 0) ? views : maps.Count > 1 ? Trace(maps[..1], versions, stop) : [];
-    }
-
-    /// <summary>For each fault, the views of the config's retentions. There are none unless it has several, and V1.5 and V2.</summary>
-    private List<int[]> SideBySide()
-    {
-        List<int[]> groups =
-        [
-            .. Views.Index().Where(view => view.Item.Map.HasOwnRetention).GroupBy(view => view.Item.Map.Fault)
-                .Select(same => same.OrderBy(view => view.Item.Map.RetentionBytes).Select(view => view.Index).ToArray()),
-        ];
-        return groups.TrueForAll(views => views.Length > 1 && views.All(view => ComparedIn(view).Count == _compared.Length)) ? groups : [];
-    }
-
-    private List<ClusterPanel> ComparedIn(int view) => Views[view].Panels.FindAll(panel => _compared.Contains(panel.Version));
-
-    private MapRow RowOf(int index)
-    {
-        var name = index == 0 ? ClusterMap.Name : FormattableString.Invariant($"{ClusterMap.Name}-{index}");
-        if (_shown[index] is [var only])
+        static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> node) => new([.. items.Select(node)]);
+        static JsonArray Describe(MapAxis axis) => List(PointerTexts.LatticeOf(axis), value => new JsonObject
         {
-            return Views[only].Map.RowOf(Views[only].Panels, name).WithoutFlatMaps().Merged();
-        }
-
-        // V1 keeps no WAL, so its map is the same at every retention.
-        var (map, panels) = Views[_shown[index][0]];
-        var ofV1 = panels.FindAll(panel => panel.Version == ProtocolVersion.V1) is [_] v1 ? map.RowOf(v1, name).FlatSentences : [];
-        var row = ClusterMap.RowOf([.. _shown[index].Select(view => (Views[view].Map, ComparedIn(view)))], name);
-        return row with { Notes = [.. row.Notes, .. ofV1] };
+            ["at"] = Math.Round(axis.Axis.FractionOf(value), 4),
+            ["words"] = axis.Words(value),
+            ["option"] = string.Join(' ', ClusterMap.ArgumentsOf(axis.Parameter, value)),
+        });
+        return new()
+        {
+            ["axes"] = new JsonArray(Describe(views[0].Map.Across), Describe(views[0].Map.Up)),
+            ["shown"] = List(shown, together => List(together, view => views.IndexOf(view))),
+            ["views"] = List(views, view => new JsonObject
+            {
+                ["command"] = string.Join(' ', [replay, .. view.Map.Arguments]),
+                ["retention"] = NumberText.Bytes(view.Map.RetentionBytes),
+                ["labels"] = List(view.Panels, panel => Html.Shown(panel.Version.Label)),
+                ["panels"] = List(pointer.Panels[views.IndexOf(view)], rows => List(rows, row => row)),
+            }),
+            ["rows"] = List(pointer.Rows, row => row),
+            ["texts"] = List(pointer.Texts, text => text),
+        };
     }
 
-    private IEnumerable<string> Shortfalls()
+    private static IEnumerable<string> Shortfalls(ClusterViews maps, OwnValues own)
     {
-        if (Views.Count > 0 && _own.LeftOut() is [_, ..] keys)
+        var views = maps.Views;
+        if (views.Count > 0 && own.LeftOut() is [_, ..] keys)
         {
             yield return $"Most scenarios have more faults than this map, so they can end differently: see {DisplayText.Listed(keys)}.";
         }
 
-        if (Views.Count > 0 && Views.Count < _wantedViews)
+        if (views.Count > 0 && maps.OmitsViews)
         {
             yield return "The maps for other faults and retentions are left out, because their trials take too many events.";
         }
 
-        foreach (var version in _versions)
+        foreach (var version in maps.Versions)
         {
-            var cells = Views.Select(view => view.Panels.Find(panel => panel.Version == version)?.Outlines.Cells ?? 0)
+            var cells = views.Select(view => view.Panels.Find(panel => panel.Version == version)?.Outlines.Cells ?? 0)
                 .DefaultIfEmpty().Min();
             if (version.Record is not null)
             {
@@ -194,19 +119,19 @@ internal sealed class ClusterSection
             else if (cells < ClusterMap.FinestCells)
             {
                 yield return cells == 0
-                    ? $"{(Views.Count == 0 ? "The" : "Some")} maps of {version.Label} are left out: its trials take too many events."
+                    ? $"{(views.Count == 0 ? "The" : "Some")} maps of {version.Label} are left out: its trials take too many events."
                     : $"Some edges of {version.Label} are accurate to only 1/{cells} of the map. Its trials are long, or its regions tiny.";
             }
         }
     }
 
-    private ReportTable Table()
+    private static ReportTable Table(List<ClusterView> views)
     {
-        var (across, up) = (Views[0].Map.Across, Views[0].Map.Up);
+        var (across, up) = (views[0].Map.Across, views[0].Map.Up);
         string[] columns = ["fault", "retention", "protocol", "outline", "outcome", "writes_slowed", across.Axis.Column, up.Axis.Column];
         var isFixed = across.Parameter != VolumeParameters.RetentionBytes && up.Parameter != VolumeParameters.RetentionBytes;
         var rows =
-            from view in Views
+            from view in views
             from panel in view.Panels
             from outline in panel.Outlines.Regions.Index()
             let kind = outline.Item.Kind

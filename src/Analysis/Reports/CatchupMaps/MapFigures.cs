@@ -15,7 +15,7 @@ internal static class MapFigures
 {
     /// <summary>The file with the map of replicas that do not recover; none if all of them recover.</summary>
     internal static ReportFigure[] NotRecovered(SweepFindings findings, MapCounts map, string name) =>
-        OverviewMaps.VersionsOf(findings.Config).Any(index => findings.Summary.Protocols[index].Fates.NotRecovered > 0)
+        FineMaps.OnOverviews(findings.Config).Any(index => findings.Summary.Protocols[index].Fates.NotRecovered > 0)
             ? [OverviewMaps.Of(findings, map, Fate.NotRecovered).AsFile($"{name}-not-recovered")]
             : [];
 
@@ -48,10 +48,7 @@ internal static class MapFigures
     }
 
     /// <summary>The indexes of the versions that detailed maps of outcomes show.</summary>
-    internal static IReadOnlyList<int> VersionsShown(SweepFindings findings) => VersionsShown(findings.Config);
-
-    internal static IReadOnlyList<int> VersionsShown(SweepConfig config) =>
-        [.. FineMaps.VersionsShown(config.Protocols).Where(index => config.Shown.Contains(config.Protocols[index]))];
+    internal static IReadOnlyList<int> VersionsShown(SweepFindings findings) => FineMaps.VersionsShown(findings.Config);
 
     /// <summary>The indexes of the variants whose own values all lie beyond a map's axes. None if no other version would be left.</summary>
     internal static List<int> VariantsOff(SweepFindings findings, MapCounts map)
@@ -64,7 +61,7 @@ internal static class MapFigures
 
     /// <summary>What to say instead of drawing maps if every scenario has the same outcome under every version; otherwise null.</summary>
     internal static string? OnlyOutcome(SweepFindings findings) =>
-        Fates.All.Where(outcome => OverviewMaps.VersionsOf(findings.Config).Any(at => findings.Summary.Protocols[at].Fates[outcome] > 0))
+        Fates.All.Where(outcome => FineMaps.OnOverviews(findings.Config).Any(at => findings.Summary.Protocols[at].Fates[outcome] > 0))
             .ToList() is [var only]
             ? $"There is nothing to draw, because every scenario has the same outcome: {Fates.Label(only)}."
             : null;

@@ -14,7 +14,7 @@ internal static class OverviewMaps
     /// <summary>A map of how often replicas catch up, or of how often they do not recover.</summary>
     internal static RegionChart Of(SweepFindings findings, MapCounts map, Fate subject)
     {
-        List<RegionPanel> panels = [.. VersionsOf(findings.Config).Select(index => PanelOf(findings, map, index, subject))];
+        List<RegionPanel> panels = [.. FineMaps.OnOverviews(findings.Config).Select(index => PanelOf(findings, map, index, subject))];
         var worst = panels.MaxBy(panel => panel.Cells.All.NotRecovered)!;
         var title = subject == Fate.NotRecovered ? StrandedTitle(worst) : CaughtUpTitle(findings, map);
         var drawn = new RegionMap(panels, panel => MapFigures.HoverTexts(findings, map, panel.Version)) { Subject = subject };
@@ -28,20 +28,10 @@ internal static class OverviewMaps
     /// <summary>The version that titles are about. If exactly one protocol comes from another program, it is that one.</summary>
     internal static ProtocolVersion MainOf(SweepConfig config)
     {
-        List<ProtocolVersion> versions = [.. VersionsOf(config).Select(index => config.Protocols[index])];
+        List<ProtocolVersion> versions = [.. FineMaps.OnOverviews(config).Select(index => config.Protocols[index])];
         return versions.FindAll(version => !version.IsBuiltIn) is [var own]
             ? own
             : versions.Preferring(version => version == ProtocolVersion.V2).Preferring(VersionRegions.UsesSweptRetention)[^1];
-    }
-
-    /// <summary>The indexes of the versions on overview maps: those of the detailed maps, and the successors of V2.</summary>
-    internal static IReadOnlyList<int> VersionsOf(SweepConfig config)
-    {
-        var versions = config.Protocols.ToList();
-        var detailed = MapFigures.VersionsShown(config);
-        var successors = ProtocolVersion.Successors.Intersect(config.Shown).ToList();
-        var shown = versions.Where((version, index) => detailed.Contains(index) || successors.Contains(version));
-        return [.. shown.OrderBy(ProtocolList.ReadingPlaceOf).Select(version => versions.IndexOf(version))];
     }
 
     /// <summary>Of versions in reading order, the one that a title is about: another program's protocol, or else the newest.</summary>

@@ -45,7 +45,7 @@ internal sealed class RegionCharts
         var config = findings.Config;
         _findings = findings;
         _main = OverviewMaps.MainOf(config);
-        _versions = [.. OverviewMaps.VersionsOf(config).Select(index => config.Protocols[index])];
+        _versions = [.. FineMaps.OnOverviews(config).Select(index => config.Protocols[index])];
         _sample = RegionSample.Simulate(config.EndingAt(findings.Scenarios), _versions, _main, findings.Extra.Saved, findings.Extra.Stop);
         _drawn = _versions.FindAll(version => version == _main || !IsV1ThatMostlyRebuilds(version));
         _map = FirstMap.Of(findings, _sample, _drawn);

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Pages;
 using static WalSweep.Sweep.Space.RecoveryParameters;
@@ -60,9 +61,10 @@ internal static class RightChoiceSection
         for (var cell = 0; cell < panel.Centres.Length; cell++)
         {
             var (place, point) = (ChoicePlane.CentreOf(cell), panel.Centres[cell]);
+            var region = ClusterLooks.OfChoices[point.Kind].Style.Replace('-', '_');
             yield return new(
             [
-                ReportCell.Of(plane.Up.Parameter.Key), TableCells.Version(version), ReportCell.Of(ChoiceKind.Column(point.Kind)), retention,
+                ReportCell.Of(plane.Up.Parameter.Key), TableCells.Version(version), ReportCell.Of(region), retention,
                 Number(plane.Across.ValueAt(place.X)), Number(plane.ValueAt(place, WriteRate)), Number(plane.ValueAt(place, VolumeBytes)),
                 Number(point.OwnS), Number(point.ReplayS), Number(point.CopyS),
             ]);

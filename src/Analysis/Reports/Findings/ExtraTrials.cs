@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Steps;
@@ -24,7 +25,7 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
     internal Lazy<WriteStops?> WriteStops { get; } = new(() => Settings.WriteStops.Find(config, stop));
 
-    internal Lazy<ClusterSection> ClusterMaps { get; } = new(() => new(config, stop, start.Saved));
+    internal Lazy<ClusterViews> ClusterMaps { get; } = new(() => ClusterViews.Simulate(config, start.Saved, stop));
 
     internal Lazy<ChartedScenarios?> Charted { get; } = new(() => ChartedScenarios.For(config, counts, start.Saved, stop));
 
@@ -86,7 +87,7 @@ internal sealed class HeadStart
         var hasV15AndV2 = config.Protocols.Contains(ProtocolVersion.V15) && config.Protocols.Contains(ProtocolVersion.V2);
         Func<object?>[] simulations =
         [
-            () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
+            () => SafetyCase.Prepare(config, Saved, stop), () => ClusterViews.Simulate(config, Saved, stop),
             () => SafetyTest.Of(config, stop, Saved, swept: config.Count), () => ChartedScenarios.SimulateExtra(config, Saved, stop: stop),
             () => hasV15AndV2 ? StepWalk.Between(config, ProtocolVersion.V15, ProtocolVersion.V2, Saved, stop)?.SimulateAll() : null,
         ];

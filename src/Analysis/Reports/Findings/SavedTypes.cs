@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
@@ -29,7 +28,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(bool[]))]
 [JsonSerializable(typeof(CutOffTrials))]
-[JsonSerializable(typeof(JsonObject))]
+[JsonSerializable(typeof(PointerTexts))]
 [JsonSerializable(typeof(List<byte[]>))]
 [JsonSerializable(typeof(List<List<long>>))]
 [JsonSerializable(typeof(List<List<StudyPoint>>))]

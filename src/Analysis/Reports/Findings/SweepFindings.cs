@@ -59,6 +59,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal LimitStudy? LimitStudy =>
         Scenarios == 0 ? null : field ??= LimitStudy.For(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
 
+    internal ClusterViews ClusterViews => Extra.ClusterMaps.Value;
+
     /// <inheritdoc cref="RightChoice.Of"/>
     internal RightChoice? RightChoice =>
         LimitStudy is { } study ? field ??= RightChoice.Of(Config, study.Version, study.Remedies.Settings, Extra.Saved, Extra.Stop) : null;

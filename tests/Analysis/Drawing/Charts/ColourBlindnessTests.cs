@@ -50,9 +50,9 @@ public sealed class ColourBlindnessTests
     [InlineData(true)]
     public void The_cluster_map_has_the_same_outcome_colours_and_keeps_them_apart(bool isDark)
     {
-        var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, PointKind.Looks[kind].Fill(isDark))).ToList();
+        var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, ClusterLooks.OfPoints[kind].Fill(isDark))).ToList();
         Assert.All(Fates.All, fate =>
-            Assert.Equal(Theme.ColourOf(fate, Theme.ShadeCount - 1, isDark), PointKind.Looks[2 * (int)fate].Fill(isDark)));
+            Assert.Equal(Theme.ColourOf(fate, Theme.ShadeCount - 1, isDark), ClusterLooks.OfPoints[2 * (int)fate].Fill(isDark)));
         Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.FateOf(one), PointKind.FateOf(other))), 25, 100);
         Assert.InRange(Least(kinds, (one, other) => one != other), 14, 100);
     }
@@ -62,7 +62,7 @@ public sealed class ColourBlindnessTests
     [InlineData(true)]
     public void Right_and_wrong_choices_stay_apart(bool isDark)
     {
-        var kinds = Enumerable.Range(0, ChoiceKind.CutOff).Select(kind => (kind, ChoiceKind.Looks[kind].Fill(isDark))).ToList();
+        var kinds = Enumerable.Range(0, ChoiceKind.CutOff).Select(kind => (kind, ClusterLooks.OfChoices[kind].Fill(isDark))).ToList();
         Assert.InRange(Least(kinds, (one, other) => one != other), 25, 100);
     }
 

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.ClusterMaps;
 
 namespace WalSweep.Tests.Analysis.Charts;
 
@@ -96,7 +95,7 @@ public sealed partial class ThemeTests
         {
             // A figure's rules depend only on its type, so it does not need to be laid out. Those of maps follow their looks.
             Func<bool, string> rulesOf = figure == typeof(MapRowFigure)
-                ? isDark => TracedMap.StyleRules(PointKind.Looks, isDark)
+                ? isDark => TracedMap.StyleRules(ClusterLooks.OfPoints, isDark)
                 : ((IFigure)RuntimeHelpers.GetUninitializedObject(figure)).StyleRules;
             foreach (var (name, rules) in RulesByClass(rulesOf(false) + rulesOf(true)))
             {

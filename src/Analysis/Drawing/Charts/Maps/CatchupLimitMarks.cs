@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Maps;
 
 namespace WalSweep.Analysis.Charts;
 

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Sampling;
 
@@ -43,9 +44,6 @@ internal sealed record EdgeName(string Text, List<PointPx> Points)
 /// </summary>
 internal sealed class TracedMap
 {
-    /// <summary>A shorter edge, as a fraction of the map's side, is too small to point at.</summary>
-    internal const double ShortestNamedEdge = 0.05;
-
     private const int _placesAcross = 12;
 
     /// <summary>Where along its edge a name is tried.</summary>
@@ -75,7 +73,7 @@ internal sealed class TracedMap
         {
             var lines = edge.Select(name => WithArrow(name) ?? Along(name)).FirstOrDefault(lines => lines is not null);
             _labels.Add(lines);
-            if (lines is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
+            if (lines is null && edge.Sum(name => Polyline.Length(name.Points)) >= Outlines.ShortestNamedEdge)
             {
                 unnamed.Add(edge);
             }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Charts;

@@ -1,4 +1,5 @@
 using System.Xml;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Knobs;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;

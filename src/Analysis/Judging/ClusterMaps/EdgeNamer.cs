@@ -1,9 +1,10 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
@@ -29,7 +30,7 @@ internal sealed record NamedEdge(EdgeWords Words, List<PointPx> Points, bool End
 internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOnlyList<ParameterDefinition> axes)
 {
     /// <summary>An edge is tested at points this far apart, as a fraction of the map's side.</summary>
-    private const double _step = 1.0 / 40;
+    internal const double Step = 1.0 / 40;
 
     /// <summary>A formula must be 1 within this distance of the edge, which is a pixel of the report's map.</summary>
     private const double _pixel = 1.0 / 300;
@@ -83,13 +84,13 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
 
     private List<NamedEdge> NamesOf(Edge edge)
     {
-        var line = Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), _step);
+        var line = Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), Step);
         var pieces = Polyline.PiecesOf(line).Where(piece => piece.From != piece.To).ToList();
         var found = new List<Stretch>();
         foreach (var (from, to) in pieces)
         {
             var threshold = trials.IsExhausted ? null : ThresholdOf(edge, from, to);
-            if (found is [.., var last] && last.Threshold == threshold && Polyline.Distance(last.Points[^1], from) < _step)
+            if (found is [.., var last] && last.Threshold == threshold && Polyline.Distance(last.Points[^1], from) < Step)
             {
                 last.Points.Add(to);
             }
@@ -100,22 +101,13 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
         }
 
         found.RemoveAll(one => one.Points.Count < _leastPoints);
-        List<List<PointPx>> gaps = [];
         bool IsNamed(LinePiece piece) => found.Exists(stretch => stretch.Points.FindIndex(point => point == piece.To) > 0);
-        foreach (var (from, to) in pieces.Where(piece => !IsNamed(piece)))
-        {
-            if (gaps.Count == 0 || gaps[^1][^1] != from)
-            {
-                gaps.Add([from]);
-            }
-
-            gaps[^1].Add(to);
-        }
+        var gaps = Polyline.Joined(pieces.Where(piece => !IsNamed(piece)));
 
         // Where a setting has a stretch with a formula, its other stretches need no second name.
         var named = found.Where(one => one.Threshold.Ratio is not null || one.Threshold == _foundLate
             || !found.Exists(other => other.Threshold.Setting == one.Threshold.Setting && other.Threshold.Ratio is not null));
-        var (endsCatchup, least) = (PointKind.EndsCatchup(edge), found.Count == 0 ? TracedMap.ShortestNamedEdge : _longestUnnamed);
+        var (endsCatchup, least) = (PointKind.EndsCatchup(edge), found.Count == 0 ? Outlines.ShortestNamedEdge : _longestUnnamed);
         return
         [
             .. named.Select(one => new NamedEdge(one.Threshold, one.Points, endsCatchup)),
@@ -143,7 +135,7 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
         var causes = Polyline.PiecesOf(stretch).TakeWhile(_ => !trials.IsExhausted)
             .Select(piece => trials.PointAt(Beside(piece.From, piece.To, -1))).Where(point => point.Kind == edge.Right)
             .CountBy(point => point.Outcome.Reason).Where(cause => cause.Key != Cause.Recovered).OrderByDescending(cause => cause.Value);
-        var words = causes.Select(cause => CauseWords.Of(cause.Key)).FirstOrDefault($"the replica is {PointKind.Looks[edge.Right].Label}");
+        var words = causes.Select(cause => CauseWords.Of(cause.Key)).FirstOrDefault($"the replica is {PointKind.LabelOf(edge.Right)}");
         return new(words, words);
     }
 

@@ -1,10 +1,10 @@
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.ClusterMaps;
+namespace WalSweep.Analysis.Charts;
 
 /// <summary>Draws a <see cref="RightChoice"/> map on the page or on a slide.</summary>
 internal sealed class RightChoiceFigure : Figure
@@ -68,7 +68,7 @@ internal sealed class RightChoiceFigure : Figure
     internal static RightChoiceFigure OnSlide(RightChoice map, double widthPx, double heightPx) =>
         new(map, new(RightChoice.Name, widthPx, heightPx), title: "", subtitle: "", note: "");
 
-    public override string StyleRules(bool isDark) => TracedMap.StyleRules(ChoiceKind.Looks, isDark) + TracedMap.MarkRules;
+    public override string StyleRules(bool isDark) => TracedMap.StyleRules(ClusterLooks.OfChoices, isDark) + TracedMap.MarkRules;
 
     private static string TitleUp(ChoicePlane plane) => plane.IsOverVolumes
         ? $"volume (writes {plane.TextOf(VolumeParameters.WriteRate)})"
@@ -82,7 +82,7 @@ internal sealed class RightChoiceFigure : Figure
             ChoiceKind.ReplaysTooLong => ": a copy is faster",
             _ => "",
         };
-        return LegendItem.OfArea(ChoiceKind.Looks[kind].Label + meaning, ChoiceKind.Looks[kind].Style);
+        return LegendItem.OfArea(ClusterLooks.OfChoices[kind].Label + meaning, ClusterLooks.OfChoices[kind].Style);
     }
 
     private static void DrawLineSample(ICanvas canvas, BoxPx sample)
@@ -101,7 +101,7 @@ internal sealed class RightChoiceFigure : Figure
             _ => NumberText.Duration(timeS),
         };
         var own = double.IsFinite(point.OwnS) ? NumberText.Duration(point.OwnS) : "";
-        return [ChoiceKind.Looks[point.Kind].Label, own, Forced(point.ReplayS), Forced(point.CopyS)];
+        return [ClusterLooks.OfChoices[point.Kind].Label, own, Forced(point.ReplayS), Forced(point.CopyS)];
     }
 
     private IEnumerable<LegendItem> Notes()
@@ -135,7 +135,7 @@ internal sealed class RightChoiceFigure : Figure
         var heading = _text.HeadingOf(plane, panel);
         var (across, up) = (plane.Across.Axis.CutEvenly(ChoicePlane.Columns), plane.Up.Axis.CutEvenly(ChoicePlane.Rows));
         string[] TextsAt(int column, int row) => HoverTexts(panel.Centres[(row * ChoicePlane.Columns) + column]);
-        return new(heading, area => new TracedMap(panel.Outlines, ChoiceKind.Looks, names, area.Box, _numbered, lines).Picture)
+        return new(heading, area => new TracedMap(panel.Outlines, ClusterLooks.OfChoices, names, area.Box, _numbered, lines).Picture)
         {
             Texts = new(string.Join(' ', heading), across, up, _fields, TextsAt, NothingToTell: ""),
         };
@@ -146,7 +146,7 @@ internal sealed class RightChoiceFigure : Figure
         string Regions(ChoicePanel panel)
         {
             var kinds = panel.Outlines.Regions.Select(region => region.Kind).Distinct().Order();
-            return $"{_map.VersionOf(panel).Label}: {DisplayText.Listed(kinds.Select(kind => ChoiceKind.Looks[kind].Label))}.";
+            return $"{_map.VersionOf(panel).Label}: {DisplayText.Listed(kinds.Select(kind => ClusterLooks.OfChoices[kind].Label))}.";
         }
 
         var axes = $"{AxisText.Span(row.Plane.Across.Axis)} and {AxisText.Span(row.Plane.Up.Axis)}";

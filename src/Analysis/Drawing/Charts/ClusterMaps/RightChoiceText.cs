@@ -1,9 +1,10 @@
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 using static WalSweep.Analysis.ClusterMaps.ChoiceKind;
 
-namespace WalSweep.Analysis.ClusterMaps;
+namespace WalSweep.Analysis.Charts;
 
 /// <summary>Says what a <see cref="RightChoice"/> map shows.</summary>
 internal sealed class RightChoiceText(RightChoice map)
@@ -61,7 +62,7 @@ internal sealed class RightChoiceText(RightChoice map)
             var panels = PanelsOf(_recommended);
             double Share(int kind) => panels.Average(panel => panel.Outlines.ShareOf(kind));
             string Flaw(int kind) =>
-                $"{(kind == CutOff ? "runs out of events" : Looks[kind].Label)} in {NumberText.Percent(Share(kind))}";
+                $"{(kind == CutOff ? "runs out of events" : ClusterLooks.OfChoices[kind].Label)} in {NumberText.Percent(Share(kind))}";
             var flaws = _flaws.Append(CutOff).Where(kind => Share(kind) > 0).Select(Flaw).ToList();
             if (flaws.Count > 0)
             {
@@ -92,9 +93,7 @@ internal sealed class RightChoiceText(RightChoice map)
         get
         {
             var plane = map.Rows[0].Plane;
-            var replay = plane.Cluster.Specs[VolumeParameters.CatchupRate] is RelativeSpec { Ratio: ConstantSpec times } multiple
-                ? $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}"
-                : plane.TextOf(VolumeParameters.CatchupRate);
+            var replay = MapAxis.TextOf(VolumeParameters.CatchupRate, plane.Cluster.Specs, varied: []);
             var blocks = double.IsFinite(plane.ValueOf(RecoveryParameters.ChangedFraction)) ? "changed blocks at " : "";
             var waiting = plane.WritesWait ? " Writes wait for the absent replica." : "";
             var link = ChoicePlane.SharesLink(plane.Cluster.Specs) ? " minus the writes" : "";

@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Browser = WalSweep.Tests.Analysis.Pages.Browser;
 
-namespace WalSweep.Tests.Analysis.ClusterMaps;
+namespace WalSweep.Tests.Analysis.Charts;
 
 /// <summary>The map of right and wrong choices in a report.</summary>
 [Heavy]

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
+using BoxPx = WalSweep.Analysis.Charts.BoxPx;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
-namespace WalSweep.Analysis.Charts;
+namespace WalSweep.Analysis.Maps;
 
 /// <summary>The straight part of a line between two neighbouring points.</summary>
 internal sealed record LinePiece(PointPx From, PointPx To);
@@ -110,6 +112,23 @@ internal static class Polyline
         return IsLeft(one, other.From) != IsLeft(one, other.To) && IsLeft(other, one.From) != IsLeft(other, one.To)
             ? 0
             : Math.Min(Math.Min(Off(one, other.From), Off(one, other.To)), Math.Min(Off(other, one.From), Off(other, one.To)));
+    }
+
+    /// <summary>Makes one line of each run of pieces that touch.</summary>
+    internal static List<List<PointPx>> Joined(IEnumerable<LinePiece> pieces)
+    {
+        List<List<PointPx>> lines = [];
+        foreach (var (from, to) in pieces)
+        {
+            if (lines.Count == 0 || lines[^1][^1] != from)
+            {
+                lines.Add([from]);
+            }
+
+            lines[^1].Add(to);
+        }
+
+        return lines;
     }
 
     internal static double Length(List<PointPx> line)

@@ -76,7 +76,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     public void A_map_that_implies_its_fault_offers_no_other(string choice, string fault, string words)
     {
         var config = Configs.Parse($$"""{ "name": "own", "count": 1, "protocols": ["v2"], "map": {{choice}} }""");
-        var map = Assert.Single(new ClusterSection(config, default).Views.DistinctBy(view => view.Map.Fault)).Map;
+        var map = Assert.Single(ClusterViews.Simulate(config, new(), default).Views.DistinctBy(view => view.Map.Fault)).Map;
         Assert.Equal(fault, map.Fault.Name);
         Assert.Contains(words, map.Description, StringComparison.Ordinal);
     }
@@ -87,7 +87,8 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     [Sampled]
     public void Random_points_of_a_shipped_map_have_the_outcome_of_their_region(string name)
     {
-        var (views, random) = (new ClusterSection(ConfigReader.Load(ShippedConfigs.PathOf(name)), default).Views, new Random(1));
+        var views = ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf(name)), new(), default).Views;
+        var random = new Random(1);
         var (fewestRight, mostTrials) = (int.MaxValue, views.SelectMany(view => view.Panels).Max(panel => panel.Trials));
         foreach (var (map, panel) in views.SelectMany(view => view.Panels, (view, panel) => (view.Map, panel)))
         {
@@ -114,7 +115,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
             var config = Configs.Parse(new PlausibleConfigs(seed).Next(count: 1).ToJsonString());
             var map = MapOf(config, seed % MapFault.All.Count);
             var panels = map.Trace(config.Protocols, ClusterMap.FinestCells, default);
-            var figure = new MapRowFigure(map.RowOf(panels, "map"), FigureShape.Wide);
+            var figure = new MapRowFigure(ClusterRows.Of(map, panels, "map"), FigureShape.Wide);
             foreach (var labels in figure.Layout.Pictures.Select(picture => picture.Value.Labels))
             {
                 Assert.NotEmpty(labels);

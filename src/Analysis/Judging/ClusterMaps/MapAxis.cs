@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
 using WalSweep.Sweep.Space;
 
@@ -23,6 +24,15 @@ internal sealed class MapAxis(ParameterRange range, double? entryBytes)
         UnitKind.RebuildTail or UnitKind.RebuildTarget => Units.Format(value, unit),
         UnitKind.ByteRate => NumberText.Value(value, AxisUnit.BytesPerSecond),
         _ => NumberText.Value(value, MapPlan.UnitOf(unit)),
+    };
+
+    /// <summary>The same for a cluster's parameter, which may be a multiple of another.</summary>
+    internal static string TextOf(ParameterDefinition parameter, SpaceSpecs specs, ParameterDefinition[] varied) => specs[parameter] switch
+    {
+        RelativeSpec { Ratio: ConstantSpec times } multiple =>
+            $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}",
+        AutoSpec => SpecReader.Auto,
+        _ => Text(specs.Support(parameter).Min, parameter.Unit, MapPlan.EntryBytesOf(parameter, specs, varied)),
     };
 
     internal double ValueAt(double fraction)

@@ -1,6 +1,6 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.ClusterMaps;
 

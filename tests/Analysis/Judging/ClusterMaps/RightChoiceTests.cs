@@ -55,14 +55,14 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
                 for (var point = 0; point < PointsOfPanel; point++)
                 {
                     var place = new PointPx(random.NextDouble(), random.NextDouble());
-                    var drawn = ChoiceKind.Looks[panel.Outlines.KindAt(place.X, place.Y)].Label;
+                    var drawn = ClusterLooks.OfChoices[panel.Outlines.KindAt(place.X, place.Y)].Label;
                     regions.Add(Simulate(plane, panel.Version, place).Region);
                     different.AddRange(drawn == regions[^1] ? [] : [$"seed {seed}, {panel.Version}, {place}: {drawn}, not {regions[^1]}"]);
                 }
 
                 var cell = random.Next(panel.Centres.Length);
                 var (kept, again) = (panel.Centres[cell], Simulate(plane, panel.Version, ChoicePlane.CentreOf(cell)));
-                Assert.Equal(again.Region, ChoiceKind.Looks[kept.Kind].Label);
+                Assert.Equal(again.Region, ClusterLooks.OfChoices[kept.Kind].Label);
                 Assert.Equal(again.ReplayS, kept.ReplayS, tolerance: 1e-3);
                 Assert.Equal(again.CopyS, kept.CopyS, tolerance: 1e-3);
             }

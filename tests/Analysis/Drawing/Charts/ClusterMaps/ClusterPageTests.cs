@@ -3,7 +3,7 @@ using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Browser = WalSweep.Tests.Analysis.Pages.Browser;
 
-namespace WalSweep.Tests.Analysis.ClusterMaps;
+namespace WalSweep.Tests.Analysis.Charts;
 
 /// <summary>The map of one cluster in a report: its options, its table, its switches and its pointer.</summary>
 public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable

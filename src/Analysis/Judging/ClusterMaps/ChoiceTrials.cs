@@ -1,6 +1,7 @@
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
@@ -12,9 +13,6 @@ internal sealed class ChoiceTrials
 
     /// <summary>The cells' centres come first, and show early if even coarse edges would take too long.</summary>
     private const long _mostEventsOfCentres = _mostEvents / 4;
-
-    /// <summary>An edge is tested at points this far apart, as a fraction of the map's side.</summary>
-    private const double _step = 1.0 / 40;
 
     /// <summary>The device draws an edge if one this many times as large lets the replica beyond it catch up.</summary>
     private const double _largerDevice = 2;
@@ -145,19 +143,8 @@ internal sealed class ChoiceTrials
             return withLarger is { } kind && PointKind.FateOf(kind) == Fate.CaughtUp && HasCopied(in Run(_own, beyond.X, beyond.Y));
         }
 
-        List<List<PointPx>> stretches = [];
         var pieces = outlines.Edges.Where(edge => edge is { Left: ChoiceKind.CatchesUp, Right: ChoiceKind.Rebuilds })
-            .SelectMany(edge => Polyline.PiecesOf(Polyline.Spaced(edge.Points, _step)));
-        foreach (var (from, to) in pieces.Where(piece => piece.From != piece.To && IsMovedByDevice(piece)))
-        {
-            if (stretches.Count == 0 || stretches[^1][^1] != from)
-            {
-                stretches.Add([from]);
-            }
-
-            stretches[^1].Add(to);
-        }
-
-        return stretches;
+            .SelectMany(edge => Polyline.PiecesOf(Polyline.Spaced(edge.Points, EdgeNamer.Step)));
+        return Polyline.Joined(pieces.Where(piece => piece.From != piece.To && IsMovedByDevice(piece)));
     }
 }

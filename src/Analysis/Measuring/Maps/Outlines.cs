@@ -1,7 +1,8 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
-namespace WalSweep.Analysis.Charts;
+namespace WalSweep.Analysis.Maps;
 
 /// <summary>A closed line with a region of one kind on its left. A region with holes has several.</summary>
 internal sealed record Outline(int Kind, List<PointPx> Points);
@@ -15,6 +16,9 @@ internal sealed record Edge(int Left, int Right, List<PointPx> Points);
 /// </summary>
 internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cells)
 {
+    /// <summary>A shorter edge, as a fraction of the map's side, is too small to point at.</summary>
+    internal const double ShortestNamedEdge = 0.05;
+
     /// <summary>Traces the kinds 0 to 14 over <paramref name="cells"/> × <paramref name="cells"/> points, a multiple of 32.</summary>
     internal static Outlines Trace(int cells, Func<double, double, int> kindAt)
     {

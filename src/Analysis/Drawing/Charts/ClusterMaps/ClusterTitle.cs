@@ -1,8 +1,9 @@
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 
-namespace WalSweep.Analysis.ClusterMaps;
+namespace WalSweep.Analysis.Charts;
 
 /// <summary>The claim above the map of one cluster, and the versions that it names.</summary>
 internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> Versions)

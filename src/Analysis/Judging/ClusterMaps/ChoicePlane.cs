@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -8,6 +7,7 @@ using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 using static WalSweep.Sweep.Space.WeatherParameters;
 using Changes = System.Collections.Generic.Dictionary<WalSweep.Sweep.Space.ParameterDefinition, WalSweep.Sweep.Space.ParameterSpec>;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.ClusterMaps;
 

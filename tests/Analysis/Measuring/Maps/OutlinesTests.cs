@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Analysis.Charts;
+namespace WalSweep.Tests.Analysis.Maps;
 
 /// <summary>Outlines of shapes that geometry describes.</summary>
 public sealed class OutlinesTests

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Maps;
+
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A point in the figure's own pixels, y downwards.</summary>

@@ -1,10 +1,10 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.WeatherParameters;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
@@ -96,12 +96,12 @@ internal sealed class ClusterMap
         _ => ["--at", $"{one.Key}={SpecReader.Auto}"],
     });
 
-    private ParameterDefinition[] Axes => [Across.Parameter, Up.Parameter];
+    internal ParameterDefinition[] Axes => [Across.Parameter, Up.Parameter];
 
-    private OwnPart Part => new(OwnPlaceOn(Across), OwnPlaceOn(Up));
+    internal OwnPart Part => new(OwnPlaceOn(Across), OwnPlaceOn(Up));
 
     /// <summary>The config's values on the axes that it does not vary, in words.</summary>
-    private string PartName => string.Join(" and ", new[] { Across, Up }
+    internal string PartName => string.Join(" and ", new[] { Across, Up }
         .Select(axis => _own.OnlyValueOf(axis.Parameter) is { } value ? axis.Words(value) : null).OfType<string>());
 
     /// <summary>What differs from the sweep's middle cluster, apart from the axes.</summary>
@@ -125,64 +125,33 @@ internal sealed class ClusterMap
     internal static List<List<ClusterPanel>> Trace(
         List<ClusterMap> maps, IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop)
     {
-        var wanted = maps.ConvertAll(map => versions.Select(version => new WantedPanel(map, version, stop)).ToList());
-        var distinct = wanted.SelectMany(panels => panels).DistinctBy(panel => panel.Trials).ToList();
+        object IdentityOf(ClusterMap map, ProtocolVersion version) => new { map.Fault, Trials = map.TrialsOf(version, stop).Identity() };
+        var wanted = maps.SelectMany(map => versions.Select(version => new { map, version, identity = IdentityOf(map, version) }));
+        var distinct = wanted.DistinctBy(panel => panel.identity).ToList();
         var events = Math.Min(_mostEventsOfPanel, _mostEvents / Math.Max(1, distinct.Count));
-        var traced = InParallel.Map(distinct, panel => panel.Map.Trace(panel.Version, cells, events, stop), stop);
-        ClusterPanel? Traced(WantedPanel panel)
+        var traced = InParallel.Map(distinct, panel => panel.map.Trace(panel.version, cells, events, stop), stop);
+        ClusterPanel? Traced(ClusterMap map, ProtocolVersion version)
         {
-            var same = traced[distinct.FindIndex(other => other.Trials.Equals(panel.Trials))];
-            return same is null ? null : same with { Version = panel.Version };
+            var identity = IdentityOf(map, version);
+            var same = traced[distinct.FindIndex(other => other.identity.Equals(identity))];
+            return same is null ? null : same with { Version = version };
         }
 
-        return wanted.ConvertAll(panels => panels.Select(Traced).OfType<ClusterPanel>().ToList());
+        return maps.ConvertAll(map => versions.Select(version => Traced(map, version)).OfType<ClusterPanel>().ToList());
     }
 
-    /// <summary>A map for each version. <see cref="MapRow.Merged"/> joins those that are the same.</summary>
-    internal MapRow RowOf(IReadOnlyList<ClusterPanel> panels, string name)
+    /// <inheritdoc cref="OwnValues.CapOf"/>
+    internal string? RetentionCap()
     {
-        var title = panels.Count == 0 ? new("", []) : ClusterTitle.Of(panels, Part, PartName);
-        MapPanel MapOf(ClusterPanel panel) =>
-            new(panel.Version, panel.Version.Label, panel.Outlines,
-                panel.NamedEdges.ConvertAll(one => new EdgeName(one.Words.Label, one.Points)))
-            {
-                IsInTitle = title.Versions.Contains(panel.Version),
-                Detail = OwnRetention(panel.Version),
-            };
         static ChoiceSpec Ends(MapAxis axis) => new([axis.Axis.Min, axis.Axis.Max], [], whole: false);
-        string?[] notes =
-        [
-            OwnValues.CapOf(_scenario.Specs.With(Across.Parameter, Ends(Across)).With(Up.Parameter, Ends(Up))),
-            Part.IsWhole ? null : $"White line: the config's {PartName}. The rest is \"what if\".",
-        ];
-        return new(name, Marked(title.Text), Description, Across.Axis, Up.Axis, PointKind.Looks, [.. panels.Select(MapOf)])
-        {
-            Notes = [.. notes.OfType<string>()],
-            Marks = Part.Lines,
-        };
+        return OwnValues.CapOf(_scenario.Specs.With(Across.Parameter, Ends(Across)).With(Up.Parameter, Ends(Up)));
     }
-
-    /// <summary>The same versions side by side, for one fault and several retentions in ascending order.</summary>
-    internal static MapRow RowOf(List<(ClusterMap Map, List<ClusterPanel> Panels)> views, string name)
-    {
-        var (last, rows) = (views[^1].Map, views.ConvertAll(view => view.Map.RowOf(view.Panels, name)));
-        var kept = views.ConvertAll(view => NumberText.Bytes(view.Map.RetentionBytes));
-        return rows[^1] with
-        {
-            Title = last.Marked(ClusterTitle.OfRetentions(views.ConvertAll(view => view.Panels), last.Part, last.PartName)),
-            Subtitle = last.Describe([.. last.Axes, VolumeParameters.RetentionBytes]),
-            Panels = [.. rows.SelectMany((row, index) => row.Panels.Select(map => map with { Detail = kept[index], IsInTitle = true }))],
-            GroupSize = views[0].Panels.Count,
-        };
-    }
-
-    private string Marked(string title) => HasOwnFault && HasOwnRetention ? title : $"What if: {title}";
 
     /// <summary>A place on the frame is moved just inside, where it has a region.</summary>
     private double? OwnPlaceOn(MapAxis axis) =>
         _own.OnlyValueOf(axis.Parameter) is { } value ? Math.Clamp(axis.Axis.FractionOf(value), 0.001, 0.999) : null;
 
-    private string Describe(ParameterDefinition[] varied)
+    internal string Describe(ParameterDefinition[] varied)
     {
         Fact[] main =
         [
@@ -236,7 +205,7 @@ internal sealed class ClusterMap
     }
 
     /// <summary>The retention of a variant that sets its own, unless that varies over the map.</summary>
-    private string OwnRetention(ProtocolVersion version)
+    internal string OwnRetention(ProtocolVersion version)
     {
         double At(double corner) => ScenarioAt(Across.ValueAt(corner), Up.ValueAt(corner)).Specs.For(OneCluster.Fixed(version))
             .Support(VolumeParameters.RetentionBytes).Min;
@@ -247,26 +216,9 @@ internal sealed class ClusterMap
 
     private double ValueOf(ParameterDefinition parameter) => _scenario.Specs.Support(parameter).Min;
 
-    private string TextOf(ParameterDefinition parameter) => _scenario.Specs[parameter] switch
-    {
-        _ when Axes.Contains(parameter) => parameter.Key,
-        RelativeSpec { Ratio: ConstantSpec times } multiple =>
-            $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}",
-        AutoSpec => SpecReader.Auto,
-        _ => MapAxis.Text(ValueOf(parameter), parameter.Unit, MapPlan.EntryBytesOf(parameter, _scenario.Specs, _varied)),
-    };
+    private string TextOf(ParameterDefinition parameter) =>
+        Axes.Contains(parameter) ? parameter.Key : MapAxis.TextOf(parameter, _scenario.Specs, _varied);
 
     /// <summary>A parameter in words, in which # stands for its value.</summary>
     private sealed record Fact(ParameterDefinition Parameter, string Words);
-
-    /// <summary>One version's panel of a map, before it is traced.</summary>
-    private sealed class WantedPanel(ClusterMap map, ProtocolVersion version, CancellationToken stop)
-    {
-        internal ClusterMap Map { get; } = map;
-
-        internal ProtocolVersion Version { get; } = version;
-
-        /// <summary>Equal for two panels that have the same trials.</summary>
-        internal object Trials { get; } = new { map.Fault, Identity = map.TrialsOf(version, stop).Identity() };
-    }
 }

@@ -15,7 +15,7 @@ public sealed class ClusterViewTests
     [Heavy]
     public void The_quickstart_opens_on_its_retention_and_its_most_frequent_fault()
     {
-        var row = new ClusterSection(ConfigReader.Load(ShippedConfigs.PathOf("quickstart")), default).First!;
+        var row = new ClusterRows(ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf("quickstart")), new(), default)).First!;
         MessageAssert.InOrder(row.Subtitle, "64 MiB retention", "new address");
         MessageAssert.InOrder(row.Title, "V2 stops catching up when the missed WAL exceeds the retention");
         Assert.Equal(["V1.5", "V1.5 hardened", "V2", "V2.3"], row.Panels.Select(map => map.Heading));
@@ -100,7 +100,7 @@ public sealed class ClusterViewTests
     [Heavy]
     public void Every_edge_has_a_name_on_its_map_or_a_number_in_the_legend(string name)
     {
-        foreach (var (map, panels) in new ClusterSection(ConfigReader.Load(ShippedConfigs.PathOf(name)), default).Views)
+        foreach (var (map, panels) in ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf(name)), new(), default).Views)
         {
             foreach (var (panel, edge) in panels.SelectMany(panel => panel.Outlines.Edges, (panel, edge) => (panel, edge)))
             {
@@ -109,7 +109,7 @@ public sealed class ClusterViewTests
                 Assert.True(isNamed || VisibleLength(panel.Outlines, edge) < 0.07, $"{panel.Version}: {map.Description}");
             }
 
-            var row = map.RowOf(panels, "map").WithoutFlatMaps().Merged();
+            var row = ClusterRows.Of(map, panels, "map").WithoutFlatMaps().Merged();
             foreach (var figure in Enum.GetValues<FigureShape>().Select(shape => new MapRowFigure(row, shape)))
             {
                 var legend = DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure)))
@@ -119,7 +119,7 @@ public sealed class ClusterViewTests
                     var written = string.Join(' ', labels.Select(label =>
                         legend.Find(line => line.StartsWith($"{label.Text} ", StringComparison.Ordinal) && line[0] == '(') ?? label.Text));
                     Assert.All(
-                        panel.EdgeNames.Where(edge => Polyline.Length(edge.Points) >= TracedMap.ShortestNamedEdge),
+                        panel.EdgeNames.Where(edge => Polyline.Length(edge.Points) >= Outlines.ShortestNamedEdge),
                         edge => Assert.Contains(edge.Text, written, StringComparison.Ordinal));
                 }
             }

@@ -23,7 +23,8 @@ public sealed class OwnClusterTests
         var json = Json(_retentions, "40min", $""", "restart_probability": {restarts}, "address_change_probability": {moves} """);
         File.WriteAllText(folder["own.json"], json);
         TestCli.Expect(ExitCode.Done, "run", folder["own.json"], "--out", folder["out"], "--no-report");
-        var (map, rows) = (new ClusterSection(Configs.Parse(json), default).First!, StoredRows.Of(folder["out"]));
+        var map = new ClusterRows(ClusterViews.Simulate(Configs.Parse(json), new(), default)).First!;
+        var rows = StoredRows.Of(folder["out"]);
         var agreeing = rows.Count(row =>
         {
             var kept = NumberText.Bytes(row.Number("retention_bytes"));
@@ -67,7 +68,7 @@ public sealed class OwnClusterTests
     public void With_a_fixed_write_rate_the_title_names_the_edge_at_that_rate()
     {
         const string Settings = """ "write_rate": "2k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "reservation_ttl": "2min" """;
-        var map = new ClusterSection(Configs.Parse(Json(Settings, "15min")), default).First!;
+        var map = new ClusterRows(ClusterViews.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default)).First!;
         MessageAssert.InOrder(map.Title, "At write rate 7.81 MiB/s", "the replay outlasts its 2 min reservation");
         Assert.Equal(map.Y.FractionOf(2000), Assert.Single(map.Marks)[0].Y);
     }
@@ -79,7 +80,7 @@ public sealed class OwnClusterTests
         const string Settings = """
             "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB", "rebuild_rate": "200MiB/s"
             """;
-        var panel = new ClusterSection(Configs.Parse(Json(Settings, "15min")), default).Views[0].Panels[^1];
+        var panel = ClusterViews.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default).Views[0].Panels[^1];
         Assert.Contains(panel.NamedEdges, edge => !edge.EndsCatchup && edge.Words.Label == "replay takes 32 rounds");
     }
 
@@ -87,7 +88,7 @@ public sealed class OwnClusterTests
     [Heavy]
     public void Varied_retentions_are_side_by_side_even_if_the_device_caps_one()
     {
-        var map = new ClusterSection(Configs.Parse(Json(_retentions, "40min")), default).First!;
+        var map = new ClusterRows(ClusterViews.Simulate(Configs.Parse(Json(_retentions, "40min")), new(), default)).First!;
         MessageAssert.InOrder(
             new MapRowFigure(map, FigureShape.Wide).Description, "V1.5: 128 MiB", "V2: 128 MiB", "V1.5: 1 GiB", "V2: 1 GiB", "V1.5: 24 GiB",
             "V2: 24 GiB", "caps the retention at 16 GiB");

@@ -1,12 +1,21 @@
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>The regions of the map of right and wrong choices.</summary>
+internal static class ChoiceKind
+{
+    internal const int CatchesUp = 0, Rebuilds = 1, RebuildsTooSoon = 2, ReplaysTooLong = 3, NeverRecovers = 4;
+
+    /// <summary>One of the trials used up its events.</summary>
+    internal const int CutOff = 5;
+}
 
 /// <summary>A <see cref="ChoiceKind"/>, and the recovery times of the three trials: +∞ for never, and NaN if cut off.</summary>
 internal readonly record struct ChoicePoint(int Kind, double OwnS, double ReplayS, double CopyS);

@@ -1,0 +1,53 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>What the pointer shows on a report's maps. A page cannot simulate, so the pointer snaps to a lattice of points.</summary>
+/// <remarks><c>Panels</c> has indexes into <c>Rows</c>, by view and panel. A row has indexes into <c>Texts</c>.</remarks>
+internal sealed record PointerTexts(List<List<int[]>> Panels, List<string> Rows, List<string> Texts)
+{
+    private const int _steps = 20;
+
+    internal static double[] LatticeOf(MapAxis axis) =>
+        [.. Enumerable.Range(0, _steps + 1).Select(step => axis.RoundValueAt((double)step / _steps)).Distinct()];
+
+    internal static PointerTexts Simulate(List<ClusterView> views, CancellationToken stop)
+    {
+        var (across, up) = (LatticeOf(views[0].Map.Across), LatticeOf(views[0].Map.Up));
+        string[][][] Run(ClusterTrials trials) => Array.ConvertAll(up, y => Array.ConvertAll(across, x => TextsOf(trials.Run(x, y))));
+
+        // Panels that share their outlines have the same trials.
+        var all = views.SelectMany(view => view.Panels.Select(panel => new { view.Map, panel.Version, panel.Outlines }));
+        var distinct = all.DistinctBy(panel => panel.Outlines).ToList();
+        var points = InParallel.Map(distinct, panel => Run(panel.Map.TrialsOf(panel.Version, stop)), stop);
+
+        // Most texts, and many rows of points, occur again and again.
+        var (texts, rows) = (new OrderedDictionary<string, int>(), new OrderedDictionary<string, int>());
+        static int Number(OrderedDictionary<string, int> known, string text) =>
+            known.TryAdd(text, known.Count) ? known.Count - 1 : known[text];
+
+        // A point lists the numbers of its texts, but leaves out those that the point before it has too.
+        string Packed(string[] point, string[]? before) =>
+            string.Join('.', point.Select((text, part) => text == before?[part] ? "" : $"{Number(texts, text):x}")).TrimEnd('.');
+        int Row(string[][] row) => Number(rows, string.Join(',', row.Zip(row.Prepend(null), Packed)));
+        int[] RowsOf(ClusterPanel panel) => Array.ConvertAll(points[distinct.FindIndex(one => one.Outlines == panel.Outlines)], Row);
+        var panels = views.ConvertAll(view => view.Panels.ConvertAll(RowsOf));
+        return new(panels, [.. rows.Keys], [.. texts.Keys]);
+    }
+
+    /// <summary>The recovery time, outcome, reason and blocked time.</summary>
+    private static string[] TextsOf(in Outcome outcome)
+    {
+        var kind = PointKind.Of(in outcome);
+        var isUnnoticed = kind < PointKind.NotRecovered && double.IsNaN(outcome.RecoveryS);
+        return
+        [
+            kind < PointKind.NotRecovered && !isUnnoticed ? NumberText.Duration(outcome.RecoveryS) : "",
+            isUnnoticed ? "stayed in sync" : PointKind.LabelOf(PointKind.SlowsWrites(kind) ? kind - 1 : kind),
+            outcome.Reason == Cause.Recovered ? "" : CauseWords.Of(outcome.Reason),
+            outcome.BlockedS > 0 ? NumberText.Duration(outcome.BlockedS) : "",
+        ];
+    }
+}
