@@ -103,7 +103,7 @@ internal sealed record BreakEvenStudy(
         return (gaps, devices);
     }
 
-    private static double GapBytesOf(in ScenarioParameters p)
+    internal static double GapBytesOf(in ScenarioParameters p)
     {
         if (p.SharedBytesPerS >= p.RebuildRateBytesPerS)
         {

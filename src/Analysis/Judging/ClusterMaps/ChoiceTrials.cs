@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
@@ -116,17 +117,14 @@ internal sealed class ChoiceTrials
         return HasCopied(in own) ? ChoiceKind.Rebuilds : ChoiceKind.CatchesUp;
     }
 
-    /// <summary>Where the missed WAL equals the formula's gap. It is traced, because the size of a copy can depend on that WAL.</summary>
+    /// <summary>Where the missed WAL equals the break-even gap.</summary>
     private List<List<PointPx>> TraceBreakEven(int cells)
     {
         var writesWait = _plane.WritesWait;
         bool IsBeyond(MapPoint point)
         {
-            var (p, missedEntries) = (point.Settings, point.Outcome.BacklogEntries);
-            var writesPerS = writesWait ? 0 : p.WriteRatePerS;
-            var copyBytesPerS = p.RebuildRateBytesPerS - (p.RebuildTail == Engine.RebuildTail.Shared ? writesPerS * p.EntryBytes : 0);
-            var copyS = p.CopyBytesAfter(missedEntries) / copyBytesPerS;
-            return copyBytesPerS > 0 && missedEntries > (p.CatchupRatePerS - writesPerS) * (p.PlanDelayS + copyS);
+            var settings = writesWait ? point.Settings with { WriteRatePerS = 0 } : point.Settings;
+            return point.MissedBytes > BreakEvenStudy.GapBytesOf(in settings);
         }
 
         var sides = Outlines.Trace(cells, (x, y) => !IsExhausted && IsBeyond(_own.PointAt(new(x, y))) ? 1 : 0);

@@ -75,8 +75,8 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     internal bool HasTimer => double.IsFinite(TimerS);
 
-    /// <summary>The median <c>retention_time</c>; infinite if no outage reaches it.</summary>
-    internal double TimerS { get; } = MedianTimerS(Trials);
+    /// <summary>The config's median <c>retention_time</c>; infinite if no outage reaches it.</summary>
+    internal double TimerS { get; private init; }
 
     /// <summary>Whether the formula is mostly right on each side of its line. Reserving WAL at once takes a version past it.</summary>
     internal bool EndsAtFormula { get; } = Version.Retention != RetentionRule.ReservationsFromBreak
@@ -99,7 +99,8 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         var ends = saved.GetOrSimulate("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
         var hasSettings = version is Variant { Settings.Count: > 0 };
         var own = hasSettings ? FormulaTerms.Draw(config.CreateSource(version), count) : swept;
-        return new(version, WithTerms(ends, own, version));
+        var trials = WithTerms(ends, own, version);
+        return new(version, trials) { TimerS = MedianTimerS(config.Specs.For(version), trials) };
     }
 
     internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
@@ -136,7 +137,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         return trials;
     }
 
-    private static double MedianTimerS(List<RegionTrial> trials)
+    private static double MedianTimerS(SpaceSpecs specs, List<RegionTrial> trials)
     {
         var isReached = trials.Exists(trial => trial.IsTimedOut);
         if (!isReached)
@@ -144,8 +145,10 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
             return double.PositiveInfinity;
         }
 
-        var timersS = trials.ConvertAll(trial => trial.TimerS);
-        return RegionSample.Median(timersS.FindAll(double.IsFinite));
+        // If the typical cluster has no timer, only the scenarios that have one count.
+        var typicalS = new OneCluster(specs, [], MapChoice.Default).Specs.Support(VolumeParameters.RetentionTime).Min;
+        var timersS = trials.Select(trial => trial.TimerS).Where(double.IsFinite);
+        return double.IsFinite(typicalS) ? typicalS : RegionSample.Median([.. timersS]);
     }
 
     private static bool IsMostlyRight(List<RegionTrial> trials, bool whereWalFits)

@@ -16,6 +16,18 @@ public sealed class RegionChartTests
     private const string _outages = """{ "log_uniform": ["5s", "1h"] }""";
     private const string _rule = "catches up while outage × write rate fits the retention";
 
+    [Theory]
+    [InlineData("""{ "log_uniform": ["1min", "1h"] }""", 7.75)]
+    [InlineData("""{ "choice": ["2min", "none"], "weights": [1, 3] }""", 2)]
+    public void The_timer_is_that_of_the_typical_cluster_if_it_has_one(string timer, double minutes)
+    {
+        var config = Configs.Parse($$"""
+            { "name": "timed", "count": 100, "parameters": { "retention_time": {{timer}} }, "weather": { "outage": "20min" } }
+            """);
+        var terms = FormulaTerms.Draw(config.CreateSource(), 100);
+        Assert.Equal(60 * minutes, VersionRegions.Simulate(config, ProtocolVersion.V15, terms, new(), default).TimerS);
+    }
+
     [Fact]
     [Heavy]
     public void The_cells_the_cliff_and_the_score_agree_with_the_stored_rows()
