@@ -16,16 +16,15 @@ internal static class BoundarySlide
     /// Each of the four ratios names one slide, which is a number's curve if there is one. The others have their own names.
     /// </summary>
     internal static IEnumerable<(string File, Slide Slide)> All(SweepFindings findings) =>
-        from row in findings.BoundaryRows
-        let isMain = row.Kind is not null && row == findings.BoundaryRows.FindLast(other => other.Kind == row.Kind)
+        from row in LimitRows.Of(findings)
+        let isMain = row.Kind is not null && row == LimitRows.Of(findings).FindLast(other => other.Kind == row.Kind)
         select (isMain ? FileOf(row.Kind!.Value) : FileOf(row.Name), Of(findings, row));
 
     /// <summary>Scripts expect a file for each ratio and limit that a sweep reaches. Without a chart, it has a table.</summary>
     internal static IEnumerable<(string File, Slide Slide)> WithoutCharts(SweepFindings findings)
     {
-        var (limits, rows) = (LimitRows.Judged(findings), findings.BoundaryRows);
-        var isEachRatioInPlay =
-            findings.Config.BoundaryCharts is not null || findings.LimitStudy?.Confirmed.FirstOrDefault()?.Strands == true;
+        var (limits, rows) = (findings.Limits, LimitRows.Of(findings));
+        var isEachRatioInPlay = findings.Config.BoundaryCharts is not null || findings.LimitStudy?.Confirmed?.Now.Strands == true;
         var ofRatios = from found in limits
                        let kind = BoundaryRow.KindOf(found.Limit)
                        where kind is not null && !rows.Exists(row => row.Kind == kind)

@@ -18,12 +18,11 @@ internal static class MapSlide
 
     internal static Slide? OfCluster(SweepFindings findings)
     {
-        if (findings.Scenarios <= 0)
+        if (findings.ClusterViews is not { } maps)
         {
             return null;
         }
 
-        var maps = findings.ClusterViews;
         return new ClusterRows(maps).First is { } row
             ? new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps * row.GroupSize), canvas, box))
             { IsBlank = maps.IsFlat }
@@ -31,9 +30,9 @@ internal static class MapSlide
     }
 
     /// <summary>The page's first picture.</summary>
-    internal static Slide? OfSweep(SweepFindings findings) => Of(findings, findings.Regions?.ForSlide());
+    internal static Slide? OfSweep(SweepFindings findings) => Of(findings, RegionCharts.Of(findings)?.ForSlide());
 
-    internal static Slide? ByRetention(SweepFindings findings) => Of(findings, findings.Regions?.ByRetention());
+    internal static Slide? ByRetention(SweepFindings findings) => Of(findings, RegionCharts.Of(findings)?.ByRetention());
 
     internal static Slide? OfChoices(RightChoice? map)
     {

@@ -1,4 +1,5 @@
 using SkiaSharp;
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
@@ -19,7 +20,8 @@ internal static class StorySlides
             return null;
         }
 
-        List<string> sentences = [.. answer.ToBuild?.OnSlide ?? [], .. answer.Opening];
+        string[] condition = answer.ToBuild is { HasConditionOnSlide: true } ? [FourChoices.Condition] : [];
+        List<string> sentences = [.. answer.ToBuild?.OnSlide ?? [], .. condition, .. answer.Opening];
         var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
 
         var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.InWords}";
@@ -30,7 +32,7 @@ internal static class StorySlides
 
     internal static Slide? Steps(SweepReport report)
     {
-        if (StepSection.ChartOf(report.Findings(), report.Answer()) is not { } chart)
+        if (report.Findings().Steps is not { } chart)
         {
             return null;
         }
@@ -39,7 +41,7 @@ internal static class StorySlides
         return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
 
-    internal static Slide? Loss(SweepReport report) => report.Safety()?.Loss is { } loss
+    internal static Slide? Loss(SweepReport report) => report.Findings().Safety.Loss is { } loss
         ? new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
         { Caption = loss.Caption }
         : null;
@@ -47,14 +49,14 @@ internal static class StorySlides
     /// <summary>It states the design's condition only if the first slide does not.</summary>
     internal static Slide? Changes(SweepReport report)
     {
-        if (ChangeSection.Of(report.Findings()) is not { Remarks: [var condition, var result, var assumption] } section)
+        if (ChangeSection.Of(report.Findings()) is not { } section)
         {
             return null;
         }
 
-        var isStated = Answer(report)?.Caption.Contains(condition, StringComparison.Ordinal) == true;
-        var caption = isStated ? result : $"{condition} {result}";
-        return TableSlide.Of(section.Paragraphs[0], assumption, section.Tables[0]) with { Caption = caption };
+        var result = ChangeSection.Outcome(report.Findings().Choices!);
+        var caption = report.Answer().ToBuild is { HasConditionOnSlide: true } ? result : $"{FourChoices.Condition} {result}";
+        return TableSlide.Of(section.Paragraphs[0], ChangeSection.Throttle, section.Tables[0]) with { Caption = caption };
     }
 
     internal static Slide? Rare(SweepReport report)

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Reports;
 
@@ -30,14 +31,15 @@ public sealed class ReviewTests
         MessageAssert.Names(pages[6], Packed(FourChoices.Formula), Packed("Both designs stream"));
         var advice = BoundarySlide.Of(report.Findings(), BoundarySection.RowsInReview(report.Findings())[^1]);
         MessageAssert.Fits("If V2 keeps fixed limits, set the retention to … and the round limit to …", advice.Title);
-        MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], [.. report.Findings().LimitStudy!.Confirmed[..2].Select(CaughtUp)]);
-        var choice = report.Findings().BoundaryRows.Single(row => row.Name == ChoiceRow.Name);
+        var (now, advised, _) = report.Findings().LimitStudy!.Confirmed!;
+        MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], CaughtUp(now), CaughtUp(advised));
+        var choice = LimitRows.Of(report.Findings()).Single(row => row.Name == ChoiceRow.Name);
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
         Assert.Equal(pdf, ReviewOf(report));
         CheckBrevity(report);
 
-        static string CaughtUp(StudyPoint point) => Packed(Measure.CaughtUp.Text(point[Measure.CaughtUp]));
+        static string CaughtUp(ExperimentResult point) => Packed(Measure.CaughtUp.Text(point[Measure.CaughtUp]));
     }
 
     [Theory]
@@ -89,7 +91,7 @@ public sealed class ReviewTests
         var (findings, all) = (report.Findings(), ReportSlides.Of(report));
         var review = ReportSlides.InReview(report, all);
         Assert.InRange(review.Count, 1, 10);
-        var charts = findings.BoundaryRows.Union(BoundarySection.RowsInReview(findings)).SelectMany(row => row.Charts);
+        var charts = LimitRows.Of(findings).Union(BoundarySection.RowsInReview(findings)).SelectMany(row => row.Charts);
         Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
         static bool IsTooLong(string caption)
         {

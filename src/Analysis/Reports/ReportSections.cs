@@ -24,6 +24,7 @@ internal static class ReportSections
 
     internal static IReadOnlyList<Func<SweepFindings, ReportSection?>> All { get; } =
     [
+        StepSection.Of, PromiseSection.Of, ChangeSection.Of,
         ClusterSection.Build, RegionSection.Build, BoundarySection.Build, RecoverySection.Build, SafetySection.Build,
         SafetyTestSection.Build, RareSection.Build, SettingSection.Build, AblationSection.Build,
         PairSection.Build, PlaneSection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build, RightChoiceSection.Build,
@@ -52,27 +53,32 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// The sections that have tables, in any order. Those that simulate come last, so that a caller who wants only one table can stop
-    /// before them.
+    /// The sections that have tables in files, in any order. It stops once it has the <paramref name="wanted"/> table, and so runs only the
+    /// studies up to that one.
     /// </summary>
-    internal static List<ReportSection> ForTables(SweepFindings findings, bool hasMap, string? wanted)
+    internal static List<ReportSection> ForTables(SweepReport report, bool hasMap, string? wanted)
     {
-        Func<SweepFindings, ReportSection?>[] slow =
-        [
-            SafetyTestSection.Build, BoundarySection.Build, RareSection.Build, all => StepSection.Of(all, SweepAnswer.For(all)),
-        ];
-        Func<SweepFindings, ReportSection?>[] maps = [ClusterSection.Build, RightChoiceSection.Build];
-        var quick = All.Except([.. slow, .. maps]).Reverse();
-        var builds = findings.Scenarios == 0 ? [] : quick.Concat(slow).Concat(hasMap ? maps : []).ToList();
+        var (findings, studies) = (report.Counted, report.Studies);
         List<ReportSection> sections = [Reproduce(findings)];
-        foreach (var group in builds.Chunk(wanted is null ? All.Count : 1))
+        void Add(Action? study, params Func<SweepFindings, ReportSection?>[] builds)
         {
-            if (sections.Exists(section => section.Tables.Any(table => table.Name == wanted)))
+            if (findings.Scenarios > 0 && !sections.Exists(section => section.Tables.Any(table => table.Name == wanted)))
             {
-                break;
+                study?.Invoke();
+                var built = InParallel.Map(builds, build => build(findings)).OfType<ReportSection>();
+                sections.AddRange(built.Where(section => section.Missing is null));
             }
+        }
 
-            sections.AddRange(InParallel.Map(group, build => build(findings)).OfType<ReportSection>().Where(one => one.Missing is null));
+        Add(study: null, CostSection.Build, SummarySection.Build, CauseSection.Build, SafetySection.Build, RecoverySection.Build);
+        Add(study: null, PairSection.Build, AblationSection.Build);
+        Add(studies.Maps, PlaneSection.Build, SettingSection.Build, RegionSection.Build);
+        Add(studies.Versions, SafetyTestSection.Build);
+        Add(() => studies.RunAll(withClusterMaps: false), BoundarySection.Build, RareSection.Build, StepSection.Of);
+        if (hasMap)
+        {
+            Add(studies.MapOfCluster, ClusterSection.Build);
+            Add(studies.MapOfChoices, RightChoiceSection.Build);
         }
 
         return sections;

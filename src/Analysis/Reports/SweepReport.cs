@@ -4,7 +4,6 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -16,7 +15,6 @@ namespace WalSweep.Analysis.Reports;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
-    private SweepFindings? _findings;
     private SweepAnswer? _answer;
     private object? _answerLock;
 
@@ -31,14 +29,18 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     /// <summary>The totals. Omits V2 on the older control plane if the report's opening covers it.</summary>
     public ReportTable PrintedTotals()
     {
-        var findings = Findings();
         var totals = Totals();
-        bool IsPrinted(ProtocolVersion version) => config.Shown.Contains(version) && !ControlPlaneShare.IsInOpening(findings, version);
+        bool IsPrinted(ProtocolVersion version) => config.Shown.Contains(version) && !ControlPlaneShare.IsInOpening(Counted, version);
         return totals with
         {
             Rows = [.. totals.Rows.Where((_, index) => IsPrinted(config.Protocols[index]))],
         };
     }
+
+    /// <summary>The findings as far as the <see cref="Studies"/> have run. At first, they have only the counts.</summary>
+    internal SweepFindings Counted => field ??= new(config, scenarios, Summarize(), counts);
+
+    internal ReportStudies Studies => new(Counted, Start, Stop);
 
     private string Origin => $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, "
         + (config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version")
@@ -50,15 +52,11 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     /// <summary>The page. If the sweep is unfinished, it says so.</summary>
     public ReportPage Page()
     {
-        var findings = Findings();
-        var answering = InParallel.Begin(Answer);
-        var others = Sections();
-        var answer = answering.GetAwaiter().GetResult();
-        ReportSection?[] story = [StepSection.Of(findings, answer), PromiseSection.Of(findings, Safety()), ChangeSection.Of(findings)];
-        var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], answer.OwnSection);
+        var (findings, answer) = (Findings(), Answer());
+        var sections = ReportSections.Arrange(ReportSections.Build(findings), answer.OwnSection);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
-        var cautions = Cautions(answer, findings);
+        var cautions = answer.Cautions;
         return new ReportPage(config.Title, note, Origin, [.. cautions, .. answer.Notes], config.Protocols, sections)
         {
             Finding = answer.Sentences[0],
@@ -71,24 +69,14 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         };
     }
 
-    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, ref _answerLock, () => SweepAnswer.For(Findings()));
+    /// <summary>The first call runs all studies, and other threads wait for it.</summary>
+    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, ref _answerLock, () => Studies.RunAll());
 
-    /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
-    internal SafetyCase? Safety() => scenarios == 0 ? null : Findings().Safety;
-
-    /// <summary>The sections that need no shallow check.</summary>
-    internal IReadOnlyList<ReportSection> Sections() => ReportSections.Build(Findings());
-
-    internal SweepFindings Findings() => LazyInitializer.EnsureInitialized(
-        ref _findings, () => new(config, scenarios, Summarize(), counts) { Extra = new(config, counts, Start, Stop) });
-
-    /// <summary>The paragraph under the page's heading. Stopped writes come first, because they make versions look alike.</summary>
-    private static List<string> Cautions(SweepAnswer answer, SweepFindings findings)
+    /// <inheritdoc cref="Answer"/>
+    internal SweepFindings Findings()
     {
-        var stoppedWrites = findings.Scenarios == 0 ? null : findings.Extra.WriteStops.Value?.Text;
-        var cautions = answer.Sentences.Skip(1).Concat(answer.Warnings).OrderBy(sentence => sentence != stoppedWrites);
-        string[] onMix = answer.Mixed is null ? [] : [answer.Mixed.Notice];
-        return [.. cautions, .. onMix, .. answer.TableNotes];
+        Answer();
+        return Counted;
     }
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)

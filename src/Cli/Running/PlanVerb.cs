@@ -55,7 +55,7 @@ internal sealed class PlanVerb : Verb
         var (needed, there) = SweepEstimate.InWords(estimate.Bytes, free);
         string threadCount = NumberText.Counted(estimate.Threads, "thread");
         double trialsPerS = estimate.ScenariosPerS * config.Protocols.Count / estimate.Threads;
-        double reportS = ComparisonS() ?? Math.Ceiling(ExtraTrials.EstimateS(config, trialsPerS, estimate.Threads));
+        double reportS = ComparisonS() ?? Math.Ceiling(ReportStudies.EstimateS(config, trialsPerS, estimate.Threads));
         streams.GiveFacts(
         [
             ("scenarios", $"{NumberText.Count(estimate.Scenarios)} × {string.Join(", ", config.Protocols)}"),

@@ -58,6 +58,12 @@ internal static class InParallel
         return task;
     }
 
+    public static Task Begin(Action work) => Begin(() =>
+    {
+        work();
+        return work;
+    });
+
     /// <summary>Maps the items on all processors, keeping their order.</summary>
     public static TMade[] Map<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make, CancellationToken stop = default)
     {

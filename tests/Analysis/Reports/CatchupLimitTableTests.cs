@@ -21,7 +21,7 @@ public sealed class CatchupLimitTableTests
               "weather": { "outage": { "log_uniform": ["100ms", "1h"] } {{weather}} }
             }
             """);
-        var findings = new SimulatedFindings(config, _scenarios).Findings;
+        var findings = new SimulatedFindings(config, _scenarios).Findings.WithMaps();
         var tables = RegionSection.Build(findings).Tables;
         var overview = tables.Single(table => table.Name == $"boundaries-{MapPlan.OutageByWriteRate}");
         var rows = tables.Single(table => table.Name == $"boundary-rows-{MapPlan.OutageByWriteRate}");

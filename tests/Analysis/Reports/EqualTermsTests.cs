@@ -38,7 +38,7 @@ public sealed class EqualTermsTests
     public void Streaming_saves_the_replicas_and_the_boundary_saves_time()
     {
         using var sweep = new JudgedSweep("boundaries", "--count", "8000", "--protocols", "v1_5,v2");
-        var chart = StepSection.ChartOf(sweep.Findings, sweep.Opening)!;
+        var chart = sweep.Steps;
         Assert.Contains(chart.Columns, column => column.Measure == Measure.Mean);
 
         var steps = chart.Table;
@@ -58,7 +58,7 @@ public sealed class EqualTermsTests
     public void A_config_that_streams_already_has_no_step_for_it()
     {
         using var sweep = new JudgedSweep("regions", "--count", "300", "--set", "parameters.rebuild_tail=streamed");
-        var rows = StepSection.ChartOf(sweep.Findings, sweep.Opening)!.Table.Rows;
+        var rows = sweep.Steps.Table.Rows;
         Assert.Equal([StepPlan.Lineage, StepTable.Recommended], rows.TakeLast(2).Select(row => row.Name));
     }
 

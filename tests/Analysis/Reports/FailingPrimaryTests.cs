@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Experiments;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
@@ -15,11 +15,11 @@ public sealed class FailingPrimaryTests
         var failovers = Trials(config).FindAll(trial => trial.LosesPrimary);
         var pausesS = failovers.Select(trial => trial.Outcome.BlockedS + trial.Outcome.UnavailableS).Order().ToList();
         var chart = ChartOf(config);
-        var result = chart.Table.Rows[^1].InFailovers;
+        var result = chart.Table.Rows[^1].Results.InFailovers;
 
-        Assert.Equal(1, result[StepMeasures.WritePause] / pausesS[(pausesS.Count - 1) / 2], LogHistogram.RelativeError);
-        Assert.Equal(failovers.Count, result.CountOf(StepMeasures.NeverResumes).Trials);
-        Assert.Equal(1, result[StepMeasures.DowntimeInFailover] / pausesS.Average(), tolerance: 1e-6);
+        Assert.Equal(1, result[TrialMeasures.WritePause] / pausesS[(pausesS.Count - 1) / 2], LogHistogram.RelativeError);
+        Assert.Equal(failovers.Count, result.CountOf(TrialMeasures.NeverResumes).Trials);
+        Assert.Equal(1, result[TrialMeasures.DowntimeInFailover] / pausesS.Average(), tolerance: 1e-6);
         MessageAssert.Names(chart.Caption, "Only scenarios with a failover");
     }
 
@@ -32,15 +32,15 @@ public sealed class FailingPrimaryTests
         var stopped = outcomes.Count(outcome => outcome.BlockedS + outcome.UnavailableS > 99 * 86_400);
 
         Assert.True(stopped > 0);
-        Assert.Equal(stopped, chart.Table.Rows[^1].InFailovers.CountOf(StepMeasures.NeverResumes).Count);
-        Assert.Equal([StepMeasures.WritePause, StepMeasures.NeverResumes], chart.Columns[4..].Select(column => column.Measure));
+        Assert.Equal(stopped, chart.Table.Rows[^1].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Count);
+        Assert.Equal([TrialMeasures.WritePause, TrialMeasures.NeverResumes], chart.Columns[4..].Select(column => column.Measure));
         MessageAssert.Names(chart.Caption, "the primary fails during an outage");
     }
 
     [Fact]
     public void Too_few_copies_leave_out_dead_disks_except_in_the_file()
     {
-        var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings;
+        var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithSafetyTest();
         var trials = Trials(findings.SafetyTest!.Config);
         static (long, long) Counted(List<Trial> some) => (some.Count(trial => trial.Outcome.ExposedS > 0), some.Count);
         static (long, long) Listed(List<FailureLine> lines) =>
@@ -56,7 +56,7 @@ public sealed class FailingPrimaryTests
     [Heavy]
     public void A_new_primary_that_waits_for_replicas_makes_reads_wait()
     {
-        var rows = ChangeSection.Of(new SimulatedFindings(Load("boundaries"), _scenarios).Findings)!.Tables[0].Rows;
+        var rows = ChangeSection.Of(new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithChoices())!.Tables[0].Rows;
         MessageAssert.InOrder(rows[2].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");
         MessageAssert.Names(rows[3].Cells[1].Text, "untuned");
     }
@@ -65,8 +65,7 @@ public sealed class FailingPrimaryTests
         ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{_scenarios}"), .. changes])
             .With([ProtocolVersion.V2]);
 
-    private static StepChart ChartOf(SweepConfig config) =>
-        new(new(StepWalk.Between(config, ProtocolVersion.V15, ProtocolVersion.V2, new(), default)!, null, null), Headline: null);
+    private static StepChart ChartOf(SweepConfig config) => new(Studied.StepsOf(config), Headline: null);
 
     private static List<Trial> Trials(SweepConfig config)
     {

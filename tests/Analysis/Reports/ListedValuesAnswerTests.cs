@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Verdicts;
@@ -94,7 +95,7 @@ public sealed class ListedValuesAnswerTests
 
         var table = sweep.Opening.Table!;
         var column = table.Columns.ToList().FindIndex(one => one.Name == Measure.WithoutWrites.Name);
-        var times = study.Results.Select(result => NumberText.Duration(result.Sample[Measure.WithoutWrites].Value));
+        var times = study.Results.Select(result => NumberText.Duration(result.Sample[Measure.WithoutWrites]));
         Assert.Equal(times, table.Rows.Select(row => row.Cells[column].Text));
         Assert.Equal(["best", "best", ""], table.Rows.Select(row => row.Cells[^1].Text));
     }
@@ -103,20 +104,20 @@ public sealed class ListedValuesAnswerTests
     [Fact]
     public void Blocked_time_that_moves_into_time_without_a_primary_is_no_gain()
     {
-        static TrialSample Simulate(string lease, string loss)
+        static ExperimentResult Simulate(string lease, string loss)
         {
             const int Scenarios = 50;
             var config = Configs.With($$"""
                 "durability": "sync_all", "parameters": { "lease_timeout": "{{lease}}" },
                 "weather": { "outages": 0, "primary_losses": 1, "primary_loss": "{{loss}}" }
                 """);
-            return StudyPoint.NewSample(Scenarios).Fill(new VersionTrials(config, ProtocolVersion.V2, default).FinishRange(0, Scenarios));
+            return new ExperimentRunner(default).Run(Tuning.ExperimentOn(new(config, Scenarios), Design.Of(ProtocolVersion.V2)));
         }
 
         var (early, late) = (Simulate("5s", "5min"), Simulate("4min", "5min"));
-        Assert.True(late[Measure.Blocked].Value < early[Measure.Blocked].Value / 2);
+        Assert.True(late[Measure.Blocked] < early[Measure.Blocked] / 2);
         Assert.DoesNotContain(ConfirmedEffect.Of(early, late).Gains, gain => gain.Topic == Topic.Writes);
-        Assert.False(StudyPoint.FromSample(early).IsWorseThan(StudyPoint.FromSample(late), Measure.Blocked));
+        Assert.False(early.IsWorseThan(late, Measure.Blocked));
         Assert.Contains(Measure.WithoutWrites, ConfirmedEffect.Of(early, Simulate("5s", "1min")).Gains);
     }
 

@@ -37,7 +37,7 @@ public sealed class MapSectionTests
         var counts = SweepTally.CountsOf(config);
         counts.Add(new double[config.Specs.Varied.Count], 1, Durability.SyncQuorum,
             [new RegionRow(1, 1, Ending.Completed, RecoveryPath.Catchup, true, false, 5).Outcome]);
-        var findings = SimulatedFindings.In(counts, config, 1, hasFailover: false);
+        var findings = SimulatedFindings.In(counts, config, 1, hasFailover: false).WithMaps();
         MessageAssert.InOrder(RegionSection.Build(findings).Missing?.Lack, regions);
         MessageAssert.InOrder(PlaneSection.Build(findings).Missing?.Lack, plane);
     }
@@ -99,6 +99,6 @@ public sealed class MapSectionTests
             counts.Add(varied, weather.FirstOutageS, parameters.Durability, outcomes);
         }
 
-        return SimulatedFindings.In(counts, config, config.Count, hasFailover: false);
+        return SimulatedFindings.In(counts, config, config.Count, hasFailover: false).WithMaps();
     }
 }

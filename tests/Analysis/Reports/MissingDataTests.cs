@@ -32,7 +32,9 @@ public sealed partial class MissingDataTests
     public void The_suggested_config_has_the_data_that_the_section_lacks(string section, string config)
     {
         var sweep = ConfigReader.Load(Golden.PathOf(config));
-        var findings = new SimulatedFindings(sweep, section == "BoundarySection" ? 2000 : 400).Findings;
+        var findings = section == "BoundarySection"
+            ? new SimulatedFindings(sweep, 2000).Findings.WithLimits()
+            : new SimulatedFindings(sweep, 400).Findings.WithMaps();
         var built = ReportSections.All.Single(build => build.Method.DeclaringType!.Name == section)(findings)!;
         Assert.Null(built.Missing);
         Assert.True(built.Tables.Count + built.Figures.Count > 0, $"{section} of {config} has neither tables nor figures");

@@ -146,7 +146,7 @@ public sealed class NeverRecoversTests
                 1, double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture) / meanS, tolerance: LogHistogram.RelativeError);
         }
 
-        MessageAssert.InOrder(SweepAnswer.For(simulated.Findings).Headline, "V2 is safer than V1.5");
+        MessageAssert.InOrder(Studied.Answer(simulated.Findings).Headline, "V2 is safer than V1.5");
         var withoutWritesS = simulated.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && trial.Mode != Durability.BestEffort)
             .Average(trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS);
         Assert.Equal(

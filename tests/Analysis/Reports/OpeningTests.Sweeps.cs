@@ -23,7 +23,7 @@ public sealed partial class OpeningTests
             index < 300 ? _byAccident : index < 320 ? _caughtUp : _byRule,
             (index < worseWithoutHold ? _byAccident : _byRule) with { LostEntries = hasFailover && index >= 995 ? 1 : 0 },
         ]);
-        var opening = SweepAnswer.For(Findings(["v2", "v2_no_explicit_reassignment", "v2_no_promotion_hold"], rows, hasFailover));
+        var opening = Studied.Answer(Findings(["v2", "v2_no_explicit_reassignment", "v2_no_promotion_hold"], rows, hasFailover));
         Assert.Equal(worst, opening.Headline);
         MessageAssert.InOrder(TextOf(opening.Table!), "new addresses 30 % 2.0 %");
         Assert.Equal("ablations", opening.OwnSection);
@@ -47,7 +47,7 @@ public sealed partial class OpeningTests
                 [(bytes < 1 << 30 && index % 2 == 0 ? _byRule : _caughtUp).Outcome]);
         }
 
-        var opening = SweepAnswer.For(SimulatedFindings.In(counts, config, 8_000, hasFailover: false));
+        var opening = Studied.Answer(SimulatedFindings.In(counts, config, 8_000, hasFailover: false));
         MessageAssert.InOrder(TextOf(opening.Table!), "16 MiB – 32 MiB 100 % 50 %", "2 GiB – 4 GiB 100 % 100 %");
     }
 
@@ -55,7 +55,7 @@ public sealed partial class OpeningTests
     public void Rules_that_change_no_outcome_are_reported_as_such()
     {
         MessageAssert.InOrder(
-            SweepAnswer.For(Findings(["v2", "v2_no_promotion_hold"], Enumerable.Repeat(_caughtUp, 200))).Headline,
+            Studied.Answer(Findings(["v2", "v2_no_promotion_hold"], Enumerable.Repeat(_caughtUp, 200))).Headline,
             "as well without", "promotion hold");
         MessageAssert.InOrder(
             Answer(["v2", "v2_no_lineage_promotion", "v2_no_promotion_hold"], _ => [Taking(5), Taking(5), Taking(5)]),
@@ -72,7 +72,7 @@ public sealed partial class OpeningTests
         var rows = Enumerable.Range(0, 200)
             .SelectMany(index => (RegionRow[])(index < 40 ? [_byRule, _caughtUp] : [_byRule, index < 40 + worse ? _byAccident : _byRule]));
         MessageAssert.InOrder(
-            SweepAnswer.For(Findings(["v2", "v2_no_convergence_budget"], rows)).Headline, "better without", "budget");
+            Studied.Answer(Findings(["v2", "v2_no_convergence_budget"], rows)).Headline, "better without", "budget");
     }
 
     /// <summary>The outcomes are alike, but without the rule writes are lost.</summary>
@@ -81,7 +81,7 @@ public sealed partial class OpeningTests
     {
         var rows =
             Enumerable.Range(0, 200).SelectMany(index => (RegionRow[])[_caughtUp, _caughtUp with { LostEntries = index < 10 ? 1 : 0 }]);
-        var opening = SweepAnswer.For(Findings(["v2", "v2_no_lineage_promotion"], rows, hasFailover: true));
+        var opening = Studied.Answer(Findings(["v2", "v2_no_lineage_promotion"], rows, hasFailover: true));
         MessageAssert.InOrder(opening.Headline, "V2 needs", "lineage", "safety");
         MessageAssert.InOrder(TextOf(opening.Table!), "0 % 0 % 5.0 %");
     }

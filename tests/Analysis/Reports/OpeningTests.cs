@@ -66,7 +66,7 @@ public sealed partial class OpeningTests
     [InlineData(100, "V2.3 is safer than V2")]
     public void A_verdict_needs_a_hundred_scenarios(int scenarios, string start) => Assert.StartsWith(
         start,
-        SweepAnswer.For(Findings(["v2", "v2_3"], Enumerable.Repeat(_caughtUp, 2 * scenarios))).Headline,
+        Studied.Answer(Findings(["v2", "v2_3"], Enumerable.Repeat(_caughtUp, 2 * scenarios))).Headline,
         StringComparison.Ordinal);
 
     [Fact]
@@ -89,14 +89,14 @@ public sealed partial class OpeningTests
               "parameters": { "promotion_hold": "20s", "volume_bytes": { "choice": ["1GiB", "200GiB", "300GiB", "400GiB"] } },
               "weather": { "outage": "1min", "restart_probability": 0 } }
             """);
-        var answer = SweepAnswer.For(new SimulatedFindings(config, 1000).Findings);
+        var answer = Studied.Answer(new SimulatedFindings(config, 1000).Findings);
         MessageAssert.Names(answer.Json()["verdict"]!["prices"]!.ToJsonString(), "clearly_later");
     }
 
     [Fact]
     public void V2_on_the_older_control_plane_has_a_column_and_a_remark()
     {
-        var opening = SweepAnswer.For(Findings(
+        var opening = Studied.Answer(Findings(
             ["v1_5", "v2", "v2_shared_control"],
             Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 60 }, _caughtUp, _byRule])));
         Assert.Equal(ProtocolVersion.V2, opening.Versions!.Choice);
@@ -110,14 +110,14 @@ public sealed partial class OpeningTests
     [InlineData("v2_1", 0)]
     public void The_faster_control_plane_is_mentioned_where_an_older_version_lacks_it(string other, int mentions) => Assert.Equal(
         mentions,
-        SweepAnswer.For(Findings([other, "v2"], [_caughtUp, _caughtUp])).Notes.Count(remark =>
+        Studied.Answer(Findings([other, "v2"], [_caughtUp, _caughtUp])).Notes.Count(remark =>
             remark.Contains("faster control plane", StringComparison.Ordinal)));
 
     /// <summary>Each share comes with its counts and its interval, and without a bar.</summary>
     [Fact]
     public void The_table_has_the_shares_of_each_version()
     {
-        var opening = SweepAnswer.For(Findings(["v1", "v1_5", "v2"], Enumerable.Range(0, 8).SelectMany(index => (RegionRow[])
+        var opening = Studied.Answer(Findings(["v1", "v1_5", "v2"], Enumerable.Range(0, 8).SelectMany(index => (RegionRow[])
             [_byAccident, index < 6 ? _byRule : _byAccident, index < 2 ? _caughtUp : _byRule])));
         Assert.Equal(["V1", "V1.5", "V2"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
         Assert.Equal(("0\u00a0%", "0\u00a0%", "25\u00a0%"), Texts(opening, "caught_up"));
@@ -132,7 +132,7 @@ public sealed partial class OpeningTests
     [Fact]
     public void If_nothing_recovers_the_answer_says_so()
     {
-        var opening = SweepAnswer.For(Findings(["v2", "v2_1"], Enumerable.Repeat(_stalled, 200)));
+        var opening = Studied.Answer(Findings(["v2", "v2_1"], Enumerable.Repeat(_stalled, 200)));
         Assert.StartsWith("No replica recovers", opening.Headline, StringComparison.Ordinal);
         Assert.Equal("0\u00a0%", Cell(opening, "v2_1", "recovered").Text);
     }
@@ -145,7 +145,7 @@ public sealed partial class OpeningTests
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
-        var opening = SweepAnswer.For(SimulatedFindings.In(counts, config, 2, hasFailover: true));
+        var opening = Studied.Answer(SimulatedFindings.In(counts, config, 2, hasFailover: true));
         MessageAssert.InOrder(opening.Warnings[0], "is for sync_all", "Under best_effort, every version can lose writes");
         Assert.Equal("none in 1", Cell(opening, "v2", "losses").Text);
     }
@@ -157,7 +157,7 @@ public sealed partial class OpeningTests
         var config = Configs.With("\"protocols\": [\"v2\"], \"durability\": {\"choice\": [\"best_effort\", \"sync_all\"]}");
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
-        var opening = SweepAnswer.For(SimulatedFindings.In(counts, config, 1, hasFailover: true));
+        var opening = Studied.Answer(SimulatedFindings.In(counts, config, 1, hasFailover: true));
         Assert.DoesNotContain("sync_all", string.Concat(opening.Lines(100, isTerminal: false)), StringComparison.Ordinal);
         Assert.Equal("100\u00a0%", Cell(opening, "v2", "losses").Text);
     }
@@ -166,7 +166,7 @@ public sealed partial class OpeningTests
     public void A_sweep_without_results_has_only_the_reproduce_section()
     {
         SweepFindings findings = Findings(["v2"], []);
-        Assert.Equal("No results yet", SweepAnswer.For(findings).Headline);
+        Assert.Equal("No results yet", SweepAnswer.For(findings, new(default)).Headline);
         Assert.Equal(["reproduce"], ReportSections.Build(findings).Select(section => section.Id));
     }
 
@@ -187,7 +187,7 @@ public sealed partial class OpeningTests
             counts.Add([500.0], 5, Durability.SyncQuorum, [_caughtUp.Outcome, _caughtUp.Outcome]);
         }
 
-        var section = ReportSections.Build(SimulatedFindings.In(counts, config, 200, hasFailover: false))
+        var section = new SweepReport(config, 200, counts).Page().Sections
             .Single(section => section.Id == "pairs");
         Assert.Empty(section.Figures);
         Assert.NotEmpty(section.Tables);
@@ -233,7 +233,8 @@ public sealed partial class OpeningTests
         };
         var check = _flawless.Value with { Versions = [.. config.Protocols.Zip(versions, ResultOf)] };
         var findings = SimulatedFindings.In(counts, config, 1_000, hasFailover: false);
-        var opening = SweepAnswer.For(findings with { Safety = new() { Check = check } });
+        findings.Safety = new() { Check = check };
+        var opening = SweepAnswer.For(findings.With(all => [all.Versions, all.Limits, all.Choices]), new(default));
         return string.Join('\n', opening.Warnings.Prepend(opening.Headline)).Replace('\u00a0', ' ');
     }
 

@@ -9,7 +9,7 @@ public sealed class OverviewMapsTests
     private const string Choice = """{ "choice": ["64MiB", "256MiB", "1GiB"] }""";
     private const int Count = 12_000;
 
-    private static readonly SweepFindings _findings = new SimulatedFindings(ConfigOf(Choice), Count).Findings;
+    private static readonly SweepFindings _findings = new SimulatedFindings(ConfigOf(Choice), Count).Findings.WithMaps();
 
     [Fact]
     public void An_overview_has_a_panel_for_each_version_and_a_title_with_its_finding()
@@ -21,7 +21,7 @@ public sealed class OverviewMapsTests
               "weather": { "outage": { "log_uniform": ["1s", "1d"] } }
             }
             """);
-        var findings = new SimulatedFindings(config, 2000).Findings;
+        var findings = new SimulatedFindings(config, 2000).Findings.WithMaps();
         var plane = Assert.IsType<RegionMapFigure>(PlaneSection.Build(findings).Figures[0].Wide);
         MessageAssert.InOrder(plane.Description, "V1:", "V1.5:", "V2:", "V2.1:", "V2.2:");
         MessageAssert.InOrder(plane.Title, "V2 catches up in", "within the retention, and in 0 % beyond it");
@@ -84,7 +84,7 @@ public sealed class OverviewMapsTests
             counts.AddSaved(counts.Save());
         }
 
-        var findings = SimulatedFindings.In(counts, _findings.Config, (long)Count << Doublings, hasFailover: false);
+        var findings = SimulatedFindings.In(counts, _findings.Config, (long)Count << Doublings, hasFailover: false).WithMaps();
         var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels;
         var written = RegionTables.OfCells(panels).Rows.SelectMany(row => row.Cells.TakeLast(3));
         Assert.Equal(findings.Scenarios, written.Sum(cell => long.Parse(cell.Value, CultureInfo.InvariantCulture)));
@@ -94,6 +94,7 @@ public sealed class OverviewMapsTests
     [Fact]
     public void Every_map_gives_the_write_rate_in_bytes()
     {
+        _findings.With(all => [all.MapOfCluster]);
         var figures = new[] { RegionSection.Build(_findings), ClusterSection.Build(_findings), PairSection.Build(_findings) }
             .SelectMany(section => section!.Figures).Select(figure => figure.Wide)
             .Where(figure => figure.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
@@ -133,16 +134,16 @@ public sealed class OverviewMapsTests
     [Fact]
     public void A_range_of_retentions_is_shown_as_five_narrow_ranges()
     {
-        var findings = new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings;
-        var figure = findings.Regions!.ByRetention()!.OnPage("map").Wide;
+        var findings = new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings.WithMaps();
+        var figure = RegionCharts.Of(findings)!.ByRetention()!.OnPage("map").Wide;
         MessageAssert.InOrder(figure.Description, "8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB", "2–4 GiB");
     }
 
     [Fact]
     public void Counts_that_mix_the_retentions_give_way_to_a_sample_and_the_map_says_so()
     {
-        var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings;
-        MessageAssert.Names(findings.Regions!.Map!.Text.Footer, "a sample, the first 600 scenarios");
+        var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings.WithMaps();
+        MessageAssert.Names(RegionCharts.Of(findings)!.Map!.Text.Footer, "a sample, the first 600 scenarios");
         MessageAssert.InOrder(RegionSection.Build(findings).Figures[0].Wide.Description, "V2, retention 256 MiB");
     }
 
@@ -155,7 +156,7 @@ public sealed class OverviewMapsTests
               "parameters": { "write_rate": { "uniform": ["1k/s", "2k/s"] }, "catchup_rate": { "of": "write_rate", "times": 0.5 } }
             }
             """);
-        var findings = new SimulatedFindings(config, 300).Findings;
+        var findings = new SimulatedFindings(config, 300).Findings.WithMaps();
         Assert.Equal(300, findings.Summary.Protocols[0].Fates.NotRecovered);
 
         // The section itself draws nothing, because every scenario has the same outcome.

@@ -80,14 +80,15 @@ public sealed class RareSectionTests : IDisposable
         var set = changes.Select(change => change.Split('=')).Select(parts => new ConfigChange("--set", parts[0], parts[1]));
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), [.. set]);
         var sweep = new SimulatedFindings(config, Scenarios);
-        var rare = new RareFailures(sweep.Findings);
+        var rare = new RareFailures(sweep.Findings.WithSafetyTest());
         var exposed = sweep.Trials.Count(trial => trial.Version == ProtocolVersion.V2 && trial.Outcome.ExposedS > 0);
         var featured = rare.Featured!;
         Assert.Equal((RareFailure.TooFewCopies, false, exposed), (featured.Failure, featured.IsInTest, featured.Cases.Count));
 
-        var unchanged = rare.Retry(ProtocolVersion.V2, ProtocolVersion.V2);
+        RareRetries Retry(ProtocolVersion variant) => ChoiceStudy.RetryRareCases(sweep.Findings, ProtocolVersion.V2, variant, default);
+        var unchanged = Retry(ProtocolVersion.V2);
         Change[] choices = [FourChoices.Stream, FourChoices.Beside, FourChoices.Establish];
-        var chosen = rare.Retry(ProtocolVersion.V2, Design.Of(ProtocolVersion.V2).With(choices).AsVariant());
+        var chosen = Retry(Design.Of(ProtocolVersion.V2).With(choices).AsVariant());
         Assert.Equal((unchanged.Tried, 0), (unchanged.Failed, chosen.Failed));
     }
 
@@ -117,7 +118,7 @@ public sealed class RareSectionTests : IDisposable
         var test = SafetyTest.Of(night, default, swept: night.Count)!;
         Assert.Equal(30_000, test.CountsOf(ProtocolVersion.V2, night.Durability.Modes).Scenarios);
 
-        double PlannedS(long count) => ExtraTrials.EstimateS(night.EndingAt(count), trialsPerS: 100_000, threads: 2);
+        double PlannedS(long count) => ReportStudies.EstimateS(night.EndingAt(count), trialsPerS: 100_000, threads: 2);
         Assert.InRange(PlannedS(101_000_000_000) - PlannedS(1_000_000_000), 500, 2_500);
     }
 

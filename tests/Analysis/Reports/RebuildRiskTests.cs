@@ -14,7 +14,7 @@ public sealed class RebuildRiskTests
         var (lost, trials) = Count(_disks, ProtocolVersion.V2, "rebuild");
         var share = NumberText.RarePercent((double)lost / trials);
         MessageAssert.InOrder(
-            string.Join(' ', SweepAnswer.For(_disks.Findings).Notes),
+            string.Join(' ', Studied.Answer(_disks.Findings).Notes),
             "disks", "V2 loses acknowledged writes", share, "rebuild", "none", "catch-up");
     }
 

@@ -148,5 +148,5 @@ public sealed class RecommendationTests
     }
 
     private static SweepAnswer AnswerOf(string members, int scenarios = 200) =>
-        SweepAnswer.For(new SimulatedFindings(Configs.With(members), scenarios).Findings);
+        Studied.Answer(new SimulatedFindings(Configs.With(members), scenarios).Findings);
 }

@@ -31,9 +31,9 @@ public sealed class ReportWorkTests : IDisposable
     {
         Run("\"count\": 200", "--no-report");
         var report = ReportOfFolder();
-        Assert.Contains(ReportSections.ForTables(report.Findings(), hasMap: true, "summary"), section => section.Id == "summary");
+        Assert.Contains(ReportSections.ForTables(report, hasMap: true, "summary"), section => section.Id == "summary");
         Assert.Equal(0, report.Start.Saved.Simulated);
-        Assert.Contains(ReportSections.ForTables(report.Findings(), hasMap: true, ClusterMap.Name), one => one.Id == ClusterSection.Id);
+        Assert.Contains(ReportSections.ForTables(report, hasMap: true, ClusterMap.Name), one => one.Id == ClusterSection.Id);
     }
 
     [Fact]
@@ -48,7 +48,7 @@ public sealed class ReportWorkTests : IDisposable
     public void The_safety_test_shrinks_to_fit_its_budget()
     {
         var config = SmallSweep.LongTrials(count: 50_000);
-        var findings = new SweepReport(config, 1, SweepTally.CountsOf(config)).Findings();
+        var findings = new SweepReport(config, 1, SweepTally.CountsOf(config)).Counted.WithSafetyTest();
         Assert.InRange(findings.SafetyTest!.Config.Count, 400, 2_000);
     }
 
@@ -88,11 +88,11 @@ public sealed class ReportWorkTests : IDisposable
     {
         using var errors = new StringWriter();
         var (saved, streams) = (new SavedTrials(), new Streams(TextWriter.Null, TextWriter.Synchronized(errors), false, false, 80, true));
-        saved.NoteProgress("the safety test", 0.4);
+        saved.NoteProgress(Study.SafetyTest, 0.4);
         bool HasSaid() => errors.GetStringBuilder().Length > 0;
         using (ProgressDisplay.SayWhileWaiting(streams, () => saved.Running, TimeSpan.FromMilliseconds(20)))
         {
-            saved.GetOrSimulate("the safety test", SmallSweep.Config(1), $"", () => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)));
+            saved.GetOrSimulate(new(Study.SafetyTest, SmallSweep.Config(1), 1), () => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)));
         }
 
         Assert.Contains("simulating the safety test (40 %)", errors.ToString(), StringComparison.Ordinal);

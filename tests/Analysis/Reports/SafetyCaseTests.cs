@@ -8,7 +8,7 @@ public sealed class SafetyCaseTests
     public void A_failure_of_a_users_protocol_becomes_a_sentence()
     {
         var config = Configs.With("\"protocols\": [\"v2\"]").With([ProtocolVersion.Create<WithoutFailover>("own", "Own")]);
-        Assert.Equal("a trial failed: not written yet", new SimulatedFindings(config, 10).Findings.Safety.Obstacle);
+        Assert.Equal("a trial failed: not written yet", new SimulatedFindings(config, 10).Findings.WithSafety().Safety.Obstacle);
     }
 
     /// <summary>The planted bug is a summary that was never made.</summary>
@@ -16,7 +16,7 @@ public sealed class SafetyCaseTests
     public void A_failure_of_ours_is_not_hidden()
     {
         var findings = new SimulatedFindings(Configs.With("\"protocols\": [\"v1\"]"), 10).Findings with { Summary = null! };
-        Assert.Throws<NullReferenceException>(() => findings.Safety);
+        Assert.Throws<NullReferenceException>(() => findings.With(all => [all.Promises]));
     }
 
     private readonly struct WithoutFailover : IVariantOfV2

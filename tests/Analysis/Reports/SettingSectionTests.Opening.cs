@@ -17,7 +17,7 @@ public sealed partial class SettingSectionTests
     {
         var config = Configs.Parse($$"""{ "name": "advice", "count": 20000, "protocols": ["v2"], {{space}} }""");
         var findings = new SimulatedFindings(config, 20_000).Findings;
-        var opening = SweepAnswer.For(findings);
+        var opening = Studied.Answer(findings);
         MessageAssert.InOrder(string.Join('\n', opening.Lines(200, isTerminal: false)), facts);
         Assert.Equal("knobs", opening.OwnSection);
         var section = SettingSection.Build(findings);
@@ -76,7 +76,7 @@ public sealed partial class SettingSectionTests
             counts.Add([48 * MiB, 1.5], 0, Durability.SyncQuorum, [Of(rebuiltWithLess)]);
         }
 
-        var opening = SweepAnswer.For(new(config, config.Count, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        var opening = Studied.Answer(new(config, config.Count, counts.Summarize(config.Protocols, hasFailover: false), counts));
         MessageAssert.InOrder(string.Join('\n', opening.Lines(200, isTerminal: false)), facts);
     }
 }

@@ -45,7 +45,7 @@ public sealed partial class SettingSectionTests
         }
 
         _section = SettingSection.Build(
-            new SweepFindings(_config, _config.Count, counts.Summarize([ProtocolVersion.V2], hasFailover: false), counts));
+            new SweepFindings(_config, _config.Count, counts.Summarize([ProtocolVersion.V2], hasFailover: false), counts).WithMaps());
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed partial class SettingSectionTests
         }
 
         var section = SettingSection.Build(
-            new SweepFindings(config, config.Count, counts.Summarize([ProtocolVersion.V2], hasFailover: false), counts));
+            new SweepFindings(config, config.Count, counts.Summarize([ProtocolVersion.V2], hasFailover: false), counts).WithMaps());
         Assert.Equal(["knobs", "frontier", "knobs-pairs"], section.Figures.Select(figure => figure.Wide.Name));
         using var output = new MemoryStream();
         Assert.Equal(["retention_bytes max_rounds", "retention_bytes promotion_hold_s", "max_rounds promotion_hold_s"],
@@ -274,7 +274,7 @@ public sealed partial class SettingSectionTests
             }
             """;
         var config = Configs.Parse(ConfigWith(""", "max_rounds": { "log_uniform": [8, 64] }"""));
-        var section = SettingSection.Build(new SimulatedFindings(config, Count).Findings);
+        var section = SettingSection.Build(new SimulatedFindings(config, Count).Findings.WithMaps());
         var counted = RowsOf("knobs", section).GroupBy(row => row["knob"]).ToDictionary(
             knob => knob.Key, knob => (int)knob.Sum(row => Number(row["scenarios"])));
         Assert.Equal((Count, Count), (counted["retention_bytes"], counted["max_rounds"]));
@@ -284,7 +284,7 @@ public sealed partial class SettingSectionTests
             paragraph.EndsWith($"4,000 scenarios, {leftOut} for reservation ttl.", StringComparison.Ordinal));
 
         // With two knobs there is no other pair to count the retention on.
-        var two = SettingSection.Build(new SimulatedFindings(Configs.Parse(ConfigWith("")), Count).Findings);
+        var two = SettingSection.Build(new SimulatedFindings(Configs.Parse(ConfigWith("")), Count).Findings.WithMaps());
         MessageAssert.InOrder(
             string.Join(' ', two.Paragraphs), "left out", "4,000", $"{leftOut} for retention bytes", $"{leftOut} for reservation ttl");
     }
@@ -329,7 +329,7 @@ public sealed partial class SettingSectionTests
                 ]);
         }
 
-        return SettingSection.Build(new SweepFindings(config, count, counts.Summarize([ProtocolVersion.V2], hasFailover: false), counts));
+        return SettingSection.Build(SimulatedFindings.In(counts, config, count, hasFailover: false).WithMaps());
     }
 
     private static bool IsIn(double value, double from, double to, double last) =>

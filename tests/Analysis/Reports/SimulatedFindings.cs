@@ -3,9 +3,6 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>The first scenarios of a sweep, simulated here one by one: the trials themselves, and what a report finds in them.</summary>
 internal sealed class SimulatedFindings
 {
-    /// <summary>Tests with the same config share the report's own trials, as two reports on one folder do.</summary>
-    private static readonly HeadStart _shared = new();
-
     public SimulatedFindings(SweepConfig config, int scenarios)
     {
         var (tally, source, state) = (new SweepTally(config), config.CreateSource(), default(TrialState));
@@ -36,9 +33,10 @@ internal sealed class SimulatedFindings
 
     public List<(Durability Mode, ProtocolVersion Version, Outcome Outcome)> Trials { get; } = [];
 
+    /// <summary>Only the counts. See <see cref="Studied"/>.</summary>
     public SweepFindings Findings { get; }
 
     /// <summary>What a report finds in counts that a test has made up.</summary>
     public static SweepFindings In(SweepAccumulator counts, SweepConfig config, long scenarios, bool hasFailover) =>
-        new(config, scenarios, counts.Summarize(config.Protocols, hasFailover), counts) { Extra = new(config, counts, _shared, default) };
+        new(config, scenarios, counts.Summarize(config.Protocols, hasFailover), counts);
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Running;
@@ -23,11 +24,12 @@ public sealed class TwoHorizonsTests : IDisposable
         List<Measure> grown = [];
         foreach (var version in ProtocolVersion.Generations)
         {
-            TrialSample Run(string horizon) => StudyPoint.NewSample(_scenarios)
-                .Fill(new VersionTrials(ConfigReader.Load(Write(horizon, primaryLosses)), version, default).FinishRange(0, _scenarios));
+            ExperimentResult Run(string horizon) => new ExperimentRunner(default)
+                .Run(Tuning.ExperimentOn(new(ConfigReader.Load(Write(horizon, primaryLosses)), _scenarios), Design.Of(version)));
             var (first, second) = (Run(_short), Run(_long));
-            Assert.All([.. Measure.OfTrials, Measure.Sent, Measure.HeldBack], measure => Assert.Equal(first[measure], second[measure]));
-            grown.AddRange(StudyPoint.Measures.Where(measure => second[measure.InFiles].Value > 2 * first[measure.InFiles].Value));
+            Measure[] measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack];
+            Assert.All(measures, measure => Assert.Equal(first.Estimate(measure), second.Estimate(measure)));
+            grown.AddRange(measures.Where(measure => second[measure.InFiles] > 2 * first[measure.InFiles]));
         }
 
         Assert.All([Measure.Blocked, Measure.WithoutWrites, Measure.Sent], measure => Assert.Contains(measure, grown));

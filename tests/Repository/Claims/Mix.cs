@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
 
 namespace WalSweep.Tests.Repository.Claims;
@@ -15,8 +16,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
     /// <summary>The same mix, in which the primary holds the WAL during a copy.</summary>
     public Mix Held => field ??= new(sweep, changes.Where(one => one.Key != RecoveryParameters.RebuildTail).ToDictionary());
 
-    public StepTable Steps =>
-        field ??= new(StepWalk.Between(Config, ProtocolVersion.V15, ProtocolVersion.V2, new(), default)!, earlier: null, recommended: null);
+    public StepTable Steps => field ??= Analysis.Studied.StepsOf(Config);
 
     private SpaceSpecs Specs { get; } = sweep.Specs.With(changes);
 
@@ -37,7 +37,8 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
         }
     }
 
-    public DesignResult Run(ProtocolVersion version) => new DesignTrials(Config, [version], new(), default).AsSwept(version);
+    public ExperimentResult Run(ProtocolVersion version) =>
+        new ExperimentRunner(default).Run(version, ScenarioSet.FirstOf(Config.With([version]), Config.Count, default));
 
     /// <summary>What a report's search for harmful sequences finds.</summary>
     public VersionResult Search(ProtocolVersion version)

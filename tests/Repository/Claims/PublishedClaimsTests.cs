@@ -1,4 +1,5 @@
 using UglyToad.PdfPig;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Verdicts;
 
@@ -18,7 +19,7 @@ public sealed class PublishedClaimsTests
     /// <summary>Null means that a mix cannot show the claim.</summary>
     private static readonly (string Text, Func<Mix, bool?> Holds)[] _claims =
     [
-        ("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, StepMeasures.Lost)),
+        ("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, TrialMeasures.Lost)),
         ("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
         ("Most of that gap comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
         ("A replay would beat at least a quarter of V2's rebuilds", mix => NeedlessShare(mix.Held) >= 0.25),

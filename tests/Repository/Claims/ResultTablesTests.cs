@@ -45,6 +45,7 @@ public sealed class ResultTablesTests
         var sweep = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols), .. changes]);
         Measure[] measures = [Measure.NotRecovered, Measure.Mean, Measure.WalKept];
         var experiments = sweep.Protocols.Select(version => new Experiment(version, new(sweep, _scenarios), measures));
-        return sweep.Protocols.Select(version => version.Label).Zip(new ExperimentRunner(default).Run([.. experiments])).ToDictionary();
+        var results = new ExperimentRunner(default).SimulateAll([.. experiments]);
+        return sweep.Protocols.Select(version => version.Label).Zip(results).ToDictionary();
     }
 }

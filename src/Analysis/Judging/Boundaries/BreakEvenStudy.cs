@@ -1,7 +1,8 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
@@ -42,8 +43,8 @@ internal sealed record BreakEvenStudy(
     public static BreakEvenStudy For(SweepConfig config, ProtocolVersion studied, SavedTrials saved, CancellationToken stop)
     {
         var recommended = Design.Of(studied) with { Rules = RecommendedRules.List };
-        return saved.GetOrSimulate(
-            "the break-even gap", config, $"{config.Count} {recommended.SettingsKey}", () => Simulate(config, recommended, stop));
+        var key = new SavedKey(Study.BreakEvenGap, config, config.Count, recommended.AsVariant());
+        return saved.GetOrSimulate(key, () => Simulate(config, recommended, stop));
     }
 
     /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
@@ -54,9 +55,9 @@ internal sealed record BreakEvenStudy(
     }
 
     /// <summary>The median gap, or the median WAL device if that is smaller. Needs no trial.</summary>
-    public static (double Bytes, bool FillsDeviceFirst) TypicalGapOf(LimitStudy study, CancellationToken stop)
+    public static (double Bytes, bool FillsDeviceFirst) TypicalGapOf(LimitStudy study)
     {
-        var (gaps, devices) = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List }, stop);
+        var (gaps, devices) = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List });
         var (gap, device) = (gaps[gaps.Length / 2], devices[devices.Length / 2]);
         return (Math.Min(gap, device), device < gap);
     }
@@ -68,27 +69,39 @@ internal sealed record BreakEvenStudy(
 
     private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
     {
-        var (gaps, _) = SortedGaps(config, recommended, stop);
+        var (gaps, _) = SortedGaps(config, recommended);
         var medianGap = gaps[gaps.Length / 2];
         var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
             .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
         var scaled = _factors.Select(factor => recommended.With(new Move(RecoveryParameters.BreakEvenFactor, factor).Change));
         Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
-        var trials = InParallel.Map(designs, design => Run(config, design, stop), stop).ToList();
+        var set = new ScenarioSet(config, (int)config.Count);
+        Measure[] kept = [TrialMeasures.Slowest, Measure.WalKept];
+        Experiment ExperimentOn(Design design) => new(design.AsVariant(), set, [.. kept, Measure.NotRecovered]) { KeptPerTrial = kept };
+        var results = new ExperimentRunner(stop).SimulateAll([.. designs.Select(ExperimentOn)]);
 
-        var own = trials[Array.IndexOf(_factors, 1)];
-        List<int> compared = [.. Enumerable.Range(0, own.Length).Where(scenario => trials.TrueForAll(all => all[scenario].Recovers))];
-        List<TriedBoundary> points = [.. _factors.Concat(retentions).Zip(trials, (at, all) => Summarise(at, all, own, compared))];
-        var peaks = compared.Select(scenario => own[scenario].PeakBytes).DefaultIfEmpty().Order().ToList();
+        var own = results[Array.IndexOf(_factors, 1)];
+        bool AllRecover(int scenario) => Array.TrueForAll(results, result => result.Trials!.Fates[scenario] != Fate.NotRecovered);
+        List<int> compared = [.. Enumerable.Range(0, set.Count).Where(AllRecover)];
+        List<double> ValuesOf(ExperimentResult result, Measure measure) => compared.ConvertAll(result.Trials!.ValuesOf(measure)!.ElementAt);
+        TriedBoundary Summarise(double at, ExperimentResult result)
+        {
+            PairedMeans MeansOf(Measure measure) => PairedMeans.Of(ValuesOf(result, measure), ValuesOf(own, measure));
+            var slowestS = MeansOf(TrialMeasures.Slowest);
+            return new(at, slowestS.Own, slowestS.Excess, MeansOf(Measure.WalKept).Own, (int)result.CountOf(Measure.NotRecovered).Count);
+        }
+
+        List<TriedBoundary> points = [.. _factors.Concat(retentions).Zip(results, Summarise)];
+        var peaks = ValuesOf(own, Measure.WalKept).DefaultIfEmpty().Order().ToList();
         var highPeak = peaks[(int)(0.99 * peaks.Count)];
         return new(
-            own.Length, compared.Count, points[.._factors.Length], points[_factors.Length..], medianGap, gaps[0] == gaps[^1], highPeak);
+            set.Count, compared.Count, points[.._factors.Length], points[_factors.Length..], medianGap, gaps[0] == gaps[^1], highPeak);
     }
 
     /// <summary>Each scenario's break-even gap in bytes, at its usual write rate.</summary>
-    private static (double[] Gaps, double[] Devices) SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
+    private static (double[] Gaps, double[] Devices) SortedGaps(SweepConfig config, Design recommended)
     {
-        var drawn = new VersionTrials(config, recommended.AsVariant(), stop).Drawn;
+        var drawn = new ScenarioBuffer(config.CreateSource(recommended.AsVariant()));
         var gaps = new double[config.Count];
         var devices = new double[config.Count];
         for (var scenario = 0; scenario < gaps.Length; scenario++)
@@ -133,30 +146,4 @@ internal sealed record BreakEvenStudy(
 
         return [.. retentions.Select(Math.Floor).Distinct().Order()];
     }
-
-    private static Trial[] Run(SweepConfig config, Design design, CancellationToken stop)
-    {
-        static Trial Keep(FinishedTrial trial)
-        {
-            var slowestS = double.IsNaN(trial.Outcome.WorstRecoveryS) ? 0 : trial.Outcome.WorstRecoveryS;
-            return new(trial.StrandedBy is null, slowestS, trial.Outcome.WalPeakBytes);
-        }
-
-        return [.. new VersionTrials(config, design.AsVariant(), stop).FinishRange(first: 0, config.Count).Select(Keep)];
-    }
-
-    private static TriedBoundary Summarise(double at, Trial[] trials, Trial[] atBreakEven, List<int> compared)
-    {
-        MeanSums slowestS = default, excessS = default, peakBytes = default;
-        foreach (var scenario in compared)
-        {
-            slowestS.Add(trials[scenario].SlowestS);
-            excessS.Add(trials[scenario].SlowestS - atBreakEven[scenario].SlowestS);
-            peakBytes.Add(trials[scenario].PeakBytes);
-        }
-
-        return new(at, slowestS.Mean, excessS.Mean, peakBytes.Mean, trials.Count(trial => !trial.Recovers));
-    }
-
-    private readonly record struct Trial(bool Recovers, double SlowestS, double PeakBytes);
 }

@@ -16,6 +16,9 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
     /// <summary>How many more scenarios the config asks for than the budget allows.</summary>
     internal long LeftOut { get; private init; }
 
+    internal List<BoundaryVerdict> Verdicts =>
+        field ??= [.. V2Boundary.FindAll(Counts, Config).Select(boundary => new BoundaryVerdict(boundary, Config))];
+
     /// <summary>The scenarios set aside, or else the sweep's own; null if those were counted by an earlier release.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static ChartedScenarios? For(SweepConfig sweep, SweepAccumulator counts, SavedTrials saved, CancellationToken stop)
@@ -73,7 +76,7 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
         }
 
         var counts = new BoundaryCounts(config);
-        var savedThreads = saved.GetOrSimulate("the charts of boundaries", config, $"{config.Count}", Simulate);
+        var savedThreads = saved.GetOrSimulate(new(Study.ChartsOfBoundaries, config, config.Count), Simulate);
         foreach (var savedThread in savedThreads)
         {
             counts.AddSaved(savedThread);

@@ -26,11 +26,11 @@ internal sealed record RefusedCopies(ProtocolVersion Version, long Scenarios, in
     }
 
     /// <summary>A study's findings, with this cost added to the rule if the sweep reaches it.</summary>
-    public static List<LimitFinding> AddTo(LimitStudy study, Func<SafetyTest?> safetyTest, SavedTrials saved, CancellationToken stop)
+    public static List<LimitFinding> AddTo(LimitStudy study, SafetyTest? safetyTest, SavedTrials saved, CancellationToken stop)
     {
         var sample = study.Config.EndingAt(study.Scenarios);
         return study.Findings.ConvertAll(found => found.Limit == V2Limit.Grant && found.Advice != LimitAdvice.NotReached
-            ? found with { Stalls = Count(sample, study.Version, safetyTest(), saved, stop) }
+            ? found with { Stalls = Count(sample, study.Version, safetyTest, saved, stop) }
             : found);
     }
 
@@ -58,7 +58,7 @@ internal sealed record RefusedCopies(ProtocolVersion Version, long Scenarios, in
             return [.. resumes];
         }
 
-        var stalls = saved.GetOrSimulate("refused copies", config, $"{version.Name} {count}", Simulate);
+        var stalls = saved.GetOrSimulate(new(Study.RefusedCopies, config, count, version), Simulate);
         var cured = stalls.Count(resumes => resumes);
         return cured == 0 ? null : new(version, count, stalls.Length, cured, IsOfSafetyTest: tested is not null);
     }

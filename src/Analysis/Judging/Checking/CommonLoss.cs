@@ -34,9 +34,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     /// <summary>Null if no scenario loses writes under these modes, or if the commonest loss takes too many steps.</summary>
     public LossStory? Find(IReadOnlyList<Durability> modes, SavedTrials saved)
     {
-        var loss = saved.GetOrSimulate(
-            "the commonest loss", sweep, $"{loser.Name} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
-            () => Simulate(modes, saved.Shared));
+        var key = new SavedKey(Study.CommonestLoss, sweep, sweep.Count, [loser, .. versions]) { Options = [.. modes] };
+        var loss = saved.GetOrSimulate(key, () => Simulate(modes, saved.Shared));
         if (loss is null)
         {
             return null;

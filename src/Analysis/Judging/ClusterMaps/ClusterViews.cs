@@ -52,13 +52,13 @@ internal sealed record ClusterViews(
         try
         {
             var inputs = Encoding.UTF8.GetString(ConfigLock.Write(config.EndingAt(1)));
-            var traced = saved.GetOrSimulate(
-                "the map of one cluster", config, $"{inputs}", () => SavedPanels.From(Trace(maps, known, stop)));
+            var key = new SavedKey(Study.MapOfOneCluster, config, Scenarios: 1) { Options = [inputs] };
+            var traced = saved.GetOrSimulate(key, () => SavedPanels.From(Trace(maps, known, stop)));
             List<ClusterView> views = [.. maps.Zip(traced.ToViews(known), (map, panels) => new ClusterView(map, panels))];
             var found = new ClusterViews(versions, views, OmitsViews: views.Count < maps.Count);
             var pointer = found.IsFlat
                 ? null
-                : saved.GetOrSimulate("the map's hover texts", config, $"{inputs}", () => PointerTexts.Simulate(views, stop));
+                : saved.GetOrSimulate(key with { Study = Study.HoverTexts }, () => PointerTexts.Simulate(views, stop));
             return found with { Pointer = pointer };
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -77,8 +78,9 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         }
 
         var versions = Versions.FindAll(version => version != ProtocolVersion.V15 || config.Shown.Contains(version));
-        var panels = saved.GetOrSimulate(
-            "the map of choices", config, $"{v2.Name} {versions.Count} {string.Join(' ', limits)}", () => Simulate(planes, versions, stop));
+        var tuned = Design.Of(v2).With(limits.Select(limit => limit.Change)).AsVariant();
+        var key = new SavedKey(Study.MapOfChoices, config, Scenarios: 1, [tuned, .. versions]);
+        var panels = saved.GetOrSimulate(key, () => Simulate(planes, versions, stop));
         var missing = versions.FindAll(version => !panels.Exists(row => row[0].Version == version.Name));
         if (missing.Exists(version => version != ProtocolVersion.V15))
         {

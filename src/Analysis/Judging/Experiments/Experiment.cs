@@ -1,20 +1,53 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Experiments;
 
-/// <summary>A version or variant on a set of scenarios, and the means and shares to measure there.</summary>
+/// <summary>A version or variant on a set of scenarios, and what to measure there.</summary>
 internal sealed record Experiment(ProtocolVersion Version, ScenarioSet Scenarios, IReadOnlyList<Measure> Measures)
 {
-    /// <summary>Whether the result keeps values of each trial, to be compared with another result scenario by scenario.</summary>
-    public bool IsPaired { get; init; }
+    private static readonly Measure[] _usualPairs = [Measure.Mean, Measure.Blocked];
+
+    /// <summary>The means whose value in each trial is kept, for <see cref="ExperimentResult.Trials"/>. Null keeps no trial.</summary>
+    public IReadOnlyList<Measure>? KeptPerTrial { get; init; }
+
+    /// <summary>The same experiment, to be compared with another scenario by scenario. It also gives quantiles of recovery times.</summary>
+    public Experiment Paired() => this with { KeptPerTrial = _usualPairs };
 }
 
-/// <summary>The first <paramref name="Count"/> scenarios of a config.</summary>
+/// <summary>Consecutive scenarios of a config: its first, the <see cref="HeldOut"/> ones, or those of its safety test.</summary>
 internal sealed record ScenarioSet(SweepConfig Config, int Count)
 {
-    /// <summary>The first scenarios again, each with a primary that fails. Null if the sweep needs no such test, or allows none.</summary>
-    public static ScenarioSet? SafetyTestOf(SweepConfig sweep, int count) =>
-        SweepTally.CanLosePrimary(sweep) || SafetyTest.ObstacleOf(sweep) is not null ? null : new(SafetyTest.ConfigOf(sweep), count);
+    public long First { get; init; }
+
+    /// <summary>Whether each scenario gets a primary that fails. See <see cref="SafetyTest"/>.</summary>
+    public bool IsSafetyTest { get; private init; }
+
+    /// <summary>Whether the measures of failovers leave out best effort, which promises nothing.</summary>
+    public bool SkipsBestEffort { get; init; }
+
+    /// <summary>How a report names the first scenarios, or their safety test.</summary>
+    public string Name => $"the {(IsSafetyTest ? "safety test's" : "first")} {NumberText.Counted(Count, "scenario")}";
+
+    /// <summary>The set for a report, once <paramref name="swept"/> scenarios are done. It grows with the sweep.</summary>
+    public static ScenarioSet FirstOf(SweepConfig sweep, long swept, CancellationToken stop)
+    {
+        var wanted = SafetyTest.SizeFor(sweep.EndingAt(swept), swept);
+        return new(sweep, WorkBudget.ScenariosOfGrowing(sweep, wanted, stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
+    }
+
+    /// <summary>As many scenarios again, which follow the config's last. They confirm what a search chose on the first.</summary>
+    public ScenarioSet HeldOut() => this with { First = Config.Count };
+
+    /// <summary>This set if its primaries fail, and otherwise its safety test. Pass a test that has run, to get the same size.</summary>
+    public ScenarioSet WithFailingPrimary(SafetyTest? test = null) => test switch
+    {
+        null => this with { IsSafetyTest = !SweepTally.CanLosePrimary(Config) },
+        _ => this with { IsSafetyTest = true, Count = test.Obstacle is null ? (int)test.Config.Count : 0 },
+    };
+
+    public ScenarioSet Take(int count) => this with { Count = Math.Min(Count, count) };
 }

@@ -1,64 +1,119 @@
-using System.Collections.Concurrent;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Experiments;
 
-/// <summary>What an experiment measured.</summary>
-internal sealed class ExperimentResult(Experiment experiment)
+/// <summary>What an experiment measured. The arrays have an entry for each <see cref="Measure.Id"/>; quantiles have no sums.</summary>
+internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] Estimates, MeanSums[] Sums)
 {
-    private static readonly int _causeCount = (int)Enum.GetValues<Cause>().Max() + 1;
+    /// <summary>About half of a 95 % interval, in standard errors.</summary>
+    private const int _standardErrors = 2;
 
-    private readonly Measure[] _measures = [.. experiment.Measures];
-    private readonly MeanSums[] _sums = new MeanSums[experiment.Measures.Count];
-    private readonly int[] _reasons = new int[_causeCount];
-    private readonly ExactP99 _slowestS = new(experiment.Scenarios.Count);
+    /// <summary>Without scenarios, every measure is NaN.</summary>
+    public static ExperimentResult Empty { get; } = new(0, [], [], []);
 
-    /// <summary>An exact interval takes a search, and a table asks for each share many times.</summary>
-    private readonly ConcurrentDictionary<string, Measured> _shares = [];
+    /// <summary>For a point of a curve: a setting's value, or a ratio.</summary>
+    public double At { get; init; }
 
-    public int Count { get; private set; }
+    public double MostWalBytes { get; init; }
 
-    /// <summary>Null unless the experiment <see cref="Experiment.IsPaired"/>.</summary>
-    public TrialSample? Pairs { get; } =
-        experiment.IsPaired ? new(experiment.Scenarios.Count, skipsBestEffort: false, Measure.WithoutPrimary) : null;
+    /// <summary>The commonest reason among the trials that rebuild or do not recover; null if there are none. It is not saved.</summary>
+    internal Cause? CommonestReason { get; init; }
 
-    public double MostWalBytes { get; private set; }
+    /// <summary>Null unless the experiment has <see cref="Experiment.KeptPerTrial"/>. It is not saved.</summary>
+    internal KeptTrials? Trials { get; init; }
 
-    /// <summary>The p99 of <see cref="FinishedTrial.SlowestRecoveryS"/>.</summary>
-    public Measured SlowestP99S => _slowestS.Result;
+    /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
+    internal bool Strands => this[Measure.NotRecovered] > Clearly.InAdvice.LeastShare;
 
-    /// <summary>The commonest reason among the trials that rebuild or do not recover; null if there is no such trial.</summary>
-    public Cause? CommonestReason => _reasons.Max() == 0 ? null : (Cause)Array.IndexOf(_reasons, _reasons.Max());
+    internal bool LosesPrimary => this[Measure.WithoutPrimary.InFiles] > 0;
 
-    public double this[Measure measure] => SumsOf(measure).Mean.Value;
-
-    public MeanSums SumsOf(Measure measure) => _sums[Array.IndexOf(_measures, measure)];
-
-    /// <summary>A share's interval is binomial, so it has a width even if nothing happened.</summary>
-    public Measured ShareOf(Measure share) => _shares.GetOrAdd(share.Name, _ =>
+    /// <summary>NaN if most first recoveries never end, because the mean of the others would mislead.</summary>
+    internal double MeanRecoveryS
     {
-        var sums = SumsOf(share);
-        return sums.Mean with { Interval = Proportion.Of((long)sums.Sum, (long)sums.Count) };
-    });
-
-    public void Add(FinishedTrial trial)
-    {
-        for (var index = 0; index < _sums.Length; index++)
+        get
         {
-            _sums[index].Add(_measures[index].InTrial!(trial));
+            var ended = SumsOf(Measure.Mean).Count;
+            var endless = Math.Min(SumsOf(Measure.NotRecovered).Sum, Scenarios - ended);
+            return endless > ended ? double.NaN : this[Measure.Mean];
         }
-
-        ref readonly var outcome = ref trial.Outcome;
-        if (outcome.Rebuilds > 0 || trial.Fate == Fate.NotRecovered)
-        {
-            _reasons[(int)outcome.Reason]++;
-        }
-
-        MostWalBytes = Math.Max(MostWalBytes, outcome.WalPeakBytes);
-        _slowestS.Add(trial.SlowestRecoveryS);
-        Pairs?.Add(trial);
-        Count++;
     }
+
+    public double this[Measure measure] => Estimate(measure).Value;
+
+    public Measured Estimate(Measure measure) => Scenarios == 0 ? default(MeanSums).Mean : Estimates[IndexOf(measure)];
+
+    public MeanSums SumsOf(Measure measure) => Scenarios == 0 || measure.InTrial is null ? default : Sums[IndexOf(measure)];
+
+    /// <summary>For a share: the trials that have its event, and all that count for it.</summary>
+    public (long Count, long Trials) CountOf(Measure share) => ((long)SumsOf(share).Sum, (long)SumsOf(share).Count);
+
+    /// <summary>Whether a mean leaves out trials that never settle.</summary>
+    public bool Omits(Measure measure) => SumsOf(measure).Count < SumsOf(measure.InFiles).Count;
+
+    /// <summary>The result without its trials, small enough for a finding.</summary>
+    public ExperimentResult AsPoint(double at = 0) => this with { At = at, Trials = null };
+
+    /// <summary>Whether two paired results agree in these measures, scenario by scenario as far as they keep them.</summary>
+    public bool IsSameIn(IEnumerable<Measure> measures, ExperimentResult other) =>
+        measures.All(measure => SumsOf(measure) == other.SumsOf(measure) && Trials!.IsSameIn(measure, other.Trials!));
+
+    /// <summary>Whether every scenario went the same way. The WAL that was kept may differ.</summary>
+    public bool IsSameAs(ExperimentResult other) => Trials!.Fates.SequenceEqual(other.Trials!.Fates)
+        && IsSameIn(Measure.WithFileForms([.. Measure.OfSafety, Measure.Mean, Measure.Blocked, Measure.WithoutWrites]), other);
+
+    /// <summary>One measure against a rival on the same scenarios. The test is sharper if both keep their trials.</summary>
+    public Contrast Against(ExperimentResult rival, Measure measure)
+    {
+        if (measure == Measure.Later)
+        {
+            return Contrast.OfCounts(measure, Trials!.CountLaterThan(rival.Trials!), rival.Trials!.CountLaterThan(Trials), Scenarios);
+        }
+
+        if (measure.Statistic is null)
+        {
+            var (count, trials) = CountOf(measure);
+            return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials, CountInBoth(rival, measure));
+        }
+
+        var contrast = Contrast.OfEstimates(measure, Estimate(measure), rival.Estimate(measure), InPairs(rival, measure)?.Excess.Interval);
+        return contrast with { OmitsTrials = Omits(measure) || rival.Omits(measure) };
+    }
+
+    /// <summary>Null unless both results keep the measure for each trial.</summary>
+    public PairedMeans? InPairs(ExperimentResult rival, Measure measure) =>
+        Trials?.ValuesOf(measure) is { } own && rival.Trials?.ValuesOf(measure) is { } other ? PairedMeans.Of(own, other) : null;
+
+    /// <summary>How far chance can move the difference from a rival: about half of its 95 % interval.</summary>
+    public double ErrorAgainst(ExperimentResult rival, Measure measure)
+    {
+        if (measure.Statistic is null)
+        {
+            var inOnlyOne = CountOf(measure).Count + rival.CountOf(measure).Count - (2 * CountInBoth(rival, measure));
+            return _standardErrors * Math.Sqrt(inOnlyOne) / Scenarios;
+        }
+
+        // Values that are close come from nearly the same trials, so most of their errors cancel even without pairs.
+        var largerError = Math.Max(Estimate(measure).Interval.HalfWidth, rival.Estimate(measure).Interval.HalfWidth);
+        var error = InPairs(rival, measure)?.Excess.Interval.HalfWidth ?? Math.Min(largerError, Math.Abs(this[measure] - rival[measure]));
+        return double.IsNaN(error) ? 0 : error;
+    }
+
+    private int CountInBoth(ExperimentResult rival, Measure share) =>
+        Trials is null || rival.Trials is null ? 0 : Trials.CountInBoth(rival.Trials, share);
+
+    private int IndexOf(Measure measure)
+    {
+        var index = Array.IndexOf(Ids, measure.Id);
+        return index >= 0 ? index : throw new ArgumentException($"the experiment did not measure {measure.Id}", nameof(measure));
+    }
+}
+
+/// <summary>One design in the scenarios as a sweep has them, and with a failing primary.</summary>
+internal sealed record BothResults(ExperimentResult AsSwept, ExperimentResult InFailovers)
+{
+    public double this[Measure measure] => For(measure)[measure];
+
+    public ExperimentResult For(Measure measure) => measure.IsOfFailovers ? InFailovers : AsSwept;
 }

@@ -114,7 +114,7 @@ internal static class SettingAdvice
         var setting = study.Settings[advisedIndex];
         if (results.TrueForAll(results[0].IsSameAs))
         {
-            var walTexts = results.Select(result => Measure.WalKept.Text(result.Sample[Measure.WalKept].Value));
+            var walTexts = results.Select(result => Measure.WalKept.Text(result.Sample[Measure.WalKept]));
             var keepsSameWal = walTexts.Distinct().Count() == 1;
             return keepsSameWal ? $"the {setting.Name} changes nothing" : $"the {setting.Name} changes nothing but the WAL kept";
         }

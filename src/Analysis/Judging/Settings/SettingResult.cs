@@ -25,29 +25,30 @@ internal sealed class SettingResult
     private static readonly Measure _replayTakesLongerS = OfBacklog("replay_takes_longer_s", ReplayMinusCopyS);
     private static readonly Measure _lostS = OfBacklog("lost_s", LostByWrongPathS);
 
-    private readonly ExperimentResult _result;
+    private static readonly Measure[] _measures = Measure.WithFileForms(
+        [.. Measure.OfTrials, Measure.WithoutPrimary, _copied, _neverBack, _backlogBytes, _replayTakesLongerS, _lostS]);
 
     /// <summary>The experiment must be from <see cref="ExperimentFor"/>.</summary>
     internal SettingResult(IReadOnlyList<double> values, Experiment experiment, ExperimentResult result, CancellationToken stop)
     {
-        _result = result;
+        Sample = result;
         Version = experiment.Version;
         Values = values;
         if (NotRecoveredShare >= CutOffTrials.LeastShare)
         {
-            CutOff = CutOffTrials.Of(experiment.Scenarios.Config.CreateSource(Version), Version, result.Count, stop);
+            CutOff = CutOffTrials.Of(experiment.Scenarios.Config.CreateSource(Version), Version, result.Scenarios, stop);
         }
 
-        double[] ascendingS = [.. Sample.RecoveryS.Where(timeS => !double.IsNaN(timeS)).Order()];
+        double[] ascendingS = [.. RecoveryS.Where(timeS => !double.IsNaN(timeS)).Order()];
         double TimeAtRank(long rank) => ascendingS[rank - 1];
 
         var longRank = (int)Math.Ceiling(_longQuantile * ascendingS.Length);
-        var all = new AllRecoveries(ascendingS.Length, (long)result.SumsOf(_neverBack).Sum, result.Count);
+        var all = new AllRecoveries(ascendingS.Length, (long)result.SumsOf(_neverBack).Sum, result.Scenarios);
         LongRecoveryS = ascendingS.Length == 0 ? double.NaN : TimeAtRank(longRank);
         LongOrNeverS = all.Quantile(_longQuantilePerMille, TimeAtRank);
     }
 
-    internal TrialSample Sample => _result.Pairs!;
+    internal ExperimentResult Sample { get; }
 
     internal ProtocolVersion Version { get; }
 
@@ -55,9 +56,9 @@ internal sealed class SettingResult
     internal IReadOnlyList<double> Values { get; }
 
     /// <summary>Mean time of completed first recoveries.</summary>
-    internal double MeanRecoveryS => Sample[Measure.Mean].Value;
+    internal double MeanRecoveryS => Sample[Measure.Mean];
 
-    internal Interval RecoveryIntervalS => Sample[Measure.Mean].Interval;
+    internal Interval RecoveryIntervalS => Sample.Estimate(Measure.Mean).Interval;
 
     /// <summary>99th percentile of completed first recoveries.</summary>
     internal double LongRecoveryS { get; }
@@ -77,36 +78,38 @@ internal sealed class SettingResult
     internal Interval SlowerIntervalS { get; private set; }
 
     /// <summary>Share of the scenarios in which the volume was copied.</summary>
-    internal double CopiedShare => _result[_copied];
+    internal double CopiedShare => Sample[_copied];
 
-    internal double NotRecoveredShare => Sample[Measure.NotRecovered].Value;
+    internal double NotRecoveredShare => Sample[Measure.NotRecovered];
 
     /// <summary>Mean time with writes blocked.</summary>
-    internal double BlockedS => Sample[Measure.Blocked].Value;
+    internal double BlockedS => Sample[Measure.Blocked];
 
     /// <summary>Mean backlog when the replica came back.</summary>
-    internal double BacklogBytes => _result[_backlogBytes];
+    internal double BacklogBytes => Sample[_backlogBytes];
 
     /// <summary>Mean calculated replay time minus copy time.</summary>
-    internal double ReplayTakesLongerS => _result[_replayTakesLongerS];
+    internal double ReplayTakesLongerS => Sample[_replayTakesLongerS];
 
     /// <summary>Mean calculated time lost by not taking the faster path.</summary>
-    internal double LostS => _result[_lostS];
+    internal double LostS => Sample[_lostS];
 
     /// <summary>The share of scenarios that break a promise.</summary>
-    internal double ShareOf(Promise promise) => Sample[Measure.For(promise)!].Value;
+    internal double ShareOf(Promise promise) => Sample[Measure.For(promise)!];
 
-    internal bool LosesPrimary => Sample[Measure.WithoutPrimary.InFiles].Value > 0;
+    internal bool LosesPrimary => Sample.LosesPrimary;
 
     internal CutOffTrials CutOff { get; }
 
-    internal static Experiment ExperimentFor(ProtocolVersion version, ScenarioSet scenarios) =>
-        new(version, scenarios, [_copied, _neverBack, _backlogBytes, _replayTakesLongerS, _lostS]) { IsPaired = true };
+    private List<double> RecoveryS => Sample.Trials!.ValuesOf(Measure.Mean)!;
+
+    internal static Experiment ExperimentFor(ProtocolVersion version, ScenarioSet scenarios, params Measure[] further) =>
+        new Experiment(version, scenarios, [.. _measures.Union(further)]).Paired();
 
     /// <summary>Compares with the baseline: the result for the first value of the first setting.</summary>
     internal void Compare(SettingResult baseline)
     {
-        (SlowerS, SlowerIntervalS) = Sample.ExcessOver(baseline.Sample, Measure.Mean);
+        (SlowerS, SlowerIntervalS) = Sample.InPairs(baseline.Sample, Measure.Mean)!.Excess;
         HowOften = (Sooner: ShareSoonerThan(baseline), Later: baseline.ShareSoonerThan(this));
         var clearlyLater = Sample.Against(baseline.Sample, Measure.Later);
         HowOftenClearly = (Sooner: clearlyLater.RivalValue, Later: clearlyLater.Value);
@@ -147,8 +150,8 @@ internal sealed class SettingResult
 
     private double ShareSoonerThan(SettingResult other)
     {
-        var sooner = Sample.RecoveryS.Zip(other.Sample.RecoveryS).Count(times => IsSooner(times.First, times.Second));
-        return (double)sooner / _result.Count;
+        var sooner = RecoveryS.Zip(other.RecoveryS).Count(times => IsSooner(times.First, times.Second));
+        return (double)sooner / Sample.Scenarios;
     }
 
     /// <summary>A trial without a backlog counts as 0.</summary>

@@ -16,7 +16,7 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     internal const string NothingToCompare =
         "nothing to compare: give one of the parameters, or the length of an outage, a \"choice\" of several values";
 
-    /// <summary>The most recovery times in memory at once, 8 bytes each.</summary>
+    /// <summary>The most trials in memory at once, about 20 bytes each.</summary>
     private const long _mostTrials = 20_000_000;
 
     /// <summary>A longer table would be unreadable.</summary>
@@ -83,7 +83,7 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     {
         var sets = combinations.ConvertAll(values => ScenariosFor(values, config, settings));
         var experiments = config.Protocols.SelectMany(version => sets.Select(set => SettingResult.ExperimentFor(version, set))).ToList();
-        var results = new ExperimentRunner(stop).Run(experiments);
+        var results = new ExperimentRunner(stop).SimulateAll(experiments);
         SettingResult Finish(int index) => new(combinations[index % combinations.Count], experiments[index], results[index], stop);
         return InParallel.Map([.. Enumerable.Range(0, results.Length)], Finish, stop);
     }

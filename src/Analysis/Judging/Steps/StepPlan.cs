@@ -57,6 +57,13 @@ internal sealed class StepPlan
     /// <summary>The first version, and then the design after each step.</summary>
     public List<ProtocolVersion> Versions => [.. Enumerable.Range(0, Steps.Count + 1).Select(count => VersionAfter(Steps[..count]))];
 
+    /// <summary>Null if this program cannot simulate both versions, or if they do not differ.</summary>
+    public static StepPlan? Between(SweepConfig sweep, ProtocolVersion from, ProtocolVersion to)
+    {
+        var canSimulate = from.Rules is not null && to.Rules is not null && sweep.ModelVersion == Simulation.ModelVersion;
+        return canSimulate && new StepPlan(sweep.Specs, from, to) is { Steps.Count: > 0 } plan ? plan : null;
+    }
+
     public static IEnumerable<Rule> RulesOf(string axisName) => _axes.Where(axis => axis.Name == axisName).SelectMany(axis => axis.Rules);
 
     /// <summary>The first version with some of the steps, which must be in their usual order.</summary>

@@ -1,7 +1,6 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Steps;
 
@@ -9,32 +8,13 @@ namespace WalSweep.Analysis.Steps;
 /// Simulates the steps between two versions on the same scenarios, to find which of them causes a gap. A harm is a measure that counts
 /// scenarios, such as those that lose writes. The gap is how many more scenarios have it under the worse version.
 /// </summary>
-internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
+internal sealed record StepWalk(StepPlan Plan, ScenarioSet Scenarios, ExperimentRunner Runner)
 {
     /// <summary>A cause must make at least this part of the gap.</summary>
     private const double _leastPartOfGap = 0.5;
 
     /// <summary>A gap of fewer scenarios is too small to explain.</summary>
     private const int _leastGapScenarios = 10;
-
-    /// <summary>Null if a program defines one of the versions, or if they do not differ.</summary>
-    public static StepWalk? Between(SweepConfig sweep, ProtocolVersion from, ProtocolVersion to, SavedTrials saved, CancellationToken stop)
-    {
-        if (from.Rules is null || to.Rules is null || sweep.ModelVersion != Simulation.ModelVersion)
-        {
-            return null;
-        }
-
-        var plan = new StepPlan(sweep.Specs, from, to);
-        return plan.Steps.Count == 0 ? null : new StepWalk(plan, new DesignTrials(sweep, plan.Versions, saved, stop));
-    }
-
-    /// <summary>Simulates every step now, on all processors, so that later questions find the results.</summary>
-    public StepWalk SimulateAll()
-    {
-        InParallel.Map(Plan.Versions, version => (Trials.AsSwept(version), Trials.WithFailingPrimary(version)));
-        return this;
-    }
 
     /// <summary>
     /// The step that makes the largest part of the gap, if that is at least half. Steps can depend on each other, so it must also make half
@@ -87,5 +67,5 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
     private long CountGap(Measure harm, ProtocolVersion worse) => CountHarmed(harm, worse) - CountHarmed(harm, OtherThan(worse));
 
     /// <summary>Simulates the version's design, unless the report has already done so.</summary>
-    private long CountHarmed(Measure harm, ProtocolVersion version) => Trials.AsSwept(version).CountOf(harm).Count;
+    private long CountHarmed(Measure harm, ProtocolVersion version) => Runner.Run(version, Scenarios).CountOf(harm).Count;
 }

@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Steps;
 /// <param name="Action">The subject of a title, such as "reserving WAL".</param>
 /// <param name="Cause">What a gap comes from, such as "V2's reservations".</param>
 /// <param name="Note">Small print below the label; may be empty.</param>
-internal sealed record StepWords(string Label, string Action, string Cause, string Note = "")
+internal sealed record StepWords(string Label, string Action = "", string Cause = "", string Note = "")
 {
     private const string _settingNote = "a setting, not a rule";
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Why;
 
 namespace WalSweep.Analysis.Verdicts;
 
@@ -158,6 +159,8 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>The measures that have a value in each trial, except their twins for the safety test.</summary>
     internal static IEnumerable<Measure> OfTrials => All.Where(measure => measure is { InTrial: not null, IsOfSafetyTest: false });
 
+    internal static IEnumerable<Measure> OfSafety => OfTrials.Where(measure => measure.Topic == Topic.Safety);
+
     internal static IEnumerable<Measure> InEveryTable => All.Where(measure => measure.IsInEveryTable);
 
     /// <summary>
@@ -165,6 +168,16 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// these, without any NaN. Null if it is no mean, such as a median.
     /// </summary>
     internal Func<FinishedTrial, double>? InTrial { get; init; }
+
+    /// <summary>For a median: its value in one trial, or NaN.</summary>
+    internal Func<FinishedTrial, double>? MedianOf { get; init; }
+
+    /// <summary>Names its result in an experiment. A twin for the safety test has the same id, and the form in files another.</summary>
+    internal string Id
+    {
+        get => field ?? (IsOfSafetyTest ? Name["test_".Length..] : Name) + (UpToHorizon is null ? "" : "_settled");
+        init;
+    }
 
     /// <summary>The measure as released files define it: over all trials, up to the horizon. Do not show it to people.</summary>
     internal Measure InFiles => UpToHorizon ?? this;

@@ -40,7 +40,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         version.Record is not null || config.ModelVersion != Simulation.ModelVersion
             ? default
             : (saved ?? new()).GetOrSimulate(
-                "the replicas that never recover", config, $"{version.Name} {Math.Min(scenarios, WorkBudget.Scenarios)}",
+                new(Study.UnrecoveredReplicas, config, Math.Min(scenarios, WorkBudget.Scenarios), version),
                 () => Of(config.CreateSource(version), version, scenarios, stop));
 
     internal static CutOffTrials Of(ScenarioSource source, ProtocolVersion version, long scenarios, CancellationToken stop)

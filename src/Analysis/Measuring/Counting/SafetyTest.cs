@@ -17,8 +17,6 @@ internal sealed class SafetyTest
     /// <summary>A long sweep tests one scenario in this many, so that it finds rarer failures than a short one.</summary>
     private const int _sweptPerTested = 1_000;
 
-    private const string _name = "the safety test";
-
     /// <summary>Half of the failures are isolations, and half of those partitions. Half of the crashes destroy the disk.</summary>
     internal static readonly Dictionary<ParameterDefinition, ParameterSpec> Weather = new()
     {
@@ -62,7 +60,7 @@ internal sealed class SafetyTest
         saved ??= new();
         try
         {
-            var test = saved.GetOrSimulate(_name, config, $"{config.Count}", () => Run(config, saved, stop));
+            var test = saved.GetOrSimulate(new(Study.SafetyTest, config, config.Count), () => Run(config, saved, stop));
             var tally = new SafetyTally(config.Protocols.Count);
             tally.AddSaved(test.Tally);
             return new(config.EndingAt(test.Scenarios)) { Tally = tally };
@@ -158,7 +156,7 @@ internal sealed class SafetyTest
         void Add(SafetyTally tally, TrialBatch batch)
         {
             tally.Add(batch, source);
-            saved.NoteProgress(_name, (double)batch.Ordinals[0] / scenarios);
+            saved.NoteProgress(Study.SafetyTest, (double)batch.Ordinals[0] / scenarios);
         }
 
         SafetyTally NewTally() => new(config.Protocols.Count);

@@ -42,7 +42,8 @@ internal sealed class TypicalScenarios
             return new(scenarios < wanted ? scenarios : Most, [.. counts.Maps.Select(map => typical.Of(map.Map).Entries(scenarios))]);
         }
 
-        var found = saved.GetOrSimulate("typical scenarios", config, $"{wanted} {config.Shown.Count} {SweepTally.FormatOf(config)}", Find);
+        var key = new SavedKey(Study.TypicalScenarios, config, wanted, config.Shown) { Options = [SweepTally.FormatOf(config)] };
+        var found = saved.GetOrSimulate(key, Find);
         var restored = new TypicalScenarios(config, counts) { _scenarios = found.Scenarios };
         foreach (var (map, entries) in counts.Maps.Zip(found.ByMap))
         {

@@ -95,8 +95,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         var count = swept.Length;
         Ended[] SimulateAll() => [.. saved.Shared.First(count, config, version, stop).Select(EndOf)];
 
-        var settings = version is Variant ? $"{version.Rules} {Design.Of(version).SettingsKey}" : "";
-        var ends = saved.GetOrSimulate("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
+        var ends = saved.GetOrSimulate(new(Study.MapOfRegions, config, count, version), SimulateAll);
         var hasSettings = version is Variant { Settings.Count: > 0 };
         var own = hasSettings ? FormulaTerms.Draw(config.CreateSource(version), count) : swept;
         var trials = WithTerms(ends, own, version);

@@ -72,8 +72,7 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
         }
 
         var counts = saved.GetOrSimulate(
-            "forced replays and copies", config, $"{config.Count} {string.Join(' ', versions)}",
-            () => Count(config, v2, versions, saved.Shared, stop));
+            new(Study.ForcedReplaysAndCopies, config, config.Count, versions), () => Count(config, v2, versions, saved.Shared, stop));
         var choices = versions.Zip(counts.ByVersion, (version, its) => new Choices(version, its.Replays, its.Rebuilds, its.Needless));
         return new(counts.Scenarios, counts.Faster, [.. choices])
         {

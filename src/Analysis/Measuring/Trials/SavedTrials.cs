@@ -64,20 +64,15 @@ internal sealed class SavedTrials
     /// object, so nobody may change it.
     /// </summary>
     /// <typeparam name="T">Plain data, listed in <c>SavedTypes</c>. Only its public properties are saved.</typeparam>
-    /// <param name="what">Its name, for people who wait for it.</param>
-    /// <param name="config">The sweep that it is about.</param>
-    /// <param name="inputs">All that it depends on besides the config's digest, which omits the count and the report's own keys.</param>
-    /// <param name="simulate">Simulates it.</param>
-    public T GetOrSimulate<T>(string what, SweepConfig config, FormattableString inputs, Func<T> simulate)
+    public T GetOrSimulate<T>(SavedKey key, Func<T> simulate)
     {
-        var key = $"{what} {ConfigLock.Digest(config)} {FormattableString.Invariant(inputs)}";
-        Result Obtain() => FindEarlier(key, typeof(T)) ?? WithJson(Simulate(what, simulate));
-        var result = _used.GetOrAdd(key, _ => new(Obtain)).Value;
-        return (T)result.Value!;
+        var inFile = key.ToString();
+        Result Obtain() => FindEarlier(inFile, typeof(T)) ?? WithJson(Simulate(NameOf(key.Study), simulate));
+        return (T)_used.GetOrAdd(inFile, _ => new(Obtain)).Value.Value!;
     }
 
     /// <summary>Says which share of a long simulation is done.</summary>
-    public void NoteProgress(string what, double share) => _progress[what] = share;
+    public void NoteProgress(Study study, double share) => _progress[NameOf(study)] = share;
 
     /// <summary>Saves the results that were used, if any of them is new.</summary>
     /// <exception cref="StorageException">The file could not be written.</exception>
@@ -123,6 +118,8 @@ internal sealed class SavedTrials
             return [];
         }
     }
+
+    private static string NameOf(Study study) => $"the {Spelling.Of(study).Replace('_', ' ')}";
 
     private string WithProgress(string what) =>
         _progress.TryGetValue(what, out var share) ? FormattableString.Invariant($"{what} ({100 * share:0} %)") : what;

@@ -15,7 +15,7 @@ internal sealed class SharedTrials
     private const int _usualBytes = 32 << 20, _partsOfMemory = 32;
 
     /// <summary>By the digest of a config that has only that design.</summary>
-    private readonly ConcurrentDictionary<string, KeptTrials> _kept = [];
+    private readonly ConcurrentDictionary<string, KeptRecords> _kept = [];
 
     private long _keptCount;
 
@@ -115,7 +115,7 @@ internal sealed class SharedTrials
     }
 
     /// <summary>A longer array replaces the old one, so a reader needs no lock.</summary>
-    private sealed class KeptTrials
+    private sealed class KeptRecords
     {
         public TrialRecord[] Records { get; set; } = [];
     }

@@ -1,5 +1,5 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 
@@ -20,7 +20,6 @@ internal sealed record ComparedMeasure(
     private static readonly Measured _leftOut = new(double.NaN, new(double.NaN, double.NaN));
     private static readonly Measure _rebuilt = Measure.Unweighed("rebuilt", trial => trial.Outcome.Rebuilds > 0 ? 1 : 0);
     private static readonly Measure _failover = Measure.Unweighed("failover", trial => trial.Outcome.Promotions > 0 ? 1 : 0);
-    private static readonly Measure _slowestS = Measure.Unweighed("slowest_s_mean", trial => trial.SlowestRecoveryS);
 
     public static Measure LostWithoutDiskLoss { get; } =
         Measure.Unweighed("lost_without_disk_loss", trial => trial.Outcome.LostEntries > 0 && !trial.LosesDisk ? 1 : 0);
@@ -28,26 +27,26 @@ internal sealed record ComparedMeasure(
     public static Measure OutOfEvents { get; } =
         Measure.Unweighed("out_of_events", trial => trial.Outcome.Ended == Ending.EventBudget ? 1 : 0);
 
-    public static IReadOnlyList<Measure> OfSafetyTest { get; } = [StepMeasures.Lost, LostWithoutDiskLoss, OutOfEvents];
+    public static IReadOnlyList<Measure> OfSafetyTest { get; } = [TrialMeasures.Lost, LostWithoutDiskLoss, OutOfEvents];
 
     /// <summary>What a comparison measures in the sweep's own scenarios.</summary>
     public static IReadOnlyList<Measure> OfTrials { get; } =
     [
-        .. OfSafetyTest, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck, Measure.WithoutWrites.InFiles, _slowestS,
-        Measure.Sent.InFiles,
+        .. OfSafetyTest, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck, Measure.WithoutWrites.InFiles, TrialMeasures.Slowest,
+        TrialMeasures.SlowestTail, Measure.Sent.InFiles,
     ];
 
     public static ComparedMeasure LostWrites { get; } = new(
-        "lost_writes", "lost writes", row => row.WithFailingPrimary?.ShareOf(StepMeasures.Lost) ?? _leftOut, NumberText.RarePercent,
-        IfZero: null, "{0} of the scenarios lose writes");
+        "lost_writes", "lost writes", row => row.WithFailingPrimary is null ? _leftOut : row.ShareOf(TrialMeasures.Lost),
+        NumberText.RarePercent, IfZero: null, "{0} of the scenarios lose writes");
 
     public static ComparedMeasure WithoutWrites { get; } = new(
         "without_writes_s_mean", "writes stopped, mean", row => MeanUnless(row, Measure.WithoutWrites.InFiles, Measure.Stuck),
         NumberText.CountedDuration, "writes never stop", "writes stop for {0} on average");
 
     public static ComparedMeasure SlowestMean { get; } = new(
-        "slowest_s_mean", "slowest replica, mean", row => MeanUnless(row, _slowestS, Measure.NotRecovered), NumberText.CountedDuration,
-        "no replica falls behind", "the slowest replica takes {0} on average");
+        "slowest_s_mean", "slowest replica, mean", row => MeanUnless(row, TrialMeasures.Slowest, Measure.NotRecovered),
+        NumberText.CountedDuration, "no replica falls behind", "the slowest replica takes {0} on average");
 
     public static ComparedMeasure MostWal { get; } = new(
         "wal_bytes_max", "WAL, max", row => _leftOut with { Value = row.Result.MostWalBytes }, NumberText.Bytes,
@@ -56,15 +55,15 @@ internal sealed record ComparedMeasure(
     public static IReadOnlyList<ComparedMeasure> All { get; } =
     [
         LostWrites,
-        new("not_recovered", "not recovered", row => row.Result.ShareOf(Measure.NotRecovered), NumberText.RarePercent,
+        new("not_recovered", "not recovered", row => row.ShareOf(Measure.NotRecovered), NumberText.RarePercent,
             "all replicas recover", "a replica never recovers in {0} of the scenarios"),
-        new("rebuilt", "rebuilt", row => row.Result.ShareOf(_rebuilt), NumberText.RarePercent,
+        new("rebuilt", "rebuilt", row => row.ShareOf(_rebuilt), NumberText.RarePercent,
             "no replica is rebuilt", "{0} of the scenarios have a rebuild"),
-        new("failover", "failover", row => row.Result.ShareOf(_failover), NumberText.RarePercent,
+        new("failover", "failover", row => row.ShareOf(_failover), NumberText.RarePercent,
             "there is no failover", "{0} of the scenarios have a failover"),
         WithoutWrites,
         SlowestMean,
-        new("slowest_s_p99", "slowest replica, p99", row => row.Result.SlowestP99S, NumberText.DurationOrNever,
+        new("slowest_s_p99", "slowest replica, p99", row => row.Result.Estimate(TrialMeasures.SlowestTail), NumberText.DurationOrNever,
             "the slowest replica's p99 is 0 s", "the slowest replica's p99 is {0}"),
         new("sent_bytes_mean", "data sent, mean", row => MeanUnless(row, Measure.Sent.InFiles, Measure.NotRecovered), NumberText.Bytes,
             "recovery sends nothing", "recovery sends {0} on average"),
@@ -86,7 +85,7 @@ internal sealed record ComparedMeasure(
 
     /// <summary>A trial that never ends would make a mean grow with the horizon, and a mean of the others would flatter the row.</summary>
     private static Measured MeanUnless(ComparedRow row, Measure mean, Measure endless) =>
-        row.Result[endless] > 0 ? _leftOut : row.Result.SumsOf(mean).Mean;
+        row.Result[endless] > 0 ? _leftOut : row.Result.Estimate(mean);
 
     private static string StuckShare(ComparedRow row) => NumberText.Percent(row.Result[Measure.Stuck]);
 

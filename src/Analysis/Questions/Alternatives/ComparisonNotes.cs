@@ -87,7 +87,7 @@ internal static class ComparisonNotes
     /// <summary>"None lost" stands next to the answer of the search, so that it cannot read as safe.</summary>
     private static string? OnLostWrites(ValueComparison comparison)
     {
-        var tested = comparison.Rows.Max(row => row.WithFailingPrimary?.Count);
+        var tested = comparison.Rows.Max(row => row.WithFailingPrimary?.Scenarios);
         if (tested is null)
         {
             return "Lost writes are not counted, because this config leaves no time for a primary to fail.";

@@ -1,5 +1,5 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -65,7 +65,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
             return Kept.No;
         }
 
-        return row.WithFailingPrimary?[StepMeasures.Lost] > 0 ? Kept.UnlessDiskDies : Kept.Yes;
+        return row.WithFailingPrimary?[TrialMeasures.Lost] > 0 ? Kept.UnlessDiskDies : Kept.Yes;
     }
 
     /// <summary>A loss outranks "undecided", which is the lowest value but outranks "yes".</summary>

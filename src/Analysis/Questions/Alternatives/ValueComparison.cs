@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -24,7 +26,7 @@ internal sealed record ValueComparison(
     /// <summary>Roughly what the search for faults and the slide take.</summary>
     private const double _otherWorkS = 1;
 
-    public int Scenarios => Rows[0].Result.Count;
+    public int Scenarios => Rows[0].Result.Scenarios;
 
     /// <summary>Whether lost writes are counted in the safety test, because no primary fails in the scenarios.</summary>
     public bool UsesSafetyTest => Rows[0].WithFailingPrimary != Rows[0].Result;
@@ -46,13 +48,13 @@ internal sealed record ValueComparison(
         var search = InParallel.Begin(() => SafetyFinding.SearchAll(sweep, question, stop));
         var planned = Plan(sweep, question, SizeFor(sweep, swept), SafetyTest.SizeFor(sweep, swept));
         var experiments = ExperimentsOf(planned);
-        var results = runner.Run(experiments);
+        var results = runner.SimulateAll(experiments);
         ComparedRow Finish(PlannedRow row)
         {
             var result = results[experiments.IndexOf(row.Own)];
             var withFailingPrimary = row.WithFailingPrimary is null ? null : results[experiments.IndexOf(row.WithFailingPrimary)];
             var mayBeCutOff = result[Measure.NotRecovered] > 0;
-            var cutOff = mayBeCutOff ? CutOffTrials.Of(row.Own.Scenarios.Config, row.Own.Version, result.Count, stop) : default;
+            var cutOff = mayBeCutOff ? CutOffTrials.Of(row.Own.Scenarios.Config, row.Own.Version, result.Scenarios, stop) : default;
             return new(row.Own.Version, row.Values, result, withFailingPrimary, cutOff);
         }
 
@@ -71,7 +73,7 @@ internal sealed record ValueComparison(
         {
             var experiments = ExperimentsOf(Plan(sweep, question, scenarios, (int)Math.Ceiling(testedShare * scenarios)));
             var clock = Stopwatch.StartNew();
-            new ExperimentRunner(CancellationToken.None).Run(experiments);
+            new ExperimentRunner(CancellationToken.None).SimulateAll(experiments);
             return clock.Elapsed.TotalSeconds;
         }
 
@@ -118,16 +120,17 @@ internal sealed record ValueComparison(
 
     private static Experiment? SafetyTestOf(SweepConfig config, ComparedValue[] values, int scenarios)
     {
-        if (ScenarioSet.SafetyTestOf(config, scenarios) is not { } usual)
+        if (SafetyTest.ObstacleOf(config) is not null)
         {
             return null;
         }
 
         // The test has weather of its own, but a row must have the value that it shows.
-        var test = ComparedValue.SetAll(usual.Config, values.Where(value => value.Parameter?.Section == ParameterSection.Weather));
+        var usual = SafetyTest.ConfigOf(config);
+        var test = ComparedValue.SetAll(usual, values.Where(value => value.Parameter?.Section == ParameterSection.Weather));
         var version = test.Protocols[0];
         var isValid = SpaceRules.Check(test.Specs.For(version)).Count == 0;
-        return isValid ? new(version, usual with { Config = test }, ComparedMeasure.OfSafetyTest) : null;
+        return isValid ? new(version, new(test, scenarios), ComparedMeasure.OfSafetyTest) : null;
     }
 
     private sealed record PlannedRow(ComparedValue[] Values, Experiment Own, Experiment? WithFailingPrimary);
@@ -140,4 +143,15 @@ internal sealed record ValueComparison(
 /// <param name="WithFailingPrimary">The same result if primaries fail there, or else the safety test's. Null if that cannot run.</param>
 /// <param name="CutOff">The part of the unrecovered trials that a limit of the simulator ended.</param>
 internal sealed record ComparedRow(
-    ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result, ExperimentResult? WithFailingPrimary, CutOffTrials CutOff);
+    ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result, ExperimentResult? WithFailingPrimary, CutOffTrials CutOff)
+{
+    /// <summary>An exact interval takes a search, and a table asks for each share many times.</summary>
+    private readonly ConcurrentDictionary<string, Measured> _shares = [];
+
+    /// <summary>A share's interval is binomial, so it has a width even if nothing happened.</summary>
+    public Measured ShareOf(Measure share) => _shares.GetOrAdd(share.Id, _ =>
+    {
+        var (count, trials) = (share.IsOfFailovers ? WithFailingPrimary! : Result).CountOf(share);
+        return new((double)count / trials, Proportion.Of(count, trials));
+    });
+}

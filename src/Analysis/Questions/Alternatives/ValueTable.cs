@@ -57,7 +57,7 @@ internal sealed class ValueTable
             columns.Add(new ReportColumn(key.Name, key.Name, IsNumber: false), row => ReportCell.Of(row.Values[index].Text));
         }
 
-        columns.Add("scenarios", null, row => TableCells.Count(row.Result.Count));
+        columns.Add("scenarios", null, row => TableCells.Count(row.Result.Scenarios));
         foreach (var measure in ComparedMeasure.All)
         {
             var heading = Moving.Contains(measure) ? measure.Heading : null;
@@ -67,7 +67,7 @@ internal sealed class ValueTable
         var reason = new ReportColumn("reason", ShowsReason ? ReasonHeading : null, IsNumber: false);
         columns.Add(reason, row => new(ReasonOf(row), ReasonInFile(row)));
         columns.Add(Measure.Stuck.Name, null, row => TableCells.Percent(row.Result[Measure.Stuck]));
-        columns.Add("lost_writes_scenarios", null, row => TableCells.Count(row.WithFailingPrimary?.Count ?? 0));
+        columns.Add("lost_writes_scenarios", null, row => TableCells.Count(row.WithFailingPrimary?.Scenarios ?? 0));
         foreach (var measure in ComparedMeasure.All.Except([ComparedMeasure.MostWal]))
         {
             columns.Add($"{measure.Name}_low", null, row => TableCells.Number(Math.Max(0, measure.Of(row).Interval.Low), ""));

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -131,7 +131,7 @@ internal sealed class GrowingSample
         for (int trial = 0; trial < batch.TrialCount; trial++)
         {
             var withoutWritesS = batch.BlockedS[trial] + batch.UnavailableS[trial];
-            _longStops[trial % _longStops.Length] += withoutWritesS >= StepMeasures.LongStopS ? 1 : 0;
+            _longStops[trial % _longStops.Length] += withoutWritesS >= TrialMeasures.LongStopS ? 1 : 0;
         }
     }
 

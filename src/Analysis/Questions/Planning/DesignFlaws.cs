@@ -24,7 +24,7 @@ internal sealed record Flaw(Promise? Promise, Counterexample? Sequence = null, l
 /// <param name="samples">The scenarios that must pass too.</param>
 /// <param name="options">The threads.</param>
 /// <param name="worked">Gets the cost of each whole search, in samples.</param>
-internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samples, ParallelOptions options, Action<int> worked)
+internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] samples, ParallelOptions options, Action<double> worked)
 {
     /// <summary>A whole search takes about as long as this many samples.</summary>
     public const int WorkOfSearch = 60;
@@ -124,8 +124,8 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samp
     {
         if (flaw.Sequence is not { } sequence)
         {
-            var again = new DesignSample(config, design, flaw.Scenario!.Value, count: 1, options.CancellationToken);
-            return again.CountOf(flaw.Promise!.Value) > 0 ? flaw : null;
+            var again = new DesignJudge(new(config, Count: 1) { First = flaw.Scenario!.Value }, new(options.CancellationToken));
+            return again.ShareThatBreaks(design, flaw.Promise!.Value) > 0 ? flaw : null;
         }
 
         var (version, cluster, space) = SpaceOf(design, sequence.Space.Parameters.Durability, sequence.Cluster);
@@ -149,7 +149,7 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samp
     private Flaw? InSamples(Design design, int promises) => Remember(
         from sample in samples
         from promise in Promises.In(promises)
-        let scenario = sample[design].FirstThatBreaks(promise)
+        let scenario = sample.FirstThatBreaks(design, promise)
         where scenario is not null
         select new Flaw(promise, Scenario: scenario), promises);
 

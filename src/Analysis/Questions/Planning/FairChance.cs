@@ -35,7 +35,7 @@ internal sealed record ScenarioGain(NamedScenario Scenario, string Gain, DesignP
 internal sealed record ExtremesGain(Effect Effect, DesignPair Pair);
 
 /// <summary>A rule looks useless on scenarios that lack its fault. This tries it on others.</summary>
-internal sealed class FairChance(IReadOnlyList<NamedScenario> scenarios, Samples? extremes)
+internal sealed class FairChance(IReadOnlyList<NamedScenario> scenarios, DesignJudge? extremes)
 {
     /// <summary>The most important first. Each says what an outcome gains over another, or null.</summary>
     private static readonly Func<Outcome, Outcome, string?>[] _gains =

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -11,7 +12,7 @@ namespace WalSweep.Analysis.Planning;
 /// <param name="Brief">The same for a terminal.</param>
 /// <param name="Of">Its value.</param>
 /// <param name="Text">Its value for people.</param>
-internal sealed record RouteColumn(string Name, string Heading, string Brief, Func<DesignSample, double> Of, Func<double, string> Text)
+internal sealed record RouteColumn(string Name, string Heading, string Brief, Func<BothResults, double> Of, Func<double, string> Text)
 {
     /// <summary>The five measures of V2's design, and then the times and the WAL.</summary>
     public static IReadOnlyList<RouteColumn> All { get; } =
@@ -19,17 +20,16 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         new("loss_share", "loses writes", "lost", sample => sample[Measure.Lost], Rare),
         new("leak_share", "discarded writes come back", "come back", sample => sample[Measure.Leaked], Rare),
         new("not_recovered_share", "not recovered", "not recovered", sample => sample[Measure.NotRecovered], NumberText.Percent),
-        new("rebuilt_share", "rebuilt", "rebuilt",
-            sample => sample.Own.ShareOf(Fate.RebuiltByDecision, Fate.RebuiltByAccident), NumberText.Percent),
+        new("rebuilt_share", "rebuilt", "rebuilt", RebuiltShare, NumberText.Percent),
         new("rebuilt_by_accident_share", "rebuilt by accident", "by accident",
-            sample => sample.Own.ShareOf(Fate.RebuiltByAccident), NumberText.Percent),
+            sample => sample[TrialMeasures.ByAccident], NumberText.Percent),
         new("recovery_s_median", "recovery time, median", "median recovery", sample => sample[Measure.Median], NumberText.DurationOrNever),
         For(Measure.WithoutWrites, "without writes"),
         .. Measure.InEveryTable.Select(measure => For(measure, measure.Heading.Split(',')[0])),
     ];
 
     /// <summary>Its value for scripts. See <see cref="Measure.InFiles"/>.</summary>
-    public Func<DesignSample, double> InFiles { get; private init; } = Of;
+    public Func<BothResults, double> InFiles { get; private init; } = Of;
 
     /// <summary>A row for each step, with what it changes.</summary>
     public static ReportTable Table(RulesAnswer answer)
@@ -58,6 +58,9 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
 
     private static RouteColumn For(Measure measure, string brief) =>
         new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text) { InFiles = sample => sample[measure.InFiles] };
+
+    private static double RebuiltShare(BothResults results) =>
+        results.AsSwept.Trials!.Fates.Average(fate => fate is Fate.RebuiltByDecision or Fate.RebuiltByAccident ? 1 : 0);
 
     private static string Rare(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
 }

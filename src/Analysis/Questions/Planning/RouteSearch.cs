@@ -21,7 +21,7 @@ internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteSt
 /// <param name="specs">The config's parameters, which a tuning must suit.</param>
 /// <param name="samples">The scenarios on which steps are chosen.</param>
 /// <param name="flaws">Null under best_effort, where nothing is safe.</param>
-internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws? flaws)
+internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignFlaws? flaws)
 {
     /// <summary>If no rules keep one set of promises, the search settles for the next.</summary>
     private static readonly int[] _aims =
@@ -75,7 +75,8 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws
 
             var effect = samples.EffectOf(final, without);
             var isMinor = effect.Gains.TrueForAll(gain => gain is { Weight: < Weight.Large, Measure.Topic: Topic.Time or Topic.Writes });
-            var isNeedless = !effect.IsWorthIt || (isMinor && samples[final].WalBytes >= MuchMoreWal * samples[without].WalBytes);
+            var keepsMuchMoreWal = samples[final][Measure.WalKept] >= MuchMoreWal * samples[without][Measure.WalKept];
+            var isNeedless = !effect.IsWorthIt || (isMinor && keepsMuchMoreWal);
             if (isNeedless && (kept == 0 || flaws!.FlawOf(without, kept) is null))
             {
                 standing.Remove(step);

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -38,7 +40,7 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
 /// <param name="Sample">Its numbers.</param>
 /// <param name="Effect">Against the row before; null for the start.</param>
 /// <param name="IsSafe">Whether it keeps the promises of safety.</param>
-internal sealed record RouteRow(IReadOnlyList<Change> Changes, Design Design, DesignSample Sample, Effect? Effect, bool IsSafe);
+internal sealed record RouteRow(IReadOnlyList<Change> Changes, Design Design, BothResults Sample, Effect? Effect, bool IsSafe);
 
 /// <summary>The answer of <c>walsweep rules</c>, as data.</summary>
 internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<RouteRow> Rows)
@@ -61,20 +63,25 @@ internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<Rou
 internal sealed class RulesStudy
 {
     private readonly RulesQuestion _question;
-    private readonly Samples _choosing, _reporting;
-    private readonly Samples? _extremes;
+    private readonly DesignJudge _choosing, _reporting;
+    private readonly DesignJudge? _extremes;
     private readonly DesignFlaws? _flaws, _flawsWithAllDisks;
     private readonly CancellationToken _stop;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _turn = new();
-    private int _work;
+    private readonly int _threads;
+    private double _work;
 
     public RulesStudy(RulesQuestion question, ParallelOptions options)
     {
         var (config, count) = (question.Config, question.Scenarios);
         (_question, _stop) = (question, options.CancellationToken);
-        (_reporting, _choosing) = (new(config, 0, count, options, Worked), new(config, count, count, options, Worked));
-        _extremes = question.Extremes is { } extremes ? new(extremes, 0, count / 4, options, Worked) : null;
+        _threads = options.MaxDegreeOfParallelism > 0 ? options.MaxDegreeOfParallelism : InParallel.Threads;
+        var runner = new ExperimentRunner(_stop) { OnSimulated = () => Worked(SweepTally.CanLosePrimary(config) ? 1 : 0.5) };
+        var first = new ScenarioSet(config.EndingAt(count), count);
+        _reporting = new(first, runner);
+        _choosing = new(first.HeldOut(), runner);
+        _extremes = question.Extremes is { } extremes ? new(new(extremes, count / 4), runner) : null;
         _flaws = question.CanBeSafe ? new(config, question.Faults, [_choosing, _reporting], options, Worked) : null;
         _flawsWithAllDisks = _flaws is null ? null
             : new(config, question.Faults, [_choosing, _reporting], options, Worked) { LostDisks = 0 };
@@ -95,7 +102,9 @@ internal sealed class RulesStudy
     }
 
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
-    public RulesAnswer Run()
+    public RulesAnswer Run() => InParallel.Within(_threads, Answer);
+
+    private RulesAnswer Answer()
     {
         // These come first, so that their sequences are shortest ones and not remembered ones.
         var (start, target) = (Design.Of(_question.From), Design.Of(_question.To));
@@ -163,14 +172,15 @@ internal sealed class RulesStudy
         return [.. found.DistinctBy(trap => trap.Rule)];
     }
 
-    /// <summary>The work of a whole study is not known in advance, so its total is a guess.</summary>
-    private void Worked(int samples)
+    /// <summary>The work of a whole study is not known in advance, so its total is a guess. A sample includes its safety test.</summary>
+    private void Worked(double samples)
     {
         lock (_turn)
         {
             _work += samples;
             var expected = (20 * _question.Changes.Count) + (5 * DesignFlaws.WorkOfSearch);
-            Progress?.Report(new(Math.Max(expected, _work + (_work / 20) + 1), 0, _work, _clock.Elapsed.TotalSeconds));
+            var done = (int)_work;
+            Progress?.Report(new(Math.Max(expected, done + (done / 20) + 1), 0, done, _clock.Elapsed.TotalSeconds));
         }
     }
 }

@@ -197,7 +197,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     private static string TextOf(RouteRow row, RouteRow before)
     {
-        var (walBytes, beforeBytes) = (row.Sample.WalBytes, before.Sample.WalBytes);
+        var (walBytes, beforeBytes) = (row.Sample[Measure.WalKept], before.Sample[Measure.WalKept]);
         var sizes = $"({NumberText.Bytes(walBytes)} vs {NumberText.Bytes(beforeBytes)})";
         var wal = walBytes >= 2 * beforeBytes ? $" It keeps more WAL {sizes}."
             : 2 * walBytes <= beforeBytes ? $" It keeps less WAL {sizes}." : "";

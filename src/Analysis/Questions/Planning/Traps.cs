@@ -14,7 +14,7 @@ namespace WalSweep.Analysis.Planning;
 internal sealed record Trap(Change Rule, int AfterSteps, Promise Promise, Contrast? Harm, List<Change> Cures, Counterexample? Sequence);
 
 /// <summary>Adds each rule alone to a design, and looks for the rule that undoes its harm.</summary>
-internal sealed class Traps(Samples samples, DesignFlaws? flaws, CancellationToken stop)
+internal sealed class Traps(DesignJudge samples, DesignFlaws? flaws, CancellationToken stop)
 {
     /// <summary>The traps of one design. <paramref name="kept"/> are the promises that it is known to keep.</summary>
     public IEnumerable<Trap> Of(Design design, int afterSteps, int kept, List<Change> changes)
@@ -33,7 +33,7 @@ internal sealed class Traps(Samples samples, DesignFlaws? flaws, CancellationTok
             List<Change> cures =
             [
                 .. open.Where(other => !HarmsOf(harmed.With(other), design, kept).Exists(left => left.Promise == promise))
-                    .OrderBy(other => samples[harmed.With(other)].CountOf(promise)),
+                    .OrderBy(other => samples.ShareThatBreaks(harmed.With(other), promise)),
             ];
             if (cures.Count > 0)
             {
@@ -45,12 +45,13 @@ internal sealed class Traps(Samples samples, DesignFlaws? flaws, CancellationTok
 
     private List<(Promise Promise, Contrast? Harm)> HarmsOf(Design changed, Design before, int kept)
     {
-        var prices = samples[changed].Against(samples[before]).Where(one => one is { IsGain: false, Weight: > Weight.None }).ToList();
+        var prices = samples.Compare(samples[changed], samples[before])
+            .Where(one => one is { IsGain: false, Weight: > Weight.None }).ToList();
         List<(Promise, Contrast?)> harms =
         [
             .. from promise in Promises.InOrder
                from price in prices
-               where price.Measure == samples[changed].MeasureOf(promise)
+               where price.Measure == samples.MeasureOf(promise)
                select (promise, price),
         ];
         if (kept != 0 && flaws!.QuickFlawOf(changed, kept) is { Sequence: { } sequence })

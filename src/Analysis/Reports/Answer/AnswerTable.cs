@@ -87,7 +87,7 @@ internal static class AnswerTable
 
         // If primaries fail, the time without one counts too.
         var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
-        var hasStranding = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
+        var hasStranding = findings.Versions.Exists(version => findings.CutOff[version].Usual is not null);
         var recoveryHeading = hasStranding ? "Mean time to first recovery, if any" : "Mean time to first recovery";
         var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
 
@@ -100,7 +100,7 @@ internal static class AnswerTable
             { lost.Name, lostHeading, version => VersionMeasure.Cell(findings, lost, version) },
             { "stays_out", "Do discarded writes stay out?", version => PromiseCell(findings, version, Promise.CameBack) },
             { "recovered", "Does recovery complete?", version => Share(findings.Scenarios - Count(version, Fate.NotRecovered)) },
-            { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOffOf(version))) },
+            { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOff[version])) },
             { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", version => Share(Count(version, Fate.CaughtUp)) },
             {
                 "no_rebuild", hasLaterRebuilds ? "· and no later rebuild" : null,

@@ -11,7 +11,7 @@ internal static class AnswerWarnings
 {
     private const int _mostNamedVersions = 2;
 
-    /// <summary>All warnings that apply, the most important first.</summary>
+    /// <summary>The warnings that follow those on stopped writes and on a condition, the most important first.</summary>
     internal static List<string> For(SweepFindings findings, Claim claim)
     {
         var cutInSweep = FindCutOffInSweep(findings);
@@ -19,11 +19,9 @@ internal static class AnswerWarnings
         var cutOffWarning = WarnOfCutOffInSweep(cutInSweep);
         var isCutOffUrgent = !claim.IsCheckedAgainstCutOff || cutInSweep.Exists(version => version.Share >= CutOffTrials.ManyShare);
         var lucky = findings.Versions.FindLast(version => IsLucky(findings, version));
-        var writeStops = findings.Extra.WriteStops.Value;
         var testObstacle = findings.SafetyTest?.Obstacle;
         string?[] warnings =
         [
-            writeStops?.Text,
             claim.Overflow,
             WarnOfBestEffort(findings),
             isCutOffUrgent ? cutOffWarning : null,
@@ -72,7 +70,7 @@ internal static class AnswerWarnings
         }
 
         yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step.";
-        var sampled = findings.Versions.Max(version => findings.FirstTrials.AsSwept(version).Scenarios);
+        var sampled = findings.Versions.Max(version => findings.Sampled[version].AsSwept.Scenarios);
         if (sampled > 0 && sampled < findings.Scenarios)
         {
             yield return $"Later rebuilds come from the first {NumberText.Counted(sampled, "scenario")}.";
@@ -123,7 +121,7 @@ internal static class AnswerWarnings
     private static List<(string Label, double Share, string Key)> FindCutOffInSweep(SweepFindings findings)
     {
         var versions = findings.Versions.FindAll(findings.IsCutOff);
-        return versions.ConvertAll(version => (version.Label, findings.ShareCutOff(version), findings.CutOffOf(version).Key));
+        return versions.ConvertAll(version => (version.Label, findings.ShareCutOff(version), findings.CutOff[version].Key));
     }
 
     private static List<(string Label, double Share, string Key)> FindCutOffInSafetyTest(SweepFindings findings)

@@ -16,6 +16,9 @@ internal sealed record Claim(string Headline)
     /// <summary>A headline that would be longer leaves its flaw to a warning, because it may be the title of the first slide.</summary>
     private const int _mostWords = 14;
 
+    /// <summary>The condition of V2 recommended, if the sweep comes near it.</summary>
+    internal string? Condition { get; private init; }
+
     /// <summary>What belongs to the headline but does not fit it, as a sentence; null if all fits.</summary>
     internal string? Overflow { get; private init; }
 
@@ -108,7 +111,7 @@ internal sealed record Claim(string Headline)
             return DescribeAlone(findings, version);
         }
 
-        var writeStops = findings.Extra.WriteStops.Value;
+        var writeStops = findings.WriteStops;
         if (writeStops is not null)
         {
             var claim = DescribeAlone(findings, version);
@@ -124,10 +127,11 @@ internal sealed record Claim(string Headline)
         return Compose(version, advice, worst: null, AllUrgent(VersionFlaw.FindAll(findings, version)));
     }
 
-    /// <summary>Makes the condition of V2 recommended, if the sweep comes near it, the first warning after the headline.</summary>
+    /// <summary>A condition is the first warning after the headline.</summary>
     private Claim WithCondition(string? condition) => condition is null ? this : this with
     {
-        Overflow = condition,
+        Condition = condition,
+        Overflow = null,
         OtherFlaws = Overflow is null ? OtherFlaws : [Overflow, .. OtherFlaws],
     };
 

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -36,12 +36,12 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
     {
         // Stored counts have the time without a primary apart from blocked writes, so they cannot give the sum.
         double Share(ProtocolVersion version) => findings.Summary.TellsSafety
-            ? findings.FirstTrials.AsSwept(version)[StepMeasures.LongStop]
+            ? findings.Sampled[version].AsSwept[TrialMeasures.LongStop]
             : BlockedLongShare(findings, version);
 
         // Stops may differ by only a few seconds around the minute. The gap counts only if the longer stops do not contradict it.
-        double Longer(ProtocolVersion version) => findings.FirstTrials.AsSwept(version)[StepMeasures.LongerStop];
-        return new(StepMeasures.LongStop, "blocks writes for over a minute", Share)
+        double Longer(ProtocolVersion version) => findings.Sampled[version].AsSwept[TrialMeasures.LongerStop];
+        return new(TrialMeasures.LongStop, "blocks writes for over a minute", Share)
         {
             IsClearGap = (better, worse) => !(Longer(worse) <= Longer(better)) && IsClear(findings, Share(better), Share(worse)),
         };
@@ -51,7 +51,7 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
     {
         double Share(ProtocolVersion version) =>
             VersionMeasure.Of(findings, Measure.CaughtUp, version).Value + (countsLater ? RebuiltLaterShare(findings, version) : 0);
-        var (measure, verb) = countsLater ? (StepMeasures.NoRebuild, "avoids a rebuild") : (Measure.CaughtUp, "catches up");
+        var (measure, verb) = countsLater ? (TrialMeasures.NoRebuild, "avoids a rebuild") : (Measure.CaughtUp, "catches up");
         return new(measure, verb, Share)
         {
             NamesSuccess = true,
@@ -64,7 +64,7 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
 
     /// <summary>In the sweep itself, not in its safety test. A rare loss matters too, so losses are weighed as in a verdict.</summary>
     private static Harm LostWrites(SweepFindings findings) =>
-        new(StepMeasures.Lost, "loses writes", version => VersionMeasure.Of(findings, Measure.Lost, version).Value)
+        new(TrialMeasures.Lost, "loses writes", version => VersionMeasure.Of(findings, Measure.Lost, version).Value)
         {
             IsClearGap = (better, worse) => VersionMeasure.Compare(findings, Measure.Lost, better, worse).Weight > Weight.None,
             Percent = NumberText.RarePercent,
@@ -92,17 +92,17 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
 
     private static double BlockedLongShare(SweepFindings findings, ProtocolVersion version)
     {
-        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= StepMeasures.LongStopS);
+        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= TrialMeasures.LongStopS);
         return (double)longSlots.Sum(slot => slot.Count) / findings.Scenarios;
     }
 
     /// <summary>The share of scenarios that catch up at first, and have a rebuild later. The first scenarios stand for all.</summary>
     private static double RebuiltLaterShare(SweepFindings findings, ProtocolVersion version)
     {
-        var sample = findings.FirstTrials.AsSwept(version);
+        var sample = findings.Sampled[version].AsSwept;
         var (notCaughtUpInSample, sampled) = sample.CountOf(Measure.CaughtUp);
         var caughtUpInSample = sampled - notCaughtUpInSample;
-        var rebuiltLaterInSample = sample.CountOf(StepMeasures.NoRebuild).Count - notCaughtUpInSample;
+        var rebuiltLaterInSample = sample.CountOf(TrialMeasures.NoRebuild).Count - notCaughtUpInSample;
         var caughtUpShare = (double)findings.TotalsOf(version).CountOf(Fate.CaughtUp) / findings.Scenarios;
         return caughtUpShare * rebuiltLaterInSample / Math.Max(1, caughtUpInSample);
     }

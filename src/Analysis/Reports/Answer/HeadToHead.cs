@@ -1,5 +1,5 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
@@ -172,9 +172,9 @@ internal sealed class HeadToHead
             return null;
         }
 
-        var measure = StepMeasures.DowntimeInFailover;
-        var ownS = _findings.FirstTrials.AsSwept(Choice)[measure];
-        var rivalS = _findings.FirstTrials.AsSwept(Rival)[measure];
+        var measure = TrialMeasures.DowntimeInFailover;
+        var ownS = _findings.Sampled[Choice].AsSwept[measure];
+        var rivalS = _findings.Sampled[Rival].AsSwept[measure];
         var numbers = $"mean {measure.Text(ownS)} vs {measure.Text(rivalS)}";
         return ownS > rivalS ? $"{measure.More} than {Rival.Label} in scenarios with a failover ({numbers})" : null;
     }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -6,8 +7,8 @@ namespace WalSweep.Analysis.Reports;
 
 /// <summary>How an answer opens: the worst <see cref="Reports.Harm"/> in which two versions clearly differ, and the cause.</summary>
 /// <param name="Numbers">A sentence with both versions' numbers.</param>
-/// <param name="Walk">The steps that the report shows; null if a program defines one of the two versions.</param>
-internal sealed record Lead(string Numbers, StepWalk? Walk)
+/// <param name="Plan">The steps that the report shows; null if a program defines one of the two versions.</param>
+internal sealed record Lead(string Numbers, StepPlan? Plan)
 {
     private const int _mostNamedVersions = 3;
 
@@ -20,24 +21,18 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
     internal string Text => $"{Numbers} {Explanation}".TrimEnd();
 
     /// <summary>Compares the best V2 with the best V1.5 if the verdict has both, and otherwise its choice with the rivals.</summary>
-    internal static Lead Find(SweepFindings findings, VersionVerdict verdict)
+    internal static Lead Find(SweepFindings findings, VersionVerdict verdict, ExperimentRunner runner)
     {
-        // Simulate now, so that the conditions below only read results. The choice of harms looks at every version.
-        foreach (var version in findings.Versions)
-        {
-            findings.FirstTrials.AsSwept(version);
-        }
-
         if (verdict.BestVariantOf(ProtocolVersion.V15) is { } older && verdict.BestVariantOf(ProtocolVersion.V2) is { } newer)
         {
             // Scripts expect the steps between the two plain versions, whatever variants the sweep has besides.
-            var lead = FindWorstGap(findings, newer, usualRival: older, rivals: [older]);
+            var lead = FindWorstGap(findings, runner, newer, usualRival: older, rivals: [older]);
             var hasBoth = verdict.Covers(ProtocolVersion.V15) && verdict.Covers(ProtocolVersion.V2);
-            return hasBoth ? lead with { Walk = findings.WalkBetween(ProtocolVersion.V15, ProtocolVersion.V2) } : lead;
+            return hasBoth ? lead with { Plan = PlanBetween(findings, ProtocolVersion.V15, ProtocolVersion.V2) } : lead;
         }
 
         var runnerUp = verdict.RunnerUp;
-        return FindWorstGap(findings, verdict.Choice, usualRival: runnerUp, rivals: [.. verdict.Rivals.Union([runnerUp])]);
+        return FindWorstGap(findings, runner, verdict.Choice, usualRival: runnerUp, rivals: [.. verdict.Rivals.Union([runnerUp])]);
     }
 
     /// <summary>
@@ -45,7 +40,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
     /// otherwise the one that differs most.
     /// </summary>
     private static Lead FindWorstGap(
-        SweepFindings findings, ProtocolVersion subject, ProtocolVersion usualRival, List<ProtocolVersion> rivals)
+        SweepFindings findings, ExperimentRunner runner, ProtocolVersion subject, ProtocolVersion usualRival, List<ProtocolVersion> rivals)
     {
         foreach (var harm in Harm.In(findings))
         {
@@ -59,19 +54,19 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
             var named = differing.Contains(usualRival) ? usualRival : differing.MaxBy(rival => Math.Abs(ExcessOf(rival)))!;
             var isSubjectBetter = ExcessOf(named) > 0;
             return isSubjectBetter
-                ? DescribeGap(findings, harm, better: subject, worse: named)
-                : DescribeGap(findings, harm, better: named, worse: subject);
+                ? DescribeGap(findings, runner, harm, better: subject, worse: named)
+                : DescribeGap(findings, runner, harm, better: named, worse: subject);
         }
 
         var differingInTime = rivals.FindAll(rival => DifferInRecoveryTime(findings, subject, rival));
         if (differingInTime.Count > 0)
         {
             var named = differingInTime.Contains(usualRival) ? usualRival : differingInTime[0];
-            return new(SayBothTimes(findings, subject, named), findings.WalkBetween(subject, usualRival));
+            return new(SayBothTimes(findings, subject, named), PlanBetween(findings, subject, usualRival));
         }
 
         var noGap = SayNoGap(findings, [subject, .. rivals]);
-        return new(noGap, findings.WalkBetween(subject, usualRival));
+        return new(noGap, PlanBetween(findings, subject, usualRival));
     }
 
     /// <summary>A mean leaves out the trials that the simulator cut off, so it cannot show that their version is faster.</summary>
@@ -100,12 +95,20 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
             : $"{who} hardly differ in recovered replicas and rebuilds.";
     }
 
-    private static Lead DescribeGap(SweepFindings findings, Harm harm, ProtocolVersion better, ProtocolVersion worse)
+    private static Lead DescribeGap(
+        SweepFindings findings, ExperimentRunner runner, Harm harm, ProtocolVersion better, ProtocolVersion worse)
     {
-        var walk = findings.WalkBetween(better, worse);
-        var step = walk?.FindCause(harm.Measure, worse);
-        var explanation = step is null ? "" : $"The gap comes from {StepWords.For(walk!.Plan, step).Cause}.";
-        return new(SayBothShares(harm, better, worse), walk) { Harm = harm, Explanation = explanation };
+        var plan = PlanBetween(findings, better, worse);
+        var step = plan is null ? null : new StepWalk(plan, findings.First, runner).FindCause(harm.Measure, worse);
+        var explanation = step is null ? "" : $"The gap comes from {StepWords.For(plan!, step).Cause}.";
+        return new(SayBothShares(harm, better, worse), plan) { Harm = harm, Explanation = explanation };
+    }
+
+    /// <summary>The steps from the older of two versions to the newer.</summary>
+    private static StepPlan? PlanBetween(SweepFindings findings, ProtocolVersion one, ProtocolVersion other)
+    {
+        var pair = findings.Versions.Intersect([one, other]).ToList();
+        return StepPlan.Between(findings.Config, pair[0], pair[1]);
     }
 
     /// <summary>For example, "V2 catches up in 60 % of scenarios, and V1.5 in 40 %."</summary>

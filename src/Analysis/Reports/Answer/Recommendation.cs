@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -24,6 +25,9 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
 
     /// <summary>The first slide's title, and the start of its caption. Empty if the headline should be that title.</summary>
     internal List<string> OnSlide { get; private init; } = [];
+
+    /// <summary>Whether the first slide's caption ends with <see cref="FourChoices.Condition"/>.</summary>
+    internal bool HasConditionOnSlide { get; private init; }
 
     internal string Text => string.Join(' ', Effect.Prepend(Action));
 
@@ -66,10 +70,10 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     }
 
     /// <summary>The best of the values that a sweep compares; null unless other scenarios confirm a clear gain.</summary>
-    internal static Recommendation? ToSetAsChosen(SweepFindings findings, List<Move> moves)
+    internal static Recommendation? ToSetAsChosen(SweepFindings findings, List<Move> moves, ExperimentRunner runner)
     {
         var study = moves.Count > 0 ? findings.LimitStudy : null;
-        if (study?.Confirm(moves, findings.Extra.Saved.Shared, findings.Extra.Stop) is not { } effect)
+        if (study?.Confirm(moves, runner.Saved, runner.Stop) is not { } effect)
         {
             return null;
         }
@@ -88,12 +92,12 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     /// <summary>Keeps the table from crediting the whole design with the replicas that streaming saves. Null if it saves none.</summary>
     internal static string? CreditStreaming(SweepFindings findings)
     {
-        if (findings.Choices is not { StreamRecoversMore: true, WithStreaming: { } streaming } choices)
+        if (findings.Choices is not { OfStream: not null, WithStreaming: not null } choices)
         {
             return null;
         }
 
-        var recovered = NumberText.Percent(1 - findings.FirstTrials.AsSwept(streaming)[Measure.NotRecovered]);
+        var recovered = NumberText.Percent(1 - choices.Streamed[Measure.NotRecovered]);
         return $"{choices.Recommended.Label} streams writes during a copy; "
             + $"with that alone, {choices.Version.Label} recovers in {recovered} of scenarios.";
     }
@@ -106,19 +110,19 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     {
         var design = choices.Recommended;
         var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, choices.Version, design, "recommended");
-        var fasterVariant = NameFasterVariant(findings, design);
+        var fasterVariant = NameFasterVariant(findings);
         var action = $"{SayBuildFourChoices(design)} {fasterVariant ?? SayWhereCopyWins(findings)}";
-        return new(action, ConditionIfNear(findings, design), command)
-        { IsOfFourChoices = true, OnSlide = SlideOfFourChoices(design, fasterVariant ?? CreditStreaming(findings)) };
+        return new Recommendation(action, ConditionIfNear(findings, design), command) { IsOfFourChoices = true }
+            .WithSlideOf(design, fasterVariant ?? CreditStreaming(findings));
     }
 
     /// <summary>The advice must not read as "the fastest" if the user's own variant is faster. Null if none clearly is.</summary>
-    private static string? NameFasterVariant(SweepFindings findings, ProtocolVersion design)
+    private static string? NameFasterVariant(SweepFindings findings)
     {
         bool IsFaster(ProtocolVersion variant)
         {
-            var own = findings.FirstTrials.AsSwept(variant);
-            var contrast = own.Against(findings.FirstTrials.AsSwept(design), Measure.Mean);
+            var own = findings.Sampled[variant].AsSwept;
+            var contrast = own.Against(findings.Choices!.Results.AsSwept, Measure.Mean);
             return own[Measure.NotRecovered] == 0 && contrast is { IsGain: true, Weight: >= Weight.Large };
         }
 
@@ -127,7 +131,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     }
 
     private static string SayWhereCopyWins(SweepFindings findings) =>
-        BreakEvenStudy.TypicalGapOf(findings.LimitStudy!, findings.Extra.Stop) switch
+        BreakEvenStudy.TypicalGapOf(findings.LimitStudy!) switch
         {
             { FillsDeviceFirst: true } gap =>
                 $"Here a full WAL device would force a copy sooner, at about {NumberText.Bytes(gap.Bytes)}.",
@@ -138,15 +142,14 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     /// <summary>The table has the effect of a version that is in the sweep.</summary>
     private static Recommendation BuildVersion(SweepFindings findings, ProtocolVersion version, Claim claim) =>
         version.Origin == ProtocolVersion.V2Recommended
-            ? new(claim.Headline, ConditionIfNear(findings, version), Check(version)) { OnSlide = SlideOfFourChoices(version) }
+            ? new Recommendation(claim.Headline, ConditionIfNear(findings, version), Check(version)).WithSlideOf(version)
             : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
 
-    private static List<string> SlideOfFourChoices(ProtocolVersion design, string? remark = null) =>
-    [
-        SayBuildFourChoices(design),
-        remark ?? "During a copy, it streams new writes and keeps the replica's old data.",
-        FourChoices.Condition,
-    ];
+    private Recommendation WithSlideOf(ProtocolVersion design, string? remark = null) => this with
+    {
+        OnSlide = [SayBuildFourChoices(design), remark ?? "During a copy, it streams new writes and keeps the replica's old data."],
+        HasConditionOnSlide = true,
+    };
 
     private static Recommendation? Stream(SweepFindings findings)
     {

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
@@ -37,7 +38,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
     internal bool IsOnSameScenarios { get; private init; }
 
     /// <summary>Null if no setting varies, or its values have too few scenarios to compare.</summary>
-    internal static SettingChoice? For(SweepFindings findings, ProtocolVersion chosen)
+    internal static SettingChoice? For(SweepFindings findings, ExperimentRunner runner, ProtocolVersion chosen)
     {
         // V2 recommended needs a large WAL device. In a small sweep, the smallest would win only because nothing beats it yet.
         var settings = findings.Settings;
@@ -50,7 +51,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         var variesOnlyRetention = settings.Varied is [{ Knob.IsRetention: true }];
         if (!variesOnlyRetention && pair?.Defaults is { } defaults)
         {
-            return ChooseAgainstDefaults(findings, pair, defaults);
+            return ChooseAgainstDefaults(findings, runner, pair, defaults);
         }
 
         // One setting can cap what the other gains, so two are chosen together.
@@ -58,7 +59,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         {
             var smallestFirst = pair.Compared.OrderBy(cell => cell.X + cell.Y);
             var cells = smallestFirst.Select(cell => new SettingRanges([.. pair.PartsOf(cell)], pair.At(cell)));
-            return ChooseSmallestUnbeaten(findings, settings.Version, [.. cells]);
+            return ChooseSmallestUnbeaten(findings, runner, settings.Version, [.. cells]);
         }
 
         // The chosen version may not use the setting: V1 and V2 recommended ignore the retention, and a variant may have its own value.
@@ -66,11 +67,12 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         var versionIndex = findings.IndexOf(version);
         var weightiest = settings.Varied.MaxBy(setting => setting.SpreadOf(versionIndex))!;
         var ranges = weightiest.Costs[versionIndex].Select((costs, range) => new SettingRanges([(weightiest.Knob, range)], costs));
-        return ChooseSmallestUnbeaten(findings, version, [.. ranges]);
+        return ChooseSmallestUnbeaten(findings, runner, version, [.. ranges]);
     }
 
     /// <summary>The candidates must be in ascending order. Null if too few of them have enough scenarios.</summary>
-    private static SettingChoice? ChooseSmallestUnbeaten(SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates)
+    private static SettingChoice? ChooseSmallestUnbeaten(
+        SweepFindings findings, ExperimentRunner runner, ProtocolVersion version, List<SettingRanges> candidates)
     {
         var compared = candidates.FindAll(candidate => candidate.Costs.HasEnoughTrials);
         var scenariosLeftOut = candidates.Except(compared).Sum(candidate => candidate.Costs.Trials);
@@ -79,7 +81,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             return null;
         }
 
-        var simulated = ChooseBySimulation(findings, version, compared);
+        var simulated = ChooseBySimulation(findings, runner, version, compared);
         if (simulated is not null)
         {
             return simulated;
@@ -91,11 +93,12 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         var sentence = choice.Parts.Count == 1
             ? $"{version.Label} recovers best with {choice.Settings} {choice.Name.Label}"
             : $"Choose the {choice.Settings} of {version.Label} together";
-        var table = SettingChoiceTable.Build(findings, version, verdict, RowsAround(choice, compared), marksBest: true);
+        var table = SettingChoiceTable.Build(findings, runner, version, verdict, RowsAround(choice, compared), marksBest: true);
         return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
     }
 
-    private static SettingChoice ChooseAgainstDefaults(SweepFindings findings, KnobPair pair, DefaultsVerdict defaults)
+    private static SettingChoice ChooseAgainstDefaults(
+        SweepFindings findings, ExperimentRunner runner, KnobPair pair, DefaultsVerdict defaults)
     {
         var settings = findings.Settings!;
         var version = settings.Version;
@@ -106,7 +109,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             cell => cell, cell => new SettingRanges([.. pair.PartsOf(cell)], SettingCosts.Of(pair.Map, settings.Main, [cell], confidence)));
         List<SettingRanges> candidates = [.. byCell.Values];
 
-        var simulated = ChooseBySimulation(findings, version, candidates);
+        var simulated = ChooseBySimulation(findings, runner, version, candidates);
         if (simulated is not null)
         {
             return simulated;
@@ -119,27 +122,28 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             ? SayToKeepDefaults(usual, defaults)
             : $"{version.Label} does better with other settings than the defaults";
         var rows = pair.Knobs.Count == 1 ? RowsAround(choice, candidates) : [.. new[] { usual, choice }.Distinct()];
-        var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: choice != usual || !defaults.IsUndecided);
+        var table = SettingChoiceTable.Build(findings, runner, version, verdict, rows, marksBest: choice != usual || !defaults.IsUndecided);
         return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
     }
 
     /// <summary>Null if only the stored counts can judge the candidates.</summary>
-    private static SettingChoice? ChooseBySimulation(SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates)
+    private static SettingChoice? ChooseBySimulation(
+        SweepFindings findings, ExperimentRunner runner, ProtocolVersion version, List<SettingRanges> candidates)
     {
         var advice = FindAdvisedValues(findings, version, candidates[0]);
         var isStudied = advice.Count > 0;
         var isChangedByStudy = isStudied && ChangesAnyOf(findings.LimitStudy!, advice);
-        var listed = isChangedByStudy ? null : ListedCandidates.Find(findings, version, candidates);
+        var listed = isChangedByStudy ? null : ListedCandidates.Judge(findings, version, candidates, runner.Stop);
         if (listed is null)
         {
-            return isStudied ? FollowAdvice(findings, version, candidates, advice) : null;
+            return isStudied ? FollowAdvice(findings, runner, version, candidates, advice) : null;
         }
 
-        var verdict = listed.Judge();
+        var verdict = listed.Verdict;
         var choice = WinnerOf(verdict, candidates);
         var hasBest = verdict.Kind != VerdictKind.TradeOff && verdict.Equal.Count < candidates.Count;
         var isDefaultAsGood = candidates.Exists(candidate => candidate.IsDefault && verdict.Equal.Contains(candidate.Name));
-        var table = SettingChoiceTable.Build(findings, version, verdict, RowsAround(choice, listed.Ascending), hasBest, listed);
+        var table = SettingChoiceTable.Build(findings, runner, version, verdict, RowsAround(choice, listed.Ascending), hasBest, listed);
         return new(choice.Definitions, SayBestListed(version, verdict, choice), table, ToJson(verdict, version))
         {
             IsOnSameScenarios = true,
@@ -225,7 +229,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
 
     /// <summary>A report advises one value for a setting, so only the candidates nearest to the study's values can be chosen.</summary>
     private static SettingChoice FollowAdvice(
-        SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates, List<Move> advice)
+        SweepFindings findings, ExperimentRunner runner, ProtocolVersion version, List<SettingRanges> candidates, List<Move> advice)
     {
         double DistanceOf(SettingRanges candidate) => advice.Sum(candidate.FactorTo);
         var leastDistance = candidates.Min(DistanceOf);
@@ -235,7 +239,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
 
         var sentence = SayAdvice(findings.LimitStudy!, version, advice);
         var rows = RowsAround(WinnerOf(verdict, candidates), candidates);
-        var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: false);
+        var table = SettingChoiceTable.Build(findings, runner, version, verdict, rows, marksBest: false);
         return new(candidates[0].Definitions, sentence, table, ToJson(verdict, version));
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -31,7 +32,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     internal List<string> Sentences => Lead is null ? [Headline] : [Lead.Text, Headline];
 
-    internal IReadOnlyList<string> Warnings { get; private init; } = [];
+    internal List<string> Warnings => WithOtherWarnings(StoppedWrites, Condition);
 
     /// <summary>Null without results.</summary>
     internal ReportTable? Table { get; private init; }
@@ -43,7 +44,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal string? SampleNote { get; private init; }
 
     /// <summary>What a reader needs to compare the column of V2 recommended fairly with the others.</summary>
-    internal List<string> TableNotes => [.. new[] { StreamingNote, SampleNote }.OfType<string>()];
+    internal List<string> TableNotes => Present(StreamingNote, SampleNote);
 
     /// <inheritdoc cref="Recommendation.ToBuild"/>
     internal Recommendation? ToBuild { get; private init; }
@@ -54,7 +55,11 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal List<Recommendation> Recommendations => [.. new[] { ToBuild, ToSet }.OfType<Recommendation>()];
 
     /// <summary>What stands above the table: the sentences and warnings that the recommendation on what to build does not repeat.</summary>
-    internal List<string> Opening => [.. Sentences.Concat(Warnings).Except(IsDecision ? [Headline, .. ToBuild?.Effect ?? []] : [])];
+    internal List<string> Opening => IsDecision ? WithOtherWarnings(Lead?.Text, StoppedWrites) : [.. Sentences, .. Warnings];
+
+    /// <summary>The paragraph under the page's heading. Stopped writes come first, because they make versions look alike.</summary>
+    internal List<string> Cautions =>
+        [.. WithOtherWarnings(StoppedWrites, Lead is null ? null : Headline, Condition), .. Present(Mixed?.Notice), .. TableNotes];
 
     /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
@@ -64,6 +69,14 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
     internal VersionVerdict? Versions { get; private init; }
+
+    private string? StoppedWrites { get; init; }
+
+    private string? Condition { get; init; }
+
+    private List<string> OtherWarnings { get; init; } = [];
+
+    private JsonObject? VersionsJson { get; init; }
 
     /// <summary>Whether the headline says what to build.</summary>
     private bool IsDecision { get; init; }
@@ -76,29 +89,28 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <summary>In verdict.json, this takes the place of the verdict on the versions unless it is null.</summary>
     private JsonObject? SettingVerdict { get; init; }
 
-    internal static SweepAnswer For(SweepFindings findings)
+    internal static SweepAnswer For(SweepFindings findings, ExperimentRunner runner)
     {
         if (findings.Scenarios == 0)
         {
             return new(findings.Config.Title, "No results yet");
         }
 
-        findings.SimulateForAnswer();
         var nothingToChoose = Claim.IfNothingToChoose(findings);
         if (nothingToChoose is not null)
         {
-            return Assemble(findings, "How do replicas recover?", nothingToChoose);
+            return Assemble(findings, runner, "How do replicas recover?", nothingToChoose);
         }
 
         var rules = RuleWorth.For(findings);
         if (rules is not null)
         {
-            var answer = Assemble(findings, "Which rule of V2 matters most?", new Claim(rules.Sentence), rules.Table);
+            var answer = Assemble(findings, runner, "Which rule of V2 matters most?", new Claim(rules.Sentence), rules.Table);
             return answer with { OwnSection = AblationSection.Id };
         }
 
         var verdict = VersionVerdict.For(findings);
-        return verdict is null ? ForOneVersion(findings, findings.Versions[0]) : ForSeveralVersions(findings, verdict);
+        return verdict is null ? ForOneVersion(findings, runner, findings.Versions[0]) : ForSeveralVersions(findings, runner, verdict);
     }
 
     /// <summary>The form for a terminal. If it is too long, it loses its blank lines, and then the lesser questions of its table.</summary>
@@ -125,42 +137,43 @@ internal sealed record SweepAnswer(string Question, string Headline)
             ["answer"] = Plain(string.Join(' ', Sentences)),
             ["remarks"] = new JsonArray([.. Warnings.Select(Plain)]),
             ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
-            ["verdict"] = SettingVerdict?.DeepClone() ?? Versions?.Json(),
-            ["versions"] = SettingVerdict is null ? null : Versions?.Json(),
+            ["verdict"] = SettingVerdict?.DeepClone() ?? VersionsJson?.DeepClone(),
+            ["versions"] = SettingVerdict is null ? null : VersionsJson?.DeepClone(),
             ["recommendations"] = new JsonArray([.. Recommendations.Select(recommendation => Plain(recommendation.Text))]),
         };
     }
 
-    private static SweepAnswer ForOneVersion(SweepFindings findings, ProtocolVersion version)
+    private static SweepAnswer ForOneVersion(SweepFindings findings, ExperimentRunner runner, ProtocolVersion version)
     {
-        var setting = SettingChoice.For(findings, version);
+        var setting = SettingChoice.For(findings, runner, version);
 
         // A sweep of failovers that varies several settings is about safety, not about those settings.
         var isAboutSetting = !findings.Summary.TellsSafety || findings.Settings?.Varied.Count == 1;
         var compared = isAboutSetting ? setting : null;
         var claim = Claim.ForOneVersion(findings, version, advice: compared?.Sentence);
         var inTable = compared?.Table.Rows.Count > 1 ? compared : null;
-        var answer = Assemble(findings, $"How does {version.Label} do?", claim, inTable?.Table);
+        var answer = Assemble(findings, runner, $"How does {version.Label} do?", claim, inTable?.Table);
         return answer with
         {
             Mixed = MixedChoices.Find(findings.Config, [version], inTable?.Settings ?? []),
-            ToSet = Recommendation.ToSetAsChosen(findings, compared?.Moves ?? []) ?? answer.ToSet,
+            ToSet = Recommendation.ToSetAsChosen(findings, compared?.Moves ?? [], runner) ?? answer.ToSet,
             OwnSection = findings.Settings is not null && isAboutSetting ? SettingSection.Id : null,
             SettingVerdict = setting?.Json,
         };
     }
 
-    private static SweepAnswer ForSeveralVersions(SweepFindings findings, VersionVerdict verdict)
+    private static SweepAnswer ForSeveralVersions(SweepFindings findings, ExperimentRunner runner, VersionVerdict verdict)
     {
         var claim = Claim.ForSeveralVersions(findings, verdict);
-        var lead = claim.IsCheckedAgainstCutOff ? Lead.Find(findings, verdict) : null;
-        return Assemble(findings, "Which version should we build?", claim) with
+        var lead = claim.IsCheckedAgainstCutOff ? Lead.Find(findings, verdict, runner) : null;
+        return Assemble(findings, runner, "Which version should we build?", claim) with
         {
             Lead = lead,
             Versions = verdict,
+            VersionsJson = verdict.Json(runner.Stop),
 
             // In a sweep about versions, scripts find the chosen version under "verdict", even if a setting varies.
-            SettingVerdict = IsAboutVersions(findings) ? null : SettingChoice.For(findings, verdict.Choice)?.Json,
+            SettingVerdict = IsAboutVersions(findings) ? null : SettingChoice.For(findings, runner, verdict.Choice)?.Json,
         };
     }
 
@@ -168,19 +181,22 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// Adds the warnings, the table and the recommendations to a claim. A sweep with its <paramref name="ownTable"/> of rules or values
     /// does not ask what to build.
     /// </summary>
-    private static SweepAnswer Assemble(SweepFindings findings, string question, Claim claim, ReportTable? ownTable = null)
+    private static SweepAnswer Assemble(
+        SweepFindings findings, ExperimentRunner runner, string question, Claim claim, ReportTable? ownTable = null)
     {
         var warnings = AnswerWarnings.For(findings, claim);
 
-        // Stopped writes come first, but must not push a warning on safety off the screen.
-        var shownWarnings = _mostWarnings + (findings.Extra.WriteStops.Value is null ? 0 : 1);
+        // Stopped writes do not count, because they must not push a warning on safety off the screen.
+        var shownWarnings = _mostWarnings - (claim.Condition is null ? 0 : 1);
         var toBuild = claim.LacksEvidence || ownTable is not null ? null : Recommendation.ToBuild(findings, claim);
         var replacesStudied = toBuild is not null && claim.ToBuild != findings.LimitStudy?.Version;
         var recommendsChoices = toBuild is { IsOfFourChoices: true };
-        var addedColumn = recommendsChoices ? ChoicesColumn.For(findings) : null;
+        var addedColumn = recommendsChoices ? ChoicesColumn.For(findings, runner) : null;
         return new(question, claim.Headline)
         {
-            Warnings = [.. warnings.Take(shownWarnings)],
+            StoppedWrites = findings.WriteStops?.Text,
+            Condition = claim.Condition,
+            OtherWarnings = [.. warnings.Take(shownWarnings)],
             Table = ownTable ?? AnswerTable.Build(findings, claim.NamedDifferences, addedColumn),
             SampleNote = addedColumn?.Origin,
             StreamingNote = recommendsChoices ? Recommendation.CreditStreaming(findings) : null,
@@ -206,6 +222,10 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var hasRivalOfV2 = versions.Any(version => version.ComparedWith == ProtocolVersion.V2);
         return crossedBoundaries >= _manyBoundaries || (hasOutageMap && hasRivalOfV2);
     }
+
+    private static List<string> Present(params string?[] sentences) => [.. sentences.OfType<string>()];
+
+    private List<string> WithOtherWarnings(params string?[] first) => [.. Present(first), .. OtherWarnings];
 
     private List<string> LinesWith(ReportTable? table, int width, bool isTerminal, List<string> commands)
     {

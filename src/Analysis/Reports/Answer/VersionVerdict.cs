@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -107,11 +108,11 @@ internal sealed class VersionVerdict
         return RiskOf(version, decided).CompareTo(RiskOf(rival, decided)) < 0;
     }
 
-    internal JsonObject Json()
+    internal JsonObject Json(CancellationToken stop)
     {
         var json = VerdictText.Json(Verdict);
         json["fewer_losses"] = VerdictText.Json(GainsInLostWrites().Take(1));
-        json["setting"] = FindTradeOffSetting()?.Key;
+        json["setting"] = FindTradeOffSetting(stop)?.Key;
         json["v2_against_v1_5"] = V2AgainstV15Json();
         return json;
     }
@@ -229,7 +230,7 @@ internal sealed class VersionVerdict
     }
 
     /// <summary>The setting that moves a trade-off; null for any other verdict.</summary>
-    private ParameterDefinition? FindTradeOffSetting()
+    private ParameterDefinition? FindTradeOffSetting(CancellationToken stop)
     {
         if (Verdict.Kind != VerdictKind.TradeOff)
         {
@@ -239,7 +240,7 @@ internal sealed class VersionVerdict
         SweepConfig MeasuredIn(Contrast side) => side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config;
         var priceAndGain = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1));
         var sides = priceAndGain.Where(side => side.Measure != Measure.TwoPrimariesPossible).Select(side => (side, MeasuredIn(side)));
-        return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], _findings.Extra.Stop);
+        return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], stop);
     }
 
     private JsonObject? V2AgainstV15Json()

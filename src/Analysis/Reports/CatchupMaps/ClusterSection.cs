@@ -31,7 +31,7 @@ internal static class ClusterSection
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var (maps, section) = (findings.ClusterViews, new ReportSection(Id, "The map of one cluster"));
+        var (maps, section) = (findings.ClusterViews!, new ReportSection(Id, "The map of one cluster"));
         var rows = new ClusterRows(maps);
         var shortfalls = Shortfalls(maps, new(findings.Config));
         if (rows.First is not { } first)

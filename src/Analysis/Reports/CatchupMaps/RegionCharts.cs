@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
@@ -33,6 +34,8 @@ internal sealed class RegionCharts
     /// <summary>The cliff may add a fourth line, for the replicas that do not recover.</summary>
     private const int _mostCurvesOnSlide = 3;
 
+    private static readonly ConditionalWeakTable<SweepFindings, RegionCharts> _shared = [];
+
     private readonly SweepFindings _findings;
     private readonly ProtocolVersion _main;
     private readonly List<ProtocolVersion> _versions, _drawn;
@@ -40,13 +43,13 @@ internal sealed class RegionCharts
     private readonly FirstMap? _map;
     private readonly List<CliffCurve> _byRetention = [], _byVersion = [];
 
-    internal RegionCharts(SweepFindings findings)
+    private RegionCharts(SweepFindings findings)
     {
         var config = findings.Config;
         _findings = findings;
         _main = OverviewMaps.MainOf(config);
         _versions = [.. FineMaps.OnOverviews(config).Select(index => config.Protocols[index])];
-        _sample = RegionSample.Simulate(config.EndingAt(findings.Scenarios), _versions, _main, findings.Extra.Saved, findings.Extra.Stop);
+        _sample = findings.RegionSample;
         _drawn = _versions.FindAll(version => version == _main || !IsV1ThatMostlyRebuilds(version));
         _map = FirstMap.Of(findings, _sample, _drawn);
         if (_sample is not null)
@@ -62,6 +65,9 @@ internal sealed class RegionCharts
 
     /// <summary>Null without a sample, or if missed WAL ÷ retention hardly varies.</summary>
     internal RegionChart? Cliff => CliffOf(_byRetention, _byVersion);
+
+    /// <summary>The page and the slides share the charts. Null without results.</summary>
+    internal static RegionCharts? Of(SweepFindings findings) => findings.Scenarios == 0 ? null : _shared.GetValue(findings, of => new(of));
 
     /// <summary>The page's first picture, with no more versions than fit on a slide.</summary>
     internal RegionChart? ForSlide()

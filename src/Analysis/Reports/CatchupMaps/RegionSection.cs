@@ -32,7 +32,7 @@ internal static class RegionSection
     internal static ReportSection Build(SweepFindings findings)
     {
         var section = new ReportSection(Id, "Where does catch-up end?");
-        var charts = findings.Regions!;
+        var charts = RegionCharts.Of(findings)!;
         var (map, cliff) = (charts.Map, charts.Cliff);
         if ((map ?? cliff) is not { } first)
         {
@@ -85,7 +85,7 @@ internal static class RegionSection
     {
         // Over other axes than outage and write rate, the first map also has a file that is named after them.
         ReportFigure[] named = map.Name == Id ? [] : [OverviewMaps.Of(findings, map.Counts, Fate.CaughtUp).AsFile(map.Name)];
-        ReportFigure[] byRetention = findings.Regions!.ByRetention() is { } chart ? [chart.AsFile("regions-by-retention")] : [];
+        ReportFigure[] byRetention = RegionCharts.Of(findings)!.ByRetention() is { } chart ? [chart.AsFile("regions-by-retention")] : [];
         var detailed = MapFigures.Detailed(findings, map.Counts, $"{map.Name}-detail");
         return [.. named, .. MapFigures.NotRecovered(findings, map.Counts, map.Name), detailed, .. byRetention];
     }

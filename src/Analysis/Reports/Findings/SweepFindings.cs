@@ -4,9 +4,11 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -15,8 +17,8 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The data from which the answer and all sections are built, on several threads. For an unfinished sweep, it covers the finished
-/// parts.
+/// The data from which the page and the slides are built: a sweep's counts, and the properties that <c>ReportStudies</c> has set. Reading
+/// it simulates nothing. For an unfinished sweep, it covers the finished parts.
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
@@ -24,86 +26,60 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     // Lazy, so that a null result is cached too.
     private readonly Lazy<SettingFindings?> _settings = new(() => SettingFindings.Of(Config.Protocols, Counts.Maps));
-    private IReadOnlyList<BoundaryVerdict>? _verdicts;
-    private List<ComparedPair>? _pairs;
-    private SafetyCase? _safety;
-    private List<BoundaryRow>? _rows;
-    private OpenChoices? _choices;
-    private RegionCharts? _regions;
-    private bool _hasChoices;
-    private object? _safetyLock, _rowsLock, _choicesLock, _regionsLock;
-
     private readonly Lazy<LimitsOfSweep> _analyticLimits = new(() => new LimitsOfSweep(Config));
 
-    /// <summary>A typical scenario for each cell of a map, found when first needed, on any thread.</summary>
-    internal TypicalScenarios Typical => Extra.Typical.Value;
+    /// <summary>The scenarios on which the report compares designs that the sweep did not run.</summary>
+    internal ScenarioSet First { get; set; } = new(Config, Count: 0);
+
+    internal ScenarioSet Failovers => First.WithFailingPrimary(SafetyTest);
+
+    /// <summary>Each shown version on <see cref="First"/> and <see cref="Failovers"/>, for the measures that the counts lack.</summary>
+    internal Dictionary<ProtocolVersion, BothResults> Sampled { get; } = [];
+
+    internal Dictionary<ProtocolVersion, CutOffTrials> CutOff { get; } = [];
+
+    /// <summary>Null if primaries fail in the sweep itself.</summary>
+    internal SafetyTest? SafetyTest { get; set; }
+
+    internal SafetyCase Safety { get; set; } = new();
+
+    internal WriteStops? WriteStops { get; set; }
+
+    internal TypicalScenarios? Typical { get; set; }
+
+    internal RegionSample? RegionSample { get; set; }
+
+    internal ClusterViews? ClusterViews { get; set; }
+
+    internal RightChoice? RightChoice { get; set; }
+
+    internal ChartedScenarios? Charted { get; set; }
+
+    /// <summary>Null without results, or if another program defines the main version.</summary>
+    internal LimitStudy? LimitStudy { get; set; }
+
+    /// <summary>The study's findings, with what the safety test adds to them.</summary>
+    internal List<LimitFinding> Limits { get; set; } = [];
+
+    internal LimitEvidence? LimitEvidence { get; set; }
+
+    /// <summary>From the scenarios that the config sets aside for the charts.</summary>
+    internal RatioCurves? ExtraCurves { get; set; }
+
+    /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
+    internal OpenChoices? Choices { get; set; }
+
+    /// <summary>Null if the answer compares no two versions whose rules we know.</summary>
+    internal StepChart? Steps { get; set; }
 
     /// <summary>The hover line with the command that replays a cell's typical scenario. Its values are scenario numbers.</summary>
     internal CellField ReplayField(int protocolIndex) => new(
         "typical", $"{Commands.Replay} --scenario ", $" --protocol {Config.Protocols[protocolIndex].Name}", IsCommand: true,
-        TypicalScenarios.Has(Config.Protocols[protocolIndex]) ? Typical.None : "");
+        TypicalScenarios.Has(Config.Protocols[protocolIndex]) ? Typical!.None : "");
 
     /// <summary>A cell's value for <see cref="ReplayField"/>; empty if it has no typical scenario.</summary>
     internal string ReplayValue(MapCounts map, int protocolIndex, int x, int y) =>
-        $"{Typical.Of(map.Map).ScenarioOf(protocolIndex, x, y, map.Kinds.CellAt(protocolIndex, x, y).Dominant)}";
-
-    /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
-    internal IReadOnlyList<BoundaryVerdict> Verdicts => LazyInitializer.EnsureInitialized(ref _verdicts, JudgeBoundaries);
-
-    internal ExtraTrials Extra { get; init; } = new(Config, Counts, new(), CancellationToken.None);
-
-    /// <inheritdoc cref="ChartedScenarios.For"/>
-    internal ChartedScenarios? Charted => Extra.Charted.Value;
-
-    /// <summary>Null without results, or if another program defines the main version.</summary>
-    internal LimitStudy? LimitStudy =>
-        Scenarios == 0 ? null : field ??= LimitStudy.For(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
-
-    internal ClusterViews ClusterViews => Extra.ClusterMaps.Value;
-
-    /// <inheritdoc cref="RightChoice.Of"/>
-    internal RightChoice? RightChoice =>
-        LimitStudy is { } study ? field ??= RightChoice.Of(Config, study.Version, study.Remedies.Settings, Extra.Saved, Extra.Stop) : null;
-
-    /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
-    internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));
-
-    /// <inheritdoc cref="OpenChoices.Simulate"/>
-    internal OpenChoices? Choices =>
-        LazyInitializer.EnsureInitialized(ref _choices, ref _hasChoices, ref _choicesLock, () => OpenChoices.Simulate(this));
-
-    /// <summary>Null without results.</summary>
-    internal RegionCharts? Regions =>
-        Scenarios == 0 ? null : LazyInitializer.EnsureInitialized(ref _regions, ref _regionsLock, () => new(this));
-
-    /// <summary>What the answer needs and stored counts lack.</summary>
-    internal DesignTrials FirstTrials => field ??= new(Config.EndingAt(Scenarios), Config.Shown, Extra.Saved, Extra.Stop);
-
-    /// <summary>Runs the trials that every answer needs, so that its conditions only read results.</summary>
-    internal void SimulateForAnswer()
-    {
-        _ = Safety;
-        foreach (var version in Versions)
-        {
-            CutOffOf(version);
-        }
-    }
-
-    /// <summary>The steps from the older of two versions to the newer.</summary>
-    internal StepWalk? WalkBetween(ProtocolVersion one, ProtocolVersion other)
-    {
-        var pair = Versions.Intersect([one, other]).ToList();
-        return StepWalk.Between(Config.EndingAt(Scenarios), pair[0], pair[1], Extra.Saved, Extra.Stop);
-    }
-
-    /// <summary>Null if primaries fail in the sweep itself.</summary>
-    internal SafetyTest? SafetyTest => Summary.HasFailover ? null : Extra.SafetyTest.Value;
-
-    internal SafetyCase Safety
-    {
-        get => LazyInitializer.EnsureInitialized(ref _safety, ref _safetyLock, () => SafetyCase.Of(this));
-        init => _safety = value;
-    }
+        $"{Typical!.Of(map.Map).ScenarioOf(protocolIndex, x, y, map.Kinds.CellAt(protocolIndex, x, y).Dominant)}";
 
     /// <summary>Caches <see cref="VersionMeasure.Tested"/>, which a verdict needs for every pair of versions.</summary>
     internal ConcurrentDictionary<ProtocolVersion, SafetyCounts> Tested { get; } = [];
@@ -117,19 +93,18 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>What the values of settings cost; null if no setting varies.</summary>
     internal SettingFindings? Settings => _settings.Value;
 
-    internal List<ComparedPair> Pairs => LazyInitializer.EnsureInitialized(ref _pairs, () => ComparedPair.All(this));
+    internal List<ComparedPair> Pairs => field ??= ComparedPair.All(this);
 
-    /// <summary>Simulates again, unless too few replicas are unrecovered for it to matter.</summary>
-    internal CutOffTrials CutOffOf(ProtocolVersion version) =>
-        TotalsOf(version).CountOf(Fate.NotRecovered) < CutOffTrials.LeastShare * Scenarios ? default : Extra.CutOffOf(version, Scenarios);
+    /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
+    internal IReadOnlyList<BoundaryVerdict> Verdicts => Charted?.Verdicts ?? [];
 
     /// <summary>The share of all scenarios that a limit of the simulator cut off under a version.</summary>
-    internal double ShareCutOff(ProtocolVersion version) => CutOffOf(version).All * ShareUnrecovered(version);
+    internal double ShareCutOff(ProtocolVersion version) => CutOff[version].All * ShareUnrecovered(version);
 
-    internal double ShareOutOfEvents(ProtocolVersion version) => CutOffOf(version).ByEvents * ShareUnrecovered(version);
+    internal double ShareOutOfEvents(ProtocolVersion version) => CutOff[version].ByEvents * ShareUnrecovered(version);
 
     /// <summary>Whether enough of a version's trials were cut off to matter.</summary>
-    internal bool IsCutOff(ProtocolVersion version) => CutOffOf(version).Matter(ShareUnrecovered(version));
+    internal bool IsCutOff(ProtocolVersion version) => CutOff[version].Matter(ShareUnrecovered(version));
 
     /// <summary>For a version that this program cannot check, only a harm in the sweep itself decides.</summary>
     internal Kept Keeps(ProtocolVersion version, Promise promise)
@@ -164,18 +139,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         IsComplete ? Config.Name : $"{Config.Name} ({NumberText.Count(Scenarios)} of {NumberText.Count(Config.Count)} scenarios done)";
 
     internal SweepCommands Commands => SweepCommands.OnPage(Config) with { Scenarios = Scenarios };
-
-    private List<BoundaryVerdict> JudgeBoundaries()
-    {
-        var charted = Charted;
-        if (charted is null)
-        {
-            return [];
-        }
-
-        var boundaries = V2Boundary.FindAll(charted.Counts, charted.Config);
-        return [.. boundaries.Select(boundary => new BoundaryVerdict(boundary, charted.Config))];
-    }
 
     private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(Fate.NotRecovered) / Scenarios;
 }

@@ -1,9 +1,9 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -104,7 +104,7 @@ internal static class VersionMeasure
             return Contrast.OfCounts(measure, isSecond ? later : sooner, isSecond ? sooner : later, findings.Scenarios);
         }
 
-        List<DesignResult> samples = [.. new[] { one, rival }.Select(side => SampleFor(findings, measure, side)).OfType<DesignResult>()];
+        var samples = new[] { one, rival }.Select(side => SampleFor(findings, measure, side)).OfType<ExperimentResult>().ToList();
         if (CountOf(findings, measure, one) is var (count, trials) && CountOf(findings, measure, rival) is var (rivalCount, rivalTrials))
         {
             var both = measure switch
@@ -152,7 +152,7 @@ internal static class VersionMeasure
         var (value, interval) = Of(findings, measure, version);
         var isUnknown = measure.Topic == Topic.Safety
             ? value == 0 && findings.ShareOutOfEvents(version) >= CutOffTrials.ManyShare
-            : double.IsPositiveInfinity(value) && findings.CutOffOf(version).All >= 0.5;
+            : double.IsPositiveInfinity(value) && findings.CutOff[version].All >= 0.5;
         if (isUnknown)
         {
             return new("cut off", "");
@@ -168,7 +168,7 @@ internal static class VersionMeasure
     }
 
     /// <summary>Null if the counts answer the measure, and empty if it does not apply to this sweep.</summary>
-    private static DesignResult? SampleFor(SweepFindings findings, Measure measure, ProtocolVersion version)
+    private static ExperimentResult? SampleFor(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
         if (measure.InTrial is null || _counted.Contains(measure))
         {
@@ -178,7 +178,7 @@ internal static class VersionMeasure
         var unused = HasFailovers(findings) ? Measure.Blocked : Measure.WithoutWrites;
         if (measure == unused || (measure.IsOfSafetyTest && Tested(findings, version).Scenarios == 0))
         {
-            return DesignResult.Empty;
+            return ExperimentResult.Empty;
         }
 
         var unrecovered = measure.IsOfSafetyTest
@@ -189,7 +189,7 @@ internal static class VersionMeasure
             return null;
         }
 
-        return measure.IsOfSafetyTest ? findings.FirstTrials.WithFailingPrimary(version) : findings.FirstTrials.AsSwept(version);
+        return measure.IsOfSafetyTest ? findings.Sampled[version].InFailovers : findings.Sampled[version].AsSwept;
     }
 
     /// <summary>Null unless the measure is a share of one version's scenarios.</summary>

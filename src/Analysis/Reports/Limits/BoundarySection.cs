@@ -31,7 +31,7 @@ internal static class BoundarySection
         var where =
             main.Base == ProtocolVersion.V1 ? "Where do the versions stop recovering?" : $"Where does {main.Label} stop catching up?";
         var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
-        var rows = findings.BoundaryRows;
+        var rows = LimitRows.Of(findings);
         if (study is null && verdicts.Count == 0 && rows.Count == 0 && findings.LimitStudy is not { RecoversMore: true })
         {
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
@@ -47,7 +47,7 @@ internal static class BoundarySection
         List<BoundaryRow> all = [.. rows, .. notDrawn];
         ReportFigure[] file = all.Count == 0 ? []
             : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFolded = true }];
-        var limits = LimitRows.Judged(findings);
+        var limits = findings.Limits;
         section = WithOwnScenarios(section, findings);
         return section with
         {
@@ -77,10 +77,10 @@ internal static class BoundarySection
     {
         if (findings.LimitStudy is not { Findings.Count: > 0 } study)
         {
-            return [.. findings.BoundaryRows.Take(_mostCountedInReview)];
+            return [.. LimitRows.Of(findings).Take(_mostCountedInReview)];
         }
 
-        BoundaryRow? Row(params string[] names) => findings.BoundaryRows.Find(row => names.Contains(row.Name));
+        BoundaryRow? Row(params string[] names) => LimitRows.Of(findings).Find(row => names.Contains(row.Name));
         BoundaryRow?[] rows =
         [
             Row(ExampleRow.Name), Row(BreakEvenRow.Name) ?? Row(ChoiceRow.Name),

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -50,8 +51,8 @@ internal static class LimitTable
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
         Measure? Deciding(LimitFinding found) => found.Move is null ? null : DecidingMeasure(study, found);
-        ReportCell Confirmed(LimitFinding found, int side) =>
-            Number(Deciding(found) is { } measure ? measure.Shown(study.Confirmed[side][measure.InFiles]) : null);
+        ReportCell Confirmed(LimitFinding found, ExperimentResult side) =>
+            Number(Deciding(found) is { } measure ? measure.Shown(side[measure.InFiles]) : null);
 
         // Programs may read by position, so new columns come last.
         Add(Measure.Lost, Measure.NotRecovered, Measure.WithoutWrites);
@@ -60,11 +61,11 @@ internal static class LimitTable
         Add(Measure.Sent, Measure.WalKept);
         columns.Add(Words("changes", null), found => ReportCell.Of(string.Join(' ', study.MovesOf(found))));
         columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(Deciding(found) is { } measure ? NameOf(measure) : ""));
-        columns.Add("confirmed_scenarios", null, found => Number(Deciding(found) is null ? null : study.Confirmed[0].Scenarios));
-        columns.Add("confirmed_before", null, found => Confirmed(found, 0));
-        columns.Add("confirmed_after", null, found => Confirmed(found, 1));
+        columns.Add("confirmed_scenarios", null, found => Number(Deciding(found) is null ? null : study.Confirmed!.Now.Scenarios));
+        columns.Add("confirmed_before", null, found => Confirmed(found, study.Confirmed!.Now));
+        columns.Add("confirmed_after", null, found => Confirmed(found, study.Confirmed!.Advised));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(CsvText.Prose(LimitText.Title(study, found))));
-        Add(StudyPoint.OfSafety.Except([Measure.Lost]));
+        Add(Measure.OfSafety.Except([Measure.Lost]));
         return columns.Of("v2-limits", "The verdict on each limit", limits) with { IsFolded = true };
     }
 
@@ -102,8 +103,7 @@ internal static class LimitTable
     private static Measure DecidingMeasure(LimitStudy study, LimitFinding found)
     {
         var measure = found.Curve?.FlawOf(found.Curve.Worst) ?? found.Costs.FirstOrDefault(Measure.Mean);
-        var savesReplicas = study.Confirmed[0].IsWorseThan(study.Confirmed[1], Measure.NotRecovered);
-        return measure.IsRecoveryTime && savesReplicas ? Measure.NotRecovered : measure;
+        return measure.IsRecoveryTime && study.Confirmed!.SavesReplicas ? Measure.NotRecovered : measure;
     }
 
     private static string NameOf(Measure measure) =>

@@ -18,12 +18,12 @@ internal static class PromiseSection
     private const string _aboutHolds =
         "\"None found\" covers only these trials. Their clusters keep to the sweep's ranges, and vary what it leaves at the default.";
 
-    /// <summary>Null without results.</summary>
-    internal static ReportSection? Of(SweepFindings findings, SafetyCase? safety)
+    internal static ReportSection Of(SweepFindings findings)
     {
-        if (safety?.Check is not { } check)
+        var safety = findings.Safety;
+        if (safety.Check is not { } check)
         {
-            return safety is null ? null : new(Id, Question) { Paragraphs = [$"No sequence of faults was tried: {safety.Obstacle}."] };
+            return new(Id, Question) { Paragraphs = [$"No sequence of faults was tried: {safety.Obstacle}."] };
         }
 
         var commands = findings.Commands;

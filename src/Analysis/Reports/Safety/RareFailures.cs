@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -65,30 +64,6 @@ internal sealed class RareFailures(SweepFindings findings)
         return [.. lines.OrderBy(line => line.IsInTest).ThenBy(line => (int)line.Failure)];
     }
 
-    /// <summary>Runs the known examples of a version's rare failures again, under a variant of it.</summary>
-    internal RareRetries Retry(ProtocolVersion version, ProtocolVersion variant)
-    {
-        var sweep = findings.Config.With([variant]);
-        var retries = default(RareRetries);
-        foreach (var line in Lines.Where(line => line.IsRare && line.Version == version))
-        {
-            var config = line.IsInTest ? SafetyTest.ConfigOf(sweep) : sweep;
-            var simulator = new BatchSimulator(config, config.CreateSource());
-            foreach (var scenario in line.Cases.Examples)
-            {
-                var failures = new VersionFailures();
-                failures.Add(simulator.Simulate(scenario, count: 1, findings.Extra.Stop), row: 0, ordinal: scenario + 1);
-
-                // Any lost disk leaves too few copies for a while, so that breaks no promise.
-                var breaksPromise = Enum.GetValues<RareFailure>().Any(one => one != RareFailure.TooFewCopies && failures[one].Count > 0);
-                var hasFailed = breaksPromise || failures[line.Failure].Count > 0;
-                retries = new(retries.Tried + 1, retries.Failed + (hasFailed ? 1 : 0), retries.BreaksPromise || breaksPromise);
-            }
-        }
-
-        return retries;
-    }
-
     /// <summary>A dead disk leaves too few copies under any version. A sweep's own counts cannot tell those scenarios apart.</summary>
     private IEnumerable<FailureLine> WithoutDeadDisks(FailureLine line)
     {
@@ -106,6 +81,3 @@ internal sealed class RareFailures(SweepFindings findings)
         return [line with { Cases = tested.TooFewCopiesWithAllDisks, Scenarios = tested.WithAllDisks }];
     }
 }
-
-/// <summary>How many rare cases ran again, and how many of them failed in the same way or broke a promise.</summary>
-internal readonly record struct RareRetries(int Tried, int Failed, bool BreaksPromise);

@@ -37,7 +37,7 @@ internal static class SettingStudyTable
         string? IfBroken(Promise promise) => study.Results.Any(one => one.ShareOf(promise) > 0) ? Measure.For(promise)!.Heading : null;
         static Func<SettingResult, ReportCell> Breaking(Promise promise) => result => TableCells.Percent(result.ShareOf(promise));
         static Func<SettingResult, ReportCell> CellsOf(Measure measure) =>
-            result => TableCells.Number(result.Sample[measure.InFiles].Value, measure.Text(result.Sample[measure].Value));
+            result => TableCells.Number(result.Sample[measure.InFiles], measure.Text(result.Sample[measure]));
         ReportCell Share(SettingResult result, double share) =>
             TableCells.Number(share, result.Values[0] == first.Values[0] ? "" : NumberText.Percent(share));
         return new TableColumns<SettingResult>

@@ -176,7 +176,7 @@ public sealed class V2BoundaryTests
     [Nightly]
     public void A_small_overnight_sweep_finds_all_four_boundaries()
     {
-        var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/overnight.json")), 70_000).Findings;
+        var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/overnight.json")), 70_000).Findings.WithLimits();
         Assert.Collection(
             findings.Verdicts.Select(verdict => verdict.Boundary.Limit!.Value.Value),
             retention => Assert.Equal(1, retention),
@@ -217,6 +217,6 @@ public sealed class V2BoundaryTests
               "parameters": { {{parameters}} }, "weather": { {{weather}} }
             }
             """);
-        return new SimulatedFindings(config, Scenarios).Findings;
+        return new SimulatedFindings(config, Scenarios).Findings.WithLimits();
     }
 }

@@ -86,7 +86,7 @@ public sealed class LossStoryTests
               "weather": { "outage": "1min", "correlated_probability": 1, "correlated_delay": { "uniform": ["0s", "3min"] } }
             }
             """);
-        var safety = SafetyCase.Of(new SimulatedFindings(config, 300).Findings);
+        var safety = new SimulatedFindings(config, 300).Findings.WithSafety().Safety;
         Assert.True(safety.Check!.Versions[0].Shortest[(int)Promise.Lost] is null or { IsRandom: true });
         Assert.Equal("broken", PromiseSection.Table(safety.Check).Rows[0].Cells[1].Text);
         Assert.Equal(ProtocolVersion.V15, safety.Loss!.Loser.Version);

@@ -26,7 +26,7 @@ public sealed class ClusterViewTests
     public void The_configs_own_fault_and_retention_win_and_the_table_keeps_every_version()
     {
         var config = Small(""" "v1", "v1_5", "v1_5_built" """, """ "restart_probability": 0, "retention_bytes": "1GiB" """);
-        var section = ClusterSection.Build(new SimulatedFindings(config, 1).Findings);
+        var section = ClusterSection.Build(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster]));
         var svg = Drawn.ForPage(section.Figures[0].Wide);
         MessageAssert.InOrder(svg, "1 GiB retention", "is disconnected", "v1_5|v1_5_built", "V1.5, V1.5 as built", "V1: always rebuilt");
         using var csv = new StringWriter();
@@ -38,7 +38,7 @@ public sealed class ClusterViewTests
     public void A_map_without_edges_is_a_sentence()
     {
         var findings = new SimulatedFindings(Small(""" "v1" """, """ "restart_probability": 0 """), 1).Findings;
-        var section = ClusterSection.Build(findings);
+        var section = ClusterSection.Build(findings.With(all => [all.MapOfCluster]));
         Assert.Empty(section.Figures);
         Assert.True(MapSlide.OfCluster(findings)!.IsBlank);
         MessageAssert.Names(section.Paragraphs[0], "V1: always rebuilt by accident");

@@ -56,7 +56,7 @@ public sealed class OwnClusterTests
     public void If_nothing_differs_the_title_says_so_and_other_views_are_marked()
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
-        var figure = ClusterSection.Build(new SimulatedFindings(config, 1).Findings).Figures[0];
+        var figure = ClusterSection.Build(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster])).Figures[0];
         MessageAssert.InOrder(figure.Wide.Title, "V1.5 and V2 agree", "always catches up");
         Assert.All(figure.Views!.Others, other => Assert.StartsWith("What if", other.Wide.Title, StringComparison.Ordinal));
         var labels = figure.Views.Switches.SelectMany(one => one.Positions).Select(at => at.Label).Distinct();

@@ -38,8 +38,8 @@ public sealed class GeneratedCauseTests(ITestOutputHelper output)
     {
         var config = new PlausibleConfigs(seed).NextForReview(_scenarios);
         config["protocols"] = new JsonArray("v1_5", "v2");
-        var findings = new SimulatedFindings(Configs.Parse(config.ToJsonString()), _scenarios).Findings;
-        var headline = $"{seed}: {Lead.Find(findings, VersionVerdict.For(findings)!).Text}";
+        var findings = new SimulatedFindings(Configs.Parse(config.ToJsonString()), _scenarios).Findings.WithSafety();
+        var headline = $"{seed}: {Lead.Find(findings, VersionVerdict.For(findings)!, new(default)).Text}";
         var cause = Regex.Match(headline, "The gap comes from (.*)").Groups[1];
         if (!cause.Success)
         {

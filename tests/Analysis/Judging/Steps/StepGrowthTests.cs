@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Analysis.Steps;
@@ -17,22 +17,22 @@ public sealed class StepGrowthTests
     {
         var test = SafetyTest.Of(_night, default, swept: _night.Count)!;
         var tested = test.CountsOf(ProtocolVersion.V15, _night.Durability.Modes.Except([Durability.BestEffort]));
-        var step = TrialsOfSteps().WithFailingPrimary(ProtocolVersion.V15);
+        var step = new ExperimentRunner(default).Run(ProtocolVersion.V15, First.WithFailingPrimary());
 
         Assert.Equal(_sampled, step.Scenarios);
         Assert.NotEqual(0, tested.Losses.Count);
-        Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(StepMeasures.Lost));
+        Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(TrialMeasures.Lost));
         Assert.Equal(tested.MeanWithoutPrimaryS, step[Measure.WithoutPrimary.InFiles], tolerance: 1e-3);
     }
 
     [Fact]
     public void A_grown_sample_does_not_depend_on_the_threads()
     {
-        var onOne = InParallel.Within(threads: 1, () => TrialsOfSteps().AsSwept(ProtocolVersion.V2));
-        var onAll = TrialsOfSteps().AsSwept(ProtocolVersion.V2);
+        var onOne = InParallel.Within(threads: 1, () => new ExperimentRunner(default).Run(ProtocolVersion.V2, First));
+        var onAll = new ExperimentRunner(default).Run(ProtocolVersion.V2, First);
 
         Assert.Equal(_sampled, onAll.Scenarios);
-        Assert.Equal(StepMeasures.All.Select(onOne.Estimate), StepMeasures.All.Select(onAll.Estimate));
+        Assert.Equal(TrialMeasures.OfReport.Select(onOne.Estimate), TrialMeasures.OfReport.Select(onAll.Estimate));
     }
 
     /// <summary>Primaries fail in this sweep, so it has no safety test that could grow.</summary>
@@ -40,10 +40,9 @@ public sealed class StepGrowthTests
     public void The_plan_includes_the_time_for_the_steps()
     {
         var failover = ConfigReader.Load(Golden.PathOf("configs/failover.json"));
-        double PlannedS(long count) => ExtraTrials.EstimateS(failover.EndingAt(count), trialsPerS: 100_000, threads: 2);
+        double PlannedS(long count) => ReportStudies.EstimateS(failover.EndingAt(count), trialsPerS: 100_000, threads: 2);
         Assert.InRange(PlannedS(2_000_000_000) - PlannedS(1_000_000_000), 25, 100);
     }
 
-    private static DesignTrials TrialsOfSteps() =>
-        StepWalk.Between(_night, ProtocolVersion.V15, ProtocolVersion.V2, new(), default)!.Trials;
+    private static ScenarioSet First => ScenarioSet.FirstOf(_night, _night.Count, default);
 }

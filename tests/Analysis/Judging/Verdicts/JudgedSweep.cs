@@ -24,8 +24,8 @@ internal sealed class JudgedSweep : IDisposable
         TestCli.Expect(ExitCode.Done, ["run", config, "--out", _folder["out"], "--no-report", .. options]);
         var (sweep, counted) = StoredSweep.Count(
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
-        Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
-        Opening = SweepAnswer.For(Findings);
+        Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted;
+        Opening = Studied.Answer(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
         var table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings, []);
 
@@ -36,6 +36,8 @@ internal sealed class JudgedSweep : IDisposable
     public SweepFindings Findings { get; }
 
     public SweepAnswer Opening { get; }
+
+    public StepChart Steps => Findings.With(all => [() => all.Steps(Opening)]).Steps!;
 
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
@@ -64,7 +66,7 @@ internal sealed class JudgedSweep : IDisposable
         var rows = RowsOf("out", Findings.Config);
         var versions = Recounts(rows, test is null ? null : Run(test, "test"));
         var chosen = Opening.Versions?.Choice ?? Findings.Versions[0];
-        var isPaired = Json["verdict"]?["version"] is not null && SettingChoice.For(Findings, chosen)!.IsOnSameScenarios;
+        var isPaired = Json["verdict"]?["version"] is not null && SettingChoice.For(Findings, new(default), chosen)!.IsOnSameScenarios;
         var bySetting = isPaired ? RunEachRetention() : rows;
         var checkers = ((string[])["verdict", "versions"]).Where(key => Json[key] is not null)
             .Select(key => new VerdictChecker(Json, key, bySetting, versions, isPaired));

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Running;
@@ -149,7 +150,7 @@ public sealed class ReviewedConfigTests
     {
         var config = Configs.Parse(_tuned);
         config = config.CountedAs(SweepTally.FormatOf(config).Replace("counts 13", "counts 11", StringComparison.Ordinal));
-        var opening = SweepAnswer.For(new Reports.SimulatedFindings(config, 500).Findings);
+        var opening = Studied.Answer(new Reports.SimulatedFindings(config, 500).Findings);
         MessageAssert.InOrder(opening.Notes[^1], "leaves out the WAL kept", "earlier release");
         Assert.DoesNotContain(opening.Table!.Columns, column => column.Name == Recount.Wal);
     }

@@ -94,7 +94,7 @@ public sealed class ChoiceAxisTests
             }
             """);
         var findings = new SimulatedFindings(config, 4000).Findings;
-        var opening = SweepAnswer.For(findings);
+        var opening = Studied.Answer(findings);
         MessageAssert.InOrder(opening.Headline, "set the retention to 800 MiB");
         Assert.Equal(
             ["0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.Table!.Rows.Select(row => row.Cells[2].Text));
@@ -109,7 +109,7 @@ public sealed class ChoiceAxisTests
     public void A_limit_is_compared_with_none()
     {
         var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;
-        MessageAssert.InOrder(SweepAnswer.For(findings).Headline, "remove the catch-up time limit");
+        MessageAssert.InOrder(Studied.Answer(findings).Headline, "remove the catch-up time limit");
         var rows = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs").Rows;
         Assert.Equal(
             [("1\u00a0s", "1", ""), ("none", "inf", "◀")], rows.Select(row => (row.Cells[2].Text, row.Cells[2].Value, row.Cells[4].Text)));

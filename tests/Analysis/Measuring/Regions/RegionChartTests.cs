@@ -198,6 +198,6 @@ public sealed class RegionChartTests
               "parameters": { "write_rate": { "log_uniform": ["500/s", "20k/s"] }, {{parameters}} }
             }
             """);
-        return new SimulatedFindings(config, 1500).Findings;
+        return new SimulatedFindings(config, 1500).Findings.WithMaps();
     }
 }

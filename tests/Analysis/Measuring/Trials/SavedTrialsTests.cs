@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Rows;
@@ -31,11 +32,10 @@ public sealed class SavedTrialsTests : IDisposable
     {
         var findings = ReportTwice("overnight", "--count", "600", "--set", "boundary_charts.count=500");
         AssertSaved(
-            "the charts of boundaries", "the charts of V2", "the scenarios for a chart", "forced replays and copies", "the safety test",
-            "the map of one cluster", "hover texts", "the map of regions", "typical scenarios", "the versions, and changes to them",
-            "the map of choices");
+            Study.ChartsOfBoundaries, Study.CurvesOfRules, Study.RangesOfRatios, Study.ForcedReplaysAndCopies, Study.SafetyTest,
+            Study.MapOfOneCluster, Study.HoverTexts, Study.MapOfRegions, Study.TypicalScenarios, Study.Designs, Study.MapOfChoices);
         Assert.Contains(findings.LimitStudy!.Findings, finding => finding.Curve is not null);
-        Assert.NotNull(SafetyCase.Of(findings).Loss!.Counts);
+        Assert.NotNull(findings.Safety.Loss!.Counts);
 
         var page = File.ReadAllText(_folder["out/report/index.html"]);
         Assert.Equal(2, PageAgain(new ConfigChange("--at", "map.at.write_rate", "2k/s")).Simulated);
@@ -60,8 +60,8 @@ public sealed class SavedTrialsTests : IDisposable
     [Heavy]
     public void A_report_of_lost_writes_is_the_same_from_the_file()
     {
-        var safety = SafetyCase.Of(ReportTwice("disks", "--count", "600"));
-        AssertSaved("rebuilds that keep the old data", "losses with every disk intact");
+        var safety = ReportTwice("disks", "--count", "600").Safety;
+        AssertSaved(Study.RebuildsBesideOldData, Study.LossesWithAllDisks);
         Assert.NotEmpty(safety.Check!.Counterexamples);
     }
 
@@ -70,7 +70,7 @@ public sealed class SavedTrialsTests : IDisposable
     public void A_report_with_a_cure_and_a_pick_is_the_same_from_the_file()
     {
         var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).LimitStudy!;
-        AssertSaved("the replicas that never recover");
+        AssertSaved(Study.UnrecoveredReplicas);
         Assert.NotEmpty(study.Cure!.Moves);
         Assert.NotNull(study.Pick);
     }
@@ -81,8 +81,8 @@ public sealed class SavedTrialsTests : IDisposable
     {
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
         List<Move> moves = [.. numbers.Select(number => new Move(RecoveryParameters.MaxRounds, number))];
-        var effect = new ConfirmedEffect(new(0, 1, []), new(0, 1, []), Gains: [Measure.Tail], Prices: []);
-        var study = new LimitStudy.SavedStudy(1, [], moves, [], new([], effect), Pick: null, Cure: null, []);
+        var effect = new ConfirmedEffect(ExperimentResult.Empty, ExperimentResult.Empty, Gains: [Measure.Tail], Prices: []);
+        var study = new LimitStudy(1) { Moves = moves, Remedies = new([], effect) };
         Assert.Same(study, GetAndSave(study));
 
         var loaded = GetAndSave(study with { Moves = [], Remedies = new([]) });
@@ -110,7 +110,7 @@ public sealed class SavedTrialsTests : IDisposable
     private T GetAndSave<T>(T simulated)
     {
         var saved = HeadStart.In(Layout).Saved;
-        var result = saved.GetOrSimulate("a study", SmallSweep.Config(1), $"", () => simulated);
+        var result = saved.GetOrSimulate(new(Study.Limits, SmallSweep.Config(1), 1), () => simulated);
         saved.Save(Layout);
         return result;
     }
@@ -141,9 +141,9 @@ public sealed class SavedTrialsTests : IDisposable
         return (PageWriter.Write(report.Page()), report.Start.Saved.Simulated);
     }
 
-    private void AssertSaved(params string[] names)
+    private void AssertSaved(params Study[] studies)
     {
         var file = File.ReadAllText(Layout.SavedTrialsPath);
-        Assert.All(names, name => Assert.Contains(name, file, StringComparison.Ordinal));
+        Assert.All(studies, study => Assert.Contains($"\"{study};", file, StringComparison.Ordinal));
     }
 }

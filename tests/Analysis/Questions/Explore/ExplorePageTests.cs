@@ -222,7 +222,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         // That table has no times over all scenarios, so these come from the stored counts.
         var (sweep, counted) =
             StoredSweep.Count(new(folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
-        var findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
+        var findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted.WithSafety();
         string Cell(string name, int version) => name switch
         {
             _ when name == names[3] => VersionMeasure.Cell(

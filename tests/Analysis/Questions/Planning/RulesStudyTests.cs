@@ -38,7 +38,7 @@ public sealed class RulesStudyTests
     [Heavy]
     public void Remembered_sequences_spare_all_whole_searches_but_one()
     {
-        var samples = new Samples(_overnight, 0, 500, _threads, _ => { });
+        var samples = new DesignJudge(new(_overnight, 500), new(default));
         var flaws = new DesignFlaws(_overnight, faults: 3, [samples], _threads, _ => { });
         var route = new RouteSearch(_overnight.Specs, samples, flaws).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
         Assert.Equal(["epoch_on_restart truncation fencing promotion"], route.Smallest.Select(Names));
@@ -49,7 +49,7 @@ public sealed class RulesStudyTests
     public void A_sequence_that_was_cut_short_is_remembered_too()
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/overnight.json"), [new("--set", "parameters.sync_interval", "1ms")]);
-        var samples = new Samples(config, 0, 10, _threads, _ => { });
+        var samples = new DesignJudge(new(config, 10), new(default));
         var flaws = new DesignFlaws(config, faults: 2, [samples], _threads, _ => { });
         var rules = Only("promotion", "epoch_on_restart", "truncation");
         Assert.Empty(new RouteSearch(config.Specs, samples, flaws).Run(Design.Of(ProtocolVersion.V15), rules, mostSteps: 0).Smallest);
@@ -215,7 +215,7 @@ public sealed class RulesStudyTests
         var answer = Answer(_usual with { Scenarios = 4000 });
         var (before, after) = Assert.Single(answer.Rows.Zip(answer.Rows.Skip(1)), rows => Names(rows.Second.Changes) == "take back step 2");
         Assert.True(after.IsSafe);
-        Assert.InRange(after.Sample.WalBytes, 1, before.Sample.WalBytes / 4);
+        Assert.InRange(after.Sample[Measure.WalKept], 1, before.Sample[Measure.WalKept] / 4);
         MessageAssert.InOrder(TextOf(answer), "2. Keep more WAL", "Take back step 2", "It keeps less WAL");
     }
 

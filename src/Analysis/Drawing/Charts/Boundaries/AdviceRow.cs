@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -16,7 +17,7 @@ internal static class AdviceRow
     /// <summary>The most important first.</summary>
     private static readonly List<Measure> _gains =
     [
-        .. StudyPoint.OfSafety, Measure.NotRecovered, Measure.CaughtUp, Measure.Mean, Measure.Blocked, Measure.WithoutWrites,
+        .. Measure.OfSafety, Measure.NotRecovered, Measure.CaughtUp, Measure.Mean, Measure.Blocked, Measure.WithoutWrites,
         Measure.Tail, Measure.WalKept,
     ];
 
@@ -36,7 +37,7 @@ internal static class AdviceRow
         // A time must not stand without the replicas that it leaves out.
         var strands = now.Strands || advised.Strands;
         var needed = _gains.Where(measure => now.IsWorseThan(advised, measure) || (strands && measure == Measure.NotRecovered));
-        var lessSafe = effect.Prices.Intersect(StudyPoint.OfSafety);
+        var lessSafe = effect.Prices.Intersect(Measure.OfSafety);
         var shown = lessSafe.Union(needed).Union(_usual).Where(measure => double.IsFinite(now[measure] + advised[measure]))
             .Take(_mostCharts);
         string FromTo(Measure measure) => $"from {measure.Text(now[measure])} to {measure.Text(advised[measure])}";
@@ -48,7 +49,7 @@ internal static class AdviceRow
         { Origin = $"{baseline} in {NumberText.Counted(now.Scenarios, "scenario")} that had no part in choosing the values" };
     }
 
-    private static Chart Draw(ProtocolVersion version, StudyPoint[] points, Measure measure, bool strands)
+    private static Chart Draw(ProtocolVersion version, ExperimentResult[] points, Measure measure, bool strands)
     {
         string[] names = [$"{version.Label} now", "as advised"];
         int[] styles = [_greyStyle, VersionTheme.IndexOf(ProtocolVersion.V2, [])];

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -22,9 +23,9 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
     internal IReadOnlyList<Series>? CurvesInFile { get; private init; }
 
     /// <summary>Each line is a series without points, and the results that become its points.</summary>
-    internal static BoundaryChart Of(Measure measure, params IEnumerable<(Series Look, List<StudyPoint> Points)> lines)
+    internal static BoundaryChart Of(Measure measure, params IEnumerable<(Series Look, List<ExperimentResult> Points)> lines)
     {
-        ChartPoint PointOf(StudyPoint point)
+        ChartPoint PointOf(ExperimentResult point)
         {
             var (value, (low, high)) = point.Estimate(measure);
             var shown = measure.Shown(value);
@@ -45,11 +46,11 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
         strands && measure == Verdicts.Measure.Mean ? "Mean time, if recovered" : DisplayText.Capital(measure.Heading);
 
     /// <summary>The line of V2 recommended; none if it would hardly differ from V2's own.</summary>
-    internal static IEnumerable<(Series Look, List<StudyPoint> Points)> Recommended(
-        ProtocolVersion version, List<StudyPoint> own, List<StudyPoint> recommended, List<Measure> measures)
+    internal static IEnumerable<(Series Look, List<ExperimentResult> Points)> Recommended(
+        ProtocolVersion version, List<ExperimentResult> own, List<ExperimentResult> recommended, List<Measure> measures)
     {
         var look = LookOf(ProtocolVersion.V2Recommended, []) with { Version = version };
-        bool Differ(StudyPoint first, StudyPoint second) =>
+        bool Differ(ExperimentResult first, ExperimentResult second) =>
             measures.Exists(measure => first.IsWorseThan(second, measure) || second.IsWorseThan(first, measure));
         return own.Zip(recommended, Differ).Contains(true) ? [(look, recommended)] : [];
     }

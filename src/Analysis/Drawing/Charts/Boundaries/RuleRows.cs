@@ -1,14 +1,14 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>Charts over a ratio: V2 with a rule and without it, and the versions when writes outrun the replay.</summary>
-internal sealed class RuleRows(LimitStudy study, SavedTrials saved, CancellationToken stop)
+internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
 {
     internal const string Chase = "chase";
 
@@ -26,31 +26,17 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
 
     private const int _leastPoints = 3;
 
-    private Design Recommended => Design.Of(FourChoices.MadeBy(study.Version, sweep: []));
+    private Design Recommended => study.Recommended;
 
     private Design OnSharedLink => Recommended.With(FourChoices.StreamOnSharedLink);
 
-    private bool CanOutrun
-    {
-        get
-        {
-            var specs = study.Config.Specs.For(study.Version);
-            return specs.Support(VolumeParameters.WriteRate).Max > specs.Support(VolumeParameters.CatchupRate).Min;
-        }
-    }
+    internal IEnumerable<BoundaryRow> All() => curves.OfRules.Select(Of).Append(OfChase()).OfType<BoundaryRow>();
 
     /// <summary>Null if the ratio hardly varies, or if the chart would not show the finding.</summary>
-    internal BoundaryRow? Of(LimitFinding found)
+    private BoundaryRow? Of(RuleCurves sides)
     {
-        var (limit, design) = (found.Limit, Design.Of(study.Version).With(found.Limit.Setup));
-        if (limit == V2Limit.FullDevice && !CanOutrun)
-        {
-            return null;
-        }
-
-        var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
-        var sides = RatioCurves.Simulate(study, kind, [design, design.With(limit.Lift), Recommended], saved, stop);
-        var (with, without) = (sides[0], sides[1]);
+        var (found, kind, with, without, recommended) = sides;
+        var limit = found.Limit;
         var gains = found.Buys.Except([Measure.Endless]).Take(limit == V2Limit.Progress ? 2 : 1)
             .Select(one => one.Topic == Topic.Writes ? Measure.HeldBack : one).Distinct().ToList();
         var price = found.Costs.FirstOrDefault(Measure.NotRecovered);
@@ -80,7 +66,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             measures = [.. measures.Union([Measure.NotRecovered])];
         }
 
-        var lines = looks.Zip(sides).Concat(BoundaryChart.Recommended(study.Version, with, sides[2], measures));
+        var lines = looks.Zip([with, without]).Concat(BoundaryChart.Recommended(study.Version, with, recommended, measures));
         var row = Row(kind, measures, [.. lines], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
         return row with
         {
@@ -95,22 +81,22 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
     }
 
     /// <summary>Null unless the sweep has V1.5, and writes outrun the replay in some of its scenarios.</summary>
-    internal BoundaryRow? OfChase(List<ProtocolVersion> versions)
+    private BoundaryRow? OfChase()
     {
-        if (!CanOutrun || !versions.Contains(ProtocolVersion.V15))
+        if (curves.OfChase.Count == 0)
         {
             return null;
         }
 
-        var (looks, designs) = LinesOfChase(versions);
-        var lines = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, designs, saved, stop);
+        var (looks, designs) = LinesOfChase(study.Replaying);
+        var lines = designs.ConvertAll(design => curves.OfChase[design]);
         if (lines[0] is not { Count: >= _leastPoints } first || first[^1].At < 1)
         {
             return null;
         }
 
         var (quoted, blocked, stranded) = (Quoted(first), Measure.HeldBack, Measure.NotRecovered);
-        StudyPoint Under(Design design) => lines[designs.IndexOf(design)][quoted];
+        ExperimentResult Under(Design design) => curves.OfChase[design][quoted];
         string Stranded(Design design) => stranded.Text(Under(design)[stranded]);
         var old = Under(Design.Of(ProtocolVersion.V15));
         var shared = designs.Contains(OnSharedLink) ? $", or {Stranded(OnSharedLink)} if live writes share the copy's link" : "";
@@ -146,7 +132,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         return (looks, designs);
     }
 
-    private string TitleOfChase(StudyPoint old, StudyPoint own, StudyPoint recommended)
+    private string TitleOfChase(ExperimentResult old, ExperimentResult own, ExperimentResult recommended)
     {
         List<string> findings = [];
         if (old.IsWorseThan(own, Measure.HeldBack) && old[Measure.HeldBack] > _blockingFactor * own[Measure.HeldBack])
@@ -165,7 +151,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
     }
 
     /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>
-    private static int Quoted(List<StudyPoint> points)
+    private static int Quoted(List<ExperimentResult> points)
     {
         var firstBeyond = points.FindIndex(point => point.At > 1);
         return firstBeyond >= 0 ? (firstBeyond + points.Count) / 2 : points.Count - 1;
@@ -173,7 +159,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
 
     /// <summary>The charts without their words. In each, the point that the caption quotes gets a dot.</summary>
     private static BoundaryRow Row(
-        BoundaryKind kind, List<Measure> measures, List<(Series, List<StudyPoint>)> lines, Func<Measure, int> quotedOf)
+        BoundaryKind kind, List<Measure> measures, List<(Series, List<ExperimentResult>)> lines, Func<Measure, int> quotedOf)
     {
         Chart Draw(BoundaryChart chart, Measure measure)
         {

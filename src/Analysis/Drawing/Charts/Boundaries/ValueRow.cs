@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -45,7 +46,7 @@ internal static class ValueRow
         _ => found.Move is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
     };
 
-    private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>
+    private static bool HasMisleadingMean(ValueCurve curve, ExperimentResult point) =>
         point[Measure.NotRecovered] > curve.Advised[Measure.NotRecovered] + _misleadingShare;
 
     /// <summary>What a higher value buys, and last what it costs. A time never comes without the replicas that it leaves out.</summary>
@@ -61,7 +62,8 @@ internal static class ValueRow
     /// <summary>The numbers that rule out less and more, as sentences.</summary>
     private static IEnumerable<string> Reasons(ValueCurve curve)
     {
-        string Sentence(Measure measure, params StudyPoint[] points) => $"{DisplayText.Capital(LimitText.Values(curve, measure, points))}.";
+        string Sentence(Measure measure, params ExperimentResult[] points) =>
+            $"{DisplayText.Capital(LimitText.Values(curve, measure, points))}.";
         if (curve.TooLow is not null || curve.TooHigh is null)
         {
             var measure = curve.FlawOf(curve.TooLow) ?? Measure.Mean;

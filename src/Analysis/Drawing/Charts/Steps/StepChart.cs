@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -25,20 +26,20 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         {
             List<StepColumn> all =
             [
-                new(StepMeasures.Lost, Table.HasSafetyTest ? "loses writes*" : "loses writes", "lost writes"),
-                Headline == StepMeasures.NoRebuild
-                    ? new(StepMeasures.NoRebuild, "avoids a rebuild", "recoveries without a rebuild")
+                new(TrialMeasures.Lost, Table.HasSafetyTest ? "loses writes*" : "loses writes", "lost writes"),
+                Headline == TrialMeasures.NoRebuild
+                    ? new(TrialMeasures.NoRebuild, "avoids a rebuild", "recoveries without a rebuild")
                     : new(Measure.CaughtUp, "catches up", "catch-ups"),
                 new(Measure.NotRecovered, "not recovered", "failed recoveries"),
             ];
-            if (Headline == StepMeasures.LongStop)
+            if (Headline == TrialMeasures.LongStop)
             {
-                all.Add(new(StepMeasures.LongStop, "no writes for over 1\u00a0min", "long write stops"));
+                all.Add(new(TrialMeasures.LongStop, "no writes for over 1\u00a0min", "long write stops"));
             }
 
             all.Add(new(Measure.Mean, "mean time to first recovery", "the mean recovery time"));
-            all.Add(new(StepMeasures.WritePause, "median write pause*", "the median write pause"));
-            all.Add(new(StepMeasures.NeverResumes, "writes never resume*", "permanent write stops"));
+            all.Add(new(TrialMeasures.WritePause, "median write pause*", "the median write pause"));
+            all.Add(new(TrialMeasures.NeverResumes, "writes never resume*", "permanent write stops"));
             return all.FindAll(column => Table.Rows.Any(row => !double.IsNaN(row[column.Measure])));
         }
     }
@@ -48,7 +49,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     {
         get
         {
-            var plan = Table.Walk.Plan;
+            var plan = Table.Plan;
             var findings = Columns.SelectMany(column => FindingOn(column.Measure, column.Noun)).OrderBy(finding => !finding.IsLarge);
             return findings.FirstOrDefault() is { } first
                 ? DisplayText.Capital(first.Text)
@@ -63,12 +64,12 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     {
         get
         {
-            var sweep = Table.Walk.Trials.Sweep;
-            var failing = Table.Rows[0].InFailovers.CountOf(StepMeasures.NeverResumes).Trials;
-            var starred = failing == sweep.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
+            var set = Table.Scenarios;
+            var failing = Table.Rows[0].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Trials;
+            var starred = failing == set.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
             var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
             var leftOut = strands ? " The mean time leaves out recoveries that never end." : "";
-            return $"{sweep.Name}: the first {NumberText.Counted(sweep.Count, "scenario")}{starred}.{leftOut}";
+            return $"{set.Config.Name}: {set.Name}{starred}.{leftOut}";
         }
     }
 
@@ -77,7 +78,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
 
     internal string LabelOf(StepRow row)
     {
-        var hasName = row.Version == Table.Walk.Plan.To || row.Name == StepTable.Recommended;
+        var hasName = row.Version == Table.Plan.To || row.Name == StepTable.Recommended;
         var name = row.Version == ProtocolVersion.V2Recommended ? " =\u00a0V2\u00a0recommended" : $" = {row.Version.Label}";
         return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(hasName ? name : "")}";
     }
@@ -96,7 +97,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         var (less, more) = (Math.Min(before, after), Math.Max(before, after));
         var isLarge = more >= _largeFactor * less || (measure.Statistic is null && more - less >= _largeShare);
         var verb = measure.Shown(after) > measure.Shown(before) ? "raises" : "cuts";
-        var condition = Table.HasSafetyTest && StepMeasures.OfFailovers.Contains(measure) ? "if the primary fails too, " : "";
+        var condition = Table.HasSafetyTest && measure.IsOfFailovers ? "if the primary fails too, " : "";
         var change = $"from {TextOf(measure, before)} to {TextOf(measure, after)}";
         yield return new($"{condition}{largest.Words.Action} {verb} {noun} {change}", isLarge);
     }

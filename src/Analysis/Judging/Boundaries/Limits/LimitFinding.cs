@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Verdicts;
 
@@ -31,7 +32,7 @@ internal readonly record struct TrialPairs(int Stranded, int StrandedByBursts, M
 /// <param name="Buys">The measures that the limit improves, the most important first.</param>
 /// <param name="Costs">The measures that it makes worse, in the same order.</param>
 internal sealed record LimitFinding(
-    V2Limit Limit, int Studied, StudyPoint With, StudyPoint Without, List<Measure> Buys, List<Measure> Costs)
+    V2Limit Limit, int Studied, ExperimentResult With, ExperimentResult Without, List<Measure> Buys, List<Measure> Costs)
 {
     /// <summary>A rule that decides fewer scenarios counts as not reached.</summary>
     private const int _leastDecidedByRule = 30;
@@ -84,9 +85,9 @@ internal sealed record LimitFinding(
         }
     }
 
-    public static LimitFinding FromSamples(V2Limit limit, int studied, TrialSample with, TrialSample without)
+    public static LimitFinding Judge(V2Limit limit, int studied, ExperimentResult with, ExperimentResult without)
     {
-        bool IsWorse(StudyPoint side, StudyPoint otherSide, Measure measure)
+        bool IsWorse(ExperimentResult side, ExperimentResult otherSide, Measure measure)
         {
             var isBeyondChance = side[measure] - otherSide[measure] > with.ErrorAgainst(without, measure);
 
@@ -97,11 +98,9 @@ internal sealed record LimitFinding(
             return isBeyondChance && isLargeEnough && isComparable;
         }
 
-        var limited = StudyPoint.FromSample(with);
-        var free = StudyPoint.FromSample(without);
         List<Measure> judged =
         [
-            .. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.WithoutWrites, Measure.Sent,
+            .. Measure.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.WithoutWrites, Measure.Sent,
             Measure.WalKept, Measure.Mean,
         ];
         if (limit == V2Limit.Progress)
@@ -109,9 +108,9 @@ internal sealed record LimitFinding(
             judged.Add(Measure.Endless);
         }
 
-        var buys = judged.FindAll(measure => IsWorse(free, limited, measure));
-        var costs = judged.FindAll(measure => IsWorse(limited, free, measure));
-        return new(limit, studied, limited, free, buys, costs);
+        var buys = judged.FindAll(measure => IsWorse(without, with, measure));
+        var costs = judged.FindAll(measure => IsWorse(with, without, measure));
+        return new(limit, studied, with.AsPoint(), without.AsPoint(), buys, costs);
     }
 
     private bool IsWorthItsCost()

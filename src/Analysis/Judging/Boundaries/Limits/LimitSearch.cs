@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// Chooses values for V2's limits. Limits hide each other, so raising one at a time would stop too early. The search therefore lifts them
 /// all, and then tightens each as far as it can (docs/boundaries.md). A setting without a move keeps the config's value.
 /// </summary>
-internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> settings)
+internal sealed class LimitSearch(Tuning trials, List<ParameterDefinition> settings)
 {
     /// <summary>All limits lifted, with the best retention. If that does harm, a limit is put back wherever that helps.</summary>
     public List<Move> FindBestCase()
@@ -147,7 +147,7 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
     private bool SavesTraffic(List<Move> choice, List<Move> reference)
     {
         var (sample, other) = (trials.Simulate(choice), trials.Simulate(reference));
-        var sendsLess = IsWorse(other[Measure.Sent].Value, sample[Measure.Sent].Value, floor: 0);
+        var sendsLess = IsWorse(other[Measure.Sent], sample[Measure.Sent], floor: 0);
         return sendsLess && !LimitCost.IsWorse(sample, other, Measure.WalKept, OtherAllowance);
     }
 
@@ -208,11 +208,11 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         var remaining = harmless.Length > 0 ? harmless : samples;
         foreach (var measure in LimitCost.Measures)
         {
-            var leader = remaining.MinBy(sample => sample[measure].Value)!;
+            var leader = remaining.MinBy(sample => sample[measure])!;
             remaining = Array.FindAll(remaining, sample => !LimitCost.IsWorse(sample, leader, measure, OtherAllowance));
         }
 
-        var fastest = remaining.MinBy(sample => sample[Measure.Mean].Value);
+        var fastest = remaining.MinBy(sample => sample[Measure.Mean]);
         return choices[Array.IndexOf(samples, fastest)];
     }
 }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -15,13 +16,9 @@ namespace WalSweep.Analysis.Boundaries;
 /// <see cref="Run"/> makes a <see cref="LimitFinding"/> for each limit, which shows why it should change or stay.
 /// </para>
 /// </summary>
-/// <param name="Config">The scenarios that it may use: the sweep's first.</param>
-/// <param name="Version">V2, or the version that the sweep has in its place.</param>
-/// <param name="Scenarios">How many of them an experiment usually takes.</param>
-internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, int Scenarios)
+/// <param name="Scenarios">How many an experiment usually takes.</param>
+internal sealed record LimitStudy(int Scenarios)
 {
-    private const string _name = "V2's limits";
-
     /// <summary>A study wants as many scenarios as its sweep, from the fewest to the usual number. A long sweep gets more.</summary>
     private const int _fewestScenarios = 2_000, _usualScenarios = 20_000, _mostScenarios = 200_000;
 
@@ -48,40 +45,45 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>A number gets a curve if it decides this many scenarios.</summary>
     internal const int LeastDecided = 5;
 
+    /// <summary>The scenarios that it may use: the sweep's first. Like the version, it is not saved.</summary>
+    internal SweepConfig Config { get; private init; } = null!;
+
+    /// <summary>V2, or the version that the sweep has in its place.</summary>
+    internal ProtocolVersion Version { get; private init; } = null!;
+
     /// <summary>A finding for each limit. Empty unless the version has V2's rules.</summary>
-    public List<LimitFinding> Findings { get; private init; } = [];
+    public List<LimitFinding> Findings { get; init; } = [];
 
     /// <summary>The advice: one set of changes.</summary>
-    public List<Move> Moves { get; private init; } = [];
+    public List<Move> Moves { get; init; } = [];
 
-    /// <summary>Now, as advised and in the best case, on scenarios that had no part in the search. Empty if there was no search.</summary>
-    public List<StudyPoint> Confirmed { get; private init; } = [];
+    /// <summary>Null if there was no search.</summary>
+    public Confirmation? Confirmed { get; init; }
 
     /// <summary>What the answer can recommend.</summary>
-    public Remedies Remedies { get; private init; } = new([]);
+    public Remedies Remedies { get; init; } = new([]);
 
     /// <summary>The best of the retentions that the config compares. Null if the advice is already one of them.</summary>
-    public Move? Pick { get; private init; }
+    public Move? Pick { get; init; }
 
     /// <summary>Null unless even the best case strands replicas.</summary>
-    public StrandingCure? Cure { get; private init; }
+    public StrandingCure? Cure { get; init; }
 
     /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
-    public List<Move> DecisiveDefaults { get; private init; } = [];
+    public List<Move> DecisiveDefaults { get; init; } = [];
 
     /// <summary>Whether the cure or the advice saves replicas that are stranded now.</summary>
-    public bool RecoversMore
-    {
-        get
-        {
-            if (Cure is not null && Cure.Moves.Count > 0)
-            {
-                return true;
-            }
+    internal bool RecoversMore => Cure?.Moves.Count > 0 || Confirmed?.SavesReplicas == true;
 
-            return Confirmed is [var now, var advised, _] && now.IsWorseThan(advised, Measure.NotRecovered);
-        }
-    }
+    internal Design Recommended => Design.Of(FourChoices.MadeBy(Version, sweep: []));
+
+    /// <summary>The versions on its charts: V1.5, V2 and the last of its successors. V1 never replays.</summary>
+    internal List<ProtocolVersion> Replaying =>
+    [
+        .. Config.Shown.Intersect([ProtocolVersion.V15]), Version,
+        .. Config.Shown.Where(one => one != Version && one.Rules?[Rule.Convergence] > Behaviour.V2)
+            .OrderBy(one => one == ProtocolVersion.V2Recommended).TakeLast(1),
+    ];
 
     public static long TrialsFor(SweepConfig sweep) => (long)_trialsPerScenario * ScenariosWanted(sweep);
 
@@ -95,28 +97,16 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         }
 
         var wanted = ScenariosWanted(sweep);
-        SavedStudy Simulate()
+        LimitStudy Simulate()
         {
             // The budget is for the usual number of scenarios, and grows with a longer study.
             var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
-            var study = Begin(sweep, version, affordable).Run(saved, stop);
-            return new(affordable, study.Findings, study.Moves, study.Confirmed, study.Remedies, study.Pick, study.Cure,
-                study.DecisiveDefaults);
+            return new LimitStudy(affordable).On(sweep, version).Run(saved, stop);
         }
 
-        var usable = Begin(sweep, version, wanted).Config.Count;
-        var found = saved.GetOrSimulate(_name, sweep, $"{wanted} {usable}", Simulate);
-        return Begin(sweep, version, found.Scenarios) with
-        {
-            Findings = found.Findings,
-            Moves = found.Moves,
-            Confirmed = found.Confirmed,
-            Remedies = found.Remedies,
-            Pick = found.Pick,
-            Cure = found.Cure,
-            DecisiveDefaults = found.DecisiveDefaults,
-        };
+        var usable = new LimitStudy(wanted).On(sweep, version).Config.Count;
+        return saved.GetOrSimulate(new(Study.Limits, sweep, wanted, version) { Options = [usable] }, Simulate).On(sweep, version);
     }
 
     /// <summary>The change of a limit's setting, and then the other changes that go with it. Empty if the limit stays.</summary>
@@ -134,9 +124,9 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     }
 
     /// <summary>The effect of values that were chosen elsewhere; null without a clear gain, or if they fill a WAL device.</summary>
-    public ConfirmedEffect? Confirm(List<Move> moves, SharedTrials shared, CancellationToken stop)
+    public ConfirmedEffect? Confirm(List<Move> moves, SavedTrials saved, CancellationToken stop)
     {
-        var confirming = new LimitTrials(Config, Design.Of(Version), Scenarios, shared, stop).OnOtherScenarios().ForEffects();
+        var confirming = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop).HeldOut().ForEffects();
         var (now, changed) = (confirming.Simulate([]), confirming.Simulate(moves));
         return LimitCost.IsWorthChanging(now, changed) && !confirming.FillsDevice(moves) ? ConfirmedEffect.Of(now, changed) : null;
     }
@@ -154,13 +144,6 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return (int)Math.Clamp(sweep.Count, _fewestScenarios, most);
     }
 
-    /// <summary>A study without results.</summary>
-    private static LimitStudy Begin(SweepConfig sweep, ProtocolVersion version, int scenarios)
-    {
-        var usable = Math.Clamp(sweep.Count, scenarios, _usablePerStudied * scenarios);
-        return new(sweep.EndingAt(usable), version, scenarios);
-    }
-
     private static ParameterSpec Scaled(ParameterSpec spec, double factor)
     {
         if (spec is RelativeSpec multiple)
@@ -171,9 +154,12 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return new ConstantSpec(((ConstantSpec)spec).Value * factor);
     }
 
+    private LimitStudy On(SweepConfig sweep, ProtocolVersion version) =>
+        this with { Config = sweep.EndingAt(Math.Clamp(sweep.Count, Scenarios, _usablePerStudied * Scenarios)), Version = version };
+
     private LimitStudy Run(SavedTrials saved, CancellationToken stop)
     {
-        var onWholeSample = new LimitTrials(Config, Design.Of(Version), Scenarios, saved.Shared, stop);
+        var onWholeSample = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop);
         var searchedLimits = V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]);
         List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.MovedBy!).Where(CanAdvise)];
         List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(onWholeSample.IsRaise)];
@@ -187,39 +173,40 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
         var study = Advise(trials, settings);
         var forCurves = trials.OnFirst(Math.Max(_leastScenariosForCurves, Scenarios / _studiedPerScenarioOfCurve));
+        var (decided, decidedInCurves) = (new DecidedScenarios(onWholeSample), new DecidedScenarios(forCurves));
         List<LimitFinding> findings = [];
         foreach (var limit in V2Limit.All)
         {
-            saved.NoteProgress(_name, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
+            saved.NoteProgress(Study.Limits, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
             var advisedMove = study.Moves.Find(move => move.Setting == limit.MovedBy);
-            var finding = onWholeSample.CompareWithLifted(limit) with { Move = advisedMove };
-            if (limit.Setting is not null && settings.Contains(limit.Setting))
+            var finding = decided.Compare(limit) with { Move = advisedMove };
+            if (limit.Setting is not null && settings.Contains(limit.Setting) && study.NeedsCurve(finding, decidedInCurves, lifts))
             {
-                finding = study.WithCurveIfReached(finding, forCurves, lifts);
+                finding = finding with { Curve = ValueCurve.Simulate(forCurves, limit, study.Moves) };
             }
 
             findings.Add(finding);
         }
 
-        return study with { Findings = findings, DecisiveDefaults = FindDecisiveDefaults(settings, saved.Shared, stop) };
+        return study with { Findings = findings, DecisiveDefaults = FindDecisiveDefaults(settings, saved, stop) };
     }
 
     /// <summary>Searches for values of the settings, and confirms them. Adds the cure and the pick where they apply.</summary>
-    private LimitStudy Advise(LimitTrials trials, List<ParameterDefinition> settings)
+    private LimitStudy Advise(Tuning trials, List<ParameterDefinition> settings)
     {
         var search = new LimitSearch(trials, settings);
         var bestCase = search.FindBestCase();
         var proposed = search.Tighten(bestCase);
 
         // The search may have fitted its own scenarios, so other ones decide whether the changes are advised: all of them, or none.
-        var confirming = trials.OnOtherScenarios();
+        var confirming = trials.HeldOut();
         var asConfigured = confirming.Simulate([]);
         var moves = LimitCost.IsWorthChanging(asConfigured, confirming.Simulate(proposed)) ? proposed : [];
 
-        var now = StudyPoint.FromSample(asConfigured);
-        var advised = StudyPoint.FromSample(confirming.Simulate(moves));
-        var best = StudyPoint.FromSample(confirming.Simulate(bestCase));
-        var study = this with { Moves = moves, Confirmed = [now, advised, best] };
+        var now = asConfigured.AsPoint();
+        var advised = confirming.Simulate(moves).AsPoint();
+        var best = confirming.Simulate(bestCase).AsPoint();
+        var study = this with { Moves = moves, Confirmed = new(now, advised, best) };
         if (best[Measure.NotRecovered] > StrandingCure.AcceptedShare)
         {
             study = study with { Cure = StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) };
@@ -240,9 +227,9 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// The cure's hardware, and the limits that suit it. Hardware costs money, so this is empty unless the limits alone gain nothing, or
     /// leave many replicas stranded.
     /// </summary>
-    private List<Move> WithCureIfNeeded(LimitTrials trials, List<ParameterDefinition> settings)
+    private List<Move> WithCureIfNeeded(Tuning trials, List<ParameterDefinition> settings)
     {
-        var limitsSuffice = Moves.Count > 0 && Confirmed[1][Measure.NotRecovered] < _manyStrandedShare;
+        var limitsSuffice = Moves.Count > 0 && Confirmed!.Advised[Measure.NotRecovered] < _manyStrandedShare;
         if (Cure is not { Moves.Count: > 0 } || limitsSuffice)
         {
             return [];
@@ -256,10 +243,10 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     }
 
     /// <summary>A version other than V2 gets advice only to save its stranded replicas.</summary>
-    private LimitStudy AdviseIfStranding(LimitTrials trials, List<ParameterDefinition> settings)
+    private LimitStudy AdviseIfStranding(Tuning trials, List<ParameterDefinition> settings)
     {
         var now = trials.OnFirst(_leastScenariosForCurves).Simulate([]);
-        if (now[Measure.NotRecovered].Value <= StrandingCure.AcceptedShare)
+        if (now[Measure.NotRecovered] <= StrandingCure.AcceptedShare)
         {
             return this;
         }
@@ -290,26 +277,20 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// A number gets a curve if it should change, or if it decides enough scenarios. A limit that other limits or the hardware hide today
     /// gets one too, so its scenarios are also counted with those out of the way.
     /// </summary>
-    private LimitFinding WithCurveIfReached(LimitFinding finding, LimitTrials trials, List<Move> lifts)
+    private bool NeedsCurve(LimitFinding finding, DecidedScenarios decided, List<Move> lifts)
     {
         var liftsExceptRetention = lifts.Where(lift => lift.Setting != RetentionBytes);
         List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. Moves] : [.. Cure.Moves, .. lifts];
-        var decidedOnceUncovered = trials.CountDecided(finding.Limit, uncovering);
-        var decided = Math.Max(finding.With.Scenarios, decidedOnceUncovered);
-        if (finding.Move is null && decided < LeastDecided)
-        {
-            return finding;
-        }
-
-        return finding with { Curve = ValueCurve.Simulate(trials, finding.Limit, Moves) };
+        var isReached = finding.Move is not null || finding.With.Scenarios >= LeastDecided;
+        return isReached || decided.Count(finding.Limit, uncovering) >= LeastDecided;
     }
 
     /// <summary>Repeats the search on a small sample, with one of the config's defaults changed at a time.</summary>
-    private List<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, SharedTrials shared, CancellationToken stop)
+    private List<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, SavedTrials saved, CancellationToken stop)
     {
         Move? AdviseRetention(Design design)
         {
-            var trials = new LimitTrials(Config, design, Math.Min(Scenarios, _scenariosForDefaults), shared, stop);
+            var trials = Tuning.Of(Config, design, Math.Min(Scenarios, _scenariosForDefaults), saved, stop);
             var search = new LimitSearch(trials, settings);
             var moves = search.Tighten(search.FindBestCase());
             return moves.Find(move => move.Setting == RetentionBytes);
@@ -317,7 +298,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
         // These three settings decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.
         Move[] factors = [new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1)];
-        var usualRetention = AdviseRetention(Design.Of(Version));
+        var usualRetention = new Lazy<Move?>(() => AdviseRetention(Design.Of(Version)));
         List<Move> decisive = [];
         foreach (var (setting, factor) in factors)
         {
@@ -328,7 +309,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             }
 
             var retention = AdviseRetention(design);
-            if (retention != usualRetention)
+            if (retention != usualRetention.Value)
             {
                 decisive.Add(new(setting, factor));
             }
@@ -342,9 +323,10 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var configured = Config.Specs.For(Version)[setting];
         return ConfigLock.Write(configured, setting.Unit) == ConfigLock.Write(setting.Default, setting.Unit);
     }
+}
 
-    /// <summary>A study without its config and version.</summary>
-    internal sealed record SavedStudy(
-        int Scenarios, List<LimitFinding> Findings, List<Move> Moves, List<StudyPoint> Confirmed, Remedies Remedies, Move? Pick,
-        StrandingCure? Cure, List<Move> DecisiveDefaults);
+/// <summary>The results on the held-out scenarios, which had no part in the search.</summary>
+internal sealed record Confirmation(ExperimentResult Now, ExperimentResult Advised, ExperimentResult BestCase)
+{
+    internal bool SavesReplicas => Now.IsWorseThan(Advised, Measure.NotRecovered);
 }

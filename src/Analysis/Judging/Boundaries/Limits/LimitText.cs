@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -115,9 +116,9 @@ internal static class LimitText
     }
 
     /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128". A time comes with the share that it leaves out.</summary>
-    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<StudyPoint> points)
+    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<ExperimentResult> points)
     {
-        string Text(StudyPoint point)
+        string Text(ExperimentResult point)
         {
             var text = $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}";
             return measure == Measure.Mean && point.Strands ? $"{text} ({NumberText.Percent(point[Measure.NotRecovered])} stranded)" : text;
@@ -175,12 +176,6 @@ internal static class LimitText
         return DisplayText.Listed(settings.Select(setting => $"{setting.Key} {setting.Default.Text(setting.Unit)}"));
     }
 
-    public static string Cure(StrandingCure cure) => cure.Moves.Count == 0
-        ? "A larger WAL device or a faster replay would not save most of the stranded replicas."
-        : $"To save the stranded replicas, {Instruction(cure.Moves)}. Then {Recovered(cure.WithMoves)}.";
-
-    public static string Recovered(double stranded) => stranded == 0 ? "all recover" : $"{NumberText.Percent(1 - stranded)} recover";
-
     /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
     public static string SettingOf(Move move) =>
         double.IsInfinity(move.Value) ? $"no {NameOf(move)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
@@ -232,7 +227,7 @@ internal static class LimitText
         _ => $"the {Noun(measure)}",
     };
 
-    public static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures)
+    public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)
     {
         var changes = measures.Select(measure => $"{Noun(measure)} {measure.Text(before[measure])} → {measure.Text(after[measure])}");
         return string.Join(", ", changes);

@@ -40,7 +40,7 @@ internal sealed class RaisedLimits(SweepConfig config, Design configured, Shared
     /// Whether raising a limit changes only the trials that met it. A higher retention keeps more WAL in every trial, and two limits are
     /// rules without a number of their own. A limit can also move a setting that is a multiple of it.
     /// </summary>
-    public bool MattersOnlyIfMet(V2Limit limit)
+    private bool MattersOnlyIfMet(V2Limit limit)
     {
         if (limit == V2Limit.Retention || limit == V2Limit.Grant || limit == V2Limit.FullDevice)
         {

@@ -9,14 +9,14 @@ namespace WalSweep.Analysis.Boundaries;
 internal sealed record Remedies(List<Move> Settings, ConfirmedEffect? OfSettings = null, ConfirmedEffect? OfStreaming = null)
 {
     /// <summary>The settings are <paramref name="withCure"/> if that shows a clear gain, and otherwise the study's limits.</summary>
-    public static Remedies Confirm(LimitStudy study, LimitTrials confirming, List<Move> withCure)
+    public static Remedies Confirm(LimitStudy study, Tuning confirming, List<Move> withCure)
     {
         var curePays = LimitCost.IsWorthChanging(confirming.Simulate([]), confirming.Simulate(withCure));
         var settings = curePays ? withCure : study.Moves;
 
         var trials = confirming.ForEffects();
         var now = trials.Simulate([]);
-        double StrandedWith(List<Move> moves) => trials.Simulate(moves)[Measure.NotRecovered].Value;
+        double StrandedWith(List<Move> moves) => trials.Simulate(moves)[Measure.NotRecovered];
         List<Move> streaming = [FourChoices.Streaming];
         var streamingHelps = study.Cure is not null && StrandingCure.Helps(StrandedWith([]), StrandedWith(streaming));
         return new(settings)

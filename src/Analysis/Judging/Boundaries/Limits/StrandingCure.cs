@@ -15,12 +15,12 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
     /// <summary>A cure leaves at most this part of the stranded replicas.</summary>
     private const double _mostPartLeft = 0.5;
 
-    public static StrandingCure Find(LimitTrials trials, List<Move> advice, List<Move> bestCase)
+    public static StrandingCure Find(Tuning trials, List<Move> advice, List<Move> bestCase)
     {
         double SimulateStranded(List<Move> furtherMoves)
         {
             var sample = trials.Simulate([.. advice, .. furtherMoves]);
-            return sample[Measure.NotRecovered].Value;
+            return sample[Measure.NotRecovered];
         }
 
         // Start with the most of everything, and take away what is not needed. Hardware costs money, so it goes first.
@@ -28,7 +28,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
         var largestDevice = RaisesOf(WalCapacityBytes, trials).TakeLast(1);
         var lifts = bestCase.Except(advice).Where(move => move.Setting != RetentionBytes);
         List<Move> mostOfEverything = [.. fastestReplay, .. largestDevice, .. lifts];
-        var allowedStranded = SimulateStranded(mostOfEverything) + StudyPoint.FloorOf(Measure.NotRecovered);
+        var allowedStranded = SimulateStranded(mostOfEverything) + LimitCost.FloorOf(Measure.NotRecovered);
 
         var moves = mostOfEverything;
         foreach (var generous in mostOfEverything)
@@ -52,7 +52,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
     public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= _mostPartLeft * strandedBefore;
 
     /// <summary>The moves without one setting, and then with each of its raises.</summary>
-    private static List<List<Move>> CheapestFirst(ParameterDefinition setting, List<Move> moves, LimitTrials trials)
+    private static List<List<Move>> CheapestFirst(ParameterDefinition setting, List<Move> moves, Tuning trials)
     {
         var otherMoves = moves.FindAll(move => move.Setting != setting);
         List<List<Move>> choices = [otherMoves];
@@ -65,6 +65,6 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
     }
 
     /// <summary>The values above the config's lowest, in ascending order.</summary>
-    private static List<Move> RaisesOf(ParameterDefinition setting, LimitTrials trials) =>
+    private static List<Move> RaisesOf(ParameterDefinition setting, Tuning trials) =>
         [.. trials.ValuesOf(setting).Select(value => new Move(setting, value)).Where(trials.IsRaise)];
 }

@@ -38,7 +38,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
     }
 
     private static bool IsCloseToBestCase(LimitStudy study) => new[] { Measure.NotRecovered, Measure.Blocked, Measure.Mean }
-        .All(measure => !(study.Confirmed[1][measure] > (1.3 * study.Confirmed[2][measure]) + StudyPoint.FloorOf(measure)));
+        .All(measure => !(study.Confirmed!.Advised[measure] > (1.3 * study.Confirmed!.BestCase[measure]) + LimitCost.FloorOf(measure)));
 
     private static (LimitStudy Study, List<string> Faults) Follow(int seed)
     {
@@ -68,7 +68,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
             List<double> Values(List<Row> rows) => rows.ConvertAll(row => measure.Shown(ChartPointTests.ValueOf(measure.Name, row)));
             var (now, advised) = (Values(before), Values(after));
             var (mean, meanError) = MeanOf(advised);
-            var stated = study.Confirmed[1].Estimate(measure.InFiles);
+            var stated = study.Confirmed!.Advised.Estimate(measure.InFiles);
             if (Math.Abs(stated.Value - mean) > Math.Max(meanError, _mostErrors * stated.Interval.HalfWidth / 2) + (0.005 * mean))
             {
                 yield return $"{measure.Name} is {mean}, not {stated.Value}";
@@ -76,7 +76,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
 
             // A replica that now recovers had no time before, so the difference leaves it out.
             var (change, error) = MeanOf([.. advised.Zip(now, (next, previous) => next - previous)]);
-            var allowed = measure.Topic is Topic.Safety or Topic.Recovery ? 0 : (0.15 * MeanOf(now).Mean) + StudyPoint.FloorOf(measure);
+            var allowed = measure.Topic is Topic.Safety or Topic.Recovery ? 0 : (0.15 * MeanOf(now).Mean) + LimitCost.FloorOf(measure);
 
             // Less retention is advised because a copy is faster than a replay. Fewer catch-ups are then its very purpose.
             var isLowered = study.Findings[0].Move?.Value < study.Findings[0].Curve?.Own.Max;

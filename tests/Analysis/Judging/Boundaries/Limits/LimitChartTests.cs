@@ -35,7 +35,7 @@ public sealed class LimitChartTests
     public void A_rule_that_blocks_writes_for_good_is_not_simply_kept()
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).With([ProtocolVersion.V2]).EndingAt(2000);
-        var grant = LimitRows.Judged(new SimulatedFindings(config, 2000).Findings).Single(found => found.Limit == V2Limit.Grant);
+        var grant = new SimulatedFindings(config, 2000).Findings.WithLimits().Limits.Single(found => found.Limit == V2Limit.Grant);
         Assert.All([grant, grant with { Costs = [] }], (LimitFinding one) => Assert.Equal("trade-off", LimitText.Advice(one)));
         MessageAssert.InOrder(LimitText.Reason(grant), "the copy that commits wait for", "the primary fails during an outage", "of 2,000");
     }

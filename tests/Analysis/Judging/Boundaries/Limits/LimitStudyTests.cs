@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 
@@ -19,7 +20,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var design = Design.Of(ProtocolVersion.V2).With(limit.Setup);
         var with = new VersionTrials(config, design.AsVariant(), default);
         var without = new VersionTrials(config, design.With(limit.Lift).AsVariant(), default);
-        static object Decisions(Outcome trial) => (LimitTrials.CourseOf(in trial), trial.Path, trial.Catchups);
+        static object Decisions(Outcome trial) => (DecidedScenarios.CourseOf(in trial), trial.Path, trial.Catchups);
         var met = 0;
         for (var scenario = 0; scenario < 10_000; scenario++)
         {
@@ -103,7 +104,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
         const string Range = """{ "log_uniform": ["10s", "30min"] }""";
         var findings = new Reports.SimulatedFindings(ConfigOf(""" "replicas": 2 """, Range), 100).Findings;
-        MessageAssert.Names(SweepAnswer.For(findings).ToSet!.Effect[^1], "catchup_rate");
+        MessageAssert.Names(Studied.Answer(findings).ToSet!.Effect[^1], "catchup_rate");
         Assert.DoesNotContain(StudyOf(""" "catchup_rate": "5k/s" """, Range).DecisiveDefaults, one => one.Setting.Key == "catchup_rate");
     }
 
@@ -115,7 +116,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
         Assert.Equal("wal_capacity_bytes=48GiB max_rounds=128", string.Join(' ', study.Cure!.Moves));
         Assert.Equal(study.Cure.Moves, study.Remedies.Settings);
-        StudyPoint[] results = [study.Confirmed[2], study.Remedies.OfSettings!.After, study.Remedies.OfStreaming!.After];
+        ExperimentResult[] results = [study.Confirmed!.BestCase, study.Remedies.OfSettings!.After, study.Remedies.OfStreaming!.After];
         Assert.Equal([1, 0, 0], results.Select(result => result[Measure.NotRecovered]));
     }
 
@@ -131,7 +132,8 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
                 """),
             new(), default)!;
         Assert.Equal("retention_bytes=16GiB no_progress_rounds=none reservation_ttl=1h", Advice(study));
-        Assert.Equal([0, 1, 1], study.Confirmed.Select(row => Measure.CaughtUp.Shown(row[Measure.CaughtUp])));
+        var (now, advised, bestCase) = study.Confirmed!;
+        Assert.Equal([0, 1, 1], new[] { now, advised, bestCase }.Select(row => Measure.CaughtUp.Shown(row[Measure.CaughtUp])));
     }
 
     /// <summary>A replay would take 15 min. The time limit ends it early, and a copy takes one minute.</summary>
@@ -139,7 +141,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void A_limit_stays_in_the_best_case_if_lifting_it_does_harm()
     {
         var config = ConfigOf(""" "retention_bytes": "15GiB", "reservation_ttl": "15s" """, "\"1h\"");
-        var trials = new LimitTrials(config, Design.Of(ProtocolVersion.V2), 10, new(), default);
+        var trials = Tuning.Of(config, Design.Of(ProtocolVersion.V2), 10, new(), default);
         var best = new LimitSearch(trials, [RecoveryParameters.MaxRounds, RecoveryParameters.ReservationTtl]).FindBestCase();
         Assert.Equal("max_rounds=none", string.Join(' ', best));
     }

@@ -1,10 +1,10 @@
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
-namespace WalSweep.Analysis.Steps;
+namespace WalSweep.Analysis.Experiments;
 
-/// <summary>What the steps and the answer measure in a sweep's first scenarios. No verdict weighs the measures declared here.</summary>
-internal static class StepMeasures
+/// <summary>What experiments measure besides <see cref="Measure.All"/>. No verdict weighs the measures declared here.</summary>
+internal static class TrialMeasures
 {
     /// <summary>Faults often last exactly a minute, so a long stop starts at the next edge of the stored histograms.</summary>
     public const double LongStopS = 60.5;
@@ -12,16 +12,24 @@ internal static class StepMeasures
     private const double _longerStopS = 70;
 
     /// <summary>Counts lost writes as a sweep's rows do, so that a sweep of the steps gives the same number.</summary>
-    public static Measure Lost { get; } = Measure.Lost with { InTrial = trial => OneIf(trial.Outcome.LostEntries > 0) };
+    public static Measure Lost { get; } =
+        Measure.Lost with { Id = "losses_in_rows", InTrial = trial => OneIf(trial.Outcome.LostEntries > 0) };
 
     /// <summary>The time without writes, in the scenarios in which a primary fails. Writes that never resume count as longest.</summary>
-    public static Measure WritePause { get; } = Measure.Median with { Name = "write_pause_s_median", Heading = "write pause, median" };
+    public static Measure WritePause { get; } =
+        Pause("write", trial => trial.HeldBackAtEnd > 0 ? double.PositiveInfinity : trial.WithoutWritesS);
 
     /// <summary>The same for the time without a primary, in which reads wait too.</summary>
-    public static Measure ReadPause { get; } = Measure.Median with { Name = "read_pause_s_median", Heading = "read pause, median" };
+    public static Measure ReadPause { get; } =
+        Pause("read", trial => trial.StrandedBy == Stranding.NoPrimary ? double.PositiveInfinity : trial.Outcome.UnavailableS);
 
-    public static Measure DowntimeInFailover { get; } =
-        Measure.WithoutWrites with { InTrial = trial => trial.LosesPrimary && trial.IsSettled ? trial.WithoutWritesS : double.NaN };
+    public static Measure Slowest { get; } = Measure.Unweighed("slowest_s_mean", trial => trial.SlowestRecoveryS);
+
+    /// <summary>Unlike the other quantiles, it is exact.</summary>
+    public static Measure SlowestTail { get; } = Measure.Tail with { Name = "slowest_s_p99" };
+
+    public static Measure DowntimeInFailover { get; } = Measure.WithoutWrites with
+    { Name = "failover_downtime_s_mean", InTrial = trial => trial.LosesPrimary && trial.IsSettled ? trial.WithoutWritesS : double.NaN };
 
     /// <summary>A share of the scenarios in which a primary fails.</summary>
     public static Measure NeverResumes { get; } =
@@ -52,10 +60,6 @@ internal static class StepMeasures
     public static Measure LeftWithoutPrimary { get; } =
         Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary)) with { IsOfFailovers = true };
 
-    /// <summary>These measures need a failing primary. Best effort promises nothing, so it counts only as the sole mode.</summary>
-    public static List<Measure> OfFailovers { get; } =
-        [Lost, Measure.Leaked, Measure.WithoutWrites, Measure.WithoutPrimary, LeftWithoutPrimary, WritePause, NeverResumes];
-
     /// <summary>The measures in steps.csv. Each can be counted from a sweep's rows.</summary>
     public static List<Measure> InFile { get; } =
     [
@@ -63,7 +67,20 @@ internal static class StepMeasures
         LongStop, Measure.NotRecovered, Measure.WalKept, Measure.Mean,
     ];
 
-    public static List<Measure> All { get; } = [.. InFile, LongerStop, LeftWithoutPrimary, DowntimeInFailover];
+    /// <summary>Everything that a report asks about a design, so that all its parts can use one result.</summary>
+    public static Measure[] OfReport { get; } = Measure.WithFileForms(
+    [
+        .. InFile, .. Measure.OfTrials, LongerStop, LeftWithoutPrimary, DowntimeInFailover, NeverResumes, Measure.Sent, WritePause,
+        ReadPause,
+    ]);
+
+    private static Measure Pause(string what, Func<FinishedTrial, double> pauseS) => Measure.Median with
+    {
+        Name = $"{what}_pause_s_median",
+        Heading = $"{what} pause, median",
+        IsOfFailovers = true,
+        MedianOf = trial => trial.LosesPrimary ? pauseS(trial) : double.NaN,
+    };
 
     private static Measure Share(string name, string heading, Func<FinishedTrial, double> inTrial) =>
         Measure.NotRecovered with { Name = name, Heading = heading, InTrial = inTrial };

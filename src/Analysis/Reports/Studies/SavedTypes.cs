@@ -4,9 +4,9 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -31,14 +31,12 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(PointerTexts))]
 [JsonSerializable(typeof(List<byte[]>))]
 [JsonSerializable(typeof(List<List<long>>))]
-[JsonSerializable(typeof(List<List<StudyPoint>>))]
+[JsonSerializable(typeof(List<ExperimentResult>))]
 [JsonSerializable(typeof(List<List<ChoicePanel>>))]
-[JsonSerializable(typeof(MeanSums[]))]
-[JsonSerializable(typeof(DesignResult))]
 [JsonSerializable(typeof(VersionRegions.Ended[]))]
 [JsonSerializable(typeof(BreakEvenStudy))]
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]
-[JsonSerializable(typeof(LimitStudy.SavedStudy))]
+[JsonSerializable(typeof(LimitStudy))]
 [JsonSerializable(typeof(ReplayOrCopy.SavedCounts))]
 [JsonSerializable(typeof(SafetyTest.SavedTest))]
 [JsonSerializable(typeof(TypicalScenarios.SavedScenarios))]
@@ -46,7 +44,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(SavedPanels))]
 internal sealed partial class SavedTypes : JsonSerializerContext;
 
-internal sealed class MeasureAsIndex() : AsIndex<Measure>(StudyPoint.Measures);
+internal sealed class MeasureAsIndex() : AsIndex<Measure>([.. Measure.All, Measure.Sent, Measure.Endless]);
 
 internal sealed class LimitAsIndex() : AsIndex<V2Limit>([.. V2Limit.All]);
 

@@ -1,10 +1,12 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
-namespace WalSweep.Tests.Analysis.Verdicts;
+namespace WalSweep.Tests.Analysis.Experiments;
 
-public sealed class TrialSampleTests
+public sealed class ExperimentResultTests
 {
     [Fact]
     [Heavy]
@@ -16,15 +18,15 @@ public sealed class TrialSampleTests
         var synchronous = rows.FindAll(row => row["durability"] != "best_effort");
         var exposed = new Measure("exposed", "", Topic.Time, "", "") { Statistic = "mean", InTrial = trial => trial.Outcome.ExposedS };
 
-        var trials = new VersionTrials(ConfigReader.Load(Golden.PathOf("configs/failover.json")), ProtocolVersion.V15, default);
-        var sample = new TrialSample(rows.Count, skipsBestEffort: true, exposed).Fill(trials.FinishRange(0, rows.Count));
+        var set = ScenarioSet.FirstOf(ConfigReader.Load(Golden.PathOf("configs/failover.json")), rows.Count, default);
+        var sample = new ExperimentRunner(default).Run(new Experiment(ProtocolVersion.V15, set, [.. Measure.OfTrials, exposed]).Paired());
 
         var lost = synchronous.FindAll(row => row.Number("lost_entries") > 0);
         Assert.Equal((lost.Count, synchronous.Count), sample.CountOf(Measure.Lost));
-        Assert.Equal((int)lost[0].Number("scenario"), sample.FirstWith(Measure.Lost));
+        Assert.Equal((int)lost[0].Number("scenario"), sample.Trials!.FirstWith(Measure.Lost));
         Assert.Equal((rows.Count(row => row["ended"] != "completed"), rows.Count), sample.CountOf(Measure.NotRecovered));
-        Assert.Equal(1, sample[exposed].Value / rows.Average(row => row.Number("exposed_s")), tolerance: 1e-6);
-        Assert.Equal(1, sample[Measure.WalKept.InFiles].Value / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
+        Assert.Equal(1, sample[exposed] / rows.Average(row => row.Number("exposed_s")), tolerance: 1e-6);
+        Assert.Equal(1, sample[Measure.WalKept.InFiles] / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
     }
 
     [Fact]
@@ -32,7 +34,7 @@ public sealed class TrialSampleTests
     public void A_report_simulates_a_measure_that_its_counts_lack()
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");
-        var uncounted = Measure.Blocked with { Name = "again" };
+        var uncounted = Measure.Blocked with { Heading = "again" };
         double Of(Measure measure) => VersionMeasure.Of(sweep.Findings, measure, ProtocolVersion.V1).Value;
 
         Assert.Equal(1, Of(uncounted) / Of(Measure.Blocked), tolerance: 0.01);

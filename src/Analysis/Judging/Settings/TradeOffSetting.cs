@@ -1,11 +1,13 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
-namespace WalSweep.Analysis.Verdicts;
+namespace WalSweep.Analysis.Settings;
 
 /// <summary>Finds the setting that moves a trade-off between two versions, by trying lower and higher values on a sample.</summary>
 internal static class TradeOffSetting
@@ -98,7 +100,7 @@ internal static class TradeOffSetting
     /// </summary>
     private static bool TryToClose(Gap gap, ParameterDefinition setting, double factor, CancellationToken stop)
     {
-        double GapBetween(TrialSample worse, TrialSample better)
+        double GapBetween(ExperimentResult worse, ExperimentResult better)
         {
             var contrast = worse.Against(better, gap.Measure);
             return contrast.Value - contrast.RivalValue;
@@ -123,13 +125,14 @@ internal static class TradeOffSetting
     }
 
     /// <summary>The first scenarios with one setting multiplied; null if that makes one of them invalid.</summary>
-    private static TrialSample? Simulate(
+    private static ExperimentResult? Simulate(
         SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double factor, CancellationToken stop)
     {
         var trials = new VersionTrials(sweep, version, stop);
         var field = setting.Field!.Value;
         var count = (int)Math.Min(sweep.Count, _scenarios);
-        var sample = new TrialSample(count, skipsBestEffort: sweep.Durability.Modes.Count > 1);
+        var scenarios = new ScenarioSet(sweep, count) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
+        var tally = new TrialTally(new Experiment(version, scenarios, Measure.WithFileForms([.. Measure.OfTrials])).Paired());
         for (var index = 0; index < count; index++)
         {
             ref var parameters = ref trials.Drawn.Draw(index).Parameters;
@@ -140,10 +143,10 @@ internal static class TradeOffSetting
                 return null;
             }
 
-            sample.Add(trials.FinishDrawn());
+            tally.Add(trials.FinishDrawn());
         }
 
-        return sample;
+        return tally.Finish();
     }
 
     /// <summary>The result stays within the setting's range. The share of writes is tried at the ends of its range instead.</summary>
@@ -161,5 +164,5 @@ internal static class TradeOffSetting
     /// <summary>One side of a trade-off, with the trials of both versions at the sweep's own settings.</summary>
     private sealed record Gap(
         Measure Measure, SweepConfig Sweep, ProtocolVersion Worse, ProtocolVersion Better,
-        TrialSample WorseTrials, TrialSample BetterTrials);
+        ExperimentResult WorseTrials, ExperimentResult BetterTrials);
 }

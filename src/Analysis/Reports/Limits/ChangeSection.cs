@@ -1,8 +1,8 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -15,9 +15,9 @@ internal static class ChangeSection
 {
     internal const string Id = "build";
 
-    private const string _throttle = "We assume that the catch-up rate is a throttle on replay, and does not limit the stream.";
+    internal const string Throttle = "We assume that the catch-up rate is a throttle on replay, and does not limit the stream.";
 
-    /// <summary>Its paragraph is its claim. Its remarks are a condition, a result and an assumption. Null if V2 needs no choice.</summary>
+    /// <summary>Its paragraph is its claim. Null if V2 needs no choice.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
         if (findings.Choices is not { } choices)
@@ -46,15 +46,15 @@ internal static class ChangeSection
                     [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
                 { IsOfPageOnly = true },
             ],
-            Remarks = [FourChoices.Condition, Outcome(choices), _throttle],
+            Remarks = [FourChoices.Condition, Outcome(choices), Throttle],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
         };
     }
 
-    private static string Outcome(OpenChoices choices)
+    internal static string Outcome(OpenChoices choices)
     {
-        var (name, search) = (choices.Recommended.Label, choices.Search!);
+        var (name, search) = (choices.Recommended.Label, choices.Search);
         var harms = DisplayText.Listed(Promises.In(search.Broken).Select(CheckText.Harm));
         if (choices.IsSound)
         {
@@ -66,7 +66,7 @@ internal static class ChangeSection
 
     private static string[] Stream(OpenChoices choices)
     {
-        var (own, shared) = (choices.Run(FourChoices.Stream), choices.Run(FourChoices.StreamOnSharedLink));
+        var (own, shared) = choices.OfSharedLink;
         var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
         var stranded = Measure.NotRecovered;
         var cost = new[] { stranded, Measure.Mean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
@@ -74,7 +74,7 @@ internal static class ChangeSection
         return
         [
             "Stream new writes to the replica during a copy",
-            choices.StreamRecoversMore ? $"{onOwnLink}{Sentence(choices.Run(), own, [stranded])}"
+            choices.OfStream is var (before, after) ? $"{onOwnLink}{Sentence(before, after, [stranded])}"
                 : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search."),
             $"Bandwidth for the stream.{price}",
         ];
@@ -91,9 +91,9 @@ internal static class ChangeSection
 
     private static string[] Establish(OpenChoices choices, SweepFindings findings)
     {
-        var pause = StepMeasures.ReadPause;
-        var beforeS = choices.RunFailovers()[pause];
-        var afterS = choices.RunFailovers(FourChoices.Establish)[pause];
+        var pause = TrialMeasures.ReadPause;
+        var beforeS = choices.OfEstablishing.Before[pause];
+        var afterS = choices.OfEstablishing.After[pause];
         var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTest.Fault}";
         var price = afterS > beforeS
             ? $"Reads wait longer {when}: median {pause.Text(beforeS)} → {pause.Text(afterS)}."
@@ -109,7 +109,7 @@ internal static class ChangeSection
     /// <summary>What the boundary adds to the other three choices.</summary>
     private static string[] BreakEven(OpenChoices choices)
     {
-        var (before, after) = (choices.Run(FourChoices.LiveCopy, FourChoices.Establish), choices.Run(choices.Recommended));
+        var (before, after) = choices.OfBreakEven;
         List<Measure> measures =
             [Measure.NotRecovered, Measure.Mean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
@@ -125,6 +125,6 @@ internal static class ChangeSection
     private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>
         choices.Needed.Contains(choice) ? effect : "None found in this sweep.";
 
-    private static string Sentence(StudyPoint before, StudyPoint after, List<Measure> measures) =>
+    private static string Sentence(ExperimentResult before, ExperimentResult after, List<Measure> measures) =>
         $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
 }

@@ -1,0 +1,42 @@
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Trials;
+
+/// <summary>The kinds of result that a report saves. People who wait for one see its name, such as "the safety test".</summary>
+internal enum Study
+{
+    Designs,
+    SafetyTest,
+    UnrecoveredReplicas,
+    SequencesOfFaults,
+    CommonestLoss,
+    LossesWithAllDisks,
+    RebuildsBesideOldData,
+    Limits,
+    RefusedCopies,
+    ForcedReplaysAndCopies,
+    BreakEvenGap,
+    RangesOfRatios,
+    CurvesOfRules,
+    ChartsOfBoundaries,
+    TypicalScenarios,
+    MapOfRegions,
+    MapOfOneCluster,
+    HoverTexts,
+    MapOfChoices,
+}
+
+/// <summary>Everything that a saved result depends on. Of the sweep, only what decides its rows counts.</summary>
+internal sealed record SavedKey(Study Study, SweepConfig Sweep, long Scenarios, params IReadOnlyList<ProtocolVersion> Designs)
+{
+    /// <summary>Any other inputs of the study.</summary>
+    public IReadOnlyList<IConvertible> Options { get; init; } = [];
+
+    /// <summary>The key in the file. Two names for one design give the same key.</summary>
+    public override string ToString()
+    {
+        var designs = Designs.Select(version => version.Rules is null ? version.Name : $"{version.Rules} {Design.Of(version).SettingsKey}");
+        IConvertible[] parts = [Study, ConfigLock.Digest(Sweep), Scenarios, .. designs, .. Options];
+        return string.Join(';', parts.Select(part => part.ToString(CultureInfo.InvariantCulture)));
+    }
+}

@@ -1,0 +1,65 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The choices that V2's design leaves open, and what the report found out about them.</summary>
+/// <param name="Version">V2, or the sweep's variant of it.</param>
+/// <param name="Recommended">The same with all four choices.</param>
+/// <param name="Needed">The choices that each remove a harm that the report found.</param>
+/// <param name="Search">What the report's search finds with all four choices.</param>
+/// <param name="Results">How V2 does with all four.</param>
+internal sealed record OpenChoices(
+    ProtocolVersion Version, ProtocolVersion Recommended, List<Change> Needed, VersionResult Search, BothResults Results)
+{
+    /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and V2's rare cases.</summary>
+    internal bool IsSound { get; init; }
+
+    internal bool SharesLink { get; init; }
+
+    /// <summary>Null unless rebuilding beside the old data prevents a loss.</summary>
+    internal InPlaceLoss? Losses { get; init; }
+
+    /// <summary>V2's rare failures, simulated again under V2 recommended.</summary>
+    internal RareRetries RareRetries { get; init; }
+
+    /// <summary>V2 with only the choice to stream. Null if it streams already.</summary>
+    internal Variant? WithStreaming { get; init; }
+
+    /// <summary>V2 if it streams on the link that the config has.</summary>
+    internal required ExperimentResult Streamed { get; init; }
+
+    /// <summary>Null unless more replicas recover if V2 streams on a link of its own.</summary>
+    internal BeforeAndAfter? OfStream { get; init; }
+
+    internal required BeforeAndAfter OfSharedLink { get; init; }
+
+    /// <summary>With a failing primary.</summary>
+    internal required BeforeAndAfter OfEstablishing { get; init; }
+
+    internal required BeforeAndAfter OfBreakEven { get; init; }
+
+    /// <summary>V2 with only the choices that it needs, as released files have it.</summary>
+    internal Variant WithNeeded => Design.Of(Version).With(Needed).AsVariant("v2_with_choices", "V2 with these choices", Version);
+
+    /// <summary>The rows that follow V2 in the table of steps.</summary>
+    internal IEnumerable<StepRow> Steps()
+    {
+        if (WithStreaming is not null)
+        {
+            yield return new(StepTable.Streaming, new("stream during a copy", Note: "any version can do this"), WithStreaming);
+        }
+
+        yield return new(StepTable.OpenChoices, new(WithNeeded.Label), WithNeeded);
+        yield return new(StepTable.Recommended, new("copy only if faster", Note: "with two safety fixes"), Recommended);
+    }
+}
+
+/// <summary>Both sides of a gain or a price, on one set of scenarios.</summary>
+internal sealed record BeforeAndAfter(ExperimentResult Before, ExperimentResult After);
+
+/// <summary>How many rare cases ran again, and how many of them failed in the same way or broke a promise.</summary>
+internal readonly record struct RareRetries(int Tried, int Failed, bool BreaksPromise);

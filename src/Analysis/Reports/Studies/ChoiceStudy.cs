@@ -1,0 +1,143 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all four as V2 recommended.</summary>
+/// <param name="findings">With the safety of the versions, and the study of limits.</param>
+/// <param name="ofV2">What the report's search finds for V2 without the choices.</param>
+/// <param name="runner">Runs the experiments.</param>
+internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, ExperimentRunner runner)
+{
+    private readonly ProtocolVersion _version = ofV2.Version, _recommended = FourChoices.MadeBy(ofV2.Version, findings.Config.Protocols);
+
+    private ScenarioSet Usual => new(findings.Config, Math.Max(findings.First.Count, Math.Min(findings.LimitStudy!.Scenarios, 10_000)));
+
+    private ScenarioSet ForPause => findings.Failovers with
+    { SkipsBestEffort = false, Count = findings.Failovers.Count == 0 ? 0 : Math.Min(findings.LimitStudy!.Scenarios, 2_000) };
+
+    /// <inheritdoc cref="SweepFindings.Choices"/>
+    internal static OpenChoices? Run(SweepFindings findings, ExperimentRunner runner) =>
+        findings.LimitStudy is { Findings.Count: > 0 } study && findings.Safety.Check?.ResultOf(study.Version) is { } ofV2
+            ? new ChoiceStudy(findings, ofV2, runner).Run()
+            : null;
+
+    private OpenChoices? Run()
+    {
+        var losses = findings.Safety.InPlaceLosses.FirstOrDefault(loss => loss.Version == _version);
+        var ofStream = TryOutStream();
+        Change?[] needed =
+        [
+            ofStream is not null || FixesCounterexample(FourChoices.Stream, Promise.NotRecovered) ? FourChoices.Stream : null,
+            losses is not null ? FourChoices.Beside : null,
+            FixesCounterexample(FourChoices.Establish, Promise.NoPrimary) ? FourChoices.Establish : null,
+        ];
+        if (Array.TrueForAll(needed, choice => choice is null))
+        {
+            return null;
+        }
+
+        var search = InParallel.Begin(SearchRecommended);
+        var results = new BothResults(runner.Run(_recommended, findings.First), runner.Run(_recommended, findings.Failovers));
+        var (leastTail, mostTail) = findings.Config.Specs.For(_version).Support(RecoveryParameters.RebuildTail);
+        var streamsAlready = leastTail >= (double)RebuildTail.Streamed || _version.Rules is { CopiesLive: true };
+        var sharesLink = mostTail == (double)RebuildTail.Shared;
+        var streaming = streamsAlready ? null : Design.Of(_version).With(sharesLink ? FourChoices.LiveCopy : FourChoices.Stream)
+            .AsVariant("step_streaming", "streaming step", _version);
+        var choices = new OpenChoices(_version, _recommended, [.. needed.OfType<Change>()], search.GetAwaiter().GetResult(), results)
+        {
+            SharesLink = sharesLink,
+            Losses = losses,
+            RareRetries = RetryRareCases(findings, _version, _recommended, runner.Stop),
+            WithStreaming = streaming,
+            Streamed = runner.Run(streaming ?? _version, findings.First),
+            OfStream = ofStream,
+            OfSharedLink = new(Run(Usual, _version, FourChoices.Stream), Run(Usual, _version, FourChoices.StreamOnSharedLink)),
+            OfEstablishing = new(Run(ForPause, _version), Run(ForPause, _version, FourChoices.Establish)),
+            OfBreakEven = new(Run(Usual, _version, FourChoices.LiveCopy, FourChoices.Establish), Run(Usual, _recommended)),
+        };
+        return choices with { IsSound = choices.Search.KeepsAll && IsSoundBeyondSearch(choices) };
+    }
+
+    /// <summary>Runs the known examples of a version's rare failures again, under a variant of it.</summary>
+    internal static RareRetries RetryRareCases(
+        SweepFindings findings, ProtocolVersion version, ProtocolVersion variant, CancellationToken stop)
+    {
+        var sweep = findings.Config.With([variant]);
+        var retries = default(RareRetries);
+        foreach (var line in new RareFailures(findings).Lines.Where(line => line.IsRare && line.Version == version))
+        {
+            var config = line.IsInTest ? SafetyTest.ConfigOf(sweep) : sweep;
+            var simulator = new BatchSimulator(config, config.CreateSource());
+            foreach (var scenario in line.Cases.Examples)
+            {
+                var failures = new VersionFailures();
+                failures.Add(simulator.Simulate(scenario, count: 1, stop), row: 0, ordinal: scenario + 1);
+
+                // Any lost disk leaves too few copies for a while, so that breaks no promise.
+                var breaksPromise = Enum.GetValues<RareFailure>().Any(one => one != RareFailure.TooFewCopies && failures[one].Count > 0);
+                var hasFailed = breaksPromise || failures[line.Failure].Count > 0;
+                retries = new(retries.Tried + 1, retries.Failed + (hasFailed ? 1 : 0), retries.BreaksPromise || breaksPromise);
+            }
+        }
+
+        return retries;
+    }
+
+    private ExperimentResult Run(ScenarioSet scenarios, ProtocolVersion version, params Change[] changes) =>
+        runner.Run(Design.Of(version).With(changes).AsVariant(), scenarios);
+
+    private VersionResult SearchRecommended()
+    {
+        var check = findings.Safety.Check!;
+        var plan = CheckPlan.OfReport(findings.Config, [_recommended], check.Plan.Modes[0]);
+        return check.ResultOf(_recommended) ?? SafetyStudy.Ask(findings.Config, plan, runner.Saved, runner.Stop).Versions[0];
+    }
+
+    private BeforeAndAfter? TryOutStream()
+    {
+        if (findings.TotalsOf(_version).CountOf(Fate.NotRecovered) == 0)
+        {
+            return null;
+        }
+
+        var effect = new BeforeAndAfter(Run(Usual, _version), Run(Usual, _version, FourChoices.Stream));
+        return effect.Before.IsWorseThan(effect.After, Measure.NotRecovered) ? effect : null;
+    }
+
+    /// <summary>Simulates V2's counterexample to a promise with one choice. False if V2 has no such counterexample.</summary>
+    private bool FixesCounterexample(Change choice, Promise promise) => ofV2.ExampleOf(promise) is { } example
+        && SettingFix.Keeps(BrokenBy(example, Design.Of(_version).With(choice)), Promises.Only(promise));
+
+    private bool IsSoundBeyondSearch(OpenChoices choices)
+    {
+        // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.
+        var failsLikeV2 = ofV2.Shortest.OfType<Counterexample>().Any(example => BrokenBy(example, Design.Of(_recommended)) != 0);
+        var keepsLosses = choices.Losses?.Removed != choices.Losses?.Tried;
+        var sample = Run(Usual with { Count = Math.Max(Usual.Count, findings.LimitStudy!.Scenarios / 2) }, _recommended);
+        var harmsSample = Measure.OfSafety.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
+        Measure[] inFailovers = [TrialMeasures.Lost, Measure.Leaked, TrialMeasures.LeftWithoutPrimary];
+        var harmsFailovers = inFailovers.Any(harm => choices.Results[harm] > 0);
+        return !(failsLikeV2 || keepsLosses || harmsSample || harmsFailovers || choices.RareRetries.BreaksPromise);
+    }
+
+    /// <summary>Simulates a counterexample under a changed V2, and returns the set of promises that it breaks.</summary>
+    private static int BrokenBy(Counterexample example, Design changed)
+    {
+        var parameters = example.Space.Parameters;
+        foreach (var (setting, spec) in FourChoices.Stream.Settings.Concat(FourChoices.Beside.Settings).Where(changed.Settings.Contains))
+        {
+            setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
+        }
+
+        var end = new TrialState();
+        changed.AsVariant().Base.Run(new Scenario(in parameters, example.Timeline), Scope.Full, ref end);
+        return Promises.BrokenIn(in end);
+    }
+}

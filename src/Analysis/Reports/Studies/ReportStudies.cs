@@ -1,0 +1,184 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Settings;
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>
+/// Everything that a report simulates. Each study fills in its part of the <see cref="SweepFindings"/>, and the page and the slides only
+/// read those. A result is simulated once, and most are saved for the next report.
+/// </summary>
+internal sealed class ReportStudies(SweepFindings findings, HeadStart start, CancellationToken stop)
+{
+    private readonly ExperimentRunner _runner = new(stop, start.Saved);
+    private readonly SavedTrials _saved = start.Saved;
+    private readonly SweepConfig _config = findings.Config, _done = findings.Config.EndingAt(findings.Scenarios);
+
+    /// <summary>Two rounds. A study may read the findings of an earlier round, and of the studies before it in its own list.</summary>
+    internal SweepAnswer RunAll(bool withClusterMaps = true)
+    {
+        SweepAnswer? answer = null;
+        if (findings.Scenarios > 0)
+        {
+            AtOnce([Limits], [Versions, Promises], [Maps], withClusterMaps ? [MapOfCluster] : []);
+            AtOnce([Choices, () => answer = Answer(), () => Steps(answer!)], [LimitCharts], withClusterMaps ? [MapOfChoices] : []);
+        }
+
+        return answer ?? Answer();
+    }
+
+    /// <summary>The safety test, the sets of scenarios, and what the counts do not say about each version.</summary>
+    internal void Versions()
+    {
+        findings.SafetyTest = findings.Summary.HasFailover ? null : SafetyTest.Of(_config, stop, _saved, swept: findings.Scenarios);
+        findings.First = ScenarioSet.FirstOf(_config, findings.Scenarios, stop);
+        findings.WriteStops = WriteStops.Find(_config, stop);
+        foreach (var version in findings.Versions)
+        {
+            var hasFewFailures = findings.TotalsOf(version).CountOf(Fate.NotRecovered) < CutOffTrials.LeastShare * findings.Scenarios;
+            findings.CutOff[version] = hasFewFailures ? default : CutOffTrials.Of(_config, version, findings.Scenarios, stop, _saved);
+            findings.Sampled[version] = new(_runner.Run(version, findings.First), _runner.Run(version, findings.Failovers));
+        }
+    }
+
+    internal void Promises() => findings.Safety = new SafetyStudy(findings, _runner).Run();
+
+    internal void Maps()
+    {
+        List<ProtocolVersion> versions = [.. FineMaps.OnOverviews(_config).Select(index => _config.Protocols[index])];
+        findings.Typical = TypicalScenarios.Of(_config, findings.Counts, start.Typical, _saved, stop);
+        findings.RegionSample = RegionSample.Simulate(_done, versions, OverviewMaps.MainOf(_config), _saved, stop);
+    }
+
+    internal void MapOfCluster() => findings.ClusterViews = ClusterViews.Simulate(_config, _saved, stop);
+
+    internal void Limits()
+    {
+        findings.LimitStudy = LimitStudy.For(_done, _saved, stop);
+        findings.Charted = ChartedScenarios.For(_config, findings.Counts, _saved, stop);
+    }
+
+    internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
+
+    /// <summary>
+    /// What it simulates depends on its verdict: the cause of a gap, a column for V2 recommended, each listed value of a setting, and the
+    /// setting that moves a trade-off.
+    /// </summary>
+    internal SweepAnswer Answer() => SweepAnswer.For(findings, _runner);
+
+    /// <summary>The steps between the two versions that the answer compares.</summary>
+    internal void Steps(SweepAnswer answer)
+    {
+        if (answer.Lead?.Plan is { } plan)
+        {
+            var startsWithV1 = plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
+            StepRow[] before = startsWithV1 ? [StepRow.StartingAt(ProtocolVersion.V1)] : [];
+            var after = findings.Choices?.Version == plan.To ? findings.Choices.Steps() : [];
+            var table = StepTable.Simulate(new(plan, findings.First, _runner), findings.Failovers, before, after);
+            findings.Steps = new(table, answer.Lead.Harm?.Measure);
+        }
+    }
+
+    internal void LimitCharts()
+    {
+        if (findings.LimitStudy is { } study)
+        {
+            findings.Limits = RefusedCopies.AddTo(study, findings.SafetyTest, _saved, stop);
+            findings.LimitEvidence = LimitEvidence.Simulate(study, _saved, stop);
+        }
+
+        if (findings.Charted is { ChangedKeys: not null } extra && LimitStudy.For(extra.Config, _saved, stop) is { Findings: [_, ..] } own)
+        {
+            findings.ExtraCurves = RatioCurves.Simulate(own, _saved, stop);
+        }
+    }
+
+    internal void MapOfChoices() => findings.RightChoice =
+        findings.LimitStudy is { } study ? RightChoice.Of(_config, study.Version, study.Remedies.Settings, _saved, stop) : null;
+
+    /// <summary>
+    /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.
+    /// </summary>
+    internal static double EstimateS(SweepConfig sweep, double trialsPerS, int threads)
+    {
+        // A trial with a failing primary takes about three times as long as one without.
+        const double DrawingS = 3, OtherTrials = 700_000, LeastTrialsPerS = 50_000, FailoverCost = 3;
+
+        // OtherTrials includes the steps' usual sample. A single version has no steps.
+        const int DesignsOfSteps = 10;
+        var designs = sweep.Protocols.Count > 1 ? DesignsOfSteps : 0;
+        var sampled = SafetyTest.SizeFor(sweep, sweep.Count);
+        var testCost = SweepTally.CanLosePrimary(sweep) ? 0 : FailoverCost;
+        var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
+        var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
+        var ofCharts = Math.Min(sweep.BoundaryCharts?.Count ?? 0, sweep.Count) * sweep.Protocols.Count;
+        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + ((ofSteps + ofSafetyTest) / threads);
+        return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
+    }
+
+    /// <summary>Each list gets a thread of its own, because a study may have to wait for its <see cref="HeadStart"/>.</summary>
+    private static void AtOnce(params Action[][] lists)
+    {
+        var tasks = Array.ConvertAll(lists, studies => InParallel.Begin(() => Array.ForEach(studies, study => study())));
+        Task.WhenAll(tasks).GetAwaiter().GetResult();
+    }
+}
+
+/// <summary>Results from the previous report, and those gathered while the sweep ran.</summary>
+internal sealed class HeadStart
+{
+    private TypicalScenarios? _typical;
+
+    internal SavedTrials Saved { get; private init; } = new();
+
+    /// <summary>What the tallies from <see cref="TallyOf"/> have seen.</summary>
+    internal TypicalScenarios? Typical => _typical;
+
+    internal static HeadStart In(ResultsLayout layout) => new() { Saved = SavedTrials.Load(layout, SavedTypes.Default) };
+
+    internal SweepTally TallyOf(SweepConfig config) => new(config)
+    {
+        Watcher = (batch, counts) =>
+        {
+            if (batch.ScenarioCount > 0 && batch.Ordinals[0] <= TypicalScenarios.Most)
+            {
+                Note(config, batch, counts);
+            }
+        },
+    };
+
+    /// <summary>
+    /// Begins the simulations that need no counts. The report then finds their results, or their failures, in <see cref="Saved"/>. So
+    /// the caller only has to wait for the task, and can ignore how it ended.
+    /// </summary>
+    internal Task Begin(SweepConfig config, CancellationToken stop)
+    {
+        void Others()
+        {
+            SafetyStudy.Prepare(config, Saved, stop);
+            ClusterViews.Simulate(config, Saved, stop);
+            var test = SafetyTest.Of(config, stop, Saved, swept: config.Count);
+            ChartedScenarios.SimulateExtra(config, Saved, stop: stop);
+            var first = ScenarioSet.FirstOf(config, config.Count, stop);
+            var hasV15AndV2 = config.Protocols.Contains(ProtocolVersion.V15) && config.Protocols.Contains(ProtocolVersion.V2);
+            if (hasV15AndV2 && StepPlan.Between(config, ProtocolVersion.V15, ProtocolVersion.V2) is { } plan)
+            {
+                StepTable.Simulate(new(plan, first, new(stop, Saved)), first.WithFailingPrimary(test), before: [], after: []);
+            }
+        }
+
+        // The study of limits mostly uses one thread, and much of the report waits for it.
+        return Task.WhenAll(InParallel.Begin(() => LimitStudy.For(config, Saved, stop)), InParallel.Begin(Others));
+    }
+
+    private void Note(SweepConfig config, TrialBatch batch, SweepAccumulator counts) =>
+        LazyInitializer.EnsureInitialized(ref _typical, () => new(config, counts)).Note(batch, counts.LatestPlaces, counts.Maps);
+}
