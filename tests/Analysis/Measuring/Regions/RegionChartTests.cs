@@ -18,7 +18,7 @@ public sealed class RegionChartTests
 
     [Theory]
     [InlineData("""{ "log_uniform": ["1min", "1h"] }""", 7.75)]
-    [InlineData("""{ "choice": ["2min", "none"], "weights": [1, 3] }""", 2)]
+    [InlineData("""{ "choice": { "values": ["2min", "none"], "weights": [1, 3] } }""", 2)]
     public void The_timer_is_that_of_the_typical_cluster_if_it_has_one(string timer, double minutes)
     {
         var config = Configs.Parse($$"""
