@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Pages;
@@ -54,7 +53,7 @@ internal static class ClusterSection
         var retentions = new FigureSwitch("Retention", shown.ConvertAll(one => one.IsAlone
             ? (Marked(NumberText.Bytes(one.Map.RetentionBytes), one.Map.HasOwnRetention), one.Map.RetentionBytes)
             : ("side by side", -1)));
-        var pointer = PointerData(maps.Views, rows.Shown, maps.Pointer!, findings.Commands.Replay);
+        var pointer = PointerData.Of(maps.Views, rows.Shown, maps.Pointer!, findings.Commands.Replay);
         return section with
         {
             Paragraphs = [.. shortfalls],
@@ -67,31 +66,6 @@ internal static class ClusterSection
                     "Draw it over other axes, or for another cluster", "report", findings.Commands.Folder,
                     "--across", "outage", "--up", "volume_bytes", "--at", "write_rate=20k/s"),
             ],
-        };
-    }
-
-    private static JsonObject PointerData(List<ClusterView> views, List<List<ClusterView>> shown, PointerTexts pointer, string replay)
-    {
-        static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> node) => new([.. items.Select(node)]);
-        static JsonArray Describe(MapAxis axis) => List(PointerTexts.LatticeOf(axis), value => new JsonObject
-        {
-            ["at"] = Math.Round(axis.Axis.FractionOf(value), 4),
-            ["words"] = axis.Words(value),
-            ["option"] = string.Join(' ', ClusterMap.ArgumentsOf(axis.Parameter, value)),
-        });
-        return new()
-        {
-            ["axes"] = new JsonArray(Describe(views[0].Map.Across), Describe(views[0].Map.Up)),
-            ["shown"] = List(shown, together => List(together, view => views.IndexOf(view))),
-            ["views"] = List(views, view => new JsonObject
-            {
-                ["command"] = string.Join(' ', [replay, .. view.Map.Arguments]),
-                ["retention"] = NumberText.Bytes(view.Map.RetentionBytes),
-                ["labels"] = List(view.Panels, panel => Html.Shown(panel.Version.Label)),
-                ["panels"] = List(pointer.Panels[views.IndexOf(view)], rows => List(rows, row => row)),
-            }),
-            ["rows"] = List(pointer.Rows, row => row),
-            ["texts"] = List(pointer.Texts, text => text),
         };
     }
 
