@@ -39,6 +39,11 @@ public sealed partial class FolderTests
     [InlineData("Cli")]
     public void Each_folder_uses_only_the_types_of_earlier_ones(string project) => AssertOrder($"src/{project}", ListedFolders(project));
 
+    [Fact]
+    [Heavy]
+    public void Each_folder_of_Reports_uses_only_the_types_of_earlier_ones() =>
+        AssertOrder("src/Analysis/Reports", FirstCells(Golden.Read("src/Analysis/Reports/README.md").Split("\n## ")[0]));
+
     [Theory]
     [Heavy]
     [InlineData("HelpVerb (src/Cli) uses CommandSyntax (src/Cli/Arguments)")]
