@@ -7,7 +7,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Planning;
 
-/// <summary>A <see cref="RulesAnswer"/> for programs, and as configs (docs/plan.md).</summary>
+/// <summary>A <see cref="RulesAnswer"/> for programs, and as configs (docs/rules.md).</summary>
 internal static class RulesFiles
 {
     /// <summary>A sweep of the start, the smallest safe change and the final design, on the scenarios that the answer reports.</summary>
