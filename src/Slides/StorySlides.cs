@@ -56,7 +56,7 @@ internal static class StorySlides
 
         var result = ChangeSection.Outcome(report.Findings().Choices!);
         var caption = report.Answer().ToBuild is { HasConditionOnSlide: true } ? result : $"{FourChoices.Condition} {result}";
-        return TableSlide.Of(section.Paragraphs[0], ChangeSection.Throttle, section.Tables[0]) with { Caption = caption };
+        return TableSlide.Of(section.Paragraphs[0], ChangeSection.Origin(report.Findings()), section.Tables[0]) with { Caption = caption };
     }
 
     internal static Slide? Rare(SweepReport report)

@@ -19,11 +19,6 @@ public sealed class EqualTermsTests
         using var with = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2,v2_recommended");
         var table = without.Opening.Table!;
         var added = table.ShownColumns().ToDictionary(column => table.Columns[column].Name, column => table.Rows[^1].Cells[column].Text);
-
-        // A sweep takes this mean from a histogram, so its last digit can differ from that of the trials.
-        var trials = Boundaries.Rivalry.Simulate(with.Findings.Config, ProtocolVersion.V2Recommended);
-        added.Remove(Measure.Mean.Name, out var mean);
-        Assert.Equal(Measure.Mean.Text(trials.Select(trial => trial.RecoveryS).Where(double.IsFinite).Average()), mean);
         Assert.All(added, cell => Assert.Equal(with.Cell("v2_recommended", cell.Key), cell.Value.Replace('\u00a0', ' ')));
         Assert.Null(without.Opening.SampleNote);
         Assert.Equal(2, without.Opening.ToBuild!.Action.Split(". ").Length);

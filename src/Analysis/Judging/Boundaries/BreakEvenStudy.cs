@@ -57,8 +57,9 @@ internal sealed record BreakEvenStudy(
     /// <summary>The median gap, or the median WAL device if that is smaller. Needs no trial.</summary>
     public static (double Bytes, bool FillsDeviceFirst) TypicalGapOf(LimitStudy study)
     {
-        var (gaps, devices) = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List });
-        var (gap, device) = (gaps[gaps.Length / 2], devices[devices.Length / 2]);
+        var gaps = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List });
+        var typical = new OneCluster(study.Config.Specs.For(study.Version), [], MapChoice.Default);
+        var (gap, device) = (gaps[gaps.Length / 2], typical.Specs.Support(VolumeParameters.WalCapacityBytes).Min);
         return (Math.Min(gap, device), device < gap);
     }
 
@@ -69,7 +70,7 @@ internal sealed record BreakEvenStudy(
 
     private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
     {
-        var (gaps, _) = SortedGaps(config, recommended);
+        var gaps = SortedGaps(config, recommended);
         var medianGap = gaps[gaps.Length / 2];
         var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
             .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
@@ -99,21 +100,18 @@ internal sealed record BreakEvenStudy(
     }
 
     /// <summary>Each scenario's break-even gap in bytes, at its usual write rate.</summary>
-    private static (double[] Gaps, double[] Devices) SortedGaps(SweepConfig config, Design recommended)
+    private static double[] SortedGaps(SweepConfig config, Design recommended)
     {
         var drawn = new ScenarioBuffer(config.CreateSource(recommended.AsVariant()));
         var gaps = new double[config.Count];
-        var devices = new double[config.Count];
         for (var scenario = 0; scenario < gaps.Length; scenario++)
         {
             drawn.Draw(scenario);
             gaps[scenario] = GapBytesOf(in drawn.Parameters);
-            devices[scenario] = drawn.Parameters.WalCapacityBytes;
         }
 
         Array.Sort(gaps);
-        Array.Sort(devices);
-        return (gaps, devices);
+        return gaps;
     }
 
     internal static double GapBytesOf(in ScenarioParameters p)

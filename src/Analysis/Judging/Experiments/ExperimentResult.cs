@@ -36,7 +36,7 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
         {
             var ended = SumsOf(Measure.Mean).Count;
             var endless = Math.Min(SumsOf(Measure.NotRecovered).Sum, Scenarios - ended);
-            return endless > ended ? double.NaN : this[Measure.Mean];
+            return endless > ended ? double.NaN : this[TrialMeasures.CountedMean];
         }
     }
 

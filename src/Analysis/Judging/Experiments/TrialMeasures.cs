@@ -23,6 +23,10 @@ internal static class TrialMeasures
     public static Measure ReadPause { get; } =
         Pause("read", trial => trial.StrandedBy == Stranding.NoPrimary ? double.PositiveInfinity : trial.Outcome.UnavailableS);
 
+    /// <summary>The mean recovery time from a histogram, as a sweep counts it. Beside the sweep's, its last digit then agrees.</summary>
+    public static Measure CountedMean { get; } =
+        Measure.Mean with { Id = "recovery_s_mean_as_counted", InTrial = null, InHistogram = Measure.Mean.InTrial };
+
     public static Measure Slowest { get; } = Measure.Unweighed("slowest_s_mean", trial => trial.SlowestRecoveryS);
 
     /// <summary>Unlike the other quantiles, it is exact.</summary>
@@ -71,7 +75,7 @@ internal static class TrialMeasures
     public static Measure[] OfReport { get; } = Measure.WithFileForms(
     [
         .. InFile, .. Measure.OfTrials, LongerStop, LeftWithoutPrimary, DowntimeInFailover, NeverResumes, Measure.Sent, WritePause,
-        ReadPause,
+        ReadPause, CountedMean,
     ]);
 
     private static Measure Pause(string what, Func<FinishedTrial, double> pauseS) => Measure.Median with
@@ -79,7 +83,7 @@ internal static class TrialMeasures
         Name = $"{what}_pause_s_median",
         Heading = $"{what} pause, median",
         IsOfFailovers = true,
-        MedianOf = trial => trial.LosesPrimary ? pauseS(trial) : double.NaN,
+        InHistogram = trial => trial.LosesPrimary ? pauseS(trial) : double.NaN,
     };
 
     private static Measure Share(string name, string heading, Func<FinishedTrial, double> inTrial) =>

@@ -12,7 +12,7 @@ internal sealed class TrialTally
     private static readonly int _causeCount = (int)Enum.GetValues<Cause>().Max() + 1;
 
     private readonly bool _skipsBestEffort;
-    private readonly Measure[] _means, _medians;
+    private readonly Measure[] _means, _binned;
     private readonly MeanSums[] _sums;
     private readonly LogHistogram[] _histograms;
     private readonly int[] _reasons = new int[_causeCount];
@@ -26,9 +26,9 @@ internal sealed class TrialTally
         var (_, scenarios, measures) = experiment;
         _skipsBestEffort = scenarios.SkipsBestEffort;
         _means = [.. measures.Where(measure => measure.InTrial is not null)];
-        _medians = [.. measures.Where(measure => measure.MedianOf is not null)];
+        _binned = [.. measures.Where(measure => measure.InHistogram is not null)];
         _sums = new MeanSums[_means.Length];
-        _histograms = Array.ConvertAll(_medians, _ => new LogHistogram());
+        _histograms = Array.ConvertAll(_binned, _ => new LogHistogram());
         _slowestS = measures.Contains(TrialMeasures.SlowestTail) ? new(scenarios.Count) : null;
         _kept = experiment.KeptPerTrial is { } kept ? new(_means, kept, scenarios.Count) : null;
     }
@@ -48,9 +48,9 @@ internal sealed class TrialTally
             _kept?.Set(index, value);
         }
 
-        for (var index = 0; index < _medians.Length; index++)
+        for (var index = 0; index < _binned.Length; index++)
         {
-            var value = isSkipped && _medians[index].IsOfFailovers ? double.NaN : _medians[index].MedianOf!(trial);
+            var value = isSkipped && _binned[index].IsOfFailovers ? double.NaN : _binned[index].InHistogram!(trial);
             if (!double.IsNaN(value))
             {
                 _histograms[index].AddEvery(1, [value]);
@@ -81,9 +81,11 @@ internal sealed class TrialTally
 
     public ExperimentResult Finish()
     {
-        static Measured MedianOf(LogHistogram values) => new(values.Quantile(_medianPerMille), values.QuantileInterval(_medianPerMille));
-        List<Measure> measures = [.. _means, .. _medians];
-        List<Measured> estimates = [.. _sums.Select(sums => sums.Mean), .. _histograms.Select(MedianOf)];
+        static Measured Read(Measure measure, LogHistogram values) => measure == TrialMeasures.CountedMean
+            ? new(values.Mean, values.MeanInterval())
+            : new(values.Quantile(_medianPerMille), values.QuantileInterval(_medianPerMille));
+        List<Measure> measures = [.. _means, .. _binned];
+        List<Measured> estimates = [.. _sums.Select(sums => sums.Mean), .. _binned.Zip(_histograms, Read)];
         if (_slowestS is not null)
         {
             measures.Add(TrialMeasures.SlowestTail);

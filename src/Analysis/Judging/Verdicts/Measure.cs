@@ -169,8 +169,8 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// </summary>
     internal Func<FinishedTrial, double>? InTrial { get; init; }
 
-    /// <summary>For a median: its value in one trial, or NaN.</summary>
-    internal Func<FinishedTrial, double>? MedianOf { get; init; }
+    /// <summary>For a measure that comes from a histogram: its value in one trial, or NaN.</summary>
+    internal Func<FinishedTrial, double>? InHistogram { get; init; }
 
     /// <summary>Names its result in an experiment. A twin for the safety test has the same id, and the form in files another.</summary>
     internal string Id

@@ -56,6 +56,7 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices,
         "recovered" => ShareWithout(Measure.NotRecovered),
         "explicit" => ShareWithout(TrialMeasures.NotExplicit),
         "blocked_long" => TableCells.Percent((findings.Summary.TellsSafety ? _inFirstTrials : asCounted)[TrialMeasures.LongStop]),
+        "recovery_s_mean" => ReportCell.Of(Measure.Mean.Text(asCounted.MeanRecoveryS)),
         "writes_stuck" => CellOf(row, _inFirstTrials),
         _ => row.StartsWith(_ofTest, StringComparison.Ordinal) ? CellOf(row[_ofTest.Length..], _inFailovers) : CellOf(row, asCounted),
     };

@@ -35,9 +35,10 @@ internal sealed record OpenChoices(
     /// <summary>Null unless more replicas recover if V2 streams on a link of its own.</summary>
     internal BeforeAndAfter? OfStream { get; init; }
 
+    /// <summary>V2 recommended with a link of its own for the stream, and with a shared one.</summary>
     internal required BeforeAndAfter OfSharedLink { get; init; }
 
-    /// <summary>With a failing primary.</summary>
+    /// <summary>V2 recommended without this choice and with it, if the primary fails.</summary>
     internal required BeforeAndAfter OfEstablishing { get; init; }
 
     internal required BeforeAndAfter OfBreakEven { get; init; }

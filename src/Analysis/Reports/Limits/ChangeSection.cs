@@ -15,7 +15,9 @@ internal static class ChangeSection
 {
     internal const string Id = "build";
 
-    internal const string Throttle = "We assume that the catch-up rate is a throttle on replay, and does not limit the stream.";
+    /// <summary>Where the numbers come from, and what they assume.</summary>
+    internal static string Origin(SweepFindings findings) =>
+        $"{DisplayText.Capital(findings.First.Name)}. We assume that the catch-up rate is a throttle on replay, not on the stream.";
 
     /// <summary>Its paragraph is its claim. Null if V2 needs no choice.</summary>
     internal static ReportSection? Of(SweepFindings findings)
@@ -36,7 +38,7 @@ internal static class ChangeSection
             ? $"Four choices fix the flaws that we found in {name}, each at a price."
             : $"{name} leaves four choices open.";
         var baseline = MixedChoices.BaselineOf(findings.Config, choices.Version);
-        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", "Price"];
+        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Price for {recommended.Label}"];
         return new(Id, "What does V2's design leave open?")
         {
             Paragraphs = [claim],
@@ -46,7 +48,7 @@ internal static class ChangeSection
                     [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
                 { IsOfPageOnly = true },
             ],
-            Remarks = [FourChoices.Condition, Outcome(choices), Throttle],
+            Remarks = [FourChoices.Condition, Outcome(choices), Origin(findings)],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
         };
@@ -69,7 +71,7 @@ internal static class ChangeSection
         var (own, shared) = choices.OfSharedLink;
         var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
         var stranded = Measure.NotRecovered;
-        var cost = new[] { stranded, Measure.Mean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
+        var cost = new[] { stranded, TrialMeasures.CountedMean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
         var price = cost is null ? "" : $" If it shares the copy's link: {LimitText.Changes(own, shared, [cost])}.";
         return
         [
@@ -111,14 +113,14 @@ internal static class ChangeSection
     {
         var (before, after) = choices.OfBreakEven;
         List<Measure> measures =
-            [Measure.NotRecovered, Measure.Mean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
+            [Measure.NotRecovered, TrialMeasures.CountedMean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return
         [
             "Keep WAL for an absent replica until a copy would be faster than a replay",
             gain is null ? "None found." : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
-            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" {Sentence(before, after, prices)}")}",
+            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" If both stream: {LimitText.Changes(before, after, prices)}.")}",
         ];
     }
 

@@ -17,11 +17,6 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
 {
     private readonly ProtocolVersion _version = ofV2.Version, _recommended = FourChoices.MadeBy(ofV2.Version, findings.Config.Protocols);
 
-    private ScenarioSet Usual => new(findings.Config, Math.Max(findings.First.Count, Math.Min(findings.LimitStudy!.Scenarios, 10_000)));
-
-    private ScenarioSet ForPause => findings.Failovers with
-    { SkipsBestEffort = false, Count = findings.Failovers.Count == 0 ? 0 : Math.Min(findings.LimitStudy!.Scenarios, 2_000) };
-
     /// <inheritdoc cref="SweepFindings.Choices"/>
     internal static OpenChoices? Run(SweepFindings findings, ExperimentRunner runner) =>
         findings.LimitStudy is { Findings.Count: > 0 } study && findings.Safety.Check?.ResultOf(study.Version) is { } ofV2
@@ -50,6 +45,8 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         var sharesLink = mostTail == (double)RebuildTail.Shared;
         var streaming = streamsAlready ? null : Design.Of(_version).With(sharesLink ? FourChoices.LiveCopy : FourChoices.Stream)
             .AsVariant("step_streaming", "streaming step", _version);
+        var onOwnLink = sharesLink ? Run(findings.First, _recommended, FourChoices.Stream) : results.AsSwept;
+        var promotionOfV2 = Change.Of(Rule.Promotion, _version.Rules!.Value[Rule.Promotion]);
         var choices = new OpenChoices(_version, _recommended, [.. needed.OfType<Change>()], search.GetAwaiter().GetResult(), results)
         {
             SharesLink = sharesLink,
@@ -58,9 +55,9 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
             WithStreaming = streaming,
             Streamed = runner.Run(streaming ?? _version, findings.First),
             OfStream = ofStream,
-            OfSharedLink = new(Run(Usual, _version, FourChoices.Stream), Run(Usual, _version, FourChoices.StreamOnSharedLink)),
-            OfEstablishing = new(Run(ForPause, _version), Run(ForPause, _version, FourChoices.Establish)),
-            OfBreakEven = new(Run(Usual, _version, FourChoices.LiveCopy, FourChoices.Establish), Run(Usual, _recommended)),
+            OfSharedLink = new(onOwnLink, Run(findings.First, _recommended, FourChoices.StreamOnSharedLink)),
+            OfEstablishing = new(Run(findings.Failovers, _recommended, promotionOfV2), results.InFailovers),
+            OfBreakEven = new(Run(findings.First, _version, FourChoices.LiveCopy, FourChoices.Establish), results.AsSwept),
         };
         return choices with { IsSound = choices.Search.KeepsAll && IsSoundBeyondSearch(choices) };
     }
@@ -107,7 +104,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
             return null;
         }
 
-        var effect = new BeforeAndAfter(Run(Usual, _version), Run(Usual, _version, FourChoices.Stream));
+        var effect = new BeforeAndAfter(Run(findings.First, _version), Run(findings.First, _version, FourChoices.Stream));
         return effect.Before.IsWorseThan(effect.After, Measure.NotRecovered) ? effect : null;
     }
 
@@ -120,7 +117,10 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.
         var failsLikeV2 = ofV2.Shortest.OfType<Counterexample>().Any(example => BrokenBy(example, Design.Of(_recommended)) != 0);
         var keepsLosses = choices.Losses?.Removed != choices.Losses?.Tried;
-        var sample = Run(Usual with { Count = Math.Max(Usual.Count, findings.LimitStudy!.Scenarios / 2) }, _recommended);
+
+        // A small sweep has too few scenarios to vouch for a design.
+        var scenarios = Math.Max(findings.First.Count, Math.Min(findings.LimitStudy!.Scenarios, WorkBudget.Scenarios));
+        var sample = Run(findings.First with { Count = scenarios }, _recommended);
         var harmsSample = Measure.OfSafety.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
         Measure[] inFailovers = [TrialMeasures.Lost, Measure.Leaked, TrialMeasures.LeftWithoutPrimary];
         var harmsFailovers = inFailovers.Any(harm => choices.Results[harm] > 0);

@@ -56,7 +56,7 @@ public sealed class BreakEvenTests
     [Theory]
     [InlineData(20, 5, 0, "Rebuild only if a copy is faster than the replay: the best fixed retention takes 20 % longer")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than the break-even gap here")]
-    [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, which needs 75 % less WAL")]
+    [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, but keeps 4 times the WAL")]
     [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]
     [InlineData(20, 5, 50, "A retention of 4 GiB leaves 0 scenarios unrecovered here, and the break-even gap 50")]
     public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)

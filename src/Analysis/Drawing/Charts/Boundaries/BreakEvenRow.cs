@@ -95,7 +95,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         }
 
         var walFactor = best.PeakBytes.Value / _own.PeakBytes.Value;
-        var price = walFactor < _muchMoreWal ? "" : $", which needs {NumberText.Percent(1 - (1 / walFactor))} less WAL";
+        var price = walFactor < _muchMoreWal ? "" : $", but keeps {NumberText.Plain(NumberText.TwoDigits(walFactor))} times the WAL";
         return $"{retention} ties with the break-even gap{price}";
     }
 
@@ -134,14 +134,13 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
             "factor", "rebuild threshold ÷ break-even gap", AxisUnit.None, AxisScale.Logarithmic,
             first.At / _roomBeside, last.At * _roomBeside, 1);
         var ticks = study.Factors.Where(point => point.At is not (0.5 or 2)).Select(point => (point.At, FactorText(point.At)));
-        var ownTime = NumberText.Duration(_own.SlowestS.Value);
-        var points =
-            study.Factors.ConvertAll(point => new ChartPoint(point.At, point.SlowestS.Value, Tooltip: point == _own ? ownTime : null));
+        var points = study.Factors.ConvertAll(
+            point => new ChartPoint(point.At, point.SlowestS.Value, Tooltip: point == _own ? _scaled.Label : null));
 
-        List<ChartLabel> labels = [LabelAtBreakEven(time, x: 1, ownTime, Anchor.Start)];
+        List<ChartLabel> labels = [];
         if (IsSlower(first))
         {
-            labels.Add(new(first.At, first.SlowestS.Value, "copies too soon", Anchor.Start));
+            labels.Add(new(first.At, first.SlowestS.Value, "rebuilds too soon", Anchor.Start));
         }
 
         if (IsSlower(last))
@@ -168,8 +167,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     private Chart OverWal(ChartAxis time)
     {
         static double WalOf(TriedBoundary point) => Math.Max(1, point.PeakBytes.Value);
-        static ChartPoint Dot(TriedBoundary point, string name) =>
-            new(WalOf(point), point.SlowestS.Value, Tooltip: $"{name}: {NumberText.Duration(point.SlowestS.Value)}");
+        static ChartPoint Dot(TriedBoundary point, string name) => new(WalOf(point), point.SlowestS.Value, Tooltip: name);
         List<double> peaks = [.. study.Retentions.Append(_own).Select(WalOf)];
         var axis = new Axis("wal", _peak, AxisUnit.Bytes, AxisScale.Logarithmic, peaks.Min() / _roomBeside, peaks.Max() * _roomBeside, 1);
         var retained = study.Retentions.OrderBy(WalOf).Select(point => Dot(point, $"a retention of {NumberText.Bytes(point.At)}"));
