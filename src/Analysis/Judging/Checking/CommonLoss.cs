@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -14,11 +15,11 @@ namespace WalSweep.Analysis.Checking;
 internal sealed record LossCounts(int Losses, int Sorted, int Alike, int RuleIndex, int Prevented);
 
 /// <summary>Finds the commonest way in which a version loses writes, and makes one such scenario simple enough to draw.</summary>
-/// <param name="sweep">The scenarios, in which primaries fail.</param>
+/// <param name="set">The scenarios in which losses are counted.</param>
 /// <param name="loser">The version.</param>
 /// <param name="versions">All versions, among which a rival is found.</param>
-/// <param name="stop">Cancels the trials.</param>
-internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IReadOnlyList<ProtocolVersion> versions, CancellationToken stop)
+/// <param name="runner">Counts the losses.</param>
+internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOnlyList<ProtocolVersion> versions, ExperimentRunner runner)
 {
     /// <summary>How many losses are repeated under each of the rival's rules.</summary>
     private const int _mostRetried = 1_000;
@@ -29,20 +30,16 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     /// <summary>A picture has room for no more steps.</summary>
     private const int _mostSteps = 6;
 
-    private readonly VersionTrials _trials = new(sweep, loser, stop);
+    private readonly SweepConfig _config = set.IsSafetyTest ? SafetyTest.ConfigOf(set.Config) : set.Config;
+
+    private ScenarioBuffer Drawn => field ??= new(_config.CreateSource(loser));
 
     /// <summary>Null if no scenario loses writes under these modes, or if the commonest loss takes too many steps.</summary>
-    public LossStory? Find(IReadOnlyList<Durability> modes, SavedTrials saved)
+    public LossStory? Find(IReadOnlyList<Durability> modes)
     {
-        var key = new SavedKey(Study.CommonestLoss, sweep, sweep.Count, [loser, .. versions]) { Options = [.. modes] };
-        var loss = saved.GetOrSimulate(key, () => Simulate(modes, saved.Shared));
-        if (loss is null)
-        {
-            return null;
-        }
-
-        var isOfSafetyTest = SafetyTest.Weather.All(injected => ReferenceEquals(sweep.Specs[injected.Key], injected.Value));
-        return SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts, IsOfSafetyTest = isOfSafetyTest };
+        var key = new SavedKey(Study.CommonestLoss, _config, set.Count, [loser, .. versions]) { Options = [.. modes] };
+        var loss = runner.Saved.GetOrSimulate(key, () => Simulate(modes));
+        return loss is null ? null : SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts, Scenarios = set };
     }
 
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>
@@ -67,9 +64,11 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         loss.Steps.Length <= _mostSteps && !loss.Steps.Any(step => step.Kind is FaultKind.BaseNewerStart or FaultKind.BaseNewerEnd);
 
     /// <summary>The simplest loss of the commonest kind; null if none can be drawn.</summary>
-    private SavedLoss? Simulate(IReadOnlyList<Durability> modes, SharedTrials shared)
+    private SavedLoss? Simulate(IReadOnlyList<Durability> modes)
     {
-        var losses = ScenariosWithLoss(shared.First(sweep.Count, sweep, loser, stop), modes);
+        var trials = runner.Saved.Shared.First(set.Count, _config, loser, runner.Stop).Index();
+        var lossy = trials.Where(trial => trial.Item.Outcome.LostEntries > 0 && modes.Contains(trial.Item.Durability));
+        List<long> losses = [.. lossy.Select(trial => trial.Index).Take(_mostRetried)];
         var sorted = losses.Take(_mostSorted).ToList();
         var byPattern = sorted.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
         var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
@@ -85,37 +84,25 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         }
 
         var story = SimulateStory(chosen, simplest.Steps);
-        var counts = new LossCounts(losses.Count, sorted.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
+        var counts = new LossCounts(CountLosses(loser), sorted.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
         var bestRule = FindBestRule(story.Rival?.Version, losses);
         if (bestRule is not null)
         {
             // A rule can also cause new losses, so all scenarios run again.
-            var lossesLeft = ScenariosWithLoss(TrialsWith(bestRule).FinishRange(0, sweep.Count), modes);
-            counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft.Count };
+            var lossesLeft = CountLosses(Design.Of(loser).With(bestRule).AsVariant());
+            counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = counts.Losses - lossesLeft };
         }
 
         return new(chosen, simplest.Steps, counts);
     }
 
-    private static List<long> ScenariosWithLoss(IEnumerable<FinishedTrial> trials, IReadOnlyList<Durability> modes)
-    {
-        List<long> losses = [];
-        foreach (var (scenario, trial) in trials.Index())
-        {
-            if (trial.Outcome.LostEntries > 0 && modes.Contains(trial.Durability))
-            {
-                losses.Add(scenario);
-            }
-        }
-
-        return losses;
-    }
+    private int CountLosses(ProtocolVersion version) => (int)runner.Run(version, set).CountOf(TrialMeasures.Lost).Count;
 
     /// <summary>A scenario with all its faults as steps.</summary>
     private Counterexample AsCounterexample(long scenario)
     {
-        var drawn = _trials.Drawn.Draw(scenario);
-        var cluster = new CheckCluster(0, Example.FromScenario(drawn.Scenario, sweep.Specs.For(loser)));
+        var drawn = Drawn.Draw(scenario);
+        var cluster = new CheckCluster(0, Example.FromScenario(drawn.Scenario, _config.Specs.For(loser)));
         return new(loser, Promise.Lost, cluster, SpaceOf(loser, drawn), [.. drawn.Faults]);
     }
 
@@ -127,7 +114,7 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     {
         SequenceSpace SpaceUnder(ProtocolVersion version)
         {
-            var trials = new VersionTrials(sweep, version, stop);
+            var trials = new VersionTrials(_config, version, runner.Stop);
             return SpaceOf(version, trials.Drawn.Draw(scenario));
         }
 
@@ -145,9 +132,9 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
 
         int LossesLeft(Change rule)
         {
-            var trials = TrialsWith(rule);
+            var trials = new VersionTrials(_config, Design.Of(loser).With(rule).AsVariant(), runner.Stop);
             var left = 0;
-            foreach (var scenario in losses.Take(_mostRetried))
+            foreach (var scenario in losses)
             {
                 var lostEntries = trials.Run(scenario).Result.LostEntries;
                 left += lostEntries > 0 ? 1 : 0;
@@ -159,8 +146,6 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         var changes = rivalRules.DifferencesFrom(loserRules).Select(rule => Change.Of(rule, rivalRules[rule]));
         return changes.MinBy(LossesLeft);
     }
-
-    private VersionTrials TrialsWith(Change rule) => new(sweep, Design.Of(loser).With(rule).AsVariant(), stop);
 
     internal sealed record SavedLoss(long Scenario, Fault[] Steps, LossCounts Counts);
 }

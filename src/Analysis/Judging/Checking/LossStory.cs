@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Checking;
@@ -11,14 +12,15 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     /// <summary>How typical the loss is in a sample. Null if it is the shortest that a search found.</summary>
     public LossCounts? Counts { get; init; }
 
-    /// <summary>Whether the primary's failure was added to a sweep that has none.</summary>
-    public bool IsOfSafetyTest { get; init; }
+    /// <summary>Where the <see cref="Counts"/> come from.</summary>
+    public ScenarioSet? Scenarios { get; init; }
 
     /// <summary>Says so if the faults are not the sweep's own, and then names the remedy.</summary>
     public string Caption => this switch
     {
         { Counts: null } => "These faults come from a search for losses, not from the sweep's scenarios.",
-        { IsOfSafetyTest: true } => $"Here the primary fails during an outage, which never happens in the sweep itself. {Remedy}".TrimEnd(),
+        { Scenarios.IsSafetyTest: true } =>
+            $"Here the primary fails during an outage, which never happens in the sweep itself. {Remedy}".TrimEnd(),
         _ => Remedy,
     };
 
@@ -62,7 +64,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
             }
 
             var rule = MainRule.Name.Replace('_', ' ');
-            return $"{Rival!.Version.Label}'s {rule} rule alone cuts {Loser.Version.Label}'s sampled losses "
+            return $"In {Scenarios!.Name}, {Rival!.Version.Label}'s {rule} rule alone cuts {Loser.Version.Label}'s losses "
                 + $"from {NumberText.Count(counts.Losses)} to {NumberText.Count(counts.Losses - counts.Prevented)}.";
         }
     }

@@ -100,7 +100,7 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
             return null;
         }
 
-        return new CommonLoss(_failing.EndingAt(Affordable), loser, check.Plan.Versions, runner.Stop).Find(_modes, runner.Saved);
+        return new CommonLoss(findings.Failovers, loser, check.Plan.Versions, runner).Find(_modes);
     }
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>

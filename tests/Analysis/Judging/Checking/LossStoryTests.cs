@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Planning;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Reports;
@@ -97,9 +98,9 @@ public sealed class LossStoryTests
     [Fact]
     public void The_commonest_loss_needs_both_replicas_to_drop_out_and_the_promotion_rule_prevents_it()
     {
-        var test = SafetyTest.ConfigOf(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")));
-        var story = new CommonLoss(test, _v15, [_v1, _v15, _v2], default).Find([Durability.SyncQuorum], new())!;
-        Assert.Equal("V2's promotion rule alone cuts V1.5's sampled losses from 691 to 64.", story.Remedy);
+        var test = new ScenarioSet(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")), 20_000).WithFailingPrimary();
+        var story = new CommonLoss(test, _v15, [_v1, _v15, _v2], new(default, new())).Find([Durability.SyncQuorum])!;
+        Assert.Equal("In the safety test's 20,000 scenarios, V2's promotion rule alone cuts V1.5's losses from 691 to 64.", story.Remedy);
         Assert.Equal([1, 2, 0], story.Sequence.Steps.Where(step => step.Kind is FaultKind.LinkDown or FaultKind.Crash)
             .Select(step => step.Node));
         MessageAssert.Names(story.Caption, "never happens in the sweep itself");
@@ -114,7 +115,7 @@ public sealed class LossStoryTests
             "durability": "best_effort", "parameters": { "replicas": 1, "latency": "10ms" },
             "weather": { "outage": "1s", "primary_losses": 1, "primary_loss_delay": "5min", "primary_loss": "5min" }
             """);
-        var story = new CommonLoss(config, _v15, [_v15], default).Find([Durability.BestEffort], new())!;
+        var story = new CommonLoss(new(config, (int)config.Count), _v15, [_v15], new(default)).Find([Durability.BestEffort])!;
         Assert.Equal(FaultKind.Crash, story.Sequence.Steps[0].Kind);
         Assert.Empty(story.Caption);
     }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 
@@ -13,7 +14,7 @@ public sealed class StepGrowthTests
 
     [Fact]
     [Heavy]
-    public void The_steps_and_the_safety_test_give_the_same_share_of_lost_writes()
+    public void The_steps_the_picture_of_a_loss_and_the_safety_test_count_the_same_losses()
     {
         var test = SafetyTest.Of(_night, default, swept: _night.Count)!;
         var tested = test.CountsOf(ProtocolVersion.V15, _night.Durability.Modes.Except([Durability.BestEffort]));
@@ -23,6 +24,9 @@ public sealed class StepGrowthTests
         Assert.NotEqual(0, tested.Losses.Count);
         Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(TrialMeasures.Lost));
         Assert.Equal(tested.MeanWithoutPrimaryS, step[Measure.WithoutPrimary.InFiles], tolerance: 1e-3);
+
+        var loss = new CommonLoss(First.WithFailingPrimary(), ProtocolVersion.V15, _night.Protocols, new(default));
+        Assert.Equal(tested.Losses.Count, loss.Find(_night.Durability.Modes)!.Counts!.Losses);
     }
 
     [Fact]
