@@ -29,6 +29,9 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     /// <summary>Whether the first slide's caption ends with <see cref="FourChoices.Condition"/>.</summary>
     internal bool HasConditionOnSlide { get; private init; }
 
+    /// <summary>The values that it says to set.</summary>
+    internal List<Move> Moves { get; private init; } = [];
+
     internal string Text => string.Join(' ', Effect.Prepend(Action));
 
     internal ReportCommand OnPage(SweepCommands commands) => new(Text, SweepCommands.LineOf(CommandFor(commands)));
@@ -54,7 +57,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     /// <summary>Null unless other values show a clear gain. The baseline is shown if the table has the version as it is.</summary>
     internal static Recommendation? ToSet(SweepFindings findings, bool isAlternative, bool isBaselineShown)
     {
-        if (findings.LimitStudy is not { Remedies: { OfSettings: { } effect, Settings: var moves } } study)
+        if (findings.LimitStudy is not { Effect: { } effect, Moves: var moves } study)
         {
             return null;
         }
@@ -66,7 +69,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             sentences.Add($"This assumes {LimitText.DecisiveValues(study)}.");
         }
 
-        return new($"{opening} {LimitText.Instruction(moves)}.", sentences, RunWith(findings, moves, "advised"));
+        return new($"{opening} {LimitText.Instruction(moves)}.", sentences, RunWith(findings, moves, "advised")) { Moves = moves };
     }
 
     /// <summary>The best of the values that a sweep compares; null unless other scenarios confirm a clear gain.</summary>
@@ -79,7 +82,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         }
 
         var action = $"For {study.Version.Label}, {LimitText.Instruction(moves)}.";
-        return new(action, [.. Describe(effect, study, isBaselineShown: false)], RunWith(findings, moves, "advised"));
+        return new(action, [.. Describe(effect, study, isBaselineShown: false)], RunWith(findings, moves, "advised")) { Moves = moves };
     }
 
     internal static string SayBuildFourChoices(ProtocolVersion design) =>
@@ -153,7 +156,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
 
     private static Recommendation? Stream(SweepFindings findings)
     {
-        if (findings.LimitStudy is not { Remedies.OfStreaming: { } effect } study)
+        if (findings.LimitStudy is not { StreamingEffect: { } effect } study)
         {
             return null;
         }

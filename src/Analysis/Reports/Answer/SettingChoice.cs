@@ -130,13 +130,15 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
     private static SettingChoice? ChooseBySimulation(
         SweepFindings findings, ExperimentRunner runner, ProtocolVersion version, List<SettingRanges> candidates)
     {
-        var advice = FindAdvisedValues(findings, version, candidates[0]);
-        var isStudied = advice.Count > 0;
-        var isChangedByStudy = isStudied && ChangesAnyOf(findings.LimitStudy!, advice);
-        var listed = isChangedByStudy ? null : ListedCandidates.Judge(findings, version, candidates, runner.Stop);
+        var study = version.Equals(findings.LimitStudy?.Version) ? findings.LimitStudy : null;
+        var settings = candidates[0].Definitions;
+        var studied = study?.Values.FindAll(value => settings.Contains(value.Setting)) ?? [];
+        var isStudied = studied.Count > 0;
+        var isChanged = isStudied && study!.Moves.Intersect(studied).Any();
+        var listed = isChanged ? null : ListedCandidates.Judge(findings, version, candidates, runner.Stop);
         if (listed is null)
         {
-            return isStudied ? FollowAdvice(findings, runner, version, candidates, advice) : null;
+            return isStudied ? AroundAdvice() : null;
         }
 
         var verdict = listed.Verdict;
@@ -149,6 +151,19 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             IsOnSameScenarios = true,
             Moves = hasBest && !isDefaultAsGood && !isStudied ? choice.Moves : [],
         };
+
+        // The study has chosen. Scripts expect one of the config's own candidates as the verdict's choice, so it is the nearest.
+        SettingChoice AroundAdvice()
+        {
+            var nearest = candidates.GroupBy(candidate => studied.Sum(candidate.FactorTo), one => one.Name).MinBy(same => same.Key)!;
+            var around = Decide(candidates, candidates.Find(candidate => candidate.IsDefault), eligible: [.. nearest]).ExplainingSize();
+            var sentence = isChanged
+                ? $"For {version.Label}, {LimitText.Instruction(study!.Moves)}"
+                : $"No {SettingNames.Of(studied[0].Setting)} is clearly best for {version.Label}";
+            var rows = RowsAround(WinnerOf(around, candidates), candidates);
+            var ofRows = SettingChoiceTable.Build(findings, runner, version, around, rows, marksBest: false);
+            return new(settings, sentence, ofRows, ToJson(around, version));
+        }
     }
 
     private static string SayBestListed(ProtocolVersion version, Verdict verdict, SettingRanges choice)
@@ -168,9 +183,6 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             ? $"Of these values, take {values} as the {choice.Settings} of {version.Label}"
             : $"Choose the {choice.Settings} of {version.Label} together";
     }
-
-    private static bool ChangesAnyOf(LimitStudy study, List<Move> values) =>
-        study.Remedies.Settings.Exists(change => values.Exists(value => value.Setting == change.Setting));
 
     private static string SayToKeepDefaults(SettingRanges usual, DefaultsVerdict defaults) =>
         defaults.IsUndecided ? $"Too few scenarios to improve on the default {usual.Settings}" : $"Keep the default {usual.Settings}";
@@ -207,52 +219,6 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         }
 
         return [.. contenders.Distinct()];
-    }
-
-    /// <summary>The value that the study of V2's limits has for each of a candidate's settings. Empty if it studied none of them.</summary>
-    private static List<Move> FindAdvisedValues(SweepFindings findings, ProtocolVersion version, SettingRanges candidate)
-    {
-        var study = findings.LimitStudy;
-        if (study is null || !version.Equals(study.Version))
-        {
-            return [];
-        }
-
-        // The first value for a setting counts: the pick among the config's retentions, then an advised change, then the value as it is.
-        List<Move> values = study.Pick is null ? [] : [study.Pick];
-        values.AddRange(study.Moves);
-        var curves = study.Findings.Select(finding => finding.Curve).OfType<ValueCurve>();
-        values.AddRange(curves.Select(curve => new Move(curve.Setting, curve.Own.Min)));
-
-        return [.. candidate.Parts.Select(part => values.Find(value => value.Setting == part.Knob.Definition)).OfType<Move>()];
-    }
-
-    /// <summary>A report advises one value for a setting, so only the candidates nearest to the study's values can be chosen.</summary>
-    private static SettingChoice FollowAdvice(
-        SweepFindings findings, ExperimentRunner runner, ProtocolVersion version, List<SettingRanges> candidates, List<Move> advice)
-    {
-        double DistanceOf(SettingRanges candidate) => advice.Sum(candidate.FactorTo);
-        var leastDistance = candidates.Min(DistanceOf);
-        var nearest = candidates.FindAll(candidate => DistanceOf(candidate) == leastDistance);
-        var usual = candidates.Find(candidate => candidate.IsDefault);
-        var verdict = Decide(candidates, usual, eligible: [.. nearest.Select(candidate => candidate.Name)]).ExplainingSize();
-
-        var sentence = SayAdvice(findings.LimitStudy!, version, advice);
-        var rows = RowsAround(WinnerOf(verdict, candidates), candidates);
-        var table = SettingChoiceTable.Build(findings, runner, version, verdict, rows, marksBest: false);
-        return new(candidates[0].Definitions, sentence, table, ToJson(verdict, version));
-    }
-
-    private static string SayAdvice(LimitStudy study, ProtocolVersion version, List<Move> advice)
-    {
-        if (ChangesAnyOf(study, advice))
-        {
-            return $"For {version.Label}, {LimitText.Instruction(study.Remedies.Settings)}";
-        }
-
-        return study.Pick is not null && advice.Contains(study.Pick)
-            ? $"Of these retentions, take {LimitText.ValueOf(study.Pick)} for {version.Label}"
-            : $"No {SettingNames.Of(advice[0].Setting)} is clearly best for {version.Label}";
     }
 
     /// <summary>Chooses the first candidate that no other beats. <paramref name="usual"/> is the one with the defaults, if any.</summary>

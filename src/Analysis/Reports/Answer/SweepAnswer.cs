@@ -140,6 +140,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             ["verdict"] = SettingVerdict?.DeepClone() ?? VersionsJson?.DeepClone(),
             ["versions"] = SettingVerdict is null ? null : VersionsJson?.DeepClone(),
             ["recommendations"] = new JsonArray([.. Recommendations.Select(recommendation => Plain(recommendation.Text))]),
+            ["advised"] = new JsonArray([.. (ToSet?.Moves ?? []).Select(move => Plain(move.ToString()))]),
         };
     }
 

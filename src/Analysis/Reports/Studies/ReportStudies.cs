@@ -102,7 +102,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     }
 
     internal void MapOfChoices() => findings.RightChoice =
-        findings.LimitStudy is { } study ? RightChoice.Of(_config, study.Version, study.Remedies.Settings, _saved, stop) : null;
+        findings.LimitStudy is { } study ? RightChoice.Of(_config, study.Version, study.Moves, _saved, stop) : null;
 
     /// <summary>
     /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.

@@ -63,7 +63,7 @@ public sealed class V2BoundaryTests
         var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "2h" """);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.WalDevice, limit), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
-        Assert.Contains(setting, findings.LimitStudy!.Moves.Concat(findings.LimitStudy.Cure?.Moves ?? []).Select(move => move.Setting.Key));
+        Assert.Contains(setting, findings.LimitStudy!.Moves.Concat(findings.LimitStudy.Cure ?? []).Select(move => move.Setting.Key));
         Assert.EndsWith(words, verdict.Title, StringComparison.Ordinal);
         MessageAssert.InOrder(verdict.Costs[0], "does not fit", "V2 fails to recover", "100 %", "V1.5: 0 %");
         MessageAssert.InOrder(verdict.Gains[0], "does not fit", "V2 blocks writes", "0 s", "V1.5");

@@ -67,12 +67,11 @@ public sealed class SavedTrialsTests : IDisposable
 
     [Fact]
     [Heavy]
-    public void A_report_with_a_cure_and_a_pick_is_the_same_from_the_file()
+    public void A_report_with_a_cure_is_the_same_from_the_file()
     {
         var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).LimitStudy!;
         AssertSaved(Study.UnrecoveredReplicas);
-        Assert.NotEmpty(study.Cure!.Moves);
-        Assert.NotNull(study.Pick);
+        Assert.NotEmpty(study.Cure!);
     }
 
     [Fact]
@@ -82,11 +81,11 @@ public sealed class SavedTrialsTests : IDisposable
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
         List<Move> moves = [.. numbers.Select(number => new Move(RecoveryParameters.MaxRounds, number))];
         var effect = new ConfirmedEffect(ExperimentResult.Empty, ExperimentResult.Empty, Gains: [Measure.Tail], Prices: []);
-        var study = new LimitStudy(1) { Moves = moves, Remedies = new([], effect) };
+        var study = new LimitStudy(1) { Moves = moves, Effect = effect };
         Assert.Same(study, GetAndSave(study));
 
-        var loaded = GetAndSave(study with { Moves = [], Remedies = new([]) });
-        Assert.Same(Measure.Tail, loaded.Remedies.OfSettings!.Gains[0]);
+        var loaded = GetAndSave(study with { Moves = [], Effect = null });
+        Assert.Same(Measure.Tail, loaded.Effect!.Gains[0]);
         Assert.Equal(moves, loaded.Moves);
         Assert.True(double.IsNegative(loaded.Moves[3].Value));
     }

@@ -27,7 +27,7 @@ internal static class AdviceRow
     /// <summary>Null if no change is advised.</summary>
     internal static BoundaryRow? Of(LimitStudy study)
     {
-        if (study.Remedies is not { OfSettings: { } effect, Settings: var moves })
+        if (study is not { Effect: { } effect, Moves: var moves })
         {
             return null;
         }

@@ -56,25 +56,6 @@ internal sealed class LimitSearch(Tuning trials, List<ParameterDefinition> setti
         return moves;
     }
 
-    /// <summary>The smallest of the config's own retentions that does about as well as the best of them.</summary>
-    public Move PickRetention(IEnumerable<double> sizes)
-    {
-        List<List<Move>> choices = [];
-        foreach (var size in sizes.Order())
-        {
-            choices.Add([new Move(RetentionBytes, size)]);
-        }
-
-        if (!choices.TrueForAll(trials.FillsDevice))
-        {
-            choices.RemoveAll(trials.FillsDevice);
-        }
-
-        var best = FindBest(choices);
-        var picked = FirstThatPasses(choices, best, RetentionAllowance);
-        return picked[0];
-    }
-
     private static List<Move> WithValue(List<Move> moves, ParameterDefinition setting, double value) =>
         moves.ConvertAll(move => move.Setting == setting ? new Move(setting, value) : move);
 

@@ -54,26 +54,36 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>A finding for each limit. Empty unless the version has V2's rules.</summary>
     public List<LimitFinding> Findings { get; init; } = [];
 
-    /// <summary>The advice: one set of changes.</summary>
+    /// <summary>The advice: one set of changes, which the terminal and every file give.</summary>
     public List<Move> Moves { get; init; } = [];
 
     /// <summary>Null if there was no search.</summary>
     public Confirmation? Confirmed { get; init; }
 
-    /// <summary>What the answer can recommend.</summary>
-    public Remedies Remedies { get; init; } = new([]);
+    /// <summary>The effect of the advice; null without one.</summary>
+    public ConfirmedEffect? Effect { get; init; }
 
-    /// <summary>The best of the retentions that the config compares. Null if the advice is already one of them.</summary>
-    public Move? Pick { get; init; }
+    /// <summary>The effect of only streaming WAL during a copy; null unless that saves most stranded replicas.</summary>
+    public ConfirmedEffect? StreamingEffect { get; init; }
 
-    /// <summary>Null unless even the best case strands replicas.</summary>
-    public StrandingCure? Cure { get; init; }
+    /// <summary>See <see cref="StrandingCure.Find"/>. Null unless even the best case strands replicas.</summary>
+    public List<Move>? Cure { get; init; }
 
     /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
     public List<Move> DecisiveDefaults { get; init; } = [];
 
     /// <summary>Whether the cure or the advice saves replicas that are stranded now.</summary>
-    internal bool RecoversMore => Cure?.Moves.Count > 0 || Confirmed?.SavesReplicas == true;
+    internal bool RecoversMore => Cure?.Count > 0 || Confirmed?.SavesReplicas == true;
+
+    /// <summary>A value for each setting that it studied: the advised one, or else the config's lowest.</summary>
+    internal List<Move> Values
+    {
+        get
+        {
+            var curves = Findings.Select(finding => finding.Curve).OfType<ValueCurve>();
+            return [.. Moves.UnionBy(curves.Select(curve => new Move(curve.Setting, curve.Own.Min)), move => move.Setting)];
+        }
+    }
 
     internal Design Recommended => Design.Of(FourChoices.MadeBy(Version, sweep: []));
 
@@ -112,13 +122,9 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>The change of a limit's setting, and then the other changes that go with it. Empty if the limit stays.</summary>
     public List<Move> MovesOf(LimitFinding finding)
     {
-        // The rule that a copy must fit is moved by a larger device, which only the cure can contain.
-        var moves = Moves;
-        if (finding.Limit == V2Limit.Grant && Cure is not null)
-        {
-            moves = [.. Cure.Moves.UnionBy(Moves, move => move.Setting)];
-        }
-
+        // The rule that a copy must fit is moved by a larger device. If the advice has none, the cure may.
+        var takesCure = finding.Limit == V2Limit.Grant && Cure is not null && !Moves.Exists(move => move.Setting == WalCapacityBytes);
+        var moves = takesCure ? [.. Cure!.UnionBy(Moves, move => move.Setting)] : Moves;
         var moveOfLimit = moves.Find(move => move.Setting == finding.Limit.MovedBy);
         return moveOfLimit is null ? [] : [moveOfLimit, .. moves.Except([moveOfLimit])];
     }
@@ -178,7 +184,7 @@ internal sealed record LimitStudy(int Scenarios)
         foreach (var limit in V2Limit.All)
         {
             saved.NoteProgress(Study.Limits, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
-            var advisedMove = study.Moves.Find(move => move.Setting == limit.MovedBy);
+            var advisedMove = limit == V2Limit.Grant ? null : study.Moves.Find(move => move.Setting == limit.MovedBy);
             var finding = decided.Compare(limit) with { Move = advisedMove };
             if (limit.Setting is not null && settings.Contains(limit.Setting) && study.NeedsCurve(finding, decidedInCurves, lifts))
             {
@@ -191,7 +197,7 @@ internal sealed record LimitStudy(int Scenarios)
         return study with { Findings = findings, DecisiveDefaults = FindDecisiveDefaults(settings, saved, stop) };
     }
 
-    /// <summary>Searches for values of the settings, and confirms them. Adds the cure and the pick where they apply.</summary>
+    /// <summary>Searches for values of the settings, and confirms them.</summary>
     private LimitStudy Advise(Tuning trials, List<ParameterDefinition> settings)
     {
         var search = new LimitSearch(trials, settings);
@@ -200,42 +206,33 @@ internal sealed record LimitStudy(int Scenarios)
 
         // The search may have fitted its own scenarios, so other ones decide whether the changes are advised: all of them, or none.
         var confirming = trials.HeldOut();
-        var asConfigured = confirming.Simulate([]);
-        var moves = LimitCost.IsWorthChanging(asConfigured, confirming.Simulate(proposed)) ? proposed : [];
+        bool Pays(List<Move> changes) => LimitCost.IsWorthChanging(confirming.Simulate([]), confirming.Simulate(changes));
+        double StrandedWith(List<Move> changes) => confirming.Simulate(changes)[Measure.NotRecovered];
+        var moves = Pays(proposed) ? proposed : [];
 
-        var now = asConfigured.AsPoint();
-        var advised = confirming.Simulate(moves).AsPoint();
-        var best = confirming.Simulate(bestCase).AsPoint();
-        var study = this with { Moves = moves, Confirmed = new(now, advised, best) };
-        if (best[Measure.NotRecovered] > StrandingCure.AcceptedShare)
+        // Hardware costs money, so it is advised only if the limits alone gain nothing, or leave many replicas stranded.
+        var needsCure = StrandedWith(bestCase) > StrandingCure.AcceptedShare;
+        var cure = needsCure ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) : [];
+        var limitsSuffice = moves.Count > 0 && StrandedWith(moves) < _manyStrandedShare;
+        var withHardware = cure.Count > 0 && !limitsSuffice ? WithHardwareOf(cure, trials, settings) : [];
+        moves = Pays(withHardware) ? withHardware : moves;
+
+        var streamingHelps = needsCure && StrandingCure.Helps(StrandedWith([]), StrandedWith([FourChoices.Streaming]));
+        ExperimentResult ResultOf(List<Move> changes) => confirming.ForEffects().Simulate(changes);
+        return this with
         {
-            study = study with { Cure = StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) };
-        }
-
-        var listedSizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
-        var advisesListedSize = listedSizes.Any(size => moves.Contains(new(RetentionBytes, size)));
-        var canRetentionMatter = RetainedWal.FollowsSetting(Version) && now[Measure.NotRecovered] < 1;
-        if (listedSizes.Count > 1 && !advisesListedSize && canRetentionMatter)
-        {
-            study = study with { Pick = search.PickRetention(listedSizes) };
-        }
-
-        return study with { Remedies = Remedies.Confirm(study, confirming, study.WithCureIfNeeded(trials, settings)) };
+            Moves = moves,
+            Cure = needsCure ? cure : null,
+            Confirmed = new(ResultOf([]).AsPoint(), ResultOf(moves).AsPoint(), confirming.Simulate(bestCase).AsPoint()),
+            Effect = moves.Count > 0 ? ConfirmedEffect.Of(ResultOf([]), ResultOf(moves)) : null,
+            StreamingEffect = streamingHelps ? ConfirmedEffect.Of(ResultOf([]), ResultOf([FourChoices.Streaming])) : null,
+        };
     }
 
-    /// <summary>
-    /// The cure's hardware, and the limits that suit it. Hardware costs money, so this is empty unless the limits alone gain nothing, or
-    /// leave many replicas stranded.
-    /// </summary>
-    private List<Move> WithCureIfNeeded(Tuning trials, List<ParameterDefinition> settings)
+    /// <summary>A cure's hardware, and the limits that suit it.</summary>
+    private static List<Move> WithHardwareOf(List<Move> cure, Tuning trials, List<ParameterDefinition> settings)
     {
-        var limitsSuffice = Moves.Count > 0 && Confirmed!.Advised[Measure.NotRecovered] < _manyStrandedShare;
-        if (Cure is not { Moves.Count: > 0 } || limitsSuffice)
-        {
-            return [];
-        }
-
-        var hardware = Cure.Moves.FindAll(move => !settings.Contains(move.Setting));
+        var hardware = cure.FindAll(move => !settings.Contains(move.Setting));
         var equipped = trials.OnFirst(_scenariosForCure).StartingFrom(hardware);
         var search = new LimitSearch(equipped, settings);
         var limits = search.Tighten(search.FindBestCase());
@@ -280,7 +277,7 @@ internal sealed record LimitStudy(int Scenarios)
     private bool NeedsCurve(LimitFinding finding, DecidedScenarios decided, List<Move> lifts)
     {
         var liftsExceptRetention = lifts.Where(lift => lift.Setting != RetentionBytes);
-        List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. Moves] : [.. Cure.Moves, .. lifts];
+        List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. Moves] : [.. Cure, .. lifts];
         var isReached = finding.Move is not null || finding.With.Scenarios >= LeastDecided;
         return isReached || decided.Count(finding.Limit, uncovering) >= LeastDecided;
     }

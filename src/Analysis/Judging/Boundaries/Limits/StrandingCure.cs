@@ -5,9 +5,7 @@ using static WalSweep.Sweep.Space.VolumeParameters;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>What helps the replicas that no limit saves.</summary>
-/// <param name="Moves">A larger device or a faster replay, and the limits that must rise with it. Empty if neither helps.</param>
-/// <param name="WithMoves">The share that is still stranded with the advice and these moves.</param>
-internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
+internal static class StrandingCure
 {
     /// <summary>A report looks for a cure if even the best case strands more than this share.</summary>
     internal const double AcceptedShare = 0.01;
@@ -15,7 +13,8 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
     /// <summary>A cure leaves at most this part of the stranded replicas.</summary>
     private const double _mostPartLeft = 0.5;
 
-    public static StrandingCure Find(Tuning trials, List<Move> advice, List<Move> bestCase)
+    /// <summary>A larger device or a faster replay, and the limits that must rise with it. Empty if neither helps.</summary>
+    public static List<Move> Find(Tuning trials, List<Move> advice, List<Move> bestCase)
     {
         double SimulateStranded(List<Move> furtherMoves)
         {
@@ -46,7 +45,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves)
 
         var withAdviceAlone = SimulateStranded([]);
         var withMoves = SimulateStranded(moves);
-        return new(Helps(withAdviceAlone, withMoves) ? moves : [], withMoves);
+        return Helps(withAdviceAlone, withMoves) ? moves : [];
     }
 
     public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= _mostPartLeft * strandedBefore;

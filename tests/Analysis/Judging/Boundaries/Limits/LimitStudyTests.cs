@@ -114,9 +114,9 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void A_device_that_hides_a_limit_grows_with_it()
     {
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
-        Assert.Equal("wal_capacity_bytes=48GiB max_rounds=128", string.Join(' ', study.Cure!.Moves));
-        Assert.Equal(study.Cure.Moves, study.Remedies.Settings);
-        ExperimentResult[] results = [study.Confirmed!.BestCase, study.Remedies.OfSettings!.After, study.Remedies.OfStreaming!.After];
+        Assert.Equal("wal_capacity_bytes=48GiB max_rounds=128", string.Join(' ', study.Cure!));
+        Assert.Equal(study.Cure, study.Moves);
+        ExperimentResult[] results = [study.Confirmed!.BestCase, study.Effect!.After, study.StreamingEffect!.After];
         Assert.Equal([1, 0, 0], results.Select(result => result[Measure.NotRecovered]));
     }
 
@@ -167,7 +167,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var row = ValueRow.Of(study, found, found.Curve!);
         Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));
         Assert.All([row.Text, LimitText.Reason(found)], (string text) => MessageAssert.InOrder(text, "recovery time", "% stranded"));
-        Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!.Moves));
+        Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!));
     }
 
     [Fact]
