@@ -1,5 +1,5 @@
 using SkiaSharp;
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;

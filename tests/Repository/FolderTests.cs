@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Analysis.Experiments;
 
 namespace WalSweep.Tests.Repository;
 
@@ -43,6 +44,17 @@ public sealed partial class FolderTests
     [Heavy]
     public void Each_folder_of_Reports_uses_only_the_types_of_earlier_ones() =>
         AssertOrder("src/Analysis/Reports", FirstCells(Golden.Read("src/Analysis/Reports/README.md").Split("\n## ")[0]));
+
+    /// <summary>Without these types, no study can be started.</summary>
+    [Fact]
+    [Heavy]
+    public void Findings_sections_and_pictures_do_not_simulate()
+    {
+        string[] simulating = [nameof(ExperimentRunner), nameof(SavedTrials), nameof(VersionTrials), nameof(BatchSimulator)];
+        var sections = FoldersOf("src/Analysis/Reports").Except(["Studies", "Answer"]).Select(folder => $"src/Analysis/Reports/{folder}");
+        string[] readers = ["src/Analysis/Drawing", "src/Slides", .. sections];
+        TypeUses.AssertNone((user, used) => readers.Any(user.IsIn) && simulating.Contains(used.Name));
+    }
 
     [Theory]
     [Heavy]

@@ -2,7 +2,7 @@ using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Planning;
+using WalSweep.Analysis.RuleOrder;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;

@@ -1,9 +1,10 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Parquet;
 
 namespace WalSweep.Cli;
 

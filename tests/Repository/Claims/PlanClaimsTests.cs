@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Planning;
+using WalSweep.Analysis.RuleOrder;
 
 namespace WalSweep.Tests.Repository.Claims;
 

@@ -1,4 +1,5 @@
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;

@@ -29,8 +29,9 @@ internal sealed record ScenarioSet(SweepConfig Config, int Count)
     /// <summary>Whether the measures of failovers leave out best effort, which promises nothing.</summary>
     public bool SkipsBestEffort { get; init; }
 
-    /// <summary>How a report names the first scenarios, or their safety test.</summary>
-    public string Name => $"the {(IsSafetyTest ? "safety test's" : "first")} {NumberText.Counted(Count, "scenario")}";
+    /// <summary>How a report names it.</summary>
+    public string Name => $"{(First > 0 ? "another" : IsSafetyTest ? "the safety test's" : "the first")} "
+        + NumberText.Counted(Count, "scenario");
 
     /// <summary>The set for a report, once <paramref name="swept"/> scenarios are done. It grows with the sweep.</summary>
     public static ScenarioSet FirstOf(SweepConfig sweep, long swept, CancellationToken stop)

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Advice;
+
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>What a copy of the volume needs, under one of WalSweep's versions. Real servers have their own advice.</summary>
@@ -87,7 +89,7 @@ internal sealed class CopyAdvice
         var takes = $"A copy of the volume takes {SizeText.Duration(_copy.TimeS)}";
         if (IsStreamed)
         {
-            return $"{takes}, and keeps no WAL. {Boundaries.FourChoices.Condition}";
+            return $"{takes}, and keeps no WAL. {FourChoices.Condition}";
         }
 
         return isNeedSaid ? $"{takes}." : $"{takes} and needs {_advice.CopySize(_copy.Bytes)} of WAL. {_obstacle ?? WhatToKeep(decision)}";

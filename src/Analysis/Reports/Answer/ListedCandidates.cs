@@ -1,5 +1,5 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Settings;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Running;
@@ -17,7 +17,7 @@ internal sealed record ListedCandidates(List<SettingRanges> Ascending, Dictionar
         var hasChoices = candidates[0].Parts.TrueForAll(part => findings.Config.Specs[part.Knob.Definition] is ChoiceSpec);
         var areValues = hasChoices && !candidates.Exists(candidate => candidate.IsRange);
         var canSimulate = version.Record is null && findings.Config.ModelVersion == Simulation.ModelVersion;
-        if (!areValues || !canSimulate || candidates.Count > SettingAdvice.MostValues)
+        if (!areValues || !canSimulate || candidates.Count > SettingResult.MostValues)
         {
             return null;
         }
@@ -36,7 +36,7 @@ internal sealed record ListedCandidates(List<SettingRanges> Ascending, Dictionar
         var results = InParallel.Map(ascending, Simulate, stop);
         var named = ascending.Select(candidate => candidate.Name).Zip(results);
         var usual = ascending.Find(candidate => candidate.IsDefault)?.Name;
-        var verdict = SettingAdvice.Choose(ascending[0].Definitions, [.. named], usual, VersionMeasure.ModesText(config.Durability.Modes));
+        var verdict = SettingResult.Choose(ascending[0].Definitions, [.. named], usual, VersionMeasure.ModesText(config.Durability.Modes));
         return new(ascending, ascending.Zip(results.Select(result => result.Sample)).ToDictionary(), verdict);
     }
 }

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;

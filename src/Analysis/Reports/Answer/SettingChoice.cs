@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Pages;

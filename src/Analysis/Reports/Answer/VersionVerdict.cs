@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Settings;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
@@ -8,7 +9,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
-using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;

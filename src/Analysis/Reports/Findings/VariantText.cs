@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;

@@ -1,9 +1,10 @@
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Regions;
-using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;

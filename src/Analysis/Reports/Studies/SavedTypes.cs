@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;

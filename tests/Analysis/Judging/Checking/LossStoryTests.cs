@@ -1,6 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Planning;
+using WalSweep.Analysis.RuleOrder;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;

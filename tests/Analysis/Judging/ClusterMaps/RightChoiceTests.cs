@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using WalSweep.Analysis.ClusterMaps;
-using WalSweep.Tests.Analysis.Boundaries;
+using WalSweep.Tests.Analysis.Advice;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Config;

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;

@@ -1,0 +1,147 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>The results of one place for the boundary between a replay and a copy.</summary>
+/// <param name="At">A multiple of the break-even gap, or a fixed retention in bytes.</param>
+/// <param name="SlowestS">The mean recovery time of a scenario's slowest replica.</param>
+/// <param name="ExcessS">How much longer that is than at the break-even gap, scenario by scenario.</param>
+/// <param name="PeakBytes">The mean of the peak WAL.</param>
+/// <param name="Stranded">The scenarios that do not recover.</param>
+internal sealed record TriedBoundary(double At, Measured SlowestS, Measured ExcessS, Measured PeakBytes, int Stranded);
+
+/// <summary>V2 recommended with its boundary moved, and with a fixed retention in its place, in the same scenarios.</summary>
+/// <param name="Scenarios">How many were simulated.</param>
+/// <param name="Compared">How many recover under every design. All means cover only these.</param>
+/// <param name="Factors">By ascending multiple of the break-even gap.</param>
+/// <param name="Retentions">By ascending retention.</param>
+/// <param name="GapBytes">The median break-even gap; 0 if the writes outrun the replay, and ∞ if they fill a shared link.</param>
+/// <param name="IsOneGap">Whether all scenarios have that gap, as in one cluster.</param>
+/// <param name="HighPeakBytes">The p99 of V2 recommended's peak WAL.</param>
+internal sealed record BreakEvenStudy(
+    int Scenarios, int Compared, List<TriedBoundary> Factors, List<TriedBoundary> Retentions, double GapBytes, bool IsOneGap,
+    double HighPeakBytes)
+{
+    /// <summary>Each retention is this many times the one before, up to this share of the largest device.</summary>
+    private const double _retentionStep = 4, _mostOfDevice = 0.875;
+
+    /// <summary>A retention this far beyond the largest gap only replays what a copy does faster.</summary>
+    private const double _mostGaps = 16;
+
+    private static readonly double[] _factors = [1.0 / 64, 1.0 / 16, 0.25, 0.5, 1, 2, 4, 16, 64];
+
+    internal TriedBoundary AtBreakEven => At(factor: 1);
+
+    public TriedBoundary At(double factor) => Factors.Find(point => point.At == factor)!;
+
+    /// <summary>Simulates all of the config's scenarios, with the settings of the version that a report studies.</summary>
+    public static BreakEvenStudy For(SweepConfig config, ProtocolVersion studied, SavedTrials saved, CancellationToken stop)
+    {
+        var recommended = Design.Of(studied) with { Rules = RecommendedRules.List };
+        var key = new SavedKey(Study.BreakEvenGap, config, config.Count, recommended.AsVariant());
+        return saved.GetOrSimulate(key, () => Simulate(config, recommended, stop));
+    }
+
+    /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
+    public static SweepConfig SampleOf(LimitStudy study)
+    {
+        const int LeastScenarios = 1000, StudiedPerScenario = 5;
+        return study.Config.EndingAt(Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario)));
+    }
+
+    /// <summary>The median gap, or the median WAL device if that is smaller. Needs no trial.</summary>
+    public static (double Bytes, bool FillsDeviceFirst) TypicalGapOf(LimitStudy study)
+    {
+        var gaps = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = RecommendedRules.List });
+        var typical = new OneCluster(study.Config.Specs.For(study.Version), [], MapChoice.Default);
+        var (gap, device) = (gaps[gaps.Length / 2], typical.Specs.Support(VolumeParameters.WalCapacityBytes).Min);
+        return (Math.Min(gap, device), device < gap);
+    }
+
+    /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
+    private static Design WithRetention(Design recommended, double bytes) => recommended.With(
+        Change.Of(Rule.Retention, Behaviour.V2), Change.Of(Rule.Convergence, Behaviour.V2), V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
+        new Move(VolumeParameters.RetentionBytes, bytes).Change);
+
+    private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
+    {
+        var gaps = SortedGaps(config, recommended);
+        var medianGap = gaps[gaps.Length / 2];
+        var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
+            .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
+        var scaled = _factors.Select(factor => recommended.With(new Move(RecoveryParameters.BreakEvenFactor, factor).Change));
+        Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
+        var set = new ScenarioSet(config, (int)config.Count);
+        Measure[] kept = [TrialMeasures.Slowest, Measure.WalKept];
+        Experiment ExperimentOn(Design design) => new(design.AsVariant(), set, [.. kept, Measure.NotRecovered]) { KeptPerTrial = kept };
+        var results = new ExperimentRunner(stop).SimulateAll([.. designs.Select(ExperimentOn)]);
+
+        var own = results[Array.IndexOf(_factors, 1)];
+        bool AllRecover(int scenario) => Array.TrueForAll(results, result => result.Trials!.Fates[scenario] != Fate.NotRecovered);
+        List<int> compared = [.. Enumerable.Range(0, set.Count).Where(AllRecover)];
+        List<double> ValuesOf(ExperimentResult result, Measure measure) => compared.ConvertAll(result.Trials!.ValuesOf(measure)!.ElementAt);
+        TriedBoundary Summarise(double at, ExperimentResult result)
+        {
+            PairedMeans MeansOf(Measure measure) => PairedMeans.Of(ValuesOf(result, measure), ValuesOf(own, measure));
+            var slowestS = MeansOf(TrialMeasures.Slowest);
+            return new(at, slowestS.Own, slowestS.Excess, MeansOf(Measure.WalKept).Own, (int)result.CountOf(Measure.NotRecovered).Count);
+        }
+
+        List<TriedBoundary> points = [.. _factors.Concat(retentions).Zip(results, Summarise)];
+        var peaks = ValuesOf(own, Measure.WalKept).DefaultIfEmpty().Order().ToList();
+        var highPeak = peaks[(int)(0.99 * peaks.Count)];
+        return new(
+            set.Count, compared.Count, points[.._factors.Length], points[_factors.Length..], medianGap, gaps[0] == gaps[^1], highPeak);
+    }
+
+    /// <summary>Each scenario's break-even gap in bytes, at its usual write rate.</summary>
+    private static double[] SortedGaps(SweepConfig config, Design recommended)
+    {
+        var drawn = new ScenarioBuffer(config.CreateSource(recommended.AsVariant()));
+        var gaps = new double[config.Count];
+        for (var scenario = 0; scenario < gaps.Length; scenario++)
+        {
+            drawn.Draw(scenario);
+            gaps[scenario] = GapBytesOf(in drawn.Parameters);
+        }
+
+        Array.Sort(gaps);
+        return gaps;
+    }
+
+    internal static double GapBytesOf(in ScenarioParameters p)
+    {
+        if (p.SharedBytesPerS >= p.RebuildRateBytesPerS)
+        {
+            return double.PositiveInfinity;
+        }
+
+        var gainBytesPerS = Math.Max(0, p.CatchupRatePerS - p.WriteRatePerS) * p.EntryBytes;
+        var forWholeVolume = gainBytesPerS * (p.PlanDelayS + (p.VolumeBytes / p.CopyBytesPerS));
+
+        // A copy of the changed blocks grows with the gap too. If it grows more slowly, it only has to make up for the plan delay.
+        var copyTimePerReplayTime = p.ChangedFraction * gainBytesPerS / p.CopyBytesPerS;
+        return copyTimePerReplayTime < 1
+            ? Math.Min(forWholeVolume, gainBytesPerS * p.PlanDelayS / (1 - copyTimePerReplayTime))
+            : forWholeVolume;
+    }
+
+    /// <summary>A ladder from the default retention, and the gap itself, which is the tuned retention of one cluster.</summary>
+    private static List<double> RetentionsToTry(SpaceSpecs specs, double medianGapBytes, double largestGapBytes)
+    {
+        var fittingBytes = _mostOfDevice * specs.Support(VolumeParameters.WalCapacityBytes).Max;
+        var mostBytes = Math.Min(fittingBytes, Math.Max(_mostGaps * largestGapBytes, RecommendedRules.RetentionBytes));
+        List<double> retentions = [mostBytes, Math.Min(mostBytes, Math.Max(medianGapBytes, RecommendedRules.RetentionBytes))];
+        for (var bytes = RecommendedRules.RetentionBytes; bytes < mostBytes; bytes *= _retentionStep)
+        {
+            retentions.Add(bytes);
+        }
+
+        return [.. retentions.Select(Math.Floor).Distinct().Order()];
+    }
+}

@@ -1,0 +1,49 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>The four choices that V2's design leaves open, and that V2 recommended makes (docs/versions.md).</summary>
+internal static class FourChoices
+{
+    internal const string Definition =
+        "V2 recommended rebuilds at the break-even gap, streams WAL during a copy, keeps the old data, and lets a new primary wait.";
+
+    /// <summary>What streaming needs. <see cref="LinkLoad"/> tells whether a sweep comes near it.</summary>
+    internal const string Condition = "The link must carry more than the write rate, for each replica that recovers at once.";
+
+    internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
+
+    internal static readonly Move Streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed);
+    internal static readonly Change Stream = Streaming.Change;
+    internal static readonly Change Beside = new Move(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
+    internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
+
+    /// <summary>Streaming without a link of its own.</summary>
+    internal static readonly Change StreamOnSharedLink = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
+
+    /// <summary>The first two choices as one rule. Unlike <see cref="Stream"/>, it keeps a config's shared link.</summary>
+    internal static readonly Change LiveCopy = Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy);
+
+    private static readonly Change _breakEven =
+        new("break-even", ChangeKind.Rule) { Rules = [(Rule.Retention, Behaviour.BreakEven), (Rule.Convergence, Behaviour.BreakEven)] };
+
+    /// <summary>The limits that the break-even gap replaces.</summary>
+    internal static IReadOnlyList<ParameterDefinition> UnreadSettings { get; } =
+    [
+        VolumeParameters.RetentionBytes, VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl,
+        RecoveryParameters.ReservationBytes, RecoveryParameters.MaxRounds, RecoveryParameters.NoProgressRounds,
+        RecoveryParameters.MaxSessions, RecoveryParameters.MaxCatchupEntries, RecoveryParameters.MaxCatchupTime,
+    ];
+
+    /// <summary>V2 recommended. It is a variant if the version differs from V2, or the sweep uses that name for another.</summary>
+    internal static ProtocolVersion MadeBy(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep)
+    {
+        var recommended = ProtocolVersion.V2Recommended;
+        var design = Design.Of(version).With(LiveCopy, Establish, _breakEven);
+        var isNameTaken = sweep.Except([recommended]).Any(other => other.IsCalled(recommended.Name) || other.IsCalled(recommended.Label));
+        return design == Design.Of(recommended) && !isNameTaken
+            ? recommended
+            : design.AsVariant("v2_four_choices", "V2 with four choices", recommended);
+    }
+}

@@ -1,0 +1,87 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>Decides whether one set of limits does worse than another on the same scenarios.</summary>
+internal static class LimitCost
+{
+    /// <summary>No advice may do this much worse than the config as it is.</summary>
+    internal const double ClearHarm = Clearly.InAdvice.Margin;
+
+    /// <summary>The most important first. WAL is not among them, because the advice already raises no value further than needed.</summary>
+    public static List<Measure> Measures { get; } =
+        [.. Measure.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.WithoutWrites, Measure.Mean, Measure.Tail];
+
+    /// <summary>The most important measure in which a sample is worse than allowed; null if it passes.</summary>
+    public static Measure? FindFlaw(ExperimentResult sample, ExperimentResult reference, double allowance) =>
+        Measures.Find(measure => IsWorse(sample, reference, measure, allowance));
+
+    /// <summary>Whether a sample is clearly worse, in any measure, than the config as it is <paramref name="now"/>.</summary>
+    public static bool DoesClearHarm(ExperimentResult sample, ExperimentResult now) => FindFlaw(sample, now, ClearHarm) is not null;
+
+    /// <summary>Whether a change does no clear harm, and has a clear gain.</summary>
+    public static bool IsWorthChanging(ExperimentResult now, ExperimentResult changed) =>
+        !DoesClearHarm(changed, now) && ConfirmedEffect.Of(now, changed).Gains.Count > 0;
+
+    /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
+    public static bool IsBetter(ExperimentResult sample, ExperimentResult rival)
+    {
+        var gain = FindFlaw(rival, sample, Clearly.InAdvice.OtherAllowance);
+        var loss = FindFlaw(sample, rival, Clearly.InAdvice.OtherAllowance);
+        if (gain is null)
+        {
+            return false;
+        }
+
+        return loss is null || Measures.IndexOf(gain) < Measures.IndexOf(loss);
+    }
+
+    /// <summary>
+    /// A measure may exceed the reference by the part <paramref name="allowance"/>, plus a floor. A measure of safety gets neither, and
+    /// may differ only by sampling error.
+    /// </summary>
+    public static bool IsWorse(ExperimentResult sample, ExperimentResult reference, Measure measure, double allowance)
+    {
+        if (!IsJudged(measure, sample, reference) || !Exceeds(sample, reference, measure, allowance))
+        {
+            return false;
+        }
+
+        // The mean time without writes can rise just because more trials settle and count. Those that settle on both sides must agree.
+        var newlySettledShare = reference[Measure.Endless] - sample[Measure.Endless];
+        var isInDoubt = measure == Measure.WithoutWrites && newlySettledShare > Clearly.InAdvice.LeastShare;
+        return !isInDoubt || Exceeds(sample, reference, Measure.Blocked, allowance);
+    }
+
+    /// <summary>Whether a result is clearly worse than another, judged only by the two values that people see.</summary>
+    public static bool IsWorseThan(this ExperimentResult result, ExperimentResult other, Measure measure) =>
+        IsJudged(measure, result, other) && Clearly.InAdvice.IsWorse(result[measure], other[measure], FloorOf(measure));
+
+    /// <summary>The least difference in a measure that can matter.</summary>
+    public static double FloorOf(Measure measure) => measure.Topic switch
+    {
+        Topic.Safety => 0,
+        Topic.Wal => Clearly.InAdvice.LeastBytes,
+        _ when measure.Statistic is null => Clearly.InAdvice.LeastShare,
+        _ => Clearly.InAdvice.LeastS,
+    };
+
+    /// <summary>A change can turn blocked writes into time without a primary. Where there is such time, only their sum counts.</summary>
+    private static bool IsJudged(Measure measure, ExperimentResult one, ExperimentResult other) =>
+        measure != (one.LosesPrimary || other.LosesPrimary ? Measure.Blocked : Measure.WithoutWrites);
+
+    private static bool Exceeds(ExperimentResult sample, ExperimentResult reference, Measure measure, double allowance)
+    {
+        if (measure.Topic == Topic.Safety)
+        {
+            return sample[measure] - reference[measure] > sample.ErrorAgainst(reference, measure);
+        }
+
+        // Mean times are compared only where both have one. Otherwise stranding the slowest replicas would look like a gain.
+        var pairs = sample.InPairs(reference, measure);
+        var (value, referenceValue) = pairs is null ? (sample[measure], reference[measure]) : (pairs.Own.Value, pairs.Rival.Value);
+        return Clearly.InAdvice.IsWorse(value, referenceValue, FloorOf(measure), allowance);
+    }
+}

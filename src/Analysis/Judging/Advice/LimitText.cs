@@ -1,0 +1,339 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>A <see cref="LimitStudy"/> in words, for the terminal, the page and the slides.</summary>
+internal static class LimitText
+{
+    /// <summary>Bursts of writes get the blame if at least this percentage of the stranded replicas recover without them.</summary>
+    private const int _leastPercentByBursts = 80;
+
+    /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
+    private const int _tooLongForExactSize = 8;
+
+    /// <summary>The verdict on a limit in one line.</summary>
+    public static string Title(LimitStudy study, LimitFinding finding)
+    {
+        if (finding.Curve is not null)
+        {
+            return CurveTitle(study, finding.Curve, isChange: finding.Move is not null);
+        }
+
+        var subject = Subject(finding.Limit);
+        if (finding.Move is not null && finding.Costs.Count == 0)
+        {
+            return $"{subject} does harm once the other limits are as advised";
+        }
+
+        var setting = finding.Limit.Setting;
+        if (setting is not null && study.Config.Specs.For(study.Version)[setting] is AutoSpec)
+        {
+            return $"{subject} follows from the WAL device";
+        }
+
+        // A number that decides this many scenarios lacks a curve only if the study may not change it.
+        var decided = finding.With.Scenarios;
+        if (setting is not null && decided >= LimitStudy.LeastDecided)
+        {
+            return $"{subject} is left to the config";
+        }
+
+        if (finding.Advice == LimitAdvice.NotReached)
+        {
+            return decided == 0 ? $"{subject} decides no scenario" : $"{subject} decides too few scenarios to judge";
+        }
+
+        return finding switch
+        {
+            { Stalls: not null, Costs: [] } => $"{subject} can block writes for good",
+            { Buys: [], Costs: [] } => $"{subject} makes no clear difference",
+            { Buys: [] } => $"{subject} {Harm(finding)}",
+            { Costs: [] } => Benefit(finding),
+            _ => $"{Benefit(finding)}, but {Harm(finding)}",
+        };
+    }
+
+    public static string Benefit(LimitFinding finding)
+    {
+        var gain = finding.Buys[0];
+        var effect = gain.Topic == Topic.Writes ? "protects writes" : gain.Less;
+        return $"{Subject(finding.Limit)} {effect}";
+    }
+
+    /// <summary>Such as "raise to 512".</summary>
+    public static string Advice(LimitFinding finding)
+    {
+        var curve = finding.Curve;
+        if (finding.Move is { } move)
+        {
+            if (double.IsPositiveInfinity(move.Value))
+            {
+                return "remove";
+            }
+
+            var hasSeveralValues = curve is not null && curve.Own.Min < curve.Own.Max;
+            var verb = hasSeveralValues ? "set" : Spelling.Of(finding.Advice);
+            return $"{verb} to {ValueOf(move)}";
+        }
+
+        if (curve is not null && curve.Own.Min == curve.Own.Max)
+        {
+            return $"keep {ValueOf(new(curve.Setting, curve.Own.Min))}";
+        }
+
+        return finding.Advice switch
+        {
+            LimitAdvice.TradeOff when finding.Buys.Count == 0 || finding.Costs is [{ Topic: Topic.Safety }, ..] => "does harm",
+            LimitAdvice.TradeOff => "trade-off",
+            LimitAdvice.Keep => "keep",
+            _ => "not reached",
+        };
+    }
+
+    /// <summary>The reason for the advice, in a few words.</summary>
+    public static string Reason(LimitFinding finding)
+    {
+        var curve = finding.Curve;
+        if (curve is null)
+        {
+            return ReasonWithoutCurve(finding);
+        }
+
+        if (finding.Move is not null)
+        {
+            var worst = curve.Worst;
+            var measure = curve.FlawOf(worst) ?? Measure.Mean;
+            var configured = worst ?? curve.OwnPoints[0];
+            return Values(curve, measure, configured, curve.Advised);
+        }
+
+        var flawed = curve.TooHigh ?? curve.TooLow;
+        return flawed is null ? "its value hardly matters" : Values(curve, curve.FlawOf(flawed)!, curve.Advised, flawed);
+    }
+
+    /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128". A time comes with the share that it leaves out.</summary>
+    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<ExperimentResult> points)
+    {
+        string Text(ExperimentResult point)
+        {
+            var text = $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}";
+            return measure == Measure.Mean && point.Strands ? $"{text} ({NumberText.Percent(point[Measure.NotRecovered])} stranded)" : text;
+        }
+
+        return $"{Noun(measure)}: {string.Join(", ", points.Distinct().Select(Text))}";
+    }
+
+    /// <summary>What a rule does in the scenarios that it decides.</summary>
+    public static string Evidence(LimitFinding finding)
+    {
+        var text = $"It decides {NumberText.Count(finding.With.Scenarios)} of {NumberText.Counted(finding.Studied, "scenario")}.";
+        var changes = Changes(finding.With, finding.Without, finding.Buys.Concat(finding.Costs));
+        if (changes.Length > 0)
+        {
+            text += $" Removing it changes their results: {changes}.";
+        }
+
+        if (IsHarmedByBursts(finding))
+        {
+            var pairs = finding.Pairs;
+            text += $" It strands a replica in {pairs.Stranded} of them; {pairs.StrandedByBursts} would recover without bursts.";
+        }
+
+        return text;
+    }
+
+    /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
+    public static string Instruction(List<Move> moves)
+    {
+        List<string> parts = [];
+        var toSet = moves.FindAll(move => double.IsFinite(move.Value));
+        if (toSet.Count > 0)
+        {
+            var namesWithValues = toSet.Select(move => $"the {NameOf(move)} to {ValueOf(move)}");
+            parts.Add($"set {DisplayText.Listed(namesWithValues)}");
+        }
+
+        var toRemove = moves.FindAll(move => !double.IsFinite(move.Value));
+        if (toRemove.Count > 0)
+        {
+            var names = toRemove.Select(move => $"the {NameOf(move)}");
+            parts.Add($"remove {DisplayText.Listed(names)}");
+        }
+
+        return string.Join(", and ", parts);
+    }
+
+    /// <summary>
+    /// Such as "rebuild_rate 200MiB/s". It does not say "default", because a results folder does not record whether the config set a value.
+    /// </summary>
+    public static string DecisiveValues(LimitStudy study)
+    {
+        var settings = study.DecisiveDefaults.Select(move => move.Setting);
+        return DisplayText.Listed(settings.Select(setting => $"{setting.Key} {setting.Default.Text(setting.Unit)}"));
+    }
+
+    /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
+    public static string SettingOf(Move move) =>
+        double.IsInfinity(move.Value) ? $"no {NameOf(move)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
+
+    public static string ValueOf(Move move)
+    {
+        if (double.IsInfinity(move.Value))
+        {
+            return "none";
+        }
+
+        var unit = move.Setting.Unit;
+        if (unit == UnitKind.Count)
+        {
+            return NumberText.Count((long)move.Value);
+        }
+
+        if (unit == UnitKind.Size)
+        {
+            var exact = SpecText.AsWritten(move.Value, UnitKind.Size);
+            if (exact.Length < _tooLongForExactSize)
+            {
+                return exact;
+            }
+        }
+
+        return NumberText.Value(move.Value, MapPlan.UnitOf(unit));
+    }
+
+    /// <summary>A measure's heading without its comma, for sentences.</summary>
+    public static string Noun(Measure measure)
+    {
+        if (measure.Heading.Split(", ") is not [var quantity, var statistic])
+        {
+            return measure.Heading;
+        }
+
+        return measure.IsRecoveryTime ? $"{statistic} {quantity}" : quantity;
+    }
+
+    /// <summary>A measure as the object of a verb.</summary>
+    public static string Amount(Measure measure) => measure switch
+    {
+        _ when measure == Measure.Blocked => "the time that writes are blocked",
+        _ when measure == Measure.HeldBack => "the writes held back",
+        _ when measure == Measure.WalKept => "the WAL",
+        _ when measure == Measure.NotRecovered => "the share not recovered",
+        { Statistic: null } => $"the share with \"{measure.Heading}\"",
+        _ => $"the {Noun(measure)}",
+    };
+
+    public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)
+    {
+        var changes = measures.Select(measure => $"{Noun(measure)} {measure.Text(before[measure])} → {measure.Text(after[measure])}");
+        return string.Join(", ", changes);
+    }
+
+    private static string NameOf(Move move) =>
+        move.Setting == V2Limit.Progress.MovedBy ? V2Limit.Progress.Label : SettingNames.Of(move.Setting);
+
+    /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
+    private static string CurveTitle(LimitStudy study, ValueCurve curve, bool isChange)
+    {
+        // If values on both sides do worse, the lower one is shown, unless the config's own mistake is a value that is too high.
+        var showsTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
+        var flawed = showsTooHigh ? curve.TooHigh : curve.TooLow;
+        if (flawed is null)
+        {
+            return $"The exact {SettingNames.Of(curve.Setting)} hardly matters";
+        }
+
+        // Catch-ups are what a retention is for, and its first chart shows them.
+        var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && flawed.IsWorseThan(curve.Advised, Measure.CaughtUp);
+        var measure = losesCatchups && !showsTooHigh ? Measure.CaughtUp : curve.FlawOf(flawed)!;
+        var withFlawed = double.IsInfinity(flawed.At) ? "without one" : $"with {ValueOf(new(curve.Setting, flawed.At))}";
+        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}";
+        var contrast = $"against {measure.Text(flawed[measure])} {withFlawed}";
+        var setting = SettingOf(new(curve.Setting, curve.Value));
+        var version = study.Version.Label;
+
+        // The curve was simulated with the other changes made, so they share the credit.
+        var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
+        return (isChange, others.Count) switch
+        {
+            (true, 0) => $"Use {setting}: {version} then {effect}, {contrast}",
+            (true, _) => $"With {DisplayText.Listed(others.Select(SettingOf).Prepend(setting))}, {version} {effect}",
+            (false, 0) => $"With {setting}, {version} {effect}, {contrast}",
+            (false, _) => $"With the advised changes and {setting}, {version} {effect}, {contrast}",
+        };
+    }
+
+    private static string ReasonWithoutCurve(LimitFinding finding)
+    {
+        if (finding.Stalls is { } stalls)
+        {
+            return stalls.Text;
+        }
+
+        var measure = MeasureToQuote(finding);
+        if (measure is null)
+        {
+            return finding.Move is null ? "it makes no clear difference" : "it stops replays that could now finish";
+        }
+
+        var with = measure.Text(finding.With[measure]);
+        var without = measure.Text(finding.Without[measure]);
+        var share = NumberText.Percent((double)finding.With.Scenarios / Math.Max(1, finding.Studied));
+        return $"{Noun(measure)}: {with} with it, {without} without ({share} of scenarios)";
+    }
+
+    /// <summary>
+    /// The main gain of a limit that stays, and otherwise its main cost. A cost in safety comes before a gain in anything else.
+    /// </summary>
+    private static Measure? MeasureToQuote(LimitFinding finding)
+    {
+        var cost = finding.Costs.FirstOrDefault();
+        if (finding.Move is not null || finding.Buys.Count == 0)
+        {
+            return cost;
+        }
+
+        var gain = finding.Buys[0];
+        return cost?.Topic == Topic.Safety && gain.Topic != Topic.Safety ? cost : gain;
+    }
+
+    /// <summary>The words between a version and a measure's value, as in "V2 catches up in 83 %".</summary>
+    private static string VerbOf(Measure measure) => measure switch
+    {
+        _ when measure == Measure.CaughtUp => "catches up in",
+        _ when measure == Measure.NotRecovered => "fails to recover in",
+        _ when measure == Measure.Mean => "recovers on average in",
+        _ when measure == Measure.Blocked => "blocks writes on average for",
+        _ when measure == Measure.WithoutWrites => "stops writes on average for",
+        { Statistic: null } => $"has \"{measure.Heading}\" in",
+        _ => $"has a {Noun(measure)} of",
+    };
+
+    private static bool IsHarmedByBursts(LimitFinding finding)
+    {
+        var isMostlyBursts = 100 * finding.Pairs.StrandedByBursts >= _leastPercentByBursts * finding.Pairs.Stranded;
+        return finding.Costs.Contains(Measure.NotRecovered) && isMostlyBursts;
+    }
+
+    private static string Harm(LimitFinding finding)
+    {
+        var cost = finding.Costs[0];
+        if (cost != Measure.NotRecovered)
+        {
+            return cost.More;
+        }
+
+        return IsHarmedByBursts(finding) ? "strands replicas in bursts of writes" : "strands replicas";
+    }
+
+    private static string Subject(V2Limit limit) => limit switch
+    {
+        _ when limit == V2Limit.Grant => "Refusing a copy that cannot fit",
+        _ when limit == V2Limit.FullDevice => "Giving up on a replica when the WAL device is full",
+        _ => $"The {limit.Label}",
+    };
+}

@@ -1,0 +1,82 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>A config's own design on a set of scenarios: which other values it may take, and how it does with them.</summary>
+internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, ExperimentRunner Runner)
+{
+    private const long _mostEventsPerScenario = 500;
+
+    private static readonly Measure[] _measures =
+        Measure.WithFileForms([.. Measure.OfTrials, Measure.Sent, Measure.HeldBack, Measure.Endless, Measure.WithoutPrimary.InFiles]);
+
+    /// <summary>The config's parameters, with the version's own settings.</summary>
+    public SpaceSpecs Specs { get; } = Scenarios.Config.Specs.With(Configured.Settings);
+
+    /// <summary>Without a limit, a trial can take a hundred times the events. An experiment stops growing at this many.</summary>
+    public long MostEvents => Math.Max(WorkBudget.Events / 10, _mostEventsPerScenario * Scenarios.Count);
+
+    /// <summary>On a config's first scenarios. Best effort promises nothing, so its losses do not rule a change out.</summary>
+    public static Tuning Of(SweepConfig config, Design configured, int scenarios, SavedTrials saved, CancellationToken stop)
+    {
+        var raised = new RaisedLimits(config, configured, saved.Shared, stop);
+        return new(configured, new(config, scenarios) { SkipsBestEffort = true }, new(stop, saved) { Shortcut = raised.First });
+    }
+
+    /// <summary>Measures all that a study of limits judges or draws.</summary>
+    public static Experiment ExperimentOn(ScenarioSet scenarios, Design design) =>
+        new Experiment(design.AsVariant(), scenarios, _measures).Paired();
+
+    public Tuning OnFirst(int count) => this with { Scenarios = Scenarios.Take(count) };
+
+    public Tuning HeldOut() => this with { Scenarios = Scenarios.HeldOut() };
+
+    /// <summary>The same scenarios, as if the config had these values.</summary>
+    public Tuning StartingFrom(List<Move> moves) => new(DesignWith(moves), Scenarios, Runner);
+
+    /// <summary>If best effort is the only mode, its losses are a price.</summary>
+    public Tuning ForEffects() =>
+        this with { Scenarios = Scenarios with { SkipsBestEffort = Scenarios.Config.Durability.Modes is not [Durability.BestEffort] } };
+
+    /// <summary>Fewer scenarios, if these moves make trials very long. It probes up to a twentieth of the scenarios.</summary>
+    public Tuning AffordableWith(List<Move> moves)
+    {
+        const int ScenariosPerProbe = 20;
+        var trials = new VersionTrials(Scenarios.Config, DesignWith(moves).AsVariant(), Runner.Stop);
+        var probes = 0;
+        var events = 0L;
+        while (ScenariosPerProbe * probes < Scenarios.Count && ScenariosPerProbe * events < MostEvents)
+        {
+            events += trials.Run(probes).Result.Events;
+            probes++;
+        }
+
+        return OnFirst(ScenariosPerProbe * probes);
+    }
+
+    public Design DesignWith(IEnumerable<Move> moves) => Configured.With(moves.Select(move => move.Change));
+
+    /// <summary>Whether the config is still valid with these moves.</summary>
+    public bool Suits(List<Move> moves) => DesignWith(moves).Suits(Scenarios.Config.Specs);
+
+    /// <summary>Whether these moves set a retention that leaves no room on the smallest WAL device.</summary>
+    public bool FillsDevice(List<Move> moves)
+    {
+        var deviceBytes = StartingFrom(moves).Specs.Support(VolumeParameters.WalCapacityBytes).Min;
+        return moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes && move.Value >= deviceBytes);
+    }
+
+    /// <summary>Whether a move is valid, and above the config's lowest value.</summary>
+    public bool IsRaise(Move move) => move.Value > Specs.Support(move.Setting).Min && Suits([move]);
+
+    /// <summary>The valid values to try for a setting, in ascending order.</summary>
+    public List<double> ValuesOf(ParameterDefinition setting) =>
+        V2Limit.ValuesOf(setting, Specs).FindAll(value => Suits([new(setting, value)]));
+
+    /// <summary>Without moves, this is the config as it is.</summary>
+    public ExperimentResult Simulate(List<Move> moves) => Runner.Run(ExperimentOn(Scenarios, DesignWith(moves)));
+}

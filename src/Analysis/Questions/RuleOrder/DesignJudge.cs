@@ -1,0 +1,78 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.RuleOrder;
+
+/// <summary>Compares designs as a report compares versions: on the same scenarios, and with a failing primary.</summary>
+internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner)
+{
+    private static readonly Measure[] _measures =
+        Measure.WithFileForms([.. Measure.OfTrials, TrialMeasures.LeftWithoutPrimary, TrialMeasures.ByAccident]);
+
+    private readonly ScenarioSet _own = scenarios with { SkipsBestEffort = scenarios.Config.Durability.Modes.Count > 1 };
+
+    private ScenarioSet Failovers => _own.WithFailingPrimary();
+
+    public BothResults this[Design design] => new(Run(design, _own), Run(design, Failovers));
+
+    /// <summary>Simulates several designs at once.</summary>
+    public void Prepare(IEnumerable<Design> designs) => InParallel.Map([.. designs.Distinct()], design => this[design], runner.Stop);
+
+    /// <summary>The share of scenarios that break a promise: with a failing primary, if it is a promise of safety.</summary>
+    public double ShareThatBreaks(Design design, Promise promise) => this[design][ShareOf(promise)];
+
+    public long? FirstThatBreaks(Design design, Promise promise) =>
+        _own.First + this[design].For(ShareOf(promise)).Trials!.FirstWith(ShareOf(promise));
+
+    public Measure? MeasureOf(Promise promise) => Measure.For(promise, Failovers.IsSafetyTest);
+
+    /// <summary>The measures of a report's verdict. <see cref="RouteSearch"/> weighs the WAL separately.</summary>
+    public IEnumerable<Contrast> Compare(BothResults own, BothResults rival)
+    {
+        Measure[] twins = Failovers.IsSafetyTest
+            ? [Measure.Lost, Measure.Leaked, Measure.WithoutWrites]
+            : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest, Measure.Blocked];
+        return Measure.All.Except([.. twins, Measure.TwoPrimariesPossible, Measure.Mean, Measure.WalKept])
+            .Select(measure => own.For(measure).Against(rival.For(measure), measure));
+    }
+
+    /// <summary>What a design gains and pays against the one before it.</summary>
+    public Effect EffectOf(Design design, Design before)
+    {
+        var verdict = VerdictOn([design, before], cheapestFirst: false);
+        var (one, rival) = (verdict.Alternatives[0], verdict.Alternatives[1]);
+        return new(verdict.GainsOf(one, rival), verdict.PricesOf(one, rival), verdict.Beats(one, rival))
+        {
+            ChangesNothing = this[design].AsSwept.IsSameAs(this[before].AsSwept)
+                && this[design].InFailovers.IsSameIn(_measures.Where(measure => measure.IsOfFailovers), this[before].InFailovers),
+        };
+    }
+
+    /// <summary>The index of the best design. Among equals it is the first.</summary>
+    public int BestOf(IReadOnlyList<Design> designs, bool cheapestFirst = false)
+    {
+        var verdict = VerdictOn(designs, cheapestFirst);
+        return verdict.Alternatives.ToList().IndexOf(verdict.Choice);
+    }
+
+    private static Measure ShareOf(Promise promise) => Measure.For(promise) ?? TrialMeasures.LeftWithoutPrimary;
+
+    private ExperimentResult Run(Design design, ScenarioSet set) => runner.Run(new Experiment(design.AsVariant(), set, _measures).Paired());
+
+    private Verdict VerdictOn(IReadOnlyList<Design> designs, bool cheapestFirst)
+    {
+        Prepare(designs);
+        List<Alternative> alternatives = [.. designs.Select((_, index) => new Alternative($"design {index}", ""))];
+        var results = alternatives.Zip(designs).ToDictionary(pair => pair.First, pair => this[pair.Second]);
+        return new(alternatives, (one, rival) => Compare(results[one], results[rival]), cheapestFirst);
+    }
+}
+
+/// <summary>The clear differences that a change makes, heaviest first, and whether its gains outweigh its prices.</summary>
+internal sealed record Effect(List<Contrast> Gains, List<Contrast> Prices, bool IsWorthIt)
+{
+    /// <summary>Whether no scenario differs at all.</summary>
+    public bool ChangesNothing { get; init; }
+}

@@ -1,0 +1,160 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.RuleOrder;
+
+/// <summary>Changes that are made together, and the design after them.</summary>
+internal sealed record RouteStep(IReadOnlyList<Change> Changes, Design Design);
+
+/// <summary>The way from a design towards a target.</summary>
+/// <param name="Kept">The promises that the first step secures, and that every later one keeps; 0 if no set of rules secures any.</param>
+/// <param name="Smallest">Every smallest set that secures them, the best first. It has one empty set if the start is safe already.</param>
+/// <param name="Steps">The best of these sets unless it is empty, and then each step that gains clearly.</param>
+internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteStep> Steps)
+{
+    /// <summary>Whether the promises are kept only while no disk dies.</summary>
+    public bool NeedsAllDisks { get; init; }
+}
+
+/// <summary>Finds the smallest safe change, and then takes the step that gains most, until none gains clearly.</summary>
+/// <param name="specs">The config's parameters, which a tuning must suit.</param>
+/// <param name="samples">The scenarios on which steps are chosen.</param>
+/// <param name="flaws">Null under best_effort, where nothing is safe.</param>
+internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignFlaws? flaws)
+{
+    /// <summary>If no rules keep one set of promises, the search settles for the next.</summary>
+    private static readonly int[] _aims =
+        [Promises.OfSafety, Promises.OfData, Promises.OfWrites | Promises.Only(Promise.NoPrimary), Promises.OfWrites];
+
+    /// <summary>All subsets of a size, in the order of the items.</summary>
+    public static IEnumerable<List<Change>> Subsets(List<Change> items, int size) => size == 0 ? [[]]
+        : from first in items.Index()
+          from rest in Subsets(items[(first.Index + 1)..], size - 1)
+          select (List<Change>)[first.Item, .. rest];
+
+    public Route Run(Design start, List<Change> changes, int mostSteps = int.MaxValue)
+    {
+        var (kept, smallest) = SmallestSafe(start, changes.FindAll(change => change.Kind != ChangeKind.Tuning));
+        List<RouteStep> steps = smallest is [[_, ..] best, ..] ? [new(best, start.With(best))] : [];
+        while (steps.Count < mostSteps)
+        {
+            var design = steps is [.., var last] ? last.Design : start;
+            if (NextStep(design, changes.FindAll(change => design.With(change) != design), kept) is not { } next)
+            {
+                break;
+            }
+
+            steps.Add(new(next, design.With(next)));
+            changes = [.. changes.Except(next)];
+        }
+
+        if (steps.Count < mostSteps)
+        {
+            TakeBackNeedless(start, steps, first: smallest is [[_, ..], ..] ? 1 : 0, kept);
+        }
+
+        return new(kept, smallest, steps);
+    }
+
+    /// <summary>
+    /// Adds a step that undoes an earlier one, if the final design is as good without it. A small loss of time is accepted if it saves most
+    /// of the WAL.
+    /// </summary>
+    private void TakeBackNeedless(Design start, List<RouteStep> steps, int first, int kept)
+    {
+        const double MuchMoreWal = 4;
+        List<RouteStep> standing = [.. steps];
+        foreach (var step in steps.Skip(first).SkipLast(1).ToList())
+        {
+            var (final, without) = (steps[^1].Design, start.With(standing.Except([step]).SelectMany(other => other.Changes)));
+            if (without == final || !without.Suits(specs))
+            {
+                continue;
+            }
+
+            var effect = samples.EffectOf(final, without);
+            var isMinor = effect.Gains.TrueForAll(gain => gain is { Weight: < Weight.Large, Measure.Topic: Topic.Time or Topic.Writes });
+            var keepsMuchMoreWal = samples[final][Measure.WalKept] >= MuchMoreWal * samples[without][Measure.WalKept];
+            var isNeedless = !effect.IsWorthIt || (isMinor && keepsMuchMoreWal);
+            if (isNeedless && (kept == 0 || flaws!.FlawOf(without, kept) is null))
+            {
+                standing.Remove(step);
+                var name = FormattableString.Invariant($"take back step {steps.IndexOf(step) + 1}");
+                steps.Add(new([new(name, ChangeKind.TakeBack)], without));
+            }
+        }
+    }
+
+    /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>
+    private (int Kept, List<List<Change>> Sets) SmallestSafe(Design start, List<Change> rules)
+    {
+        foreach (var promises in flaws is null ? [] : _aims)
+        {
+            for (var size = 0; size <= rules.Count; size++)
+            {
+                List<List<Change>> safe = [.. Subsets(rules, size).Where(some => flaws!.IsProven(start.With(some), promises))];
+                if (safe.Count > 0)
+                {
+                    var best = safe[samples.BestOf(safe.ConvertAll(some => start.With(some)))];
+                    return (promises, [best, .. safe.Where(some => some != best)]);
+                }
+            }
+        }
+
+        return (0, []);
+    }
+
+    /// <summary>Settings come first. Rules that gain only together are one step: every such pair is tried, and then all at once.</summary>
+    private List<Change>? NextStep(Design design, List<Change> changes, int kept)
+    {
+        var tunings = changes.FindAll(change => change.Kind == ChangeKind.Tuning && design.With(change).Suits(specs));
+        if (BestSafe(design, Gaining(design, Subsets(tunings, 1)), kept, cures: []) is { } tuning)
+        {
+            return tuning;
+        }
+
+        var singles = Gaining(design, Subsets(changes.FindAll(change => change.Kind != ChangeKind.Tuning), 1));
+        var rules = changes.FindAll(change => change.Kind == ChangeKind.Rule);
+        List<Change> idle = [.. rules.Except(singles.SelectMany(single => single))];
+        return BestSafe(design, [.. singles, .. Gaining(design, Subsets(idle, 2))], kept, idle)
+            ?? BestSafe(design, Gaining(design, [rules]).ConvertAll(all => Pruned(design, all)), kept, idle);
+    }
+
+    private List<List<Change>> Gaining(Design design, IEnumerable<List<Change>> steps)
+    {
+        List<List<Change>> all = [.. steps];
+        samples.Prepare([design, .. all.Select(step => design.With(step))]);
+        return all.FindAll(step => samples.EffectOf(design.With(step), design).IsWorthIt);
+    }
+
+    /// <summary>For rules that help only in threes or more: drops each rule without which the step is as good.</summary>
+    private List<Change> Pruned(Design design, List<Change> all) => all.Aggregate(all, (step, rule) =>
+    {
+        var fewer = step.FindAll(other => other != rule);
+        var isNeeded = samples.EffectOf(design.With(step), design.With(fewer)).IsWorthIt;
+        return isNeeded || !samples.EffectOf(design.With(fewer), design).IsWorthIt ? step : fewer;
+    });
+
+    /// <summary>If the best step is unsafe, one of the <paramref name="cures"/> may join it to make it safe.</summary>
+    private List<Change>? BestSafe(Design design, List<List<Change>> steps, int kept, List<Change> cures)
+    {
+        while (steps.Count > 0)
+        {
+            var best = steps[samples.BestOf(steps.ConvertAll(step => design.With(step)))];
+            if (kept == 0 || flaws!.FlawOf(design.With(best), kept) is null)
+            {
+                return best;
+            }
+
+            var cured = from cure in best.TrueForAll(change => change.Kind == ChangeKind.Rule) ? cures.Except(best) : []
+                        let next = design.With([.. best, cure])
+                        where flaws.IsProven(next, kept) && samples.EffectOf(next, design).IsWorthIt
+                        select (List<Change>)[.. best, cure];
+            steps.Remove(best);
+            steps.AddRange(cured.Take(1));
+        }
+
+        return null;
+    }
+}

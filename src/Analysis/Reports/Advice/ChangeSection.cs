@@ -1,0 +1,132 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>What V2's design leaves open, and what to choose. The page and a slide both show it.</summary>
+internal static class ChangeSection
+{
+    internal const string Id = "build";
+
+    /// <summary>Where the numbers come from, and what they assume.</summary>
+    internal static string Origin(SweepFindings findings) =>
+        $"{DisplayText.Capital(findings.First.Name)}. We assume that the catch-up rate is a throttle on replay, not on the stream.";
+
+    /// <summary>Its paragraph is its claim. Null if V2 needs no choice.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
+    {
+        if (findings.Choices is not { } choices)
+        {
+            return null;
+        }
+
+        var (name, recommended) = (choices.Version.Label, choices.Recommended);
+        string[][] rows = [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
+        string[] search = [.. recommended.IsVariant ? [] : new[] { "--protocols", recommended.Name }, "--random", "400k"];
+        var versions = ProtocolList.InOrder([.. new[] { choices.WithNeeded, choices.Version }.DistinctBy(version => version.Name)]);
+        var file =
+            new ReportConfig(
+                "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 safe?", findings.LimitStudy!.Scenarios, versions));
+        var claim = choices.IsSound
+            ? $"Four choices fix the flaws that we found in {name}, each at a price."
+            : $"{name} leaves four choices open.";
+        var baseline = MixedChoices.BaselineOf(findings.Config, choices.Version);
+        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Price for {recommended.Label}"];
+        return new(Id, "What does V2's design leave open?")
+        {
+            Paragraphs = [claim],
+            Tables =
+            [
+                new("changes", "The choices", [.. headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false))],
+                    [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
+                { IsOfPageOnly = true },
+            ],
+            Remarks = [FourChoices.Condition, Outcome(choices), Origin(findings)],
+            Configs = [file],
+            Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
+        };
+    }
+
+    internal static string Outcome(OpenChoices choices)
+    {
+        var (name, search) = (choices.Recommended.Label, choices.Search);
+        var harms = DisplayText.Listed(Promises.In(search.Broken).Select(CheckText.Harm));
+        if (choices.IsSound)
+        {
+            return $"The design survived all {NumberText.Counted(search.Decided, "fault sequence")} with up to one dead disk.";
+        }
+
+        return harms.Length > 0 ? $"{name} can still {harms}." : $"Our trials do not show that {name} survives every fault.";
+    }
+
+    private static string[] Stream(OpenChoices choices)
+    {
+        var (own, shared) = choices.OfSharedLink;
+        var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
+        var stranded = Measure.NotRecovered;
+        var cost = new[] { stranded, TrialMeasures.CountedMean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
+        var price = cost is null ? "" : $" If it shares the copy's link: {LimitText.Changes(own, shared, [cost])}.";
+        return
+        [
+            "Stream new writes to the replica during a copy",
+            choices.OfStream is var (before, after) ? $"{onOwnLink}{Sentence(before, after, [stranded])}"
+                : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search."),
+            $"Bandwidth for the stream.{price}",
+        ];
+    }
+
+    private static string[] Beside(OpenChoices choices) =>
+    [
+        "Keep the replica's old data until the copy ends",
+        choices.Losses is { Tried: > 1 } many
+            ? $"Prevents {many.Removed} of {many.Tried} losses of writes after a disk died."
+            : IfNeeded(choices, FourChoices.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds."),
+        "Disk space for a second copy of the volume.",
+    ];
+
+    private static string[] Establish(OpenChoices choices, SweepFindings findings)
+    {
+        var pause = TrialMeasures.ReadPause;
+        var beforeS = choices.OfEstablishing.Before[pause];
+        var afterS = choices.OfEstablishing.After[pause];
+        var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTest.Fault}";
+        var price = afterS > beforeS
+            ? $"Reads wait longer {when}: median {pause.Text(beforeS)} → {pause.Text(afterS)}."
+            : $"Reads wait for the replicas. The median wait stays {pause.Text(afterS)} {when}.";
+        return
+        [
+            "Let a new primary serve only once replicas have recorded its takeover",
+            IfNeeded(choices, FourChoices.Establish, "If the new primary's disk dies at once, another node can still take over."),
+            double.IsNaN(afterS) ? "Not measured." : price,
+        ];
+    }
+
+    /// <summary>What the boundary adds to the other three choices.</summary>
+    private static string[] BreakEven(OpenChoices choices)
+    {
+        var (before, after) = choices.OfBreakEven;
+        List<Measure> measures =
+            [Measure.NotRecovered, TrialMeasures.CountedMean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
+        var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
+        var gain = measures.Find(measure => before.IsWorseThan(after, measure));
+        return
+        [
+            "Keep WAL for an absent replica until a copy would be faster than a replay",
+            gain is null ? "None found." : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
+            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" If both stream: {LimitText.Changes(before, after, prices)}.")}",
+        ];
+    }
+
+    private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>
+        choices.Needed.Contains(choice) ? effect : "None found in this sweep.";
+
+    private static string Sentence(ExperimentResult before, ExperimentResult after, List<Measure> measures) =>
+        $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
+}

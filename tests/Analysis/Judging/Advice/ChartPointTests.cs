@@ -1,0 +1,194 @@
+using System.Text.Json.Nodes;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace WalSweep.Tests.Analysis.Advice;
+
+/// <summary>Finds every point of v2-chart-points.csv again, in the rows of ordinary sweeps with variants.</summary>
+public sealed class ChartPointTests
+{
+    private const int _count = 10_000;
+    private const string _choices = "retention=break_even convergence=break_even rebuild_grant=live_copy promotion=established";
+
+    private static readonly string[] _inputs =
+    [
+        "backlog_entries", "volume_bytes", "write_rate_per_s", "catchup_rate_per_s", "rebuild_rate_bytes_per_s", "wal_capacity_bytes",
+        "retention_bytes", "worst_recovery_s",
+    ];
+
+    /// <summary>What docs/boundaries.md says that each rule's second line changes.</summary>
+    private static readonly Dictionary<string, string> _lifts = new()
+    {
+        ["full_device"] = "retention=v1_5",
+        ["no_progress_rounds"] = "no_progress_rounds=none",
+        ["rebuild_grant"] = "rebuild_grant=v1_5",
+    };
+
+    [Fact]
+    [Heavy]
+    [Sampled]
+    public void The_curves_are_those_of_sweeps_with_variants()
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", $"{_count}", "--no-slides", "--out", folder.Path);
+        var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
+        string[] numbers = ["retention_bytes", "max_rounds", "reservation_ttl"], overRatios = ["chase", .. _lifts.Keys];
+        Assert.All([.. numbers, .. overRatios, "replay_or_copy"], name => Assert.NotEmpty(charts[name]));
+        var lines = TestSample.Cases(numbers, name => name == "max_rounds").SelectMany(name => charts[name].GroupBy(one => one["line"]));
+        Assert.All(lines, line => CheckValues([.. line]));
+        Assert.All(TestSample.Cases(overRatios, name => name == "no_progress_rounds"), name => CheckRanges([.. charts[name]]));
+        CheckBreakEven([.. charts["break_even"]]);
+        if (TestSample.IsFull)
+        {
+            CheckChoices([.. charts["replay_or_copy"]]);
+        }
+    }
+
+    /// <summary>NaN if the row does not count.</summary>
+    internal static double ValueOf(string measure, Row row) => measure switch
+    {
+        "losses" => Math.Sign(row.Number("lost_entries")),
+        "not_recovered" => row["ended"] == "completed" ? 0 : 1,
+        "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
+        "held_back_share" => row["blocked_s"] == "0" ? 0 : row.Number("blocked_s") / row.Number("end_s"),
+        "without_writes_s_mean" => row.Number("blocked_s") + row.Number("unavailable_s"),
+        _ => Optional(row, measure[..^"_mean".Length]),
+    };
+
+    internal static List<Row> RowsOf(string config, string[] changes, string[] inputs)
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(
+            ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
+        string[] results =
+            ["ended", "path", "lost_entries", "blocked_s", "unavailable_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
+        return StoredRows.Of(folder.Path, ["scenario", "protocol", .. results, .. inputs]);
+    }
+
+    private static double Optional(Row row, string column) => row[column] == "NULL" ? double.NaN : row.Number(column);
+
+    private static void Check(Row point, IEnumerable<double> values)
+    {
+        var mean = values.Where(double.IsFinite).Average();
+        Assert.True(Math.Abs(point.Number("value") - mean) <= 1e-9 * (1 + mean), $"{string.Join(' ', point.Values)}: the rows give {mean}");
+    }
+
+    private static void CheckValues(List<Row> points)
+    {
+        var setting = ParameterSpace.Find(points[0]["chart"])!;
+        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}";
+        var rows = Run(points.Select(DesignOf));
+        foreach (var point in points)
+        {
+            Check(point, rows[DesignOf(point)].Take((int)point.Number("scenarios")).Select(row => ValueOf(point["measure"], row)));
+        }
+    }
+
+    private static void CheckRanges(List<Row> points)
+    {
+        var isOfCopies = points[0]["chart"] == "rebuild_grant";
+        string DesignOf(Row point) => point["line"] switch
+        {
+            "without it" or "block writes" => $"{point["changes"]} {_lifts[point["chart"]]}",
+            "with the rule" or "give up" => isOfCopies ? "v2" : point["changes"],
+            "V2 recommended" => "v2_recommended",
+            "on a shared link" => $"{_choices} rebuild_tail=shared",
+            var version => version,
+        };
+        double RatioOf(Row row)
+        {
+            var (load, device) = (row.Number("write_rate_per_s") / row.Number("catchup_rate_per_s"), row.Number("wal_capacity_bytes"));
+            var needsCopy = 4096 * Optional(row, "backlog_entries") > Math.Min(device, row.Number("retention_bytes"));
+            var written = 4096 * row.Number("write_rate_per_s") * row.Number("volume_bytes") / row.Number("rebuild_rate_bytes_per_s");
+            return !isOfCopies ? load : needsCopy && load < 0.5 ? ((4 << 20) + written) / device : double.NaN;
+        }
+
+        var rows = Run(points.Select(DesignOf).Append("v2"));
+        var (ratios, edges) =
+            (rows["v2"].ConvertAll(RatioOf), RatioCurves.EdgesOf(isOfCopies ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate));
+        foreach (var point in points)
+        {
+            var (from, to) = (edges.Last(edge => edge < point.Number("x")), edges.First(edge => edge > point.Number("x")));
+            var inRange = rows[DesignOf(point)].Where((_, at) => ratios[at] >= from && ratios[at] < to).Take(300).ToList();
+            Assert.Equal(point.Number("scenarios"), inRange.Count);
+            Check(point, inRange.Select(row => ValueOf(point["measure"], row)));
+        }
+    }
+
+    private static void CheckBreakEven(List<Row> points)
+    {
+        const string Fixed = "rebuild_tail=streamed rebuild_target=beside promotion=established max_rounds=none reservation_ttl=none";
+        static string DesignOf(Row point) =>
+            point["line"] == "retention_bytes" ? $"{Fixed} retention_bytes={point["x"]}B" : $"{_choices} break_even_factor={point["x"]}";
+        var rows = Run(points.Select(DesignOf), _count / 5);
+        var recovered = Enumerable.Range(0, _count / 5).Where(at => rows.Values.All(all => all[at]["ended"] == "completed"));
+        var compared = recovered.Take((int)points[0].Number("scenarios")).ToList();
+        foreach (var point in points)
+        {
+            var column = point["measure"][..^"_mean".Length];
+            Check(point, compared.Select(at => rows[DesignOf(point)][at]).Select(row => row[column] == "NULL" ? 0 : row.Number(column)));
+        }
+    }
+
+    private static void CheckChoices(List<Row> points)
+    {
+        const string Replay = "retention_bytes=64TiB max_rounds=none reservation_ttl=none reservation_bytes=none max_sessions=none";
+        const string Copy = $"{Replay} recoverability=v1";
+        Dictionary<string, string> ownReplays = new()
+        {
+            ["v1_5"] = """of=v1_5 retention_time=none retention_bytes={"of":"wal_capacity_bytes","times":0.984375}""",
+            ["v2"] = Replay,
+            ["v2_recommended"] = "of=v2_recommended break_even_factor=1000",
+        };
+        static string CopyOf(string replay) => $"{replay} recoverability=v1";
+        var rows = Run([.. ownReplays.Values, .. ownReplays.Values.Select(CopyOf), "v1_5", "v2", "v2_recommended"]);
+        static double TimeOf(Row row) => row["recovery_s"] == "NULL" ? double.PositiveInfinity : row.Number("recovery_s");
+        double Wins(string replay, int at) =>
+            rows[replay][at]["path"] == "catchup" && TimeOf(rows[replay][at]) < TimeOf(rows[CopyOf(replay)][at]) ? 1 : 0;
+        double Faster(int at) => Wins(Replay, at);
+        double Ratio(int at) => 4096 * Optional(rows[Replay][at], "backlog_entries") / rows[Replay][at].Number("volume_bytes");
+        var counted = Enumerable.Range(0, _count).Where(at => Ratio(at) > 0 && (Faster(at) > 0 || double.IsFinite(TimeOf(rows[Copy][at]))));
+        var ranges = counted.ToLookup(at => ReplayOrCopy.Ratios.MinBy(middle => Math.Abs(Math.Log(Ratio(at) / middle))));
+        foreach (var point in points)
+        {
+            var own = rows.GetValueOrDefault(point["line"]);
+            bool IsRebuilt(int at) => own![at]["path"].EndsWith("rebuild", StringComparison.Ordinal) && double.IsFinite(TimeOf(own[at]));
+            Check(point, point["measure"] == "needless_rebuilds"
+                ? counted.Where(IsRebuilt).Select(at => Wins(ownReplays[point["line"]], at))
+                : ranges[point.Number("x")].Select(at => own is null ? Faster(at) : own[at]["path"] is "catchup" or "no_gap" ? 1 : 0));
+        }
+    }
+
+    /// <summary>The rows of each design: a version's name, or changes as key=value. These apply to V2, or to "of".</summary>
+    private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs, int count = _count)
+    {
+        var names = designs.Distinct().Index().ToDictionary(one => one.Item, one => one.Item.Contains('=') ? $"d{one.Index}" : one.Item);
+        static JsonNode VariantOf(string design, string name)
+        {
+            var variant = new JsonObject { ["name"] = name, ["of"] = "v2" };
+            foreach (var change in design.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(one => one.Split('=')))
+            {
+                var key = Rule.Find(change[0]) is null ? "parameters" : "rules";
+                var section = change[0] == "of" ? variant : variant[key] ??= new JsonObject();
+                section[change[0]] = change[0] == "break_even_factor" || change[1][0] == '{' ? JsonNode.Parse(change[1]) : change[1];
+            }
+
+            return variant;
+        }
+
+        JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
+        var rows = RowsOf("boundaries", [$"count={count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
+
+        // Rows do not say when a trial ended.
+        var config =
+            ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols.ToJsonString())]);
+        var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
+        foreach (var row in rows.Where(row => row["blocked_s"] != "0"))
+        {
+            row["end_s"] = trials[row["protocol"]].Run((long)row.Number("scenario")).Result.EndS.ToString(CultureInfo.InvariantCulture);
+        }
+
+        return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));
+    }
+}

@@ -1,0 +1,83 @@
+using WalSweep.Tests.Analysis.Sizing;
+using WalSweep.Tests.Cli;
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Knobs;
+
+/// <summary>If the durability mode stops writes, every command says so before it advises a retention.</summary>
+public sealed class WriteStopsTests : IDisposable
+{
+    private const string _fact = "With one replica, sync_quorum stops writes for the whole outage.";
+
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("sync_quorum", 1, 0, $"{_fact} To keep writing, add a replica, or set durability to best_effort")]
+    [InlineData("sync_quorum", 1, 1, $"{_fact} To keep writing, set durability")]
+    [InlineData("sync_all", 2, 0, "Under sync_all, V2 stops writes for the whole outage. To keep writing, use sync_quorum, or")]
+    [InlineData("sync_all", 1, 0, "use sync_quorum with two replicas")]
+    [InlineData("sync_quorum", 2, 1, "sync_quorum stops writes in 100\u00a0% of the outages. To keep writing, set durability")]
+    public void The_finding_offers_only_a_cure_that_works(string mode, int replicas, int together, string expected) =>
+        Assert.Contains(expected, Find(mode, replicas, together)!.Text, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("sync_quorum", 2, 0)]
+    [InlineData("sync_quorum", 2, 0.3)]
+    [InlineData("best_effort", 1, 0)]
+    public void There_is_no_finding_if_writes_mostly_go_on(string mode, int replicas, double together) =>
+        Assert.Null(Find(mode, replicas, together));
+
+    /// <summary>Outages of 20 min miss 2,000/s × 1,200 s × 4 KiB = 9.16 GiB, and up to a second more until the replica is found.</summary>
+    [Fact]
+    [Heavy]
+    public void Size_opens_with_it_and_with_the_size_for_best_effort()
+    {
+        var lines = SizeCalls.Lines(Pair("\"v1_5\", \"v2\""));
+
+        Assert.StartsWith(_fact, lines[0], StringComparison.Ordinal);
+        Assert.Matches(@"^With best_effort, V2 needs 9\.1[6-9] GiB of WAL for 99 % of the outages", lines[1]);
+        Assert.Equal("writes_stop", (string?)SizeCalls.Json(Pair("\"v2\""))["finding"]);
+    }
+
+    [Fact]
+    public void Settings_opens_with_it() =>
+        Assert.StartsWith(_fact, TestCli.Expect(ExitCode.Done, "settings", Pair("\"v2\"")).Output, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("\"v2\"")]
+    [InlineData("\"v1_5\", \"v2\"")]
+    [Heavy]
+    public void Run_says_it_before_any_word_on_retention(string versions)
+    {
+        var (output, _) = TestCli.Expect(ExitCode.Done, "run", Pair(versions), "--no-slides", "--out", _folder["results"]);
+
+        var beforeRetention = output.Split("retention")[0];
+        Assert.Contains(_fact, beforeRetention, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Heavy]
+    public void It_leads_the_page_and_pushes_no_warning_on_safety_off_the_screen()
+    {
+        var (output, _) = TestCli.Expect(
+            ExitCode.Done, "run", Pair("\"v1_5\", \"v2\""), "--no-slides", "--out", _folder["results"]);
+
+        MessageAssert.InOrder(output, _fact, "V2 can be left without a primary", "V1.5 lost no write in this sample");
+        Assert.Contains($"class=\"cautions\">{_fact}", File.ReadAllText(_folder["results/report/index.html"]), StringComparison.Ordinal);
+    }
+
+    private static WriteStops? Find(string mode, int replicas, double together) => WriteStops.Find(
+        Configs.With(FormattableString.Invariant($$"""
+            "durability": "{{mode}}", "parameters": { "replicas": {{replicas}} },
+            "weather": { "outage": "10min", "correlated_probability": {{together}} }
+            """)),
+        default);
+
+    private string Pair(string versions) => ConfigFiles.Write(_folder, $$"""
+        { "name": "pair", "count": 900, "protocols": [{{versions}}], "weather": { "outage": "20min" },
+          "parameters": { "replicas": 1, "write_rate": "2k/s", "retention_bytes": { "choice": ["64MiB", "8GiB"] } } }
+        """);
+}
