@@ -1,0 +1,87 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using static WalSweep.Tests.Slides.ReviewTests;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>A quantity has one value for each design and set of scenarios: in the terminal, the page, the deck and the files.</summary>
+public sealed class OneNumberTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    /// <summary>With the smaller count, the first scenarios are the whole sweep.</summary>
+    [Theory]
+    [Heavy]
+    [InlineData(3_000, "3,000")]
+    [InlineData(24_000, "20,000")]
+    public void Every_output_has_the_values_of_the_files(int count, string first)
+    {
+        var terminal = Run("boundaries", "--count", $"{count}", "--protocols", "v1_5,v2,v2_recommended");
+        var page = Packed(WebUtility.HtmlDecode(Regex.Replace(File.ReadAllText(_folder["out/report/index.html"]), "<[^>]*>", "")));
+        string[] pageAndDeck = [page, string.Concat(PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"])))];
+        string[] versions = ["v1_5", "v2", "v2_recommended"];
+
+        // The whole sweep.
+        void AssertRow(string heading, Func<string, string> cellOf) =>
+            AssertIn([terminal, .. pageAndDeck], heading + string.Concat(versions.Select(cellOf)));
+        double Share(string version, string column) => Of("summary", version).Number(column) / count;
+        AssertRow("Does recovery complete?", version => NumberText.Percent(1 - Share(version, "not_recovered")));
+        AssertRow("Catch-up instead of a rebuild?", version => NumberText.Percent(Share(version, "caught_up")));
+        AssertRow("first recovery, if any", version => Measure.Mean.Text(Of("costs", version).Number("mean")));
+
+        // The safety test.
+        var tested = Of("safety-test", "v1_5");
+        Assert.Equal(tested.Number("loss_share"), Step("v1_5", "test_losses"));
+        AssertIn([terminal, .. pageAndDeck], $"lost if the primary fails too {Measure.Lost.Text(tested.Number("loss_share"))}");
+        AssertIn(pageAndDeck, $"test's {first} scenarios, V2's promotion rule alone cuts V1.5's losses from {tested["losses"]} to");
+
+        // The first scenarios: the table of choices repeats the steps.
+        AssertIn(pageAndDeck, $"Not recovered {NumberText.Percent(Step("v2", "not_recovered"))} → 0 %");
+        AssertIn(pageAndDeck, $"The first {first} scenarios. We assume");
+        var mean = Regex.Match(page, @"ifbothstream:meanrecoverytime[^→]*→([\d.]+min)").Groups[1].Value;
+        AssertIn(pageAndDeck, $"{NumberText.Percent(Step("v2_recommended", "caught_up"))} none {mean}");
+        Assert.Equal(Step("v2_recommended", "recovery_s_mean") / 60, double.Parse(mean[..^3], CultureInfo.InvariantCulture), 0.01);
+        if (count < WorkBudget.Scenarios)
+        {
+            Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Step(version, "not_recovered")));
+            Assert.Equal(Packed(Measure.Mean.Text(Of("costs", "v2_recommended").Number("mean"))), mean);
+        }
+    }
+
+    /// <summary>In the first sweep, the advised retention needs other hardware. In the second, it is none of the listed ones.</summary>
+    [Theory]
+    [Heavy]
+    [InlineData("failover")]
+    [InlineData("regions")]
+    public void Every_output_advises_the_same_retention(string config)
+    {
+        var terminal = Run(config, "--count", "2000", "--no-slides");
+        var retention = Table("v2-limits")[0];
+        var advised = JsonNode.Parse(File.ReadAllText(_folder["out/report/verdict.json"]))!["advised"]!.AsArray().GetValues<string>();
+        var page = Packed(WebUtility.HtmlDecode(File.ReadAllText(_folder["out/report/index.html"])));
+
+        Assert.Equal("raise", retention["advice"]);
+        Assert.Equal(retention["changes"].Split(' ').Order(), advised.Order());
+        AssertIn([terminal, page], $"the retention to {NumberText.Bytes(retention.Number("value"))}");
+    }
+
+    private static void AssertIn(string[] outputs, string text) =>
+        Assert.All(outputs, output => Assert.Contains(Packed(text), output, StringComparison.Ordinal));
+
+    private string Run(params string[] arguments) =>
+        Packed(TestCli.Expect(ExitCode.Done, ["run", .. arguments, "--out", _folder["out"]]).Output);
+
+    private List<Row> Table(string name) => StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{name}.csv"]));
+
+    private Row Of(string table, string version) => Table(table).First(row => row["protocol"] == version);
+
+    private double Step(string version, string measure) =>
+        Table("steps").Single(row => row["protocol"] == version && row["measure"] == measure).Number("value");
+}
