@@ -39,16 +39,16 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
 
     private static CliffCurve Count(VersionRegions version, double fromBytes, double toBytes)
     {
-        var byUpperEdge = Array.ConvertAll(_edges, _ => new List<RegionTrial>());
-        version.TrialsWith(new(fromBytes, toBytes)).ForEach(trial => byUpperEdge[UpperEdgeOf(trial)].Add(trial));
+        var trials = version.TrialsWith(new(fromBytes, toBytes));
+        var byUpperEdge = Enumerable.Range(0, trials.Count).ToLookup(place => UpperEdgeOf(trials[place]));
         List<CliffPoint> points = [];
         for (var edge = 1; edge < _edges.Length; edge++)
         {
-            var trials = byUpperEdge[edge];
-            if (trials.Count >= _leastTrialsPerPoint)
+            var places = byUpperEdge[edge].ToList();
+            if (places.Count >= _leastTrialsPerPoint)
             {
-                var ratio = RegionSample.Median(trials.ConvertAll(trial => trial.MissedOverRetention));
-                points.Add(new(_edges[edge - 1], _edges[edge], ratio, RegionTrial.Count(trials)));
+                var ratio = RegionSample.Median(places.ConvertAll(place => trials[place].MissedOverRetention));
+                points.Add(new(_edges[edge - 1], _edges[edge], ratio, RegionTrial.Count(places.Select(place => trials[place]))));
             }
         }
 

@@ -80,8 +80,8 @@ internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double
             HasOneTimer = trials.TrueForAll(trial => trial.TimerS == timerS),
             WindowBytes = RegionSample.Median(trials.ConvertAll(trial => trial.WindowBytes)),
         };
-        var within = RegionTrial.Count(trials.FindAll(trial => trial.FormulaSaysCatchup));
-        var beyond = RegionTrial.Count(trials.FindAll(trial => trial.MissedOverRetention > 1 && !trial.IsTimedOut));
+        var within = RegionTrial.Count(trials.Where(trial => trial.FormulaSaysCatchup));
+        var beyond = RegionTrial.Count(trials.Where(trial => trial.MissedOverRetention > 1 && !trial.IsTimedOut));
         var goesOn = within.ShareOf(Fate.CaughtUp) - beyond.ShareOf(Fate.CaughtUp) < _leastDrop;
         return goesOn || double.IsNaN(edge.OutageSAt(y.Max)) ? null : edge;
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -27,10 +28,14 @@ internal readonly record struct RegionTrial(
 
     internal bool FormulaIsRight => FormulaSaysCatchup == (Fate == Fate.CaughtUp);
 
-    internal static FateCounts Count(List<RegionTrial> trials)
+    internal static FateCounts Count(IEnumerable<RegionTrial> trials)
     {
         var counts = new long[Fates.Count];
-        trials.ForEach(trial => counts[(int)trial.Fate]++);
+        foreach (var trial in trials)
+        {
+            counts[(int)trial.Fate]++;
+        }
+
         return new(counts[0], counts[1], counts[2], counts[3]);
     }
 
@@ -69,6 +74,8 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     /// <summary>A sweep tests the formula only if this share of it lies on each side of the line.</summary>
     private const double _leastSideShare = 0.01;
 
+    private readonly ConcurrentDictionary<RetentionRange, List<RegionTrial>> _byRetention = [];
+
     internal FateCounts Outcomes { get; } = RegionTrial.Count(Trials);
 
     internal double RightShare => ShareThat(trial => trial.FormulaIsRight);
@@ -104,8 +111,11 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
 
-    internal List<RegionTrial> TrialsWith(RetentionRange? range) =>
-        range is null ? Trials : Trials.FindAll(trial => trial.RetentionBytes >= range.FromBytes && trial.RetentionBytes <= range.ToBytes);
+    internal List<RegionTrial> TrialsWith(RetentionRange? range)
+    {
+        bool IsInRange(RegionTrial trial) => trial.RetentionBytes >= range.FromBytes && trial.RetentionBytes <= range.ToBytes;
+        return range is null || Trials.TrueForAll(IsInRange) ? Trials : _byRetention.GetOrAdd(range, _ => Trials.FindAll(IsInRange));
+    }
 
     private static Ended EndOf(FinishedTrial trial)
     {
