@@ -15,8 +15,8 @@ namespace WalSweep.Analysis.Reports;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
-    private SweepAnswer? _answer;
-    private object? _answerLock;
+    private SweepFindings? _findings;
+    private Lazy<SweepAnswer>? _answer;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
     internal CancellationToken Stop { get; init; }
@@ -38,7 +38,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     }
 
     /// <summary>The findings as far as the <see cref="Studies"/> have run. At first, they have only the counts.</summary>
-    internal SweepFindings Counted => field ??= new(config, scenarios, Summarize(), counts);
+    internal SweepFindings Counted => LazyInitializer.EnsureInitialized(ref _findings, () => new(config, scenarios, Summarize(), counts));
 
     internal ReportStudies Studies => new(Counted, Start, Stop);
 
@@ -70,7 +70,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     }
 
     /// <summary>The first call runs all studies, and other threads wait for it.</summary>
-    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, ref _answerLock, () => Studies.RunAll());
+    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, () => new(() => Studies.RunAll())).Value;
 
     /// <inheritdoc cref="Answer"/>
     internal SweepFindings Findings()

@@ -164,6 +164,9 @@ public sealed class SweepConfig
         return With(known);
     }
 
+    /// <summary>Whether this program can simulate a version as the sweep did.</summary>
+    internal bool CanRepeat(ProtocolVersion version) => version.Record is null && ModelVersion == Simulation.ModelVersion;
+
     /// <summary>The same sweep under fewer versions.</summary>
     internal SweepConfig With(IReadOnlyList<ProtocolVersion> protocols) =>
         Copy(Name, Title, Count, protocols, RowsEvery, Specs).SimulatedBy(ModelVersion).CountedAs(StoredTally);

@@ -53,6 +53,28 @@ public sealed class OneNumberTests : IDisposable
             Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Step(version, "not_recovered")));
             Assert.Equal(Packed(Measure.Mean.Text(Of("costs", "v2_recommended").Number("mean"))), mean);
         }
+
+        // The price of a shared link is that of a sweep of V2 recommended.
+        ConfigChange[] shared = [new("--set", "parameters.rebuild_tail", "shared")];
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), shared).With([ProtocolVersion.V2Recommended]);
+        var trials = new SimulatedFindings(config, Math.Min(count, WorkBudget.Scenarios)).Trials;
+        var stranded = trials.Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
+        AssertIn(pageAndDeck, $"the copy's link: not recovered 0 % → {NumberText.Percent(stranded)}");
+    }
+
+    /// <summary>It takes about 34 s, and every other design over two minutes.</summary>
+    [Fact]
+    [Heavy]
+    public void A_design_that_the_sweep_lacks_has_one_recovery_time()
+    {
+        var terminal = Run("regions", "--count", "30000");
+        var pages = PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"]));
+        var withMeans = pages.Append(terminal).Where(text => text.Contains("mean", StringComparison.OrdinalIgnoreCase));
+        var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-6](\.\d)?s")).Select(time => time.Value).ToList();
+
+        // The terminal, and the slides of the answer, the steps and the choices.
+        Assert.Equal(4, times.Count);
+        Assert.Single(times.Distinct());
     }
 
     /// <summary>In the first sweep, the advised retention needs other hardware. In the second, it is none of the listed ones.</summary>

@@ -12,7 +12,7 @@ public sealed partial class OpeningTests
     private static readonly RegionRow _byAccident = _byRule with { IsExplicit = false };
     private static readonly RegionRow _stalled = new(1, 1, Ending.Stalled, RecoveryPath.None, false, false, double.NaN);
 
-    private static readonly Lazy<CheckResult> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).Safety.Check!);
+    private static readonly Lazy<CheckResult> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).WithSafety().Safety.Check!);
 
     [Theory]
     [InlineData(0, 0, "V2 catches up in all scenarios.")]

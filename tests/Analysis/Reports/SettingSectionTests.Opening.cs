@@ -20,7 +20,7 @@ public sealed partial class SettingSectionTests
         var opening = Studied.Answer(findings);
         MessageAssert.InOrder(string.Join('\n', opening.Lines(200, isTerminal: false)), facts);
         Assert.Equal("knobs", opening.OwnSection);
-        var section = SettingSection.Build(findings);
+        var section = SettingSection.Build(findings.WithMaps());
         var table = section.Tables.Single(table => table.Name == "knobs-defaults");
         var (inFile, shown) = RowsOf(table.Name, section).Zip(table.Rows).Single();
         Assert.Equal((efficient, efficient == "no" ? "false" : "true"), (shown.Cells[2].Text, inFile["efficient"]));

@@ -85,6 +85,8 @@ internal sealed record LimitStudy(int Scenarios)
         }
     }
 
+    internal bool AdvisesHardware => Moves.Exists(move => move.Setting == WalCapacityBytes || move.Setting == CatchupRate);
+
     internal Design Recommended => Design.Of(FourChoices.MadeBy(Version, sweep: []));
 
     /// <summary>The versions on its charts: V1.5, V2 and the last of its successors. V1 never replays.</summary>

@@ -21,7 +21,7 @@ internal sealed record Experiment(ProtocolVersion Version, ScenarioSet Scenarios
 /// <summary>Consecutive scenarios of a config: its first, the <see cref="HeldOut"/> ones, or those of its safety test.</summary>
 internal sealed record ScenarioSet(SweepConfig Config, int Count)
 {
-    public long First { get; init; }
+    public long Start { get; init; }
 
     /// <summary>Whether each scenario gets a primary that fails. See <see cref="SafetyTest"/>.</summary>
     public bool IsSafetyTest { get; private init; }
@@ -30,7 +30,7 @@ internal sealed record ScenarioSet(SweepConfig Config, int Count)
     public bool SkipsBestEffort { get; init; }
 
     /// <summary>How a report names it.</summary>
-    public string Name => $"{(First > 0 ? "another" : IsSafetyTest ? "the safety test's" : "the first")} "
+    public string Name => $"{(Start > 0 ? "another" : IsSafetyTest ? "the safety test's" : "the first")} "
         + NumberText.Counted(Count, "scenario");
 
     /// <summary>The set for a report, once <paramref name="swept"/> scenarios are done. It grows with the sweep.</summary>
@@ -40,8 +40,8 @@ internal sealed record ScenarioSet(SweepConfig Config, int Count)
         return new(sweep, WorkBudget.ScenariosOfGrowing(sweep, wanted, stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
     }
 
-    /// <summary>As many scenarios again, which follow the config's last. They confirm what a search chose on the first.</summary>
-    public ScenarioSet HeldOut() => this with { First = Config.Count };
+    /// <summary>A set of the same size that starts after the config's last scenario. It confirms what a search chose.</summary>
+    public ScenarioSet HeldOut() => this with { Start = Config.Count };
 
     /// <summary>This set if its primaries fail, and otherwise its safety test. Pass a test that has run, to get the same size.</summary>
     public ScenarioSet WithFailingPrimary(SafetyTest? test = null) => test switch

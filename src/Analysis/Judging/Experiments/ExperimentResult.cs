@@ -46,7 +46,7 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
 
     public MeanSums SumsOf(Measure measure) => Scenarios == 0 || measure.InTrial is null ? default : Sums[IndexOf(measure)];
 
-    /// <summary>For a share: the trials that have its event, and all that count for it.</summary>
+    /// <summary>A share's numerator and denominator.</summary>
     public (long Count, long Trials) CountOf(Measure share) => ((long)SumsOf(share).Sum, (long)SumsOf(share).Count);
 
     /// <summary>Whether a mean leaves out trials that never settle.</summary>

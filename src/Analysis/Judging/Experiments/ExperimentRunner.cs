@@ -36,7 +36,7 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
     /// <summary>Measures <see cref="TrialMeasures.OfReport"/>. The result is empty if this program cannot repeat the trials.</summary>
     public ExperimentResult Run(ProtocolVersion version, ScenarioSet scenarios)
     {
-        var canRun = scenarios.Count > 0 && version.Record is null && scenarios.Config.ModelVersion == Simulation.ModelVersion
+        var canRun = scenarios.Count > 0 && scenarios.Config.CanRepeat(version)
             && (!scenarios.IsSafetyTest || SafetyTest.ObstacleOf(scenarios.Config.With([version])) is null);
         return canRun ? Run(new(version, scenarios, TrialMeasures.OfReport)) : ExperimentResult.Empty;
     }
@@ -47,7 +47,7 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
         var (version, set, measures) = experiment;
         var ids = measures.Concat(experiment.KeptPerTrial ?? []).Select(measure => measure.Id);
         var key = new SavedKey(Study.Designs, set.Config, set.Count, version)
-        { Options = [set.First, set.IsSafetyTest, set.SkipsBestEffort, .. ids] };
+        { Options = [set.Start, set.IsSafetyTest, set.SkipsBestEffort, .. ids] };
         return experiment.KeptPerTrial is null
             ? Saved.GetOrSimulate(key, () => Simulate(experiment))
             : _paired.GetOrAdd(key.ToString(), _ => new(() => Simulate(experiment))).Value;
@@ -67,7 +67,7 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
         TrialTally SimulateBlock(int start)
         {
             var tally = new TrialTally(experiment);
-            foreach (var trial in TrialsOf(experiment, experiment.Scenarios.First + start, Math.Min(blockSize, scenarios - start)))
+            foreach (var trial in TrialsOf(experiment, experiment.Scenarios.Start + start, Math.Min(blockSize, scenarios - start)))
             {
                 tally.Add(trial);
                 if (tally.Count % _trialsPerProgress == 0)

@@ -17,7 +17,7 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
     private readonly ulong[][] _bits =
         Array.ConvertAll(measures, measure => new ulong[measure.Statistic is null ? (capacity / _bitsPerWord) + 1 : 0]);
 
-    /// <summary>Adding a trial's fate completes it.</summary>
+    /// <summary>Add a trial's fate last, because that moves on to the next trial.</summary>
     public List<Fate> Fates { get; } = new(capacity);
 
     /// <summary>Sets the next trial's value of the measure with this index.</summary>

@@ -23,7 +23,7 @@ internal static class TrialMeasures
     public static Measure ReadPause { get; } =
         Pause("read", trial => trial.StrandedBy == Stranding.NoPrimary ? double.PositiveInfinity : trial.Outcome.UnavailableS);
 
-    /// <summary>The mean recovery time from a histogram, as a sweep counts it. Beside the sweep's, its last digit then agrees.</summary>
+    /// <summary>The mean recovery time from a histogram, as a sweep counts it. Next to the sweep's mean, it rounds alike.</summary>
     public static Measure CountedMean { get; } =
         Measure.Mean with { Id = "recovery_s_mean_as_counted", InTrial = null, InHistogram = Measure.Mean.InTrial };
 
@@ -65,7 +65,7 @@ internal static class TrialMeasures
         Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary)) with { IsOfFailovers = true };
 
     /// <summary>The measures in steps.csv. Each can be counted from a sweep's rows.</summary>
-    public static List<Measure> InFile { get; } =
+    public static List<Measure> OfSteps { get; } =
     [
         Lost, Measure.Leaked, Measure.WithoutWrites, Measure.WithoutPrimary, Measure.CaughtUp, NoRebuild, ByAccident, NotExplicit,
         LongStop, Measure.NotRecovered, Measure.WalKept, Measure.Mean,
@@ -74,7 +74,7 @@ internal static class TrialMeasures
     /// <summary>Everything that a report asks about a design, so that all its parts can use one result.</summary>
     public static Measure[] OfReport { get; } = Measure.WithFileForms(
     [
-        .. InFile, .. Measure.OfTrials, LongerStop, LeftWithoutPrimary, DowntimeInFailover, NeverResumes, Measure.Sent, WritePause,
+        .. OfSteps, .. Measure.OfTrials, LongerStop, LeftWithoutPrimary, DowntimeInFailover, NeverResumes, Measure.Sent, WritePause,
         ReadPause, CountedMean,
     ]);
 

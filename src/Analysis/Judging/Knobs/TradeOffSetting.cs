@@ -35,8 +35,7 @@ internal static class TradeOffSetting
     internal static ParameterDefinition? Find(
         ProtocolVersion version, ProtocolVersion rival, IReadOnlyList<(Contrast Contrast, SweepConfig Sweep)> sides, CancellationToken stop)
     {
-        var isOfOtherModel = sides.Any(side => side.Sweep.ModelVersion != Simulation.ModelVersion);
-        if (version.Record is not null || rival.Record is not null || isOfOtherModel)
+        if (!sides.All(side => side.Sweep.CanRepeat(version) && side.Sweep.CanRepeat(rival)))
         {
             return null;
         }

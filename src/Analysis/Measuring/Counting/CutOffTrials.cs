@@ -37,7 +37,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     /// <summary>Looks at the sweep's first scenarios. It finds nothing for a version that this program cannot simulate.</summary>
     internal static CutOffTrials Of(
         SweepConfig config, ProtocolVersion version, long scenarios, CancellationToken stop, SavedTrials? saved = null) =>
-        version.Record is not null || config.ModelVersion != Simulation.ModelVersion
+        !config.CanRepeat(version)
             ? default
             : (saved ?? new()).GetOrSimulate(
                 new(Study.UnrecoveredReplicas, config, Math.Min(scenarios, WorkBudget.Scenarios), version),

@@ -37,7 +37,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         SweepConfig config, IReadOnlyList<ProtocolVersion> versions, ProtocolVersion mainVersion, SavedTrials saved, CancellationToken stop)
     {
         const int LeastScenarios = 100;
-        if (config.ModelVersion != Simulation.ModelVersion || versions.Any(version => version.Record is not null))
+        if (!versions.All(config.CanRepeat))
         {
             return null;
         }

@@ -124,7 +124,7 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
     {
         if (flaw.Sequence is not { } sequence)
         {
-            var again = new DesignJudge(new(config, Count: 1) { First = flaw.Scenario!.Value }, new(options.CancellationToken));
+            var again = new DesignJudge(new(config, Count: 1) { Start = flaw.Scenario!.Value }, new(options.CancellationToken));
             return again.ShareThatBreaks(design, flaw.Promise!.Value) > 0 ? flaw : null;
         }
 

@@ -24,7 +24,7 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
     public double ShareThatBreaks(Design design, Promise promise) => this[design][ShareOf(promise)];
 
     public long? FirstThatBreaks(Design design, Promise promise) =>
-        _own.First + this[design].For(ShareOf(promise)).Trials!.FirstWith(ShareOf(promise));
+        _own.Start + this[design].For(ShareOf(promise)).Trials!.FirstWith(ShareOf(promise));
 
     public Measure? MeasureOf(Promise promise) => Measure.For(promise, Failovers.IsSafetyTest);
 

@@ -16,10 +16,14 @@ internal static class ChangeSection
     internal const string Id = "build";
 
     /// <summary>Where the numbers come from, and what they assume.</summary>
-    internal static string Origin(SweepFindings findings) =>
-        $"{DisplayText.Capital(findings.First.Name)}. We assume that the catch-up rate is a throttle on replay, not on the stream.";
+    internal static string Origin(SweepFindings findings)
+    {
+        var (first, failovers) = (findings.First, findings.Failovers);
+        var forReads = failovers.Count == first.Count || failovers.Count == 0 ? "" : $"; for reads, {failovers.Name}";
+        return $"{DisplayText.Capital(first.Name)}{forReads}. We assume that the catch-up rate is a throttle on replay, not on the stream.";
+    }
 
-    /// <summary>Its paragraph is its claim. Null if V2 needs no choice.</summary>
+    /// <summary>Null if V2 needs no choice.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
         if (findings.Choices is not { } choices)

@@ -70,10 +70,14 @@ internal static class AnswerWarnings
         }
 
         yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step.";
-        var sampled = findings.Versions.Max(version => findings.Sampled[version].AsSwept.Scenarios);
-        if (sampled > 0 && sampled < findings.Scenarios)
+        if (findings.Versions.Exists(findings.Config.CanRepeat) && findings.First.Count < findings.Scenarios)
         {
-            yield return $"Later rebuilds come from the first {NumberText.Counted(sampled, "scenario")}.";
+            yield return $"Later rebuilds, and any design that the sweep did not run, come from {findings.First.Name}.";
+        }
+
+        if (findings.LimitStudy is { Confirmed: { } confirmed } study && (study.Effect ?? study.StreamingEffect) is not null)
+        {
+            yield return $"Gains and prices come from another {NumberText.Counted(confirmed.Now.Scenarios, "scenario")}.";
         }
 
         var controlPlane = ControlPlaneShare.Assumption(findings);

@@ -16,7 +16,7 @@ internal sealed record ListedCandidates(List<SettingRanges> Ascending, Dictionar
     {
         var hasChoices = candidates[0].Parts.TrueForAll(part => findings.Config.Specs[part.Knob.Definition] is ChoiceSpec);
         var areValues = hasChoices && !candidates.Exists(candidate => candidate.IsRange);
-        var canSimulate = version.Record is null && findings.Config.ModelVersion == Simulation.ModelVersion;
+        var canSimulate = findings.Config.CanRepeat(version);
         if (!areValues || !canSimulate || candidates.Count > SettingResult.MostValues)
         {
             return null;

@@ -87,7 +87,7 @@ internal static class SettingChoiceTable
     private static Dictionary<SettingRanges, ExperimentResult> SimulateByRow(
         SweepFindings findings, ExperimentRunner runner, ProtocolVersion version, List<SettingRanges> rows)
     {
-        if (version.Record is not null || findings.Config.ModelVersion != Simulation.ModelVersion)
+        if (!findings.Config.CanRepeat(version))
         {
             return rows.ToDictionary(row => row, _ => ExperimentResult.Empty);
         }

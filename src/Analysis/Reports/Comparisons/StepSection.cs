@@ -49,7 +49,7 @@ internal static class StepSection
             { "scenarios", "scenarios", line => TableCells.Count(line.Row.Results.For(line.Measure).CountOf(line.Measure.InFiles).Trials) },
             { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
         };
-        var lines = rows.SelectMany(row => TrialMeasures.InFile.Select(measure => new Line(row, measure)));
+        var lines = rows.SelectMany(row => TrialMeasures.OfSteps.Select(measure => new Line(row, measure)));
         return columns.Of(Id, "Every measure after each step", lines) with { IsFileOnly = true, IsFolded = true };
     }
 

@@ -118,8 +118,8 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         var failsLikeV2 = ofV2.Shortest.OfType<Counterexample>().Any(example => BrokenBy(example, Design.Of(_recommended)) != 0);
         var keepsLosses = choices.Losses?.Removed != choices.Losses?.Tried;
 
-        // A small sweep has too few scenarios to vouch for a design.
-        var scenarios = Math.Max(findings.First.Count, Math.Min(findings.LimitStudy!.Scenarios, WorkBudget.Scenarios));
+        // The design is tried on at least as many scenarios as V2's limits are.
+        var scenarios = Math.Max(findings.First.Count, findings.LimitStudy!.Scenarios);
         var sample = Run(findings.First with { Count = scenarios }, _recommended);
         var harmsSample = Measure.OfSafety.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
         Measure[] inFailovers = [TrialMeasures.Lost, Measure.Leaked, TrialMeasures.LeftWithoutPrimary];

@@ -70,8 +70,8 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
 
     /// <summary>
-    /// What it simulates depends on its verdict: the cause of a gap, a column for V2 recommended, each listed value of a setting, and the
-    /// setting that moves a trade-off.
+    /// Builds the answer, and runs the experiments that its verdict needs: for the cause of a gap, for each listed value of a setting, and
+    /// for the setting that moves a trade-off.
     /// </summary>
     internal SweepAnswer Answer() => SweepAnswer.For(findings, _runner);
 
@@ -114,7 +114,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         const double DrawingS = 3, OtherTrials = 700_000, LeastTrialsPerS = 50_000, FailoverCost = 3;
 
         // OtherTrials includes the steps' usual sample. A single version has no steps.
-        const int DesignsOfSteps = 10;
+        const int DesignsOfSteps = 12;
         var designs = sweep.Protocols.Count > 1 ? DesignsOfSteps : 0;
         var sampled = SafetyTest.SizeFor(sweep, sweep.Count);
         var testCost = SweepTally.CanLosePrimary(sweep) ? 0 : FailoverCost;

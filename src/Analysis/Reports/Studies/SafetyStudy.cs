@@ -90,7 +90,7 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
         return saved.GetOrSimulate(key, Simulate).ToResult(plan);
     }
 
-    /// <summary>It is V1.5's, or else that of the version with the shortest loss. Null if that loses nothing in the sample.</summary>
+    /// <summary>Of V1.5, or else of the version with the shortest counterexample. Null if that loses nothing in the sample.</summary>
     private LossStory? CommonestLoss(CheckResult check, ProtocolVersion? withShortest)
     {
         var losers = check.Versions.Where(one => one.BrokenInSample.ContainsKey(Promise.Lost)).Select(one => one.Version).ToList();
@@ -164,7 +164,7 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
         List<bool> removed = example is { LosesDisk: true } ? [SettingFix.Find(example) is not null] : [];
         if (found.BrokenInSample.ContainsKey(Promise.Lost) && SweepTally.CanLoseDisk(_failing))
         {
-            var key = new SavedKey(Study.RebuildsBesideOldData, _failing, Affordable, version);
+            var key = new SavedKey(Study.RebuildsBesideOldData, _failing, Affordable, version) { Options = [removed.Count, .. _modes] };
             var losses = ScenariosThatBreak(Promise.Lost, version, key.Scenarios, losesDisk: true).Take(_mostLossesRetried - removed.Count);
             removed.AddRange(runner.Saved.GetOrSimulate(key, losses.Select(IsRemoved).ToArray));
         }

@@ -37,7 +37,9 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         }
     }
 
+    /// <summary>New hardware saves replicas that the best case strands, so their means cannot be compared.</summary>
     private static bool IsCloseToBestCase(LimitStudy study) => new[] { Measure.NotRecovered, Measure.Blocked, Measure.Mean }
+        .Where(measure => measure == Measure.NotRecovered || !study.AdvisesHardware)
         .All(measure => !(study.Confirmed!.Advised[measure] > (1.3 * study.Confirmed!.BestCase[measure]) + LimitCost.FloorOf(measure)));
 
     private static (LimitStudy Study, List<string> Faults) Follow(int seed)
@@ -56,7 +58,11 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
     {
         var advised = config.DeepClone();
         study.Moves.ForEach(move => advised["parameters"]![move.Setting.Key] = Units.Format(move.Value, move.Setting.Unit));
-        return StudyOf(advised).Findings.Where(found => found.Advice == LimitAdvice.Raise).Select(found => $"then advises {found.Move}");
+
+        // Once the limits are right, the next advice may be new hardware, with the limits that suit it.
+        var next = StudyOf(advised);
+        var isNextStage = next.AdvisesHardware && !study.AdvisesHardware;
+        return next.Findings.Where(found => found.Advice == LimitAdvice.Raise && !isNextStage).Select(found => $"then advises {found.Move}");
     }
 
     private static IEnumerable<string> Faults(JsonObject config, LimitStudy study)

@@ -157,12 +157,13 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         "retention_bytes=84GiB",
         Advice(StudyOf(""" "wal_capacity_bytes": "96GiB", "volume_bytes": "1TiB", "catchup_rate": "100k/s" """, "\"5h\"")));
 
-    /// <summary>Half of the replays are slower than the writes, so no retention saves those replicas.</summary>
+    /// <summary>A few replays are slower than the writes. No retention saves those, and they are too few for new hardware.</summary>
     [Fact]
     [Heavy]
     public void A_mean_time_never_stands_alone_where_replicas_do_not_recover()
     {
-        var study = StudyOf(""" "catchup_rate": { "choice": ["500/s", "100k/s"] }, "volume_bytes": "300GiB" """, "\"1min\"");
+        const string Rates = """{ "choice": { "values": ["500/s", "100k/s"], "weights": [3, 97] } }""";
+        var study = StudyOf($""" "catchup_rate": {Rates}, "volume_bytes": "300GiB" """, "\"1min\"");
         var found = Of(study, V2Limit.Retention);
         var row = ValueRow.Of(study, found, found.Curve!);
         Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));

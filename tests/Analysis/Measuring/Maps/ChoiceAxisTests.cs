@@ -98,7 +98,7 @@ public sealed class ChoiceAxisTests
         MessageAssert.InOrder(opening.Headline, "set the retention to 800 MiB");
         Assert.Equal(
             ["0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.Table!.Rows.Select(row => row.Cells[2].Text));
-        var table = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs");
+        var table = SettingSection.Build(findings.WithMaps()).Tables.Single(table => table.Name == "knobs");
         Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));
         Assert.Equal(table.Rows.Select(row => row.Cells[2].Value), table.Rows.Select(row => row.Cells[3].Value));
     }
@@ -110,7 +110,7 @@ public sealed class ChoiceAxisTests
     {
         var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;
         MessageAssert.InOrder(Studied.Answer(findings).Headline, "remove the catch-up time limit");
-        var rows = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs").Rows;
+        var rows = SettingSection.Build(findings.WithMaps()).Tables.Single(table => table.Name == "knobs").Rows;
         Assert.Equal(
             [("1\u00a0s", "1", ""), ("none", "inf", "◀")], rows.Select(row => (row.Cells[2].Text, row.Cells[2].Value, row.Cells[4].Text)));
     }
@@ -162,7 +162,7 @@ public sealed class ChoiceAxisTests
         Assert.Equal([(2.0, 2, 2), (3.0, 3, 3)], limit.Bands[0].Rows.Select(row => (row.EstimateCells, row.LowEdge, row.HighEdge)));
         Assert.Empty(limit.Comparisons[0].Disagreeing);
         var rows =
-            RegionSection.Build(findings).Tables.Single(table => table.Name.StartsWith("boundary-rows", StringComparison.Ordinal)).Rows;
+            RegionSection.Build(findings.WithMaps()).Tables.Single(table => table.Name.StartsWith("boundary-rows", StringComparison.Ordinal)).Rows;
         Assert.Equal([("536870912", "20"), ("838860800", "40")], rows.Select(row => (row.Cells[2].Value, row.Cells[5].Value)));
     }
 

@@ -33,7 +33,7 @@ internal static class ValueRow
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
-                + (others.Count == 0 ? "" : ", with the other limits as advised")
+                + (others.Count == 0 ? "" : $", with the other {(study.AdvisesHardware ? "changes" : "limits")} as advised")
                 + (curve.Own.Min < curve.Own.Max ? ". Dots: the config's range" : ""),
             Setup = string.Join(' ', others),
         };
