@@ -75,6 +75,7 @@ public sealed class OneNumberTests : IDisposable
         // The terminal, and the slides of the answer, the steps and the choices.
         Assert.Equal(4, times.Count);
         Assert.Single(times.Distinct());
+        AssertIn([terminal, pages[0]], "V2 recommended ran the first 20,000 scenarios.");
     }
 
     /// <summary>In the first sweep, the advised retention needs other hardware. In the second, it is none of the listed ones.</summary>

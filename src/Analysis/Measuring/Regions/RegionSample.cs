@@ -21,7 +21,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
     private const int _mostRetentions = 12;
 
     private const double _leastCostOfTimer = 0.01;
-    private const int _usualScenarios = 40_000, _mostScenarios = 200_000;
+    private const int _mostScenarios = 200_000;
 
     /// <summary>A long sweep can afford more scenarios: one in this many.</summary>
     private const int _sweepScenariosPerSample = 100;
@@ -42,7 +42,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
             return null;
         }
 
-        var wanted = (int)Math.Clamp(config.Count / _sweepScenariosPerSample, _usualScenarios, _mostScenarios);
+        var wanted = (int)Math.Clamp(config.Count / _sweepScenariosPerSample, WorkBudget.Scenarios, _mostScenarios);
         var count = WorkBudget.ScenariosOf(config, wanted, stop: stop);
         var untimed = Design.Of(ProtocolVersion.V15).With(_noTimer);
         var hasTimer = versions.Contains(ProtocolVersion.V15) && double.IsFinite(config.Specs.Support(VolumeParameters.RetentionTime).Min);

@@ -99,13 +99,13 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var nothingToChoose = Claim.IfNothingToChoose(findings);
         if (nothingToChoose is not null)
         {
-            return Assemble(findings, runner, "How do replicas recover?", nothingToChoose);
+            return Assemble(findings, "How do replicas recover?", nothingToChoose);
         }
 
         var rules = RuleWorth.For(findings);
         if (rules is not null)
         {
-            var answer = Assemble(findings, runner, "Which rule of V2 matters most?", new Claim(rules.Sentence), rules.Table);
+            var answer = Assemble(findings, "Which rule of V2 matters most?", new Claim(rules.Sentence), rules.Table);
             return answer with { OwnSection = AblationSection.Id };
         }
 
@@ -153,7 +153,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var compared = isAboutSetting ? setting : null;
         var claim = Claim.ForOneVersion(findings, version, advice: compared?.Sentence);
         var inTable = compared?.Table.Rows.Count > 1 ? compared : null;
-        var answer = Assemble(findings, runner, $"How does {version.Label} do?", claim, inTable?.Table);
+        var answer = Assemble(findings, $"How does {version.Label} do?", claim, inTable?.Table);
         return answer with
         {
             Mixed = MixedChoices.Find(findings.Config, [version], inTable?.Settings ?? []),
@@ -167,7 +167,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     {
         var claim = Claim.ForSeveralVersions(findings, verdict);
         var lead = claim.IsCheckedAgainstCutOff ? Lead.Find(findings, verdict, runner) : null;
-        return Assemble(findings, runner, "Which version should we build?", claim) with
+        return Assemble(findings, "Which version should we build?", claim) with
         {
             Lead = lead,
             Versions = verdict,
@@ -182,8 +182,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// Adds the warnings, the table and the recommendations to a claim. A sweep with its <paramref name="ownTable"/> of rules or values
     /// does not ask what to build.
     /// </summary>
-    private static SweepAnswer Assemble(
-        SweepFindings findings, ExperimentRunner runner, string question, Claim claim, ReportTable? ownTable = null)
+    private static SweepAnswer Assemble(SweepFindings findings, string question, Claim claim, ReportTable? ownTable = null)
     {
         var warnings = AnswerWarnings.For(findings, claim);
 
@@ -192,7 +191,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var toBuild = claim.LacksEvidence || ownTable is not null ? null : Recommendation.ToBuild(findings, claim);
         var replacesStudied = toBuild is not null && claim.ToBuild != findings.LimitStudy?.Version;
         var recommendsChoices = toBuild is { IsOfFourChoices: true };
-        var addedColumn = recommendsChoices ? ChoicesColumn.For(findings, runner) : null;
+        var addedColumn = recommendsChoices ? ChoicesColumn.For(findings) : null;
         return new(question, claim.Headline)
         {
             StoppedWrites = findings.WriteStops?.Text,

@@ -45,7 +45,7 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
             var retention = _retentions[number % _retentions.Length];
             var entryBytes = 512 * random.Next(1, 17);
 
-            // More than the report's sample of 40,000.
+            // More than the report's sample of 20,000.
             var count = random.Next(41_000, TestSample.Size(45_000, 150_000));
             File.WriteAllText(folder["config.json"], $$"""
                 {
