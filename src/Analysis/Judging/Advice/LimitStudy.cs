@@ -20,7 +20,7 @@ namespace WalSweep.Analysis.Advice;
 internal sealed record LimitStudy(int Scenarios)
 {
     /// <summary>A study wants as many scenarios as its sweep, from the fewest to the usual number. A long sweep gets more.</summary>
-    private const int _fewestScenarios = 2_000, _usualScenarios = 20_000, _mostScenarios = 200_000;
+    private const int _fewestScenarios = 2_000, _usualScenarios = 10_000, _mostScenarios = 200_000;
 
     /// <summary>A long sweep gets one studied scenario for this many of its own.</summary>
     private const int _sweptPerStudied = 200;
@@ -111,8 +111,8 @@ internal sealed record LimitStudy(int Scenarios)
         var wanted = ScenariosWanted(sweep);
         LimitStudy Simulate()
         {
-            // The budget is for the usual number of scenarios, and grows with a longer study.
-            var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
+            // The budget grows with a long study.
+            var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, WorkBudget.Scenarios) / WorkBudget.Scenarios / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
             return new LimitStudy(affordable).On(sweep, version).Run(saved, stop);
         }
