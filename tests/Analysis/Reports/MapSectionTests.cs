@@ -78,7 +78,7 @@ public sealed class MapSectionTests
         Assert.Equal((hasBars, hasLimits), (Draws("boundary"), Draws("curve")));
         Assert.Equal(hasBars ? ["boundaries-outage-write-rate", "boundary-rows-outage-write-rate"] : [],
             section.Tables.Select(table => table.Name).Except(["regions-cells", "regions-ratio"]));
-        Assert.Equal(hasLimits, findings.Verdicts.Count > 0);
+        Assert.Equal(hasLimits, ChartedScenarios.For(findings.Config, findings.Counts, new(), default)!.Verdicts.Count > 0);
     }
 
     private static SweepFindings Swept(SweepConfig config)

@@ -111,8 +111,7 @@ internal sealed record LimitStudy(int Scenarios)
         var wanted = ScenariosWanted(sweep);
         LimitStudy Simulate()
         {
-            // The budget grows with a long study.
-            var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, WorkBudget.Scenarios) / WorkBudget.Scenarios / _trialsPerScenario;
+            var eventsPerExperiment = WorkBudget.EventsFor(wanted) / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
             return new LimitStudy(affordable).On(sweep, version).Run(saved, stop);
         }

@@ -18,7 +18,9 @@ internal static class WorkBudget
 
     /// <summary>Like <see cref="ScenariosOf"/>, for a sample that grows with its sweep. The budget grows in proportion.</summary>
     internal static int ScenariosOfGrowing(SweepConfig config, int wanted, CancellationToken stop) =>
-        ScenariosOf(config.EndingAt(wanted), wanted, Events / Scenarios * Math.Max(wanted, Scenarios), stop);
+        ScenariosOf(config.EndingAt(wanted), wanted, EventsFor(wanted), stop);
+
+    internal static long EventsFor(int scenarios) => Events / Scenarios * Math.Max(scenarios, Scenarios);
 
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>

@@ -62,7 +62,8 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         // Once the limits are right, the next advice may be new hardware, with the limits that suit it.
         var next = StudyOf(advised);
         var isNextStage = next.AdvisesHardware && !study.AdvisesHardware;
-        return next.Findings.Where(found => found.Advice == LimitAdvice.Raise && !isNextStage).Select(found => $"then advises {found.Move}");
+        return next.Findings.Where(found => found.Advice == LimitAdvice.Raise && !isNextStage)
+            .Select(found => $"then advises {found.Move}");
     }
 
     private static IEnumerable<string> Faults(JsonObject config, LimitStudy study)

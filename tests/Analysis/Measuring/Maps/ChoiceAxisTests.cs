@@ -162,7 +162,8 @@ public sealed class ChoiceAxisTests
         Assert.Equal([(2.0, 2, 2), (3.0, 3, 3)], limit.Bands[0].Rows.Select(row => (row.EstimateCells, row.LowEdge, row.HighEdge)));
         Assert.Empty(limit.Comparisons[0].Disagreeing);
         var rows =
-            RegionSection.Build(findings.WithMaps()).Tables.Single(table => table.Name.StartsWith("boundary-rows", StringComparison.Ordinal)).Rows;
+            RegionSection.Build(findings.WithMaps()).Tables
+                .Single(table => table.Name.StartsWith("boundary-rows", StringComparison.Ordinal)).Rows;
         Assert.Equal([("536870912", "20"), ("838860800", "40")], rows.Select(row => (row.Cells[2].Value, row.Cells[5].Value)));
     }
 
