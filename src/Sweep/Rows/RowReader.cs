@@ -56,6 +56,9 @@ public sealed class RowReader : IDisposable
     /// <summary>Reuses the cursor and buffers of another file with the same columns.</summary>
     internal void Continue(RowCursor cursor) => _table.Continue(cursor.Table);
 
+    /// <inheritdoc cref="TableReader.Check"/>
+    internal void CheckAllExcept(RowColumn[] skipped) => _table.Check(column => !Array.Exists(skipped, one => one.Name == column.Name));
+
     /// <inheritdoc/>
     public void Dispose() => _table.Dispose();
 }

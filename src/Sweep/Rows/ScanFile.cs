@@ -29,6 +29,9 @@ internal sealed class ScanFile
         _protocolOfRow = [.. Enumerable.Range(0, _batchRows).Select(row => (byte)(row % _protocols.Count))];
     }
 
+    /// <summary>Whether damage counts even in a column that is not read.</summary>
+    public bool ChecksAllColumns { get; init; }
+
     /// <summary>The largest batch of whole scenarios.</summary>
     public static int BatchRowsOf(int protocols) => TableCursor.BatchRows / protocols * protocols;
 
@@ -41,6 +44,11 @@ internal sealed class ScanFile
         using RowReader reader = _scan.OpenFile(file);
         SameSweep.Check(_scan, reader);
         CheckRowGroups(reader);
+        if (ChecksAllColumns)
+        {
+            reader.CheckAllExcept(_columns);
+        }
+
         _cursor ??= reader.Read(_columns, _batchRows);
         reader.Continue(_cursor);
         var range = new ScenarioRange(-1, -1, 0);

@@ -25,6 +25,24 @@ internal sealed class ColumnReader(Column column, int index)
 
     public IReadOnlyList<string> Names => _names.Names;
 
+    /// <summary>Checks a column's chunk without decoding it.</summary>
+    public static void Check(TableDecoder table, Column column, int index, int group)
+    {
+        var place = new Place(table.Source.Name, $"column '{column.Name}'") { RowGroup = group };
+        var chunk = table.File.RowGroups[group].Columns[index];
+        using IMemoryOwner<byte> rented = MemoryPool<byte>.Shared.Rent((int)chunk.StoredBytes);
+        Span<byte> bytes = rented.Memory.Span[..(int)chunk.StoredBytes];
+        table.Source.Read(chunk.Offset, bytes, place);
+        try
+        {
+            new ChunkCheck(column, chunk, place).Check(bytes, (int)table.File.RowGroups[group].RowCount);
+        }
+        catch (Exception error) when (TableDecoder.IsDamage(error))
+        {
+            throw place.Error(chunk.Offset, $"it is damaged: {error.Message}");
+        }
+    }
+
     public void Begin(TableDecoder table, int group)
     {
         var place = new Place(table.Source.Name, $"column '{column.Name}'") { RowGroup = group };

@@ -59,6 +59,19 @@ public sealed class TableReader : IDisposable
     /// <summary>Reuses the cursor and buffers of another file with the same columns.</summary>
     internal void Continue(TableCursor cursor) => cursor.Begin(_decoder);
 
+    /// <summary>Verifies the checksums of some columns, which is much faster than decoding them.</summary>
+    /// <exception cref="ParquetFormatException">One of them is damaged.</exception>
+    internal void Check(Func<Column, bool> isChecked)
+    {
+        foreach (var (index, column) in File.Schema.Columns.Index().Where(one => isChecked(one.Item)))
+        {
+            for (int group = 0; group < File.RowGroups.Count; group++)
+            {
+                ColumnReader.Check(_decoder, column, index, group);
+            }
+        }
+    }
+
     /// <inheritdoc/>
     public void Dispose()
     {
