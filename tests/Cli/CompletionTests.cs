@@ -25,6 +25,8 @@ public sealed class CompletionTests
             ("walsweep size --outages l", "log.csv"),
             ("walsweep compare flapping --protocols v2,v1", "v2,v1 v2,v1_5 v2,v1_5_built"),
             ("walsweep analyze results --format ", "csv json md text"),
+            ("walsweep diff results --fail-on a", "accidental any"),
+            ("walsweep diff results --fail-on rebuilt,s", "rebuilt,slower_recovery"),
             ("walsweep help pl", "plan plot"),
         ];
         string calls = string.Concat(expected.Select(call => $"offer '{call.Line}'\n"));

@@ -22,16 +22,18 @@ public sealed class StrictDiffTests : IDisposable
     {
         var before = RunOwn<Unchanged>("before");
         MessageAssert.InOrder(Expect(ExitCode.Done, "diff", before, RunOwn<Unchanged>("same"), "--strict").Output, "Own: identical");
-        (string Folder, string Kind, string Column)[] flaws =
+        (string Folder, string Kind, string Column, string Word)[] flaws =
         [
-            (RunOwn<PromotesAnyone>("promotes"), "safe → loses writes", "lost_entries"),
-            (RunOwn<KeepsDivergentTail>("keeps"), "discarded writes stay out → return", "leaked_entries"),
-            (RunOwn<RefusesEveryCopy>("refuses"), "recovered → not recovered", "ended"),
+            (RunOwn<PromotesAnyone>("promotes"), "safe → loses writes", "lost_entries", "lost_writes"),
+            (RunOwn<KeepsDivergentTail>("keeps"), "discarded writes stay out → return", "leaked_entries", "returned_writes"),
+            (RunOwn<RefusesEveryCopy>("refuses"), "recovered → not recovered", "ended", "not_recovered"),
         ];
-        foreach (var (after, kind, column) in flaws)
+        foreach (var (after, kind, column, word) in flaws)
         {
             var (printed, _) = Expect(ExitCode.Unequal, "diff", before, after, "--strict");
             Assert.Equal(printed, Expect(ExitCode.Done, "diff", before, after).Output);
+            MessageAssert.InOrder(Expect(ExitCode.Unequal, "diff", before, after, "--fail-on", word).Errors, $"--fail-on {word}: Own");
+            MessageAssert.InOrder(Expect(ExitCode.Unequal, "diff", before, after, "--strict", "--fail-on", "rebuilt").Errors, "--strict: ");
             MessageAssert.InOrder(RunExample(printed, kind), "The rows differ", $"\n{column}");
         }
     }
@@ -65,6 +67,7 @@ public sealed class StrictDiffTests : IDisposable
     {
         var (one, other) = (Run("v2"), Run("v2", "--set", "seed=2"));
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--strict").Errors, "--strict", "differ in seed");
+        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--fail-on", "any").Errors, "--fail-on", "differ in seed");
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, other, "--csv", _folder["x.csv"]).Errors, "--csv", "differ in seed");
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", one, one, "--strict", "--scenario", "1").Errors, "leave --scenario out");
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", "flapping", "v1", "v2", "--strict").Errors, "not a results folder");
@@ -86,11 +89,12 @@ public sealed class StrictDiffTests : IDisposable
         var (before, after) = (Run("v2"), _folder["after"]);
         Expect(ExitCode.Done, "run", Config("v2"), "--set", Versions, "--out", after, "--no-report");
         MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", before, after, "--strict").Errors, "has lax", "v2 lax --strict");
+        MessageAssert.InOrder(Expect(ExitCode.Usage, "diff", before, after, "--fail-on", "any").Errors, "has lax", "v2 lax --fail-on any");
         var (printed, _) = Expect(ExitCode.Unequal, "diff", before, after, "v2", "lax", "--strict");
         Assert.DoesNotContain("Not compared", printed, StringComparison.Ordinal);
     }
 
-    private static string RunExample(string printed, string kind)
+    internal static string RunExample(string printed, string kind)
     {
         var command = printed.Split($"Example of \"{kind}\": ")[1].Split('\n')[0];
         return Expect(ExitCode.Done, [.. command.Split(' ').SkipWhile(word => word != "diff").Select(word => word.Trim('"', '\''))]).Output;

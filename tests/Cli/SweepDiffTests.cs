@@ -23,6 +23,9 @@ public sealed class SweepDiffTests
         Assert.Matches(@"\nrecovery, same scenario +−", paired);
         Assert.Matches(@"(?s)^V1.5: identical.*\ncaught up [^\n]* identical\n.*\nrecovery, same scenario +equal\n", Diff("a", "a"));
 
+        var narrow = TestCli.RunWith(streams => streams with { OutputIsTerminal = true, Width = 80 }, "diff", folder["a"], folder["b"]);
+        Assert.Matches(@"\n +before +after +difference", narrow.Output);
+
         string apart = Diff("a", "c");
         Assert.StartsWith("Not paired: ", apart, StringComparison.Ordinal);
         Assert.Contains("\n  seed was 1 and is now 2\n", apart, StringComparison.Ordinal);
@@ -57,7 +60,7 @@ public sealed class SweepDiffTests
         string[] run = ["run", Golden.PathOf("configs/regions.json"), "--count", "10k", "--no-report", "--set", "protocols=[\"v2\"]"];
         Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["before"]]).ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["after"], "--set", "parameters.retention_bytes=16GiB"]).ExitCode);
-        string printed = TestCli.RunAt(500, "diff", folder["before"], folder["after"]).Output.Split("\n\n")[^1]
+        string printed = TestCli.RunAt(500, "diff", folder["before"], folder["after"]).Output.Split("\n\n")[^2]
             .Replace(folder.Path, "results", StringComparison.Ordinal);
         Assert.Equal(
             Words(Golden.Read("docs/config.md").Split("walsweep diff results/before results/after\n\n```text\n")[1].Split("```")[0]),

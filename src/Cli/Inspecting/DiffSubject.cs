@@ -67,14 +67,15 @@ internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<V
         }
     }
 
-    /// <summary>A new variant is probably the change under test, so a strict comparison must not pass without it.</summary>
-    public void RequireNoNewVariant()
+    /// <summary>A new variant is probably the change under test, so a gate must not pass without it.</summary>
+    public void RequireNoNewVariant(DiffGate gate)
     {
         if (LeftOut.Intersect(After.Config.Protocols).FirstOrDefault(version => !Variant.Named.Contains(version)) is { } added)
         {
             var older = Before.Config.Protocols.Contains(added.Origin) ? added.Origin : Before.Config.Protocols[^1];
-            var example = CommandText.Of(["diff", Before.Layout.Root, After.Layout.Root, older.Name, added.Name, "--strict"]);
-            throw new UsageException($"--strict: only {After.Layout.Root} has {added}. Name the two versions to compare, as in: {example}");
+            var example = CommandText.Of(["diff", Before.Layout.Root, After.Layout.Root, older.Name, added.Name, .. gate.Arguments()]);
+            throw new UsageException(
+                $"{gate.OptionName}: only {After.Layout.Root} has {added}. Name the two versions to compare, as in: {example}");
         }
     }
 

@@ -8,6 +8,7 @@ internal sealed class DiffVerb : Verb
 {
     // Generous, so that our own message reports a wrong number of arguments.
     private const int _mostWords = 100;
+    private const string _fullName = "--full";
 
     public override string Name => "diff";
 
@@ -36,42 +37,66 @@ internal sealed class DiffVerb : Verb
         });
         SweepArguments.RequireWords(versions, "a version of the protocol");
         var csv = CommandSyntax.OutputOption("--csv", "Also lists the changed scenarios in this file.");
-        var strict = new Option<bool>("--strict")
+        var strict = new Option<bool>(DiffGate.StrictName)
         {
             Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover.",
         };
+        var failOn = DiffGate.FailOnOption();
+        var full = new Option<bool>(_fullName) { Description = "With --scenario, prints every event and every column that differs." };
         const string Purpose = "Shows which scenarios a change made worse. \"diff DIR OLD NEW\" compares two versions of one sweep, and "
             + "\"diff BEFORE AFTER\" two sweeps. For one scenario, it shows where the two trials diverge.";
-        var command = new Command(Name, Purpose) { source, versions, scenario, csv, strict };
+        var command = new Command(Name, Purpose) { source, versions, scenario, full, csv, strict, failOn };
         command.SetAction(result =>
         {
             var (path, words, number) = (result.GetRequiredValue(source), result.GetRequiredValue(versions), result.GetValue(scenario));
-            var (csvPath, isStrict) = (result.GetValue(csv), result.GetValue(strict));
-            var needsSweep = isStrict || csvPath is not null;
-            if (number is not null && needsSweep)
-            {
-                throw new UsageException($"{(isStrict ? strict.Name : csv.Name)}: compares whole sweeps, so leave {scenario.Name} out");
-            }
-
+            var (csvPath, isFull) = (result.GetValue(csv), result.GetValue(full));
+            var gate = new DiffGate(result.GetValue(strict), result.GetValue(failOn));
+            var sweepOption = gate.OptionName ?? (csvPath is null ? null : csv.Name);
             var hasFolder = Directory.Exists(ShippedConfigs.PathOf(path)) || DiffSubject.HasSecondFolder(path, words);
-            if (number is not null || !(hasFolder || needsSweep))
+            if (sweepOption is not null)
             {
-                CompareScenario(path, words, number, streams);
+                RefuseOneScenario(sweepOption, path, number, hasFolder);
+            }
+            else if (number is not null || !hasFolder)
+            {
+                CompareScenario(path, words, number, isFull, streams);
                 return ExitCode.Done;
             }
 
+            if (isFull)
+            {
+                throw new UsageException($"{_fullName}: prints one scenario, so choose it with {scenario.Name}");
+            }
+
             OutputFile.Require(csvPath);
-            return Interruption.Run(
-                stop => new SweepDiff(DiffSubject.Find(path, words, streams, stop), streams, stop).Show(csvPath, isStrict));
+            return Interruption.Run(stop => new SweepDiff(DiffSubject.Find(path, words, streams, stop), streams, stop).Show(csvPath, gate));
         });
         return command;
     }
 
-    private static void CompareScenario(string source, string[] words, string? number, Streams streams)
+    private static void RefuseOneScenario(string option, string source, string? number, bool hasFolder)
     {
+        if (number is not null)
+        {
+            throw new UsageException($"{option}: compares whole sweeps, so leave --scenario out");
+        }
+
+        var isScript = File.Exists(source) ? ScenarioReader.IsScenario(source) : ShippedConfigs.ScenarioNames().Contains(source);
+        if (isScript && !hasFolder)
+        {
+            throw new UsageException($"{option}: {source} is a scripted scenario, not a results folder. "
+                + $"To check its expectations: {CommandText.Of(["compare", source])}");
+        }
+    }
+
+    private static void CompareScenario(string source, string[] words, string? number, bool isFull, Streams streams)
+    {
+        // A script is always printed in full.
+        var fullCommand = isFull || number is null ? null : CommandText.Of(["diff", source, .. words, "--scenario", number, _fullName]);
+        var diff = new ScenarioDiff(streams, fullCommand);
         if (number is not null && (DiffSubject.HasSecondFolder(source, words) || NamesOwnProtocol(source, words)))
         {
-            ScenarioDiff.Show(DiffSubject.Find(source, words, streams, CancellationToken.None), number, streams);
+            diff.Show(DiffSubject.Find(source, words, streams, CancellationToken.None), number);
             return;
         }
 
@@ -84,7 +109,7 @@ internal sealed class DiffVerb : Verb
         var subject = ReplayArguments.Find(source, number);
         streams.Warn(subject.Warnings);
         var versions = Array.ConvertAll(words, name => ReplayArguments.VersionOf(name, subject, "VERSION"));
-        ScenarioDiff.Show(subject.Source, versions[0], versions[1], streams);
+        diff.Show(subject.Source, versions[0], versions[1]);
         subject.WarnOfOtherModel(streams);
     }
 

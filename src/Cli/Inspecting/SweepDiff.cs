@@ -15,12 +15,12 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
     /// <summary>Prints the comparison and returns the exit code.</summary>
     /// <exception cref="UsageException">An option needs paired sweeps, and these are not.</exception>
-    public int Show(string? csvPath, bool isStrict)
+    public int Show(string? csvPath, DiffGate gate)
     {
-        if (isStrict)
+        if (gate.OptionName is { } option)
         {
-            subject.RequirePaired("--strict");
-            subject.RequireNoNewVariant();
+            subject.RequirePaired(option);
+            subject.RequireNoNewVariant(gate);
         }
 
         if (csvPath is not null)
@@ -38,19 +38,44 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
             return SayNothingIsFinished();
         }
 
-        var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, CountAndList, streams);
+        var listed = Marks.FiveMeasures | gate.FailOn;
+        var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, write => CountAndList(write, listed), streams);
         streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(Summary));
         streams.Give(Omissions(pairs[0].Scenarios));
-        pairs.FindAll(pair => pair.Worse + pair.Better > 0).ForEach(ShowKinds);
+        pairs.FindAll(pair => !pair.IsIdentical).ForEach(ShowKinds);
         if (!subject.IsOneSweep)
         {
             var scenarios = NumberText.Counted(pairs[0].Scenarios, "scenario");
             streams.Give(["", $"Paired: the same {scenarios} with {Faults()}. All differences come from {Causes()}.", .. Changes()]);
         }
 
-        pairs.ForEach(pair => ShowTotals(pair.Versions, new(pair.Before, pair.After, pair)));
+        pairs.ForEach(ShowPairedTotals);
+        if (csvPath is not null)
+        {
+            streams.Say(ListNotes(pairs, listed));
+        }
+
         var exitCode = CheckFinished();
-        return isStrict && SayRegressions(pairs) ? ExitCode.Unequal : exitCode;
+        List<string> failures = [.. pairs.SelectMany(gate.Failures)];
+        streams.Say(failures);
+        return failures.Count > 0 ? ExitCode.Unequal : exitCode;
+    }
+
+    /// <summary>Scripts rely on the list's rows, so it has changes in time only on request.</summary>
+    private static IEnumerable<string> ListNotes(List<PairedTrials> pairs, Marks listed)
+    {
+        var added = TrialMarks.WordsOf(listed & Marks.Times);
+        if (added.Count > 0)
+        {
+            yield return $"--csv also lists {DisplayText.Listed(added)}, because of {DiffGate.FailOnName}.";
+        }
+
+        bool HasChanged(KindOfChange kind) => pairs.Exists(pair => pair.Count((before, after) => (before ^ after).HasFlag(kind.Mark)) > 0);
+        var omitted = TrialMarks.Worsenings(Marks.Times & ~listed).FindAll(HasChanged).ConvertAll(kind => kind.Word);
+        if (omitted.Count > 0)
+        {
+            yield return $"--csv leaves out {DisplayText.Listed(omitted)}, unless selected with {DiffGate.FailOnName}.";
+        }
     }
 
     private static StoredParts PartsOf(StoredSweep sweep) => new(sweep.Layout, sweep.Config, sweep.Audit.Finished);
@@ -65,10 +90,10 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
                 + $"and {NumberText.Count(neither)} neither.";
     }
 
-    private List<PairedTrials> CountAndList(Action<ReadOnlySpan<byte>> write)
+    private List<PairedTrials> CountAndList(Action<ReadOnlySpan<byte>> write, Marks listed)
     {
         write(ChangedScenarioList.Header);
-        return Count(new(write));
+        return Count(new(write, listed));
     }
 
     private List<PairedTrials> Count(ChangedScenarioList? list)
@@ -95,12 +120,19 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
     private void ShowKinds(PairedTrials pair)
     {
-        var kinds = FiveMeasures.Kinds.FindAll(kind => pair.Count(kind.IsBetween) > 0);
+        var kinds = TrialMarks.Kinds.FindAll(kind => pair.Count(kind.IsBetween) > 0);
+        if (kinds.Count == 0)
+        {
+            streams.Give($"Example of rows that differ: {subject.CommandFor(pair.FirstDifferent, pair.Versions)}");
+            return;
+        }
+
         var columns = new TableColumns<KindOfChange>
         {
             { new ReportColumn("kind", "change", IsNumber: false), kind => ReportCell.Of(kind.Label) },
             { "scenarios", "scenarios", kind => TableCells.Count(pair.Count(kind.IsBetween)) },
             { new ReportColumn("direction", "", IsNumber: false), kind => ReportCell.Of(kind.IsWorse ? "worse" : "better") },
+            { new ReportColumn("word", DiffGate.FailOnName, IsNumber: false), kind => ReportCell.Of(kind.IsWorse ? kind.Word : "") },
         };
         streams.Give(["", .. streams.Fit(columns.Of("changes", $"What changed under {pair.Versions.After.Label}", kinds))]);
         if (kinds.Sum(kind => pair.Count(kind.IsBetween)) > pair.Worse + pair.Better)
@@ -112,17 +144,6 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         {
             streams.Give($"Example of \"{kind.Label}\": {subject.CommandFor(pair.ExampleOf(kind), pair.Versions)}");
         }
-    }
-
-    /// <summary>False if there is none.</summary>
-    private bool SayRegressions(List<PairedTrials> pairs)
-    {
-        static bool Regresses(Marks before, Marks after) =>
-            FiveMeasures.Kinds.Exists(kind => kind.IsRegression && kind.IsBetween(before, after));
-        var failed = pairs.FindAll(pair => pair.Count(Regresses) > 0);
-        streams.Say(failed.Select(pair => $"--strict: {pair.Versions.After.Label} newly loses writes, lets discarded writes return or "
-            + $"fails to recover in {NumberText.Counted(pair.Count(Regresses), "scenario")}."));
-        return failed.Count > 0;
     }
 
     private int ShowUnpaired()
@@ -146,10 +167,28 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         return version => SideTotals.Of(counted.Counts.TotalsOf(sweep.Config.Protocols.ToList().IndexOf(version)));
     }
 
+    private void ShowPairedTotals(PairedTrials pair)
+    {
+        var difference = new SweepDifference(pair.Before, pair.After, pair);
+        ShowTotals(pair.Versions, difference);
+        var caption = $"{pair.Versions.Label}, by the measures of --compare";
+        var measures = ComparedTotals.Table(caption, pair.MeasuresBefore, pair.MeasuresAfter, HeadingsOf(pair.Versions, difference));
+        streams.Give(["", .. streams.Fit(measures), pair.MeasuresBefore.MeansNote()]);
+    }
+
     private void ShowTotals(VersionPair pair, SweepDifference difference)
     {
-        var (before, after) = subject.NamesOf(pair);
+        var (before, after) = HeadingsOf(pair, difference);
         streams.Give(["", .. streams.Fit(difference.Table(pair.Label, before, after))]);
+    }
+
+    /// <summary>The names of the two sides, unless they make the totals too wide for a terminal.</summary>
+    private (string Before, string After) HeadingsOf(VersionPair pair, SweepDifference difference)
+    {
+        var names = subject.NamesOf(pair);
+        var lines = TableText.Aligned(difference.Table(pair.Label, names.Before, names.After), int.MaxValue, streams.OutputIsTerminal);
+        var isTooWide = streams.OutputIsTerminal && lines.Any(line => line.Length > streams.Width);
+        return isTooWide ? ("before", "after") : names;
     }
 
     private string Faults()

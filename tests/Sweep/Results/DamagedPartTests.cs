@@ -31,6 +31,25 @@ public sealed class DamagedPartTests
     }
 
     [Fact]
+    [Heavy]
+    public void Diff_notices_damage_in_any_column()
+    {
+        using var folder = new TemporaryFolder();
+        StoredFolder.Copy("counts-10", folder["good"]);
+        StoredFolder.Copy("counts-10", folder["bad"]);
+        string part = new ResultsLayout(folder["bad"]).RowsPath(0);
+        byte[] intact = File.ReadAllBytes(part);
+        using var reader = RowReader.Open(intact, part);
+        foreach (var chunk in reader.File.RowGroups[^1].Columns)
+        {
+            byte[] bytes = [.. intact];
+            bytes[chunk.Offset + chunk.StoredBytes - 1] ^= 1;
+            File.WriteAllBytes(part, bytes);
+            AssertNamed(part, ["diff", folder["good"], folder["bad"]]);
+        }
+    }
+
+    [Fact]
     public void Replay_names_a_part_that_belongs_to_another_sweep()
     {
         using var folder = new TemporaryFolder();

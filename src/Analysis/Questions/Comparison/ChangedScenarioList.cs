@@ -2,8 +2,8 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Comparison;
 
-/// <summary>Writes a line of CSV for each scenario that got worse or better. There may be millions, so none is kept.</summary>
-internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write)
+/// <summary>Writes a line of CSV for each scenario whose listed marks changed. There may be millions, so none is kept.</summary>
+internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write, Marks listed)
 {
     private const int _bufferBytes = 1 << 18, _mostDigits = 20;
 
@@ -20,7 +20,7 @@ internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write)
     {
         foreach (var pair in versions)
         {
-            _lineEnds.TryAdd(pair, new byte[]?[FiveMeasures.Combinations * FiveMeasures.Combinations]);
+            _lineEnds.TryAdd(pair, new byte[]?[TrialMarks.Combinations * TrialMarks.Combinations]);
             Add(before.In(range, pair.Before), after.In(range, pair.After), pair, range);
         }
 
@@ -30,7 +30,7 @@ internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write)
     private static byte[] LineEnd(Marks before, Marks after, VersionPair pair)
     {
         var change = after > before ? "worse" : "better";
-        string[] fields = ["", FiveMeasures.NameOf(before), FiveMeasures.NameOf(after), change, pair.Before.Name, pair.After.Name];
+        string[] fields = ["", TrialMarks.NameOf(before), TrialMarks.NameOf(after), change, pair.Before.Name, pair.After.Name];
         return Encoding.UTF8.GetBytes(CsvText.Line(fields));
     }
 
@@ -39,7 +39,8 @@ internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write)
         var lineEnds = _lineEnds[pair];
         for (var index = 0; index < range.Count; index++)
         {
-            var (old, now) = (before.MarksAt(index), after.MarksAt(index));
+            var old = before[index].MarksAgainst(in after[index]) & listed;
+            var now = after[index].MarksAgainst(in before[index]) & listed;
             if (old == now)
             {
                 continue;

@@ -14,14 +14,14 @@ internal sealed record VersionPair(ProtocolVersion Before, ProtocolVersion After
 /// <summary>Counts how the same scenarios end before and after a change. The counts add up in any order.</summary>
 internal sealed class PairedTrials(VersionPair versions)
 {
-    private const int _cells = FiveMeasures.Combinations * FiveMeasures.Combinations, _blockScenarios = 1024;
+    private const int _cells = TrialMarks.Combinations * TrialMarks.Combinations, _blockScenarios = 1024;
 
     /// <summary>By the marks before and after: the number of scenarios, and the first of them.</summary>
     private readonly long[] _counts = new long[_cells], _firstScenarios = [.. Enumerable.Repeat(long.MaxValue, _cells)];
 
     private readonly LogHistogram _beforeS = new(), _afterS = new();
     private readonly double[] _blockS = new double[2 * _blockScenarios];
-    private long _neverBefore, _neverAfter, _withOtherTime;
+    private long _neverBefore, _neverAfter;
 
     public VersionPair Versions => versions;
 
@@ -33,8 +33,15 @@ internal sealed class PairedTrials(VersionPair versions)
     /// <inheritdoc cref="Worse"/>
     public long Better => Count((before, after) => after < before);
 
-    /// <summary>Whether every scenario has the same five measures and the same recovery time.</summary>
-    public bool IsIdentical => Worse + Better + _withOtherTime == 0;
+    /// <summary>Whether every outcome column is equal in every scenario. While it is, <see cref="Add"/> needs hashes.</summary>
+    public bool IsIdentical => FirstDifferent == long.MaxValue;
+
+    /// <summary>The first scenario in which any outcome column differs.</summary>
+    public long FirstDifferent { get; private set; } = long.MaxValue;
+
+    public ComparedTotals MeasuresBefore { get; } = new();
+
+    public ComparedTotals MeasuresAfter { get; } = new();
 
     /// <summary>The recovery time after the change minus that before, where a scenario has both.</summary>
     public PairedDifferences Recovery { get; } = new();
@@ -47,10 +54,17 @@ internal sealed class PairedTrials(VersionPair versions)
 
     public SideTotals After => TotalsOf(isCounted => Count((_, after) => isCounted(after)), _afterS, _neverAfter);
 
-    public static int CellOf(Marks before, Marks after) => ((int)before * FiveMeasures.Combinations) + (int)after;
+    public static int CellOf(Marks before, Marks after) => ((int)before * TrialMarks.Combinations) + (int)after;
 
     /// <summary>The scenarios whose marks before and after meet a condition.</summary>
     public long Count(Func<Marks, Marks, bool> isCounted) => CellsWith(isCounted).Sum(cell => _counts[cell]);
+
+    /// <summary>The scenarios that gain any of these marks, even if they lose a graver one.</summary>
+    public long CountWorseIn(Marks marks)
+    {
+        var kinds = TrialMarks.Worsenings(marks);
+        return Count((before, after) => kinds.Exists(kind => kind.IsBetween(before, after)));
+    }
 
     /// <summary>The first scenario with a kind of change, and if possible with no graver one. There must be one.</summary>
     public long ExampleOf(KindOfChange kind)
@@ -60,13 +74,17 @@ internal sealed class PairedTrials(VersionPair versions)
         return cells.Min(cell => _firstScenarios[cell]);
     }
 
+    /// <summary>The ranges must come in ascending order.</summary>
     public void Add(TrialColumn before, TrialColumn after, SharedRange range)
     {
+        FindFirstDifference(before, after, range);
         Span<long> unusedCounts = stackalloc long[4];
         for (var first = 0; first < range.Count; first += _blockScenarios)
         {
             var count = Math.Min(_blockScenarios, range.Count - first);
             AddBlock(before, after, range, first, count);
+            MeasuresBefore.Add(before, after, first, count);
+            MeasuresAfter.Add(after, before, first, count);
             var timesS = _blockS.AsSpan(0, 2 * count);
             _beforeS.AddEvery(2, timesS);
             _afterS.AddEvery(2, timesS[1..]);
@@ -87,7 +105,9 @@ internal sealed class PairedTrials(VersionPair versions)
         Recovery.Merge(other.Recovery);
         _neverBefore += other._neverBefore;
         _neverAfter += other._neverAfter;
-        _withOtherTime += other._withOtherTime;
+        MeasuresBefore.Merge(other.MeasuresBefore);
+        MeasuresAfter.Merge(other.MeasuresAfter);
+        FirstDifferent = Math.Min(FirstDifferent, other.FirstDifferent);
         ClearlySooner += other.ClearlySooner;
         ClearlyLater += other.ClearlyLater;
     }
@@ -95,23 +115,35 @@ internal sealed class PairedTrials(VersionPair versions)
     private static double TimeOrNeverS(double recoveryS, Marks marks) =>
         Timings.TimeOf(recoveryS, (marks & Marks.NotRecovered) != 0 ? Fate.NotRecovered : Fate.CaughtUp);
 
+    private void FindFirstDifference(TrialColumn before, TrialColumn after, SharedRange range)
+    {
+        for (var index = 0; IsIdentical && index < range.Count; index++)
+        {
+            if (before.HashAt(index) != after.HashAt(index))
+            {
+                FirstDifferent = range.ScenarioAt(index);
+            }
+        }
+    }
+
     /// <summary>Also leaves the block's recovery times in <see cref="_blockS"/>, in pairs.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddBlock(TrialColumn before, TrialColumn after, SharedRange range, int first, int count)
     {
         for (var index = first; index < first + count; index++)
         {
-            var (marksBefore, marksAfter) = (before.MarksAt(index), after.MarksAt(index));
+            ref readonly var old = ref before[index];
+            ref readonly var now = ref after[index];
+            var (marksBefore, marksAfter) = (old.MarksAgainst(in now), now.MarksAgainst(in old));
             var cell = CellOf(marksBefore, marksAfter);
             _counts[cell]++;
             _firstScenarios[cell] = Math.Min(_firstScenarios[cell], range.ScenarioAt(index));
 
             var place = 2 * (index - first);
-            (_blockS[place], _blockS[place + 1]) = (before.RecoverySAt(index), after.RecoverySAt(index));
+            (_blockS[place], _blockS[place + 1]) = (old.RecoveryS, now.RecoveryS);
             var (beforeS, afterS) = (TimeOrNeverS(_blockS[place], marksBefore), TimeOrNeverS(_blockS[place + 1], marksAfter));
             _neverBefore += double.IsPositiveInfinity(beforeS) ? 1 : 0;
             _neverAfter += double.IsPositiveInfinity(afterS) ? 1 : 0;
-            _withOtherTime += beforeS != afterS ? 1 : 0;
             ClearlySooner += Clearly.IsLonger(beforeS, afterS) ? 1 : 0;
             ClearlyLater += Clearly.IsLonger(afterS, beforeS) ? 1 : 0;
         }
@@ -120,13 +152,13 @@ internal sealed class PairedTrials(VersionPair versions)
     private List<int> CellsWith(Func<Marks, Marks, bool> isWanted) =>
     [
         .. Enumerable.Range(0, _cells).Where(cell =>
-            _counts[cell] > 0 && isWanted((Marks)(cell / FiveMeasures.Combinations), (Marks)(cell % FiveMeasures.Combinations))),
+            _counts[cell] > 0 && isWanted((Marks)(cell / TrialMarks.Combinations), (Marks)(cell % TrialMarks.Combinations))),
     ];
 
     private SideTotals TotalsOf(Func<Func<Marks, bool>, long> count, LogHistogram recoveryS, long never)
     {
-        long CountOf(Fate fate) => count(marks => FiveMeasures.FateOf(marks) == fate);
+        long CountOf(Fate fate) => count(marks => TrialMarks.FateOf(marks) == fate);
         var recoveries = new AllRecoveries(recoveryS.Count, CountOf(Fate.NotRecovered), Scenarios) { WithoutTime = never };
-        return new(CountOf, count(FiveMeasures.IsUnsafe), recoveryS, recoveries);
+        return new(CountOf, count(TrialMarks.IsUnsafe), recoveryS, recoveries);
     }
 }

@@ -11,19 +11,31 @@ namespace WalSweep.Analysis.Comparison;
 internal sealed record StoredParts(ResultsLayout Layout, SweepConfig Config, IReadOnlyList<PartReceipt> Parts);
 
 /// <summary>
-/// The marks and recovery times of one part of a sweep, by version and stored scenario. Each thread needs its own, and reuses it for one
-/// part after another.
+/// The trials of one part of a sweep, by version and stored scenario. Each thread needs its own, and reuses it for one part after another.
+/// <paramref name="outcomes"/> are the outcome columns that both sweeps have.
 /// </summary>
-internal sealed class StoredTrials(StoredParts sweep, RowScan scan) : IRowSink
+internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] outcomes) : IRowSink
 {
     private static readonly RowColumn[] _columns =
-        [RowColumns.Ended, RowColumns.Path, RowColumns.Explicit, RowColumns.LostEntries, RowColumns.LeakedEntries, RowColumns.RecoveryS];
+    [
+        RowColumns.Ended, RowColumns.Path, RowColumns.Explicit,
+        RowColumns.LostEntries, RowColumns.LeakedEntries,
+        RowColumns.RecoveryS, RowColumns.WorstRecoveryS,
+        RowColumns.BlockedS, RowColumns.UnavailableS,
+        RowColumns.TransferredBytes, RowColumns.WalPeakBytes,
+        RowColumns.Rebuilds, RowColumns.Promotions,
+    ];
 
-    private readonly ScanFile _reader = new(scan, _columns);
+    private readonly ScanFile _reader = new(scan, _columns) { ChecksAllColumns = true };
+    private readonly ScanFile _hashingReader = new(scan, [.. _columns.Union(outcomes)]) { ChecksAllColumns = true };
     private readonly int _versions = sweep.Config.Protocols.Count;
-    private Marks[] _marks = [];
-    private double[] _recoveryS = [];
+    private StoredTrial[] _trials = [];
+    private ulong[] _hashes = [];
+    private bool _hasHashes;
     private int _part = -1, _rows;
+
+    /// <summary>The memory that the sweep's largest part takes.</summary>
+    public static long BytesFor(StoredParts sweep) => sweep.Parts.Max(part => part.Rows) * (Unsafe.SizeOf<StoredTrial>() + sizeof(ulong));
 
     /// <summary>Opens the first part, which every other must match.</summary>
     public static RowScan Open(StoredParts sweep)
@@ -36,21 +48,22 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan) : IRowSink
     }
 
     /// <summary>Reads a part, given its place among the finished ones, unless it is the part read last.</summary>
-    public void Load(int part, CancellationToken stop)
+    public void Load(int part, bool needsHashes, CancellationToken stop)
     {
-        if (part == _part)
+        if (part == _part && (_hasHashes || !needsHashes))
         {
             return;
         }
 
         var receipt = sweep.Parts[part];
-        if (_marks.Length < receipt.Rows)
+        if (_trials.Length < receipt.Rows)
         {
-            (_marks, _recoveryS) = (new Marks[receipt.Rows], new double[receipt.Rows]);
+            (_trials, _hashes) = (new StoredTrial[receipt.Rows], new ulong[receipt.Rows]);
         }
 
-        (_part, _rows) = (part, 0);
-        var found = StorageException.Guard(scan.Files[part], () => _reader.Read(part, this, () => !stop.IsCancellationRequested));
+        (_part, _rows, _hasHashes) = (part, 0, needsHashes);
+        var reader = needsHashes ? _hashingReader : _reader;
+        var found = StorageException.Guard(scan.Files[part], () => reader.Read(part, this, () => !stop.IsCancellationRequested));
         stop.ThrowIfCancellationRequested();
         if (found.Rows != receipt.Rows || found.First < receipt.FirstScenario || found.Last >= receipt.EndScenario)
         {
@@ -63,43 +76,47 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan) : IRowSink
     {
         var storedBefore = (range.FirstScenario - sweep.Parts[_part].FirstScenario) / range.Step;
         var row = (int)(storedBefore * _versions) + sweep.Config.Protocols.ToList().IndexOf(version);
-        return new(_marks.AsSpan(row), _recoveryS.AsSpan(row), _versions);
+        return new(_trials.AsSpan(row), _hasHashes ? _hashes.AsSpan(row) : [], _versions);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Take(RowCursor batch)
     {
-        if (batch.RowCount > _marks.Length - _rows)
+        if (batch.RowCount > _trials.Length - _rows)
         {
             throw OtherScenarios();
         }
 
         var (ended, paths, isExplicit) = (batch[0].Bytes, batch[1].Bytes, batch[2].Bytes);
-        var (lost, returned, recoveryS) = (batch[3].Int64s, batch[4].Int64s, batch[5].Doubles);
-        var marks = _marks.AsSpan(_rows, batch.RowCount);
-        for (var row = 0; row < marks.Length; row++)
+        var (lost, returned) = (batch[3].Int64s, batch[4].Int64s);
+        var (recoveryS, slowestS) = (batch[5].Doubles, batch[6].Doubles);
+        var (blockedS, unavailableS) = (batch[7].Doubles, batch[8].Doubles);
+        var (sentBytes, walBytes) = (batch[9].Doubles, batch[10].Doubles);
+        var (rebuilds, promotions) = (batch[11].Int32s, batch[12].Int32s);
+        var trials = _trials.AsSpan(_rows, batch.RowCount);
+        for (var row = 0; row < trials.Length; row++)
         {
-            marks[row] = FiveMeasures.MarksOf(Fates.Of((Ending)ended[row], (RecoveryPath)paths[row], isExplicit: true))
+            ref var trial = ref trials[row];
+            trial.RecoveryS = recoveryS[row];
+            trial.SlowestS = double.IsNaN(slowestS[row]) ? 0 : slowestS[row];
+            trial.WithoutWritesS = unavailableS[row] + blockedS[row];
+            trial.SentBytes = sentBytes[row];
+            trial.WalPeakBytes = walBytes[row];
+            trial.HasRebuild = rebuilds[row] > 0;
+            trial.HasFailover = promotions[row] > 0;
+            trial.Marks = TrialMarks.MarksOf(Fates.Of((Ending)ended[row], (RecoveryPath)paths[row], isExplicit: true))
                 | (isExplicit[row] == 0 ? Marks.Accidental : Marks.None)
                 | (returned[row] > 0 ? Marks.ReturnedWrites : Marks.None)
                 | (lost[row] > 0 ? Marks.LostWrites : Marks.None);
         }
 
-        recoveryS.AsSpan(0, batch.RowCount).CopyTo(_recoveryS.AsSpan(_rows));
+        if (_hasHashes)
+        {
+            OutcomeHash.Fill(_hashes.AsSpan(_rows, batch.RowCount), batch, outcomes.Length);
+        }
+
         _rows += batch.RowCount;
     }
 
     private ParquetFormatException OtherScenarios() => new($"{scan.Files[_part]}: expected the scenarios of its receipt, found others");
-}
-
-/// <summary>One version's trials in consecutive stored scenarios.</summary>
-internal readonly ref struct TrialColumn(ReadOnlySpan<Marks> marks, ReadOnlySpan<double> recoveryS, int step)
-{
-    private readonly ReadOnlySpan<Marks> _marks = marks;
-    private readonly ReadOnlySpan<double> _recoveryS = recoveryS;
-
-    public Marks MarksAt(int index) => _marks[index * step];
-
-    /// <summary>NaN if the trial has no recovery time.</summary>
-    public double RecoverySAt(int index) => _recoveryS[index * step];
 }

@@ -38,12 +38,12 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
         yield return ["scenarios", NumberText.Count(first.TrialCount), NumberText.Count(second.TrialCount), ""];
         foreach (var outcome in Fates.All.Where(outcome => first.CountOf(outcome) + second.CountOf(outcome) > 0))
         {
-            yield return Share(Fates.Label(outcome), totals => totals.CountOf(outcome), marks => FiveMeasures.FateOf(marks) == outcome);
+            yield return Share(Fates.Label(outcome), totals => totals.CountOf(outcome), marks => TrialMarks.FateOf(marks) == outcome);
         }
 
         if (first.UnsafeCount + second.UnsafeCount > 0)
         {
-            yield return Share("writes lost, or back", totals => totals.UnsafeCount, FiveMeasures.IsUnsafe);
+            yield return Share("writes lost, or back", totals => totals.UnsafeCount, TrialMarks.IsUnsafe);
         }
 
         yield return Quantile("recovery, median", _median);
@@ -82,7 +82,8 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
 
         var gained = pairs.Count((before, after) => !isCounted(before) && isCounted(after));
         var lost = pairs.Count((before, after) => isCounted(before) && !isCounted(after));
-        return [.. shares, gained + lost == 0 ? "identical" : Difference(McNemar.Difference(gained, lost, first.TrialCount))];
+        var unchanged = pairs.IsIdentical ? "identical" : "equal";
+        return [.. shares, gained + lost == 0 ? unchanged : Difference(McNemar.Difference(gained, lost, first.TrialCount))];
     }
 
     /// <summary>Paired sweeps get no difference here, because the mean difference per scenario is a better comparison.</summary>

@@ -1,4 +1,5 @@
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
@@ -13,8 +14,8 @@ internal sealed record SharedRange(int PartBefore, int PartAfter, long FirstScen
 /// <summary>Joins the stored rows of two sweeps, or of two versions in one sweep, scenario by scenario.</summary>
 internal static class SweepPairs
 {
-    /// <summary>Each thread holds a part of both sweeps. This keeps the memory small on a large machine.</summary>
-    private const int _mostThreads = 8;
+    /// <summary>Each thread holds a part of both sweeps. These limits keep the memory small on a large machine.</summary>
+    private const int _mostThreads = 8, _mostHeldBytes = 80 << 20;
 
     /// <summary>The versions that both sweeps have. If each has just one that the other lacks, those two come first.</summary>
     public static List<VersionPair> VersionsOf(SweepConfig before, SweepConfig after)
@@ -62,11 +63,15 @@ internal static class SweepPairs
         var sums = versions.ConvertAll(pair => new PairedTrials(pair));
         var ranges = SharedRanges(before, after);
         var (scanBefore, scanAfter) = (StoredTrials.Open(before), StoredTrials.Open(after));
+        RowColumn[] outcomes = [.. RowColumns.Outcome.Intersect(scanBefore.Schema.Columns).Intersect(scanAfter.Schema.Columns)];
+        var bytesPerThread = new[] { before, after }.Distinct().Sum(StoredTrials.BytesFor);
+        var threads = Math.Clamp(_mostHeldBytes / bytesPerThread, 1, Math.Min(InParallel.Threads, _mostThreads));
         List<Worker> workers = [];
-        while (workers.Count < Math.Min(InParallel.Threads, _mostThreads))
+        while (workers.Count < threads)
         {
-            var trials = new StoredTrials(before, scanBefore);
-            workers.Add(new(trials, before == after ? trials : new(after, scanAfter), versions.ConvertAll(pair => new PairedTrials(pair))));
+            var trialsBefore = new StoredTrials(before, scanBefore, outcomes);
+            var trialsAfter = before == after ? trialsBefore : new(after, scanAfter, outcomes);
+            workers.Add(new(trialsBefore, trialsAfter, versions.ConvertAll(pair => new PairedTrials(pair))));
         }
 
         // The workers take one range each and then wait, so that the list gets its scenarios in order.
@@ -116,8 +121,10 @@ internal static class SweepPairs
     {
         public void Count(SharedRange range, CancellationToken stop)
         {
-            Before.Load(range.PartBefore, stop);
-            After.Load(range.PartAfter, stop);
+            // Hashing decodes every outcome column, so it stops once each pair has shown a difference.
+            var needsHashes = Counts.Exists(counts => counts.IsIdentical);
+            Before.Load(range.PartBefore, needsHashes, stop);
+            After.Load(range.PartAfter, needsHashes, stop);
             foreach (var counts in Counts)
             {
                 counts.Add(Before.In(range, counts.Versions.Before), After.In(range, counts.Versions.After), range);

@@ -7,20 +7,32 @@ namespace WalSweep.Analysis.Comparison;
 internal enum Marks : byte
 {
     None = 0,
-    Accidental = 1,
+    SlowerRecovery = 1,
+    LongerPause = 2,
+    Accidental = 4,
 
     /// <summary>Only a trial that recovers can have this mark.</summary>
-    Rebuilt = 2,
-    NotRecovered = 4,
-    ReturnedWrites = 8,
-    LostWrites = 16,
+    Rebuilt = 8,
+    NotRecovered = 16,
+    ReturnedWrites = 32,
+    LostWrites = 64,
+
+    /// <summary>A trial has these only in comparison with another one.</summary>
+    Times = LongerPause | SlowerRecovery,
+
+    /// <summary>Gaining one of these fails <c>diff --strict</c>.</summary>
+    Strict = LostWrites | ReturnedWrites | NotRecovered,
+
+    /// <summary>The measures by which V2's proposal compares versions.</summary>
+    FiveMeasures = Strict | Rebuilt | Accidental,
+    All = FiveMeasures | Times,
 }
 
-/// <summary>A change in one of the five measures, such as "caught up → rebuilt".</summary>
+/// <summary>The gain or loss of one mark, such as "caught up → rebuilt".</summary>
 internal sealed record KindOfChange(Marks Mark, bool IsWorse, string Label)
 {
-    /// <summary>Whether it fails <c>diff --strict</c>.</summary>
-    public bool IsRegression => IsWorse && Mark >= Marks.NotRecovered;
+    /// <summary>The mark's name in the CSV file and for <c>--fail-on</c>.</summary>
+    public string Word => Spelling.Of(Mark);
 
     public bool IsBetween(Marks before, Marks after)
     {
@@ -34,11 +46,11 @@ internal sealed record KindOfChange(Marks Mark, bool IsWorse, string Label)
     }
 }
 
-/// <summary>The five measures by which V2's proposal compares versions in one scenario.</summary>
-internal static class FiveMeasures
+/// <summary>Names the marks by which <c>diff</c> compares two trials, and their changes.</summary>
+internal static class TrialMarks
 {
     /// <summary>How many sets of <see cref="Marks"/> there are.</summary>
-    public const int Combinations = 2 * (int)Marks.LostWrites;
+    public const int Combinations = (int)Marks.All + 1;
 
     /// <summary>The worsenings and then the improvements, each with the gravest first.</summary>
     public static List<KindOfChange> Kinds { get; } =
@@ -48,12 +60,20 @@ internal static class FiveMeasures
         new(Marks.NotRecovered, IsWorse: true, "recovered → not recovered"),
         new(Marks.Rebuilt, IsWorse: true, "caught up → rebuilt"),
         new(Marks.Accidental, IsWorse: true, "explicit → accidental"),
+        new(Marks.LongerPause, IsWorse: true, "writes stop clearly longer"),
+        new(Marks.SlowerRecovery, IsWorse: true, "slowest replica recovers clearly later"),
         new(Marks.LostWrites, IsWorse: false, "loses writes → safe"),
         new(Marks.ReturnedWrites, IsWorse: false, "discarded writes return → stay out"),
         new(Marks.NotRecovered, IsWorse: false, "not recovered → recovered"),
         new(Marks.Rebuilt, IsWorse: false, "rebuilt → caught up"),
         new(Marks.Accidental, IsWorse: false, "accidental → explicit"),
+        new(Marks.LongerPause, IsWorse: false, "writes resume clearly sooner"),
+        new(Marks.SlowerRecovery, IsWorse: false, "slowest replica recovers clearly sooner"),
     ];
+
+    public static List<KindOfChange> Worsenings(Marks marks) => Kinds.FindAll(kind => kind.IsWorse && marks.HasFlag(kind.Mark));
+
+    public static List<string> WordsOf(Marks marks) => Worsenings(marks).ConvertAll(kind => kind.Word);
 
     public static Marks MarksOf(Fate fate) => fate switch
     {
@@ -75,13 +95,9 @@ internal static class FiveMeasures
     /// <summary>For files, such as "lost_writes+caught_up+accidental".</summary>
     public static string NameOf(Marks marks)
     {
-        string?[] words =
-        [
-            marks.HasFlag(Marks.LostWrites) ? "lost_writes" : null,
-            marks.HasFlag(Marks.ReturnedWrites) ? "returned_writes" : null,
-            marks.HasFlag(Marks.Rebuilt) ? "rebuilt" : Fates.Column(FateOf(marks)),
-            marks.HasFlag(Marks.Accidental) ? "accidental" : null,
-        ];
-        return string.Join('+', words.OfType<string>());
+        const Marks Safety = Marks.LostWrites | Marks.ReturnedWrites;
+        string[] caughtUp = FateOf(marks) == Fate.CaughtUp ? [Fates.Column(Fate.CaughtUp)] : [];
+        string[] words = [.. WordsOf(marks & Safety), .. caughtUp, .. WordsOf(marks & ~Safety)];
+        return string.Join('+', words);
     }
 }

@@ -1,0 +1,73 @@
+using System.CommandLine;
+using WalSweep.Analysis.Comparison;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Cli;
+
+/// <summary>The changes that make <c>diff</c> exit with 4. With both <c>--strict</c> and <c>--fail-on</c>, either can fail it.</summary>
+internal sealed record DiffGate(bool IsStrict, Marks FailOn)
+{
+    public const string StrictName = "--strict", FailOnName = "--fail-on";
+
+    private const string _any = "any";
+
+    /// <summary>The option to name in a refusal; null if neither was given.</summary>
+    public string? OptionName => Arguments().FirstOrDefault();
+
+    public static Option<Marks> FailOnOption()
+    {
+        string[] words = [.. TrialMarks.WordsOf(Marks.All), _any];
+        var option = new Option<Marks>(FailOnName)
+        {
+            Description = $"Exits with 4 if a scenario gets worse in one of these ways, separated by commas: {string.Join(", ", words)}.",
+            HelpName = "KINDS",
+            Arity = ArgumentArity.ExactlyOne,
+        };
+        option.CompletionSources.Clear();
+        option.CompletionSources.Add(words);
+        option.CustomParser = result =>
+        {
+            var given = result.Tokens[0].Value.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries);
+            foreach (var unknown in given.Except(words))
+            {
+                result.AddError(CommandSyntax.NotOneOf(FailOnName, words, unknown));
+            }
+
+            var kinds = TrialMarks.Worsenings(Marks.All).Where(kind => given.Contains(kind.Word) || given.Contains(_any));
+            return kinds.Aggregate(Marks.None, (marks, kind) => marks | kind.Mark);
+        };
+        return option;
+    }
+
+    /// <summary>The options, for a command that repeats them.</summary>
+    public IEnumerable<string> Arguments()
+    {
+        if (IsStrict)
+        {
+            yield return StrictName;
+        }
+
+        if (FailOn != Marks.None)
+        {
+            yield return FailOnName;
+            yield return FailOn == Marks.All ? _any : string.Join(',', TrialMarks.WordsOf(FailOn));
+        }
+    }
+
+    /// <summary>A message for each reason to fail.</summary>
+    public IEnumerable<string> Failures(PairedTrials pair)
+    {
+        var version = pair.Versions.After.Label;
+        string Scenarios(Marks marks) => NumberText.Counted(pair.CountWorseIn(marks), "scenario");
+        if (IsStrict && pair.CountWorseIn(Marks.Strict) > 0)
+        {
+            yield return $"{StrictName}: {version} newly loses writes, lets discarded writes return or fails to recover in "
+                + $"{Scenarios(Marks.Strict)}.";
+        }
+
+        foreach (var kind in TrialMarks.Worsenings(FailOn).Where(kind => pair.CountWorseIn(kind.Mark) > 0))
+        {
+            yield return $"{FailOnName} {kind.Word}: {version} is worse in {Scenarios(kind.Mark)}.";
+        }
+    }
+}
