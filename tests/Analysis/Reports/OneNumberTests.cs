@@ -70,7 +70,7 @@ public sealed class OneNumberTests : IDisposable
         var terminal = Run("regions", "--count", "30000");
         var pages = PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"]));
         var withMeans = pages.Append(terminal).Where(text => text.Contains("mean", StringComparison.OrdinalIgnoreCase));
-        var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-6](\.\d)?s")).Select(time => time.Value).ToList();
+        var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-5](\.\d)?s")).Select(time => time.Value).ToList();
 
         // The terminal, and the slides of the answer, the steps and the choices.
         Assert.Equal(4, times.Count);

@@ -197,11 +197,11 @@ public sealed partial class OpeningTests
     [Fact]
     public void Sections_appear_in_a_fixed_order()
     {
-        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]));
+        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).With(all => [() => all.RunAll()]));
         Assert.Equal(
             [
-                "cluster", "v2-boundaries", "recovery-times", "safety-test", "rare", "causes", "summary", "costs", "right-choice",
-                "others", "reproduce",
+                "promises", "build", "cluster", "v2-boundaries", "recovery-times", "safety-test", "rare", "causes", "summary", "costs",
+                "right-choice", "others", "reproduce",
             ],
             sections.Select(section => section.Id));
         Assert.Equal(
