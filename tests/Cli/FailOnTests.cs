@@ -51,6 +51,61 @@ public sealed class FailOnTests : IDisposable
         Assert.DoesNotContain("identical", printed, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("v2")]
+    [InlineData("v1_5")]
+    public void A_longer_pause_counts_although_a_replica_never_recovers(string version)
+    {
+        const string Weather = "'weather': { 'outage': '30s', 'primary_losses': 1, 'primary_loss': '10min' }";
+        string With(string lease) =>
+            $"'of': '{version}', 'parameters': {{ 'catchup_rate': '2k/s', 'lease_timeout': '{lease}' }}";
+        var (printed, _) = Expect(ExitCode.Unequal, [.. DiffOfTwo(Weather, With("10s"), With("3min")), "--fail-on", "longer_pause"]);
+        Assert.Matches("(?s)writes stop clearly longer +50 .*not recovered +100 % +100 %", printed);
+    }
+
+    [Fact]
+    public void Stuck_writes_are_a_longer_pause_unless_they_were_stuck_before()
+    {
+        const string FillsWal = "'of': 'v1_5', 'parameters': { 'catchup_rate': '500/s', 'wal_capacity_bytes': '2GiB' }";
+        const string GivesUp = "'of': 'v2', 'parameters': { 'catchup_rate': '500/s' }";
+        var (printed, _) = Expect(ExitCode.Unequal, [.. DiffOfTwo(_outages, GivesUp, FillsWal), "--fail-on", "longer_pause"]);
+        Assert.Matches("writes stop clearly longer +50 ", printed);
+
+        string[] twoHorizons = ["diff", Sweep(_outages, FillsWal, "2d"), Sweep(_outages, FillsWal, "60d"), "--fail-on", "any"];
+        MessageAssert.InOrder(Expect(ExitCode.Done, twoHorizons).Output, "0 got worse", "pauses are not compared in 50 scenarios");
+    }
+
+    [Fact]
+    public void A_rebuild_after_the_first_recovery_fails_if_selected()
+    {
+        const string Weather = "'weather': { 'outages': 3, 'outage': { 'log_uniform': ['1s', '60s'] } }";
+        var sweep = Sweep(Weather, "'of': 'v2', 'parameters': { 'retention_bytes': '128MiB' }");
+        var (printed, errors) = Expect(ExitCode.Unequal, "diff", sweep, "v2", "new", "--fail-on", "rebuilt");
+        MessageAssert.InOrder(errors, "--fail-on rebuilt: new has more rebuilds in");
+        Assert.Matches(@"\nrebuilds +0 +[12]\n", StrictDiffTests.RunExample(printed, "more rebuilds"));
+        Expect(ExitCode.Done, "diff", sweep, "v2", "new", "--strict", "--fail-on", "lost_writes");
+    }
+
+    [Fact]
+    public void A_larger_loss_fails_if_selected_but_passes_strict()
+    {
+        const string Weather = "'durability': 'best_effort', " + _lostPrimary;
+        static string With(string latency) => $"'of': 'v2', 'parameters': {{ 'latency': '{latency}' }}";
+        var diff = DiffOfTwo(Weather, With("10ms"), With("50ms"));
+        Expect(ExitCode.Done, [.. diff, "--strict"]);
+        MessageAssert.InOrder(Expect(ExitCode.Unequal, [.. diff, "--fail-on", "lost_writes"]).Errors, "new has more lost writes in 50");
+    }
+
+    [Theory]
+    [InlineData(109, false)]
+    [InlineData(111, true)]
+    public void Returned_writes_must_grow_by_a_tenth(int entries, bool hasGrown)
+    {
+        var old = new StoredTrial { Marks = Marks.ReturnedWrites, ReturnedEntries = 100 };
+        var now = old with { ReturnedEntries = entries };
+        Assert.Equal(hasGrown ? Marks.ReturnedWrites : Marks.None, now.GrownSince(in old));
+    }
+
     [Fact]
     public void A_difference_outside_all_measures_is_not_identical()
     {
@@ -115,6 +170,12 @@ public sealed class FailOnTests : IDisposable
     {
         var words = arguments.Split(' ').Select(word => word == "DIR" ? _folder.Path : word);
         MessageAssert.InOrder(Expect(ExitCode.Usage, ["diff", .. words, "v1", "v2"]).Errors, message);
+    }
+
+    private string[] DiffOfTwo(string weather, string oldChange, string newChange)
+    {
+        Directory.Move(Sweep(weather, oldChange), _folder["old"]);
+        return ["diff", _folder["old"], Sweep(weather, newChange), "new", "new"];
     }
 
     private string Sweep(string weather, string change, string horizon = "auto")

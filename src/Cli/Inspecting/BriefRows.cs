@@ -22,7 +22,7 @@ internal static class BriefRows
     private static readonly RowColumn[] _firstColumns =
     [
         RowColumns.LostEntries, RowColumns.LeakedEntries, RowColumns.Ended, RowColumns.Path, RowColumns.Explicit, RowColumns.UnavailableS,
-        RowColumns.BlockedS, RowColumns.WorstRecoveryS, RowColumns.Reason, RowColumns.Rebuilds,
+        RowColumns.BlockedS, RowColumns.WorstRecoveryS, RowColumns.Rebuilds, RowColumns.Reason,
     ];
 
     public static ReportTable Table(List<RowColumn> differing, NamedRow first, NamedRow second)

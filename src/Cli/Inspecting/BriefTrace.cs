@@ -3,7 +3,7 @@ using WalSweep.Sweep.Replay;
 
 namespace WalSweep.Cli;
 
-/// <summary>Shortens one of two traces to three moments: where they part, its first other change of state, and its last.</summary>
+/// <summary>Shortens a trace to three moments: where it parts from another, the first state change that differs, and the last.</summary>
 internal static class BriefTrace
 {
     /// <summary>The two traces share their first <paramref name="common"/> events.</summary>

@@ -19,7 +19,8 @@ internal sealed record DiffGate(bool IsStrict, Marks FailOn)
         string[] words = [.. TrialMarks.WordsOf(Marks.All), _any];
         var option = new Option<Marks>(FailOnName)
         {
-            Description = $"Exits with 4 if a scenario gets worse in one of these ways, separated by commas: {string.Join(", ", words)}.",
+            Description = $"Exits with 4 if a scenario gets worse in one of these ways: {string.Join(", ", words)}. "
+                + "Separate several with commas.",
             HelpName = "KINDS",
             Arity = ArgumentArity.ExactlyOne,
         };
@@ -68,6 +69,12 @@ internal sealed record DiffGate(bool IsStrict, Marks FailOn)
         foreach (var kind in TrialMarks.Worsenings(FailOn).Where(kind => pair.CountWorseIn(kind.Mark) > 0))
         {
             yield return $"{FailOnName} {kind.Word}: {version} is worse in {Scenarios(kind.Mark)}.";
+        }
+
+        foreach (var harm in pair.GrownHarms.Where(harm => harm.Scenarios > 0 && FailOn.HasFlag(harm.Mark)))
+        {
+            var scenarios = NumberText.Counted(harm.Scenarios, "scenario");
+            yield return $"{FailOnName} {Spelling.Of(harm.Mark)}: {version} has {harm.Label} in {scenarios}.";
         }
     }
 }

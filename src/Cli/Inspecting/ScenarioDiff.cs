@@ -145,7 +145,7 @@ internal sealed class ScenarioDiff(Streams streams, string? fullCommand)
 
         if (fullCommand is not null)
         {
-            streams.Give($"The rest: {fullCommand}");
+            streams.Give($"Full output: {fullCommand}");
         }
     }
 

@@ -41,6 +41,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         var listed = Marks.FiveMeasures | gate.FailOn;
         var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, write => CountAndList(write, listed), streams);
         streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(Summary));
+        streams.Give(pairs.Where(pair => !pair.IsIdentical).SelectMany(Caveats));
         streams.Give(Omissions(pairs[0].Scenarios));
         pairs.FindAll(pair => !pair.IsIdentical).ForEach(ShowKinds);
         if (!subject.IsOneSweep)
@@ -61,7 +62,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         return failures.Count > 0 ? ExitCode.Unequal : exitCode;
     }
 
-    /// <summary>Scripts rely on the list's rows, so it has changes in time only on request.</summary>
+    /// <summary>Scripts rely on the list's rows, so longer pauses and slower recoveries are listed only on request.</summary>
     private static IEnumerable<string> ListNotes(List<PairedTrials> pairs, Marks listed)
     {
         var added = TrialMarks.WordsOf(listed & Marks.Times);
@@ -88,6 +89,23 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
             ? $"{pair.Versions.Label}: identical outcomes and recovery times in {scenarios}."
             : $"{pair.Versions.Label}: of {scenarios}, {NumberText.Count(pair.Worse)} got worse, {NumberText.Count(pair.Better)} better, "
                 + $"and {NumberText.Count(neither)} neither.";
+    }
+
+    /// <summary>What the counts of <see cref="Summary"/> leave out.</summary>
+    private IEnumerable<string> Caveats(PairedTrials pair)
+    {
+        foreach (var harm in pair.GrownHarms.Where(harm => harm.Scenarios > 0))
+        {
+            yield return $"Not counted above: {pair.Versions.After.Label} has {harm.Label} in "
+                + $"{NumberText.Counted(harm.Scenarios, "scenario")}.";
+            yield return $"Example of \"{harm.Label}\": {subject.CommandFor(harm.FirstScenario, pair.Versions)}";
+        }
+
+        if (pair.UncomparedPauses > 0)
+        {
+            yield return $"{pair.Versions.Label}: pauses are not compared in {NumberText.Counted(pair.UncomparedPauses, "scenario")}, "
+                + "where writes may be stuck on both sides.";
+        }
     }
 
     private List<PairedTrials> CountAndList(Action<ReadOnlySpan<byte>> write, Marks listed)
@@ -171,9 +189,13 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
     {
         var difference = new SweepDifference(pair.Before, pair.After, pair);
         ShowTotals(pair.Versions, difference);
-        var caption = $"{pair.Versions.Label}, by the measures of --compare";
+        var caption = $"{pair.Versions.Label}, by the measures of run --compare";
         var measures = ComparedTotals.Table(caption, pair.MeasuresBefore, pair.MeasuresAfter, HeadingsOf(pair.Versions, difference));
         streams.Give(["", .. streams.Fit(measures), pair.MeasuresBefore.MeansNote()]);
+        if (pair.MeasuresBefore.HasRebuilds || pair.MeasuresAfter.HasRebuilds)
+        {
+            streams.Give("In this table, \"rebuilt\" also counts failed rebuilds and later recoveries.");
+        }
     }
 
     private void ShowTotals(VersionPair pair, SweepDifference difference)

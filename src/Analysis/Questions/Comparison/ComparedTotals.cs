@@ -19,6 +19,8 @@ internal sealed class ComparedTotals
 
     public long RecoveredByBoth => _slowestS.Count;
 
+    public bool HasRebuilds => _withRebuild > 0;
+
     private long NotRecovered => _scenarios - _everySlowestS.Count;
 
     /// <summary>Leaves out the measures that are 0 on both sides, and means of no scenarios.</summary>
@@ -50,7 +52,7 @@ internal sealed class ComparedTotals
         {
             ref readonly var trial = ref own[first + index];
             _withLoss += (trial.Marks & Marks.LostWrites) != 0 ? 1 : 0;
-            _withRebuild += trial.HasRebuild ? 1 : 0;
+            _withRebuild += trial.Rebuilds > 0 ? 1 : 0;
             _withFailover += trial.HasFailover ? 1 : 0;
             _mostWalBytes = double.MaxNative(_mostWalBytes, trial.WalPeakBytes);
             everySlowestS[index] = (trial.Marks & Marks.NotRecovered) != 0 ? double.NaN : trial.SlowestS;

@@ -39,6 +39,17 @@ internal sealed class PairedTrials(VersionPair versions)
     /// <summary>The first scenario in which any outcome column differs.</summary>
     public long FirstDifferent { get; private set; } = long.MaxValue;
 
+    /// <summary>The marks miss these, since they only say whether writes are lost and how the first recovery went.</summary>
+    public List<GrownHarm> GrownHarms { get; } =
+    [
+        new(Marks.LostWrites, "more lost writes"),
+        new(Marks.ReturnedWrites, "more returned writes"),
+        new(Marks.Rebuilt, "more rebuilds"),
+    ];
+
+    /// <summary>The scenarios whose writes may be stuck on both sides.</summary>
+    public long UncomparedPauses { get; private set; }
+
     public ComparedTotals MeasuresBefore { get; } = new();
 
     public ComparedTotals MeasuresAfter { get; } = new();
@@ -100,6 +111,12 @@ internal sealed class PairedTrials(VersionPair versions)
             _firstScenarios[cell] = Math.Min(_firstScenarios[cell], other._firstScenarios[cell]);
         }
 
+        foreach (var (harm, otherHarm) in GrownHarms.Zip(other.GrownHarms))
+        {
+            harm.Merge(otherHarm);
+        }
+
+        UncomparedPauses += other.UncomparedPauses;
         _beforeS.Merge(other._beforeS);
         _afterS.Merge(other._afterS);
         Recovery.Merge(other.Recovery);
@@ -138,6 +155,12 @@ internal sealed class PairedTrials(VersionPair versions)
             var cell = CellOf(marksBefore, marksAfter);
             _counts[cell]++;
             _firstScenarios[cell] = Math.Min(_firstScenarios[cell], range.ScenarioAt(index));
+            UncomparedPauses += old.MayBeStuck && now.MayBeStuck ? 1 : 0;
+            var grown = now.GrownSince(in old);
+            if (grown != Marks.None)
+            {
+                AddGrown(grown, range.ScenarioAt(index));
+            }
 
             var place = 2 * (index - first);
             (_blockS[place], _blockS[place + 1]) = (old.RecoveryS, now.RecoveryS);
@@ -146,6 +169,17 @@ internal sealed class PairedTrials(VersionPair versions)
             _neverAfter += double.IsPositiveInfinity(afterS) ? 1 : 0;
             ClearlySooner += Clearly.IsLonger(beforeS, afterS) ? 1 : 0;
             ClearlyLater += Clearly.IsLonger(afterS, beforeS) ? 1 : 0;
+        }
+    }
+
+    private void AddGrown(Marks grown, long scenario)
+    {
+        foreach (var harm in GrownHarms)
+        {
+            if ((grown & harm.Mark) != 0)
+            {
+                harm.Add(scenario);
+            }
         }
     }
 

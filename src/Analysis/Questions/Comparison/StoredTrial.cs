@@ -6,6 +6,9 @@ namespace WalSweep.Analysis.Comparison;
 /// <summary>What <c>diff</c> keeps of a row.</summary>
 internal struct StoredTrial
 {
+    /// <summary>A row does not say whether writes resumed. Stuck writes soon exceed this, as the default horizon is 8 h or more.</summary>
+    private const double _stuckAfterS = 3600;
+
     /// <summary>The first recovery; NaN if it has no time.</summary>
     public double RecoveryS;
 
@@ -15,27 +18,48 @@ internal struct StoredTrial
     public double SentBytes;
     public double WalPeakBytes;
 
+    /// <summary>Single precision saves memory, and is enough for a comparison with a margin.</summary>
+    public float LostEntries, ReturnedEntries;
+    public int Rebuilds;
+
     /// <summary>The marks that need no second trial.</summary>
     public Marks Marks;
-    public bool HasRebuild;
     public bool HasFailover;
 
-    /// <summary>Only then are times and bytes compared. Those of other trials can grow with the horizon.</summary>
+    /// <summary>If so, <see cref="WithoutWritesS"/> is only a lower bound, so no other pause counts as longer.</summary>
+    public bool MayBeStuck;
+
+    public static bool MayBeStuckAfter(Ending ended, double withoutWritesS) => ended switch
+    {
+        Ending.Completed or Ending.Failed => false,
+        Ending.Stalled or Ending.Degraded => withoutWritesS > _stuckAfterS,
+        _ => true,
+    };
+
+    /// <summary>Only then are recoveries and bytes compared. Those of other trials can grow with the horizon.</summary>
     public static bool BothRecover(in StoredTrial one, in StoredTrial other) => ((one.Marks | other.Marks) & Marks.NotRecovered) == 0;
 
     /// <summary>Its own marks, and one for each time that is clearly longer than the other trial's.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly Marks MarksAgainst(in StoredTrial other)
     {
-        if (!BothRecover(in this, in other))
-        {
-            return Marks;
-        }
-
-        var pause = Clearly.IsLonger(WithoutWritesS, other.WithoutWritesS) ? Marks.LongerPause : Marks.None;
-        var recovery = Clearly.IsLonger(SlowestS, other.SlowestS) ? Marks.SlowerRecovery : Marks.None;
+        var pause = !other.MayBeStuck && Clearly.IsLonger(WithoutWritesS, other.WithoutWritesS) ? Marks.LongerPause : Marks.None;
+        var recovery = BothRecover(in this, in other) && Clearly.IsLonger(SlowestS, other.SlowestS) ? Marks.SlowerRecovery : Marks.None;
         return Marks | pause | recovery;
     }
+
+    /// <summary>The harms that have grown since the old trial, although their marks are not new.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly Marks GrownSince(in StoredTrial old)
+    {
+        var lost = HasGrown(old.LostEntries, LostEntries) ? Marks.LostWrites : Marks.None;
+        var returned = HasGrown(old.ReturnedEntries, ReturnedEntries) ? Marks.ReturnedWrites : Marks.None;
+        var rebuilt = Rebuilds > old.Rebuilds && BothRecover(in this, in old) ? Marks.Rebuilt : Marks.None;
+        var gained = Marks & ~old.Marks;
+        return (lost | returned | rebuilt) & ~gained;
+    }
+
+    private static bool HasGrown(double oldEntries, double entries) => Clearly.IsMoreOften(entries, oldEntries);
 }
 
 /// <summary>One version's trials in consecutive stored scenarios.</summary>

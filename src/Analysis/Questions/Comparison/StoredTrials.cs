@@ -102,7 +102,10 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
             trial.WithoutWritesS = unavailableS[row] + blockedS[row];
             trial.SentBytes = sentBytes[row];
             trial.WalPeakBytes = walBytes[row];
-            trial.HasRebuild = rebuilds[row] > 0;
+            trial.MayBeStuck = StoredTrial.MayBeStuckAfter((Ending)ended[row], trial.WithoutWritesS);
+            trial.LostEntries = lost[row];
+            trial.ReturnedEntries = returned[row];
+            trial.Rebuilds = rebuilds[row];
             trial.HasFailover = promotions[row] > 0;
             trial.Marks = TrialMarks.MarksOf(Fates.Of((Ending)ended[row], (RecoveryPath)paths[row], isExplicit: true))
                 | (isExplicit[row] == 0 ? Marks.Accidental : Marks.None)

@@ -18,7 +18,8 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         scenario, lost_entries > 0 as lost, leaked_entries > 0 as back, ended <> 'completed' or path = 'none' as failed,
         not failed and path not in ('no_gap', 'catchup') as rebuilt, not explicit as accident,
         [lost, back, failed, rebuilt, accident] as marks, blocked_s + unavailable_s as pause, coalesce(worst_recovery_s, 0) as slowest,
-        rebuilds, promotions, transferred_bytes, wal_peak_bytes
+        rebuilds, promotions, transferred_bytes, wal_peak_bytes, lost_entries,
+        ended in ('unavailable', 'event_budget') or (ended in ('stalled', 'degraded') and pause > 3600) as stuck
         """;
 
     private const string _bothRecover = "not a.failed and not b.failed";
@@ -90,8 +91,11 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         }
     }
 
-    private static string IsLonger(string column, char side, char other) =>
-        $"({_bothRecover} and {side}.{column} > 1.1 * {other}.{column} + 2)";
+    private static string IsLonger(string column, char side, char other)
+    {
+        var isComparable = column == "pause" ? $"not {other}.stuck" : _bothRecover;
+        return $"({isComparable} and {side}.{column} > 1.1 * {other}.{column} + 2)";
+    }
 
     private static string AllMarks(char side, char other) =>
         $"({side}.marks || [{IsLonger("pause", side, other)}, {IsLonger("slowest", side, other)}])";
@@ -106,6 +110,7 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         string[] conditions =
         [
             "true", $"{after} > {before}", $"{after} < {before}", _bothRecover,
+            $"{_bothRecover} and b.rebuilds > a.rebuilds and b.rebuilt <= a.rebuilt", "a.lost and b.lost_entries > 1.1 * a.lost_entries",
             .. _kinds.SelectMany(kind => "<>".Select(sign => $"a.{kind.Column} {sign} b.{kind.Column} and {kind.Among}")),
             .. _times.SelectMany(time => new[] { IsLonger(time.Column, 'b', 'a'), IsLonger(time.Column, 'a', 'b') }),
         ];
@@ -144,6 +149,7 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         string[] patterns =
         [
             "of # scenarios", "# got worse", "# better,", "Means cover the #|There are no means",
+            "more rebuilds in #", "more lost writes in #",
             .. _kinds.SelectMany(kind => new[] { $"{kind.Worse} +#", $"{kind.Better} +#" }),
             .. _times.SelectMany(time => new[] { $"{time.Worse} +#", $"{time.Better} +#" }),
         ];
