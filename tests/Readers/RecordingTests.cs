@@ -84,6 +84,39 @@ public sealed class RecordingTests : IDisposable
         MessageAssert.InOrder(reply.Errors, "32", "cannot find the column", "put each recording in its own file");
     }
 
+    [Theory]
+    [InlineData("write MB/s", "writes MB/s", "9", 30, "")]
+    [InlineData("write MB/s", "writes MB/s", "9", 300, "")]
+    [InlineData("write MB/s", "disk", "9", 300, " --writes-column 2")]
+    [InlineData("write MB/s", "write GB/min", "0.54", 300, " --writes-column 2")]
+    public void A_renamed_column_is_read_with_a_warning(string before, string after, string value, int quietRows, string options)
+    {
+        // The peak is in the first rows under the new header.
+        var quiet = Table($"time,{before}", quietRows, row => $"{At(60 * row)},1.{row % 7}");
+        var busy = Table($"time,{after}", 10, row => $"{At(60 * (quietRows + row))},{(row < 2 ? value : "0.1")}");
+        var reply = _files.Writes(quiet + busy, "--outage 60s" + options);
+        AssertGives(549e6, reply);
+        MessageAssert.InOrder(reply.Errors, $"Warning: line {quietRows + 2}", after, before);
+    }
+
+    [Theory]
+    [InlineData("disk", "")]
+    [InlineData("read MB/s", "")]
+    [InlineData("written MB", " --writes-column 2")]
+    public void A_renamed_column_that_may_hold_something_else_is_refused(string after, string options)
+    {
+        static string Recording(string name, int fromS) => Table($"time,{name}", 30, row => $"{At(fromS + (10 * row))},{9 + (row % 7)}");
+        var reply = _files.Writes(Recording("write MB/s", 0) + Recording(after, 300), "--outage 60s" + options);
+        MessageAssert.InOrder(reply.Errors, "32", "cannot find the column");
+    }
+
+    [Fact]
+    public void A_summary_in_the_same_unit_is_no_renamed_column()
+    {
+        var table = Table("time,write MB/s", 30, row => $"{At(10 * row)},9.0{row % 7}");
+        AssertGives(549e6, _files.Writes($"{table}time,peak MB/s\n{At(300)},500\n", "--outage 60s"));
+    }
+
     /// <summary>Two files that were joined with <c>cat</c>.</summary>
     [Theory]
     [InlineData("time", "\uFEFFtime")]

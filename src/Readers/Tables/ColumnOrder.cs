@@ -9,6 +9,7 @@ internal sealed class ColumnOrder
 
     private readonly int[] _places;
     private readonly int _ownWidth;
+    private readonly string?[] _newNames;
 
     private ColumnOrder(string[] recording, string[] header)
     {
@@ -24,6 +25,7 @@ internal sealed class ColumnOrder
 
         _places = [.. header.Select(Find)];
         _ownWidth = recording.Length;
+        _newNames = recording.Length == header.Length ? [.. recording.Select(name => inHeader.Contains(name) ? null : name)] : [];
         HasOtherColumns = Enumerable.Range(0, recording.Length).Except(_places).Any(place => recording[place].Length > 0);
     }
 
@@ -35,6 +37,12 @@ internal sealed class ColumnOrder
         recording.SequenceEqual(header, _anyCase) ? null : new(recording, header);
 
     public bool Lacks(int column) => PlaceOf(column) == _missing;
+
+    /// <summary>The name in a column's place; null if the table has that name too, or has another number of columns.</summary>
+    public string? NewNameAt(int column) => _newNames.ElementAtOrDefault(column);
+
+    /// <summary>Reads a column from its usual place, whatever the recording calls it.</summary>
+    public void KeepInPlace(int column) => _places[column] = column;
 
     /// <summary>Negative if the recording lacks the column. Fields beyond its own header come after the table's columns.</summary>
     public int PlaceOf(int column) => column < _places.Length ? _places[column] : _ownWidth + column - _places.Length;

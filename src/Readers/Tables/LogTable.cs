@@ -54,10 +54,10 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     protected TableHead Head { get; } = head;
 
     /// <summary>Only these columns may be read. A recording in the file need not have the <paramref name="optional"/> ones.</summary>
-    public LogRows Open(IReadOnlyCollection<int> columns, params IEnumerable<int> optional)
+    public LogRows Open(IReadOnlyCollection<int> columns, IEnumerable<int>? optional = null, RenamedColumns? renamed = null)
     {
-        var rows = OpenRows([.. columns, .. optional]);
-        return Head.MayHaveRecordings ? new RecordingRows(rows, Head, columns) : rows;
+        var rows = OpenRows([.. columns, .. optional ?? []]);
+        return Head.MayHaveRecordings ? new RecordingRows(rows, Head, columns, renamed) : rows;
     }
 
     public LogRows OpenSample() => new SampleRows(this);
@@ -254,6 +254,9 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
 {
     /// <summary>The 1-based line where the current row begins.</summary>
     public abstract int LineNumber { get; }
+
+    /// <summary>The line where the current row's recording begins; 0 if the table cannot have several.</summary>
+    public virtual int HeaderLine => 0;
 
     public abstract int Count { get; }
 

@@ -2,9 +2,10 @@ namespace WalSweep.Readers;
 
 /// <summary>
 /// The rows of all <see cref="Recordings"/>, with the columns in the table's order. It refuses a recording that may have one of the
-/// <paramref name="needed"/> columns under another name, because that may mean another unit or measure.
+/// <paramref name="needed"/> columns under another name, because that may mean another unit or measure. The exceptions are
+/// those that <paramref name="renamed"/> accepts.
 /// </summary>
-internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyCollection<int> needed) : LogRows(rows)
+internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyCollection<int> needed, RenamedColumns? renamed) : LogRows(rows)
 {
     private readonly bool _isFromLogger = Recordings.IsLoggerHeader(head.Header);
 
@@ -13,6 +14,8 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
     private long _rowsUnderHeader;
 
     public override int LineNumber => rows.LineNumber;
+
+    public override int HeaderLine => _headerLine;
 
     public override int Count => _order?.CountOf(rows.Count) ?? rows.Count;
 
@@ -72,8 +75,27 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
     private void CountRow()
     {
         _rowsUnderHeader++;
-        if (_rowsUnderHeader == Recordings.LeastRows && _order is { HasOtherColumns: true }
-            && needed.Where(_order.Lacks).ToList() is [var column, ..])
+        if (_rowsUnderHeader > Recordings.LeastRows || _order is not { HasOtherColumns: true })
+        {
+            return;
+        }
+
+        foreach (var column in needed.Where(_order.Lacks))
+        {
+            if (renamed?.Contains(_headerLine, column) == true)
+            {
+                _order.KeepInPlace(column);
+            }
+            else if (_rowsUnderHeader == Recordings.LeastRows)
+            {
+                AcceptOrRefuse(column, _order.NewNameAt(column));
+            }
+        }
+    }
+
+    private void AcceptOrRefuse(int column, string? newName)
+    {
+        if (newName is null || renamed is null || !renamed.TryAdd(_headerLine, column, newName))
         {
             var name = QuotedText.Of(head.Header[column]);
             throw new LogException(

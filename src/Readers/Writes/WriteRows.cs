@@ -36,7 +36,7 @@ internal sealed class WriteRows
     /// <summary>Hosts that follow each other, as in a failover. Their counters are unrelated.</summary>
     public IReadOnlyList<Alternative> SuccessiveHosts { get; private set; } = [];
 
-    public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Warnings)
+    public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Warnings).Concat(Source.Renamed.Warnings)
         .Concat(Cells.HasNegatives ? ["The values are negative, as Netdata exports writes, so their signs are ignored."] : []);
 
     public static OrDoubt<WriteRows> Read(LogTable table) =>
@@ -61,6 +61,12 @@ internal sealed class WriteRows
             _times.LookAt(row);
             LookAtValues(numbers, row);
         });
+        if (!Source.Renamed.IsEmpty)
+        {
+            _scan = new(_table, Source, '.');
+            _scan.Read(_selection, early, row => LookAtValues(numbers, row));
+        }
+
         _selection.RequireSome();
         if (FinishTimes() is { } unclear)
         {

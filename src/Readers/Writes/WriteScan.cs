@@ -33,7 +33,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         var optional = new[] { source.Units, Intervals?.Column }.OfType<int>();
         int[] used = [.. source.Time.Columns, .. source.Values, .. selection.Columns, .. optional];
         var (isDayFirst, last) = (times.IsDayFirst ?? true, used.Max());
-        foreach (var row in table.Open(used, optional: others))
+        foreach (var row in table.Open(used, optional: others, source.Renamed))
         {
             if ((selection.WhyFiltered(row) ?? WhyNoSegment(row)) is { } reason)
             {
@@ -102,7 +102,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
             var cell = source.MayBeNegative ? Cells.WithoutSign(row[column]) : row[column];
             if (Cells.TryRead(cell, UnitIn(row), out var value, out isBare) && (column == source.Values[0] || isBare == wasBare))
             {
-                sum += value;
+                sum += isBare ? value * source.Renamed.FactorOf(row, column) : value;
                 continue;
             }
 

@@ -8,6 +8,7 @@ internal sealed partial class WriteSource
     private WriteSource(LogTable table, TimeColumn time, int[] values)
     {
         (_table, Time, Values) = (table, time, values);
+        Renamed = new(table, FactorForNewName);
         Others = [.. table.AllColumns.Except([.. time.Columns, .. values])];
         Name = string.Join('+', values.Select(table.NameOf));
         (TimeName, IsOfPrometheus) = (table.Quote(time.Column), table.SampleColumn is not null);
@@ -76,6 +77,8 @@ internal sealed partial class WriteSource
 
     public IReadOnlyList<string> Warnings { get; }
 
+    public RenamedColumns Renamed { get; }
+
     public static OrDoubt<WriteSource> Of(LogTable table)
     {
         var columns = new WriteColumns(table);
@@ -89,6 +92,42 @@ internal sealed partial class WriteSource
 
     /// <summary>Whether a column has at most this share of different values in the sample.</summary>
     public bool Repeats(int column, double share) => _table.CountValues(column) <= share * _table.SampleCount;
+
+    /// <summary>A column of values may change its name if its unit is known to stay, or if the user has chosen the column.</summary>
+    private double? FactorForNewName(int column, string name)
+    {
+        var usualName = _table.NameOf(column);
+        var becomesReads = WriteColumns.NamesReads(LogTable.Words(name)) && !WriteColumns.NamesReads(_table.WordsOf(column));
+        var changesScale = ByteUnit.IsScaled(name) != ByteUnit.IsScaled(usualName)
+            || !ByteUnit.PartlyNamed(name).SequenceEqual(ByteUnit.PartlyNamed(usualName));
+        if (!Values.Contains(column) || becomesReads || changesScale)
+        {
+            return null;
+        }
+
+        var (usual, unit) = (ByteUnit.InName(usualName), ByteUnit.InName(name));
+        var hasUnit = usual is not null || Units is not null || !_table.Has(column, LogTable.Most, CellKind.Number);
+        var keepsPeriod = NamedPeriod.In(usualName)?.Seconds == NamedPeriod.In(name)?.Seconds;
+        if (hasUnit && unit == usual && keepsPeriod)
+        {
+            return 1;
+        }
+
+        if (_table.Choice.Column is null)
+        {
+            return null;
+        }
+
+        if (usual is not { } to || unit is not { } from)
+        {
+            return keepsPeriod ? 1 : null;
+        }
+
+        // Amounts and rates cannot be converted into each other.
+        var areLikeAmounts = from.PerS is null && to.PerS is null && keepsPeriod;
+        var timeFactor = areLikeAmounts ? 1 : to.PerS / from.PerS;
+        return timeFactor * from.Bytes / to.Bytes;
+    }
 
     /// <summary>24 hexadecimal digits. pgBackRest appends a checksum.</summary>
     [GeneratedRegex(@"(?<![0-9A-Fa-f])[0-9A-F]{24}(-[0-9a-f]{40})?(\.(?!backup|history)[a-z][a-z0-9]*)*$")]
