@@ -43,8 +43,8 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         var (quoted, isKept) = (Quoted(with), found is { Advice: LimitAdvice.Keep, Buys: [_, ..] });
         var harmed = Enumerable.Range(0, with.Count).Where(at => with[at].IsWorseThan(without[at], price) && found.Costs.Count > 0)
             .OrderBy(at => without[at][price] - with[at][price]).Take(1).ToList();
-        if (with.Count < _leastPoints || (!isKept && harmed is [])
-            || gains.Take(1).Any(one => !without[quoted].IsWorseThan(with[quoted], one)))
+        bool IsCut(Measure gain) => ShowsGain(limit, with[quoted], without[quoted], gain);
+        if (with.Count < _leastPoints || (!isKept && harmed is []) || !gains.Take(1).All(IsCut))
         {
             return null;
         }
@@ -57,7 +57,7 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         ];
         string Step(Measure one, int at) => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}";
         string Effect(string verb, Measure one, int at) => $"At a ratio of {NumberText.Plain(with[at].At)}, it {verb} {Step(one, at)}.";
-        var cut = gains.FindAll(one => without[quoted].IsWorseThan(with[quoted], one));
+        var cut = gains.FindAll(IsCut);
         string?[] caption = [cut is [] ? null : Effect("cuts", cut[0], quoted), .. harmed.Select(at => Effect("raises", price, at))];
         var title = harmed is [] ? LimitText.Benefit(found) : LimitText.Title(study, found);
         List<Measure> measures = [.. gains.Union([price])];
@@ -68,6 +68,13 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
 
         var lines = looks.Zip([with, without]).Concat(BoundaryChart.Recommended(study.Version, with, recommended, measures));
         var row = Row(kind, measures, [.. lines], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
+        if (limit == V2Limit.Progress)
+        {
+            // Scripts find these in the file of points, even if they are not drawn.
+            var undrawn = new[] { Measure.Sent, Measure.Blocked }.ExceptBy(row.Plotted.ConvertAll(one => one.Measure), one => one.Name);
+            row.Plotted.AddRange(undrawn.Select(measure => BoundaryChart.Of(measure, lines)));
+        }
+
         return row with
         {
             Name = limit.Name,
@@ -149,6 +156,12 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
 
         return $"When writes outrun the replay, {DisplayText.Listed(findings)}";
     }
+
+    /// <summary>The progress check decides few of a point's scenarios, so the WAL that it saves there needs no floor.</summary>
+    private static bool ShowsGain(V2Limit limit, ExperimentResult with, ExperimentResult without, Measure gain) =>
+        limit == V2Limit.Progress && gain == Measure.WalKept
+            ? Clearly.InAdvice.IsWorse(without[gain], with[gain], floor: 0)
+            : without.IsWorseThan(with, gain);
 
     /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>
     private static int Quoted(List<ExperimentResult> points)

@@ -20,15 +20,21 @@ internal static class ValueRow
     /// <summary>A mean time is not drawn for a value that strands this many more replicas than the advised one.</summary>
     private const double _misleadingShare = 0.05;
 
+    /// <summary>The results decide which measures are drawn. Scripts find these in the file of points in any case.</summary>
+    private static readonly Measure[] _alwaysInFile =
+        [Measure.CaughtUp, Measure.NotRecovered, Measure.Mean, Measure.Blocked, Measure.WalKept];
+
     internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
     {
         var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
         { Label = study.Version.Label, Version = study.Version, Emphasis = Series.Main };
         var comparable = curve.Points.FindAll(point => !HasMisleadingMean(curve, point));
-        var plotted = MeasuresOf(curve)
-            .ConvertAll(measure => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points)));
+        BoundaryChart Plot(Measure measure) => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points));
+        var measures = MeasuresOf(curve);
+        var plotted = measures.ConvertAll(Plot);
         var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
         var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
+        plotted.AddRange(_alwaysInFile.Except(measures).Select(Plot));
         return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
         {
             Kind = BoundaryRow.KindOf(found.Limit),
