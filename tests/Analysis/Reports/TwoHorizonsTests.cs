@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Running;
 
@@ -62,7 +63,10 @@ public sealed class TwoHorizonsTests : IDisposable
     {
         var config = ConfigReader.Load(path);
         var report = new SweepReport(config, _scenarios, new SimulatedFindings(config, _scenarios).Findings.Counts);
-        List<string> texts = [.. report.Answer().Lines(300, isTerminal: false), report.Answer().Json().ToJsonString()];
+
+        // Like the CSV files, the extra entries have the released means up to the horizon.
+        var verdict = JudgedSweep.WithoutExtras(report.Answer().Json());
+        List<string> texts = [.. report.Answer().Lines(300, isTerminal: false), verdict.ToJsonString()];
         string[] story = [RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, RareSection.Id];
         foreach (var section in report.Page().Sections.Where(section => story.Contains(section.Id)))
         {

@@ -43,17 +43,32 @@ internal static class VerdictText
         return all.Count == 1 ? all[0] : $"{string.Join(", ", all.SkipLast(1))} or {all[^1]}";
     }
 
-    internal static JsonObject Json(Verdict verdict) => new()
+    /// <summary><paramref name="extra"/> has the same choice, judged by the measures that earlier releases weighed.</summary>
+    internal static JsonObject Json(Verdict verdict, Verdict? extra) => new()
     {
         ["kind"] = JsonNamingPolicy.SnakeCaseLower.ConvertName(verdict.Kind.ToString()),
         ["alternatives"] = Names(verdict.Alternatives),
         ["choice"] = verdict.Choice.Name,
         ["equal"] = Names(verdict.Equal),
-        ["gains"] = Json(verdict.Gains),
-        ["prices"] = Json(verdict.Prices),
+        ["gains"] = Json(verdict.Gains, extra?.Gains ?? []),
+        ["prices"] = Json(verdict.Prices, extra?.Prices ?? []),
     };
 
-    internal static JsonArray Json(IEnumerable<Contrast> differences) => new([.. differences.Select(ContrastJson)]);
+    internal static JsonArray Json(List<Contrast> weighed, List<Contrast> extra) => Json(weighed, extra, ContrastJson);
+
+    /// <summary>Scripts look for the measures that earlier releases weighed, so those follow the ones that decide today.</summary>
+    internal static JsonArray Json(List<Contrast> weighed, List<Contrast> extra, Func<Contrast, JsonObject> toJson)
+    {
+        JsonArray list = [.. weighed.Select(toJson)];
+        foreach (var contrast in extra.ExceptBy(weighed.Select(one => one.Name), one => one.Name))
+        {
+            var json = toJson(contrast);
+            json["extra"] = true;
+            list.Add((JsonNode)json);
+        }
+
+        return list;
+    }
 
     /// <summary>Two clauses to a sentence. A rival that was just <paramref name="named"/> is not named again.</summary>
     internal static string Clauses(IEnumerable<Contrast> differences, string with, Alternative? named = null)

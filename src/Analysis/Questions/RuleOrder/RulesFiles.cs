@@ -107,10 +107,14 @@ internal static class RulesFiles
         ["scenario"] = flaw.Scenario,
     };
 
-    private static JsonObject? Of(Effect? effect) =>
-        effect is null ? null : new() { ["worth_it"] = effect.IsWorthIt, ["gains"] = Of(effect.Gains), ["prices"] = Of(effect.Prices) };
+    private static JsonObject? Of(Effect? effect) => effect is null ? null : new()
+    {
+        ["worth_it"] = effect.IsWorthIt,
+        ["gains"] = Of(effect.Gains, effect.ExtraGains),
+        ["prices"] = Of(effect.Prices, effect.ExtraPrices),
+    };
 
-    private static JsonArray Of(List<Contrast> differences) => List(differences, one => new JsonObject
+    private static JsonArray Of(List<Contrast> weighed, List<Contrast> extra) => VerdictText.Json(weighed, extra, one => new JsonObject
     {
         ["measure"] = one.Name,
         ["value"] = Number(one.Measure.Shown(one.Value)),

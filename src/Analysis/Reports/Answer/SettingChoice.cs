@@ -146,7 +146,8 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         var hasBest = verdict.Kind != VerdictKind.TradeOff && verdict.Equal.Count < candidates.Count;
         var isDefaultAsGood = candidates.Exists(candidate => candidate.IsDefault && verdict.Equal.Contains(candidate.Name));
         var table = SettingChoiceTable.Build(findings, runner, version, verdict, RowsAround(choice, listed.Ascending), hasBest, listed);
-        return new(choice.Definitions, SayBestListed(version, verdict, choice), table, ToJson(verdict, version))
+        var byCounts = Decide(candidates, candidates.Find(candidate => candidate.IsDefault), eligible: [choice.Name]).ExplainingSize();
+        return new(choice.Definitions, SayBestListed(version, verdict, choice), table, ToJson(verdict, version, byCounts))
         {
             IsOnSameScenarios = true,
             Moves = hasBest && !isDefaultAsGood && !isStudied ? choice.Moves : [],
@@ -237,9 +238,9 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         return [.. shown.OrderBy(candidates.IndexOf)];
     }
 
-    private static JsonObject ToJson(Verdict verdict, ProtocolVersion version)
+    private static JsonObject ToJson(Verdict verdict, ProtocolVersion version, Verdict? extra = null)
     {
-        var json = VerdictText.Json(verdict);
+        var json = VerdictText.Json(verdict, extra);
         json["version"] = version.Name;
         return json;
     }

@@ -110,10 +110,11 @@ internal sealed class VersionVerdict
 
     internal JsonObject Json(CancellationToken stop)
     {
-        var json = VerdictText.Json(Verdict);
-        json["fewer_losses"] = VerdictText.Json(GainsInLostWrites().Take(1));
+        var extra = new Verdict(Verdict.Alternatives, CompareOverAllTrials, eligible: [Verdict.Choice]);
+        var json = VerdictText.Json(Verdict, extra);
+        json["fewer_losses"] = VerdictText.Json([.. GainsInLostWrites().Take(1)], extra: []);
         json["setting"] = FindTradeOffSetting(stop)?.Key;
-        json["v2_against_v1_5"] = V2AgainstV15Json();
+        json["v2_against_v1_5"] = V2AgainstV15Json(extra);
         return json;
     }
 
@@ -175,6 +176,13 @@ internal sealed class VersionVerdict
         }
 
         return _assumesRecovery ? contrasts.ConvertAll(contrast => IfCutOffHadRecovered(contrast, version, rival)) : contrasts;
+    }
+
+    /// <summary>As Release 9 compared: stuck writes have no measure of their own, but count in the means.</summary>
+    private IEnumerable<Contrast> CompareOverAllTrials(Alternative alternative, Alternative rival)
+    {
+        var others = Compare(alternative, rival).Where(contrast => contrast.Measure.Topic != Topic.Writes);
+        return others.Concat(VersionMeasure.CompareWritesInFiles(_findings, VersionOf(alternative), VersionOf(rival)));
     }
 
     /// <summary>Counts the trials that were cut off as recovered. Their times are unknown, and count against no version.</summary>
@@ -243,7 +251,7 @@ internal sealed class VersionVerdict
         return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], stop);
     }
 
-    private JsonObject? V2AgainstV15Json()
+    private JsonObject? V2AgainstV15Json(Verdict extra)
     {
         if (!Covers(ProtocolVersion.V2) || !Covers(ProtocolVersion.V15))
         {
@@ -251,7 +259,12 @@ internal sealed class VersionVerdict
         }
 
         var (gains, prices) = Between(ProtocolVersion.V2, ProtocolVersion.V15);
-        return new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) };
+        var (v2, v15) = (AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15));
+        return new JsonObject
+        {
+            ["gains"] = VerdictText.Json(gains, extra.GainsOf(v2, v15)),
+            ["prices"] = VerdictText.Json(prices, extra.PricesOf(v2, v15)),
+        };
     }
 
     private sealed record SafetyRank(ProtocolVersion Version, bool LosesWrites, int OutrankedBy);

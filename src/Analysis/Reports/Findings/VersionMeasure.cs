@@ -74,9 +74,7 @@ internal static class VersionMeasure
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
             _ when measure == Measure.Mean => MeanRecovery(totals),
-            _ when measure == Measure.Blocked => Mean(totals.BlockedS),
-            _ when measure == Measure.WithoutWrites => WithoutWrites(findings, version),
-            _ when measure == Measure.WithoutWritesInTest => Tested(findings, version).WithoutWritesS.Measured,
+            _ when _countedMeans.Contains(measure) => CountedMean(findings, measure, version),
             { Topic: Topic.Wal } when findings.Counts.Find<VerdictCounts>() is { } counts => counts.WalBytesOf(findings.IndexOf(version)),
             _ => new(double.NaN, Interval.Unbounded),
         };
@@ -91,7 +89,7 @@ internal static class VersionMeasure
             return double.IsNaN(own + other) ? new(measure, 0, 0, IsSignificant: false) : new(measure, own, other, IsSignificant: true);
         }
 
-        var pair = findings.Pairs.Find(found => (found.First, found.Second) == (one, rival) || (found.First, found.Second) == (rival, one));
+        var pair = PairOf(findings, one, rival);
         var isSecond = pair?.Second == one;
         if (measure == Measure.Later && findings.Counts.Find<VerdictCounts>() is { } counts)
         {
@@ -124,12 +122,20 @@ internal static class VersionMeasure
             };
         }
 
-        var isBlocked = measure == Measure.Blocked && samples.Count == 0;
-        var paired = isBlocked ? pair?.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS() : null;
-        var ofEstimates = Contrast.OfEstimates(
-            measure, Of(findings, measure, one), Of(findings, measure, rival),
-            paired is var (low, high) && !isSecond ? new Interval(-high, -low) : paired);
+        var paired = samples.Count == 0 ? CountedExcess(findings, measure, one, rival) : null;
+        var ofEstimates = Contrast.OfEstimates(measure, Of(findings, measure, one), Of(findings, measure, rival), paired);
         return ofEstimates with { Modes = ModesText(findings, measure), OmitsTrials = samples.Exists(sample => sample.Omits(measure)) };
+    }
+
+    /// <summary>The mean times without writes over all trials, up to the horizon. Only files have them.</summary>
+    internal static IEnumerable<Contrast> CompareWritesInFiles(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
+    {
+        Measure[] measures = [HasFailovers(findings) ? Measure.WithoutWrites : Measure.Blocked, Measure.WithoutWritesInTest];
+        foreach (var measure in measures)
+        {
+            var paired = CountedExcess(findings, measure, one, rival);
+            yield return Contrast.OfEstimates(measure, CountedMean(findings, measure, one), CountedMean(findings, measure, rival), paired);
+        }
     }
 
     /// <summary>The value for a table, with its interval on hover.</summary>
@@ -165,6 +171,32 @@ internal static class VersionMeasure
 
         var ends = NumberText.Between(interval, measure.Text);
         return new(measure.Text(value), "") { Detail = ends is null ? null : $"95 % interval {ends}" };
+    }
+
+    private static ComparedPair? PairOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival) =>
+        findings.Pairs.Find(found => (found.First, found.Second) == (one, rival) || (found.First, found.Second) == (rival, one));
+
+    private static Measured CountedMean(SweepFindings findings, Measure measure, ProtocolVersion version)
+    {
+        if (measure.IsOfSafetyTest)
+        {
+            return Tested(findings, version).WithoutWritesS.Measured;
+        }
+
+        return measure == Measure.Blocked ? Mean(findings.TotalsOf(version).BlockedS) : WithoutWrites(findings, version);
+    }
+
+    /// <summary>The interval of one version's mean minus its rival's; null unless the sweep counted that difference.</summary>
+    private static Interval? CountedExcess(SweepFindings findings, Measure measure, ProtocolVersion one, ProtocolVersion rival)
+    {
+        var pair = PairOf(findings, one, rival);
+        if (pair is null || measure != Measure.Blocked)
+        {
+            return null;
+        }
+
+        var ofSecond = pair.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS();
+        return pair.Second == one ? ofSecond : new(-ofSecond.High, -ofSecond.Low);
     }
 
     /// <summary>Null if the counts answer the measure, and empty if it does not apply to this sweep.</summary>

@@ -26,7 +26,7 @@ internal sealed class JudgedSweep : IDisposable
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted;
         Opening = Studied.Answer(Findings);
-        Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
+        Json = WithoutExtras(JsonNode.Parse(Opening.Json().ToJsonString())!);
         var table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings, []);
 
         // An added column for V2 recommended has no stored rows. EqualTermsTests checks it.
@@ -39,7 +39,7 @@ internal sealed class JudgedSweep : IDisposable
 
     public StepChart Steps => Findings.With(all => [() => all.Steps(Opening)]).Steps!;
 
-    /// <summary>The content of verdict.json.</summary>
+    /// <summary>The content of verdict.json, without the entries that <see cref="ExtraMeasureTests"/> checks.</summary>
     public JsonNode Json { get; }
 
     /// <summary>The table of versions. A test can plant a fault in it.</summary>
@@ -53,6 +53,26 @@ internal sealed class JudgedSweep : IDisposable
     /// <summary>What a terminal shows, with single spaces.</summary>
     public string Text => string.Join(' ', string.Join('\n', Opening.Lines(300, isTerminal: false))
         .Split([' ', '\u00a0'], StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Removes the gains and prices that had no part in the choice.</summary>
+    public static JsonNode WithoutExtras(JsonNode json)
+    {
+        if (json is JsonArray items)
+        {
+            items.RemoveAll(item => item is JsonObject claim && claim.ContainsKey("extra"));
+        }
+        else if (json is JsonObject members)
+        {
+            foreach (var value in members.Select(member => member.Value).OfType<JsonNode>())
+            {
+                WithoutExtras(value);
+            }
+        }
+
+        return json;
+    }
+
+    public List<Row> StoredRowsOf(string version) => [.. RowsOf("out", Findings.Config)[version]];
 
     public void Dispose() => _folder.Dispose();
 
