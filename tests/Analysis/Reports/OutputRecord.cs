@@ -13,6 +13,10 @@ internal sealed class OutputRecord(string file)
 
     public static OutputRecord Answers { get; } = new("answers.txt");
 
+    public static OutputRecord ReportIdentifiers { get; } = new("report-identifiers.txt");
+
+    public static OutputRecord AnswerIdentifiers { get; } = new("answer-identifiers.txt");
+
     /// <summary>Compares the outputs of today's program with those of every release.</summary>
     public void AssertKept(string command, HashSet<ScriptOutput> today)
     {
@@ -20,7 +24,7 @@ internal sealed class OutputRecord(string file)
         Assert.NotEmpty(releases);
         var breaks =
             from release in releases
-            from change in ScriptOutput.Breaks(release, today)
+            from change in ScriptOutput.Breaks(CorrectedResults.StillPromised(release, release.Key, command), today)
             group release.Key by change into same
             select $"{same.Key} (Release {string.Join(_comma, same.Order())})";
         string message = string.Join('\n', breaks);

@@ -24,7 +24,7 @@ internal sealed record ScriptOutput(string Place, string Name, string Type = "")
     /// <summary>An empty list promises nothing about its items.</summary>
     public bool IsPromise => Type != _noItems;
 
-    private string FullName => $"{Place}/{Name}";
+    public string FullName => $"{Place}/{Name}";
 
     private bool HasType => IsPromise && Type.Length > 0;
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
 using WalSweep.Tests.Sweep.Results;
@@ -21,7 +22,8 @@ internal sealed class EarlierRelease(string path) : AssemblyLoadContext
     public static bool IsRecording => Number is not null && Environment.GetEnvironmentVariable("WALSWEEP_UPDATE_GOLDEN") == "1";
 
     /// <summary>Set by <c>.ci/earlier</c>. Any other program has no record.</summary>
-    private static string? Number => Environment.GetEnvironmentVariable("WALSWEEP_EARLIER_NUMBER");
+    public static int? Number =>
+        Environment.GetEnvironmentVariable("WALSWEEP_EARLIER_NUMBER") is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
 
     /// <summary>Checks or rewrites a record, but only with a build of the commit that docs/results.md gives for the release.</summary>
     /// <param name="file">The record's name.</param>
@@ -36,7 +38,7 @@ internal sealed class EarlierRelease(string path) : AssemblyLoadContext
         string buildFolder = new FileInfo(EarlierReleaseFactAttribute.Program!).Directory!.Name;
         string commit = string.Concat(buildFolder.Take(_shortCommitLength));
         Assert.Contains($"| Release {Number} | {commit} |", Golden.Read("docs/results.md"), StringComparison.Ordinal);
-        string text = textFor(int.Parse(Number, CultureInfo.InvariantCulture));
+        string text = textFor(Number.Value);
         string record = StoredFolder.PathOf(file);
         if (IsRecording)
         {
@@ -46,6 +48,23 @@ internal sealed class EarlierRelease(string path) : AssemblyLoadContext
         Assert.True(
             Golden.Read(record) == text,
             $"{file} does not match Release {Number}. To record it again: WALSWEEP_UPDATE_GOLDEN=1 .ci/earlier {Number}");
+    }
+
+    /// <summary>Only in its own process does a release find its own shipped scenarios. It may not understand today's.</summary>
+    public static Reply AnswerInOwnProcess(string[] arguments)
+    {
+        string program = Path.GetFullPath(EarlierReleaseFactAttribute.Program!);
+        var start = new ProcessStartInfo("dotnet", [program, .. arguments])
+        {
+            WorkingDirectory = Path.GetDirectoryName(program),
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        using var process = Process.Start(start)!;
+        var errors = process.StandardError.ReadToEndAsync();
+        string output = process.StandardOutput.ReadToEnd();
+        process.WaitForExit();
+        return new(arguments, process.ExitCode, output, errors.Result);
     }
 
     public Reply Answer(string[] arguments)

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using WalSweep.Tests.Readers.Generated;
 using WalSweep.Tests.Sweep.Running;
 
@@ -23,10 +22,7 @@ public sealed class EarlierReleaseTests
 
     private static void RunEarlier(params string[] words)
     {
-        var start = new ProcessStartInfo("dotnet", [EarlierReleaseFactAttribute.Program!, .. words]) { RedirectStandardError = true };
-        using var process = Process.Start(start)!;
-        string errors = process.StandardError.ReadToEnd();
-        process.WaitForExit();
-        Assert.True(process.ExitCode == ExitCode.Done, errors);
+        var reply = EarlierRelease.AnswerInOwnProcess(words);
+        Assert.True(reply.ExitCode == ExitCode.Done, reply.Errors);
     }
 }

@@ -1,0 +1,67 @@
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>The <see cref="Identifiers"/> that a command no longer writes, because its result was corrected.</summary>
+internal static class CorrectedResults
+{
+    private const string _chart = "v2-chart-points.csv chart", _verdict = "verdict.json/verdict";
+    private const string _advice = "v2-limits.csv advice", _confirmed = "v2-limits.csv confirmed_measure";
+
+    private static readonly string[] _failovers = ["failover", "ablations-failover"];
+
+    private static readonly Correction[] _all =
+    [
+        // The curves now assume the whole advice, including its hardware. Stuck writes then no longer decide this limit.
+        new(LastRelease: 10, ["extremes"], [$"{_chart}/max_sessions/writes_stuck"]),
+
+        // The advice now saves stranded replicas, so the mean times before and after it would cover different replicas.
+        new(LastRelease: 9, _failovers, [$"{_confirmed}/recovery_s_mean"]),
+
+        // Limits hide each other, so advice that changed one at a time stopped too early.
+        new(LastRelease: 8, [.. _failovers, "disks"], [$"{_advice}/trade_off", $"{_confirmed}/caught_up"]),
+        new(LastRelease: 8, ["knobs"], [$"{_advice}/lower", _confirmed]),
+
+        // These limits decide no scenario of the sweep.
+        new(LastRelease: 8, [RecordedCommands.Calm], [$"{_chart}/retention_bytes", $"{_advice}/lower", _confirmed]),
+        new(LastRelease: 8, _failovers, [$"{_chart}/reservation_ttl"]),
+
+        // This chart is about writes that outrun the replay, and these sweeps have no such write rate.
+        new(LastRelease: 8, _failovers, [$"{_chart}/full_device"]),
+
+        // The chart argued for keeping the progress check, which the advice now removes.
+        new(LastRelease: 8, ["extremes"], [$"{_chart}/no_progress_rounds"]),
+
+        // Lifting the retention also changed the rule for a full device. The advice that replaced this study weighs no geometric mean.
+        new(LastRelease: 7, [.. _failovers, "ablations", "quickstart", "retention", "seaweedfs"], [$"{_confirmed}/recovery_s_geomean"]),
+        new(LastRelease: 7, ["retention", "seaweedfs"], [$"{_advice}/raise"]),
+        new(LastRelease: 7, ["knobs"], [$"{_verdict}/choice", $"{_verdict}/equal[]"]),
+
+        // V2 loses writes if the primary's disk dies during a rebuild, which the search had missed. So V2.3 is safer.
+        new(LastRelease: 6, ["check"], ["answer/results[]/promises/lost/result/holds"]),
+        new(LastRelease: 6, [RecordedCommands.Calm], [$"{_verdict}/kind/tie", $"{_verdict}/equal[]/v2"]),
+
+        // Gains are measured against the runner-up, which is no longer V1.5 hardened.
+        new(LastRelease: 6, ["overnight", "quickstart"], [$"{_verdict}/gains[]/rival/v1_5_hardened"]),
+        new(LastRelease: 6, ["quickstart"], [$"{_verdict}/gains[]/measure/clearly_later"]),
+
+        // The time without a primary was a false price, because a primary that is promoted early may be unable to commit.
+        new(LastRelease: 5, ["disks"], [$"{_verdict}/v2_against_v1_5/prices[]/measure/unavailable_s_mean"]),
+        new(LastRelease: 5, ["failover"], [$"{_verdict}/prices[]", $"{_verdict}/v2_against_v1_5/prices[]"]),
+
+        // The verdict ignored the WAL that the winner keeps.
+        new(LastRelease: 5, ["seaweedfs"], [$"{_verdict}/kind/winner"]),
+    ];
+
+    /// <summary>A program that is no numbered <paramref name="release"/> gets no exceptions.</summary>
+    public static List<ScriptOutput> StillPromised(IEnumerable<ScriptOutput> written, int? release, string command)
+    {
+        var corrections = _all.Where(correction => release <= correction.LastRelease && correction.Commands.Contains(command));
+        var gone = corrections.SelectMany(correction => correction.Gone).ToList();
+        bool IsGone(ScriptOutput output) => gone.Exists(name => $"{output.FullName}/".StartsWith($"{name}/", StringComparison.Ordinal));
+        return [.. written.Where(output => !IsGone(output))];
+    }
+
+    /// <param name="LastRelease">The last release that had the old result.</param>
+    /// <param name="Commands">Their names in <see cref="RecordedCommands"/>.</param>
+    /// <param name="Gone">The full names of identifiers, or of places with everything in them.</param>
+    private sealed record Correction(int LastRelease, string[] Commands, string[] Gone);
+}
