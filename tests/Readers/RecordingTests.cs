@@ -89,6 +89,8 @@ public sealed class RecordingTests : IDisposable
     [InlineData("write MB/s", "writes MB/s", "9", 300, "")]
     [InlineData("write MB/s", "disk", "9", 300, " --writes-column 2")]
     [InlineData("write MB/s", "write GB/min", "0.54", 300, " --writes-column 2")]
+    [InlineData("writes", "write GB/s", "0.009", 300, " --writes-column 2 --writes-unit MB/s")]
+    [InlineData("write GB/s", "write MB/s", "9", 300, " --writes-column 2 --writes-unit MB/s")]
     public void A_renamed_column_is_read_with_a_warning(string before, string after, string value, int quietRows, string options)
     {
         // The peak is in the first rows under the new header.
@@ -103,10 +105,14 @@ public sealed class RecordingTests : IDisposable
     [InlineData("disk", "")]
     [InlineData("read MB/s", "")]
     [InlineData("written MB", " --writes-column 2")]
-    public void A_renamed_column_that_may_hold_something_else_is_refused(string after, string options)
+    [InlineData("write IOPS", " --writes-column 2")]
+    [InlineData("net rx MB/s", "")]
+    [InlineData("write Mb/s", "")]
+    [InlineData("wal_bytes_delta", "", "wal_bytes_total")]
+    public void A_renamed_column_that_may_hold_something_else_is_refused(string after, string options, string before = "write MB/s")
     {
         static string Recording(string name, int fromS) => Table($"time,{name}", 30, row => $"{At(fromS + (10 * row))},{9 + (row % 7)}");
-        var reply = _files.Writes(Recording("write MB/s", 0) + Recording(after, 300), "--outage 60s" + options);
+        var reply = _files.Writes(Recording(before, 0) + Recording(after, 300), "--outage 60s" + options);
         MessageAssert.InOrder(reply.Errors, "32", "cannot find the column");
     }
 

@@ -15,9 +15,14 @@ internal sealed class ColumnOrder
     {
         var (inRecording, inHeader) = (PlacesByName(recording), PlacesByName(header));
 
+        // MB/s and Mb/s differ only in case.
+        static bool HaveOtherUnits(string name, string other) =>
+            name != other && ByteUnit.InName(name) is { } unit && ByteUnit.InName(other) is { } otherUnit && unit != otherUnit;
+
         // A name that occurs twice, as with two disks, finds its columns only if they have kept their places.
         int Find(string name, int column) => (inHeader[name].Count(), inRecording[name].Count()) switch
         {
+            (1, 1) when HaveOtherUnits(name, recording[inRecording[name].First()]) => _missing,
             (1, 1) => inRecording[name].First(),
             (1, 0) when Recordings.NamesTime(name) && Recordings.NamesTime(recording.ElementAtOrDefault(column)) => column,
             _ => inHeader[name].SequenceEqual(inRecording[name]) ? column : _missing,

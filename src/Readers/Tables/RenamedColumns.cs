@@ -18,9 +18,9 @@ internal sealed class RenamedColumns(LogTable table, Func<int, string, double?> 
         {
             foreach (var ((line, column), (name, factor)) in _found.DistinctBy(one => one.Value.Name))
             {
-                var unit = factor == 1 ? "in the same unit" : "with its unit converted";
+                var unit = factor == 1 ? "in the same unit" : "and convert its unit";
                 yield return $"Warning: line {line} has {QuotedText.Of(name)} in place of {table.Quote(column)}. "
-                    + $"It is read as that column, {unit}.";
+                    + $"We assume that it is the same measurement, {unit}.";
             }
         }
     }

@@ -45,6 +45,15 @@ internal sealed class WriteColumns(LogTable table)
 
     public static bool NamesWrites(List<string> words) => words.Exists(_writeWords.Contains) || NamesBlockIo(words, "o", "out", "output");
 
+    /// <summary>Whether a column's new name suggests another quantity, or a change between a counter and its steps.</summary>
+    public static bool ChangesMeaning(List<string> before, List<string> after)
+    {
+        string[] ofCounting = ["total", "counter", "cumulative", "delta", "diff", "increase", .. PositionWords];
+        var namesOtherQuantity = after.Except(before).Intersect([.. _otherQuantities, .. _otherBytes]).Any();
+        var changesCounting = ofCounting.Any(word => before.Contains(word) != after.Contains(word));
+        return namesOtherQuantity || changesCounting || (NamesReads(after) && !NamesReads(before));
+    }
+
     public static bool NamesReads(List<string> words) =>
         !NamesWrites(words) && (words.Exists(_readWords.Contains) || NamesBlockIo(words, "i", "in", "input"));
 

@@ -97,10 +97,10 @@ internal sealed partial class WriteSource
     private double? FactorForNewName(int column, string name)
     {
         var usualName = _table.NameOf(column);
-        var becomesReads = WriteColumns.NamesReads(LogTable.Words(name)) && !WriteColumns.NamesReads(_table.WordsOf(column));
+        var changesMeaning = WriteColumns.ChangesMeaning(_table.WordsOf(column), LogTable.Words(name));
         var changesScale = ByteUnit.IsScaled(name) != ByteUnit.IsScaled(usualName)
             || !ByteUnit.PartlyNamed(name).SequenceEqual(ByteUnit.PartlyNamed(usualName));
-        if (!Values.Contains(column) || becomesReads || changesScale)
+        if (!Values.Contains(column) || changesMeaning || changesScale)
         {
             return null;
         }
@@ -118,9 +118,10 @@ internal sealed partial class WriteSource
             return null;
         }
 
-        if (usual is not { } to || unit is not { } from)
+        var inUse = _table.Choice.Unit is { } chosen ? ByteUnit.InCell(chosen) : usual;
+        if (inUse is not { } to || unit is not { } from)
         {
-            return keepsPeriod ? 1 : null;
+            return keepsPeriod && unit is null ? 1 : null;
         }
 
         // Amounts and rates cannot be converted into each other.
