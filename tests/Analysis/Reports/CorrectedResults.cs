@@ -10,9 +10,6 @@ internal static class CorrectedResults
 
     private static readonly Correction[] _all =
     [
-        // The curves now assume the whole advice, including its hardware. Stuck writes then no longer decide this limit.
-        new(LastRelease: 10, ["extremes"], [$"{_chart}/max_sessions/writes_stuck"]),
-
         // The advice now saves stranded replicas, so the mean times before and after it would cover different replicas.
         new(LastRelease: 9, _failovers, [$"{_confirmed}/recovery_s_mean"]),
 
@@ -33,6 +30,8 @@ internal static class CorrectedResults
         // Lifting the retention also changed the rule for a full device. The advice that replaced this study weighs no geometric mean.
         new(LastRelease: 7, [.. _failovers, "ablations", "quickstart", "retention", "seaweedfs"], [$"{_confirmed}/recovery_s_geomean"]),
         new(LastRelease: 7, ["retention", "seaweedfs"], [$"{_advice}/raise"]),
+
+        // The chosen range now follows that advice.
         new(LastRelease: 7, ["knobs"], [$"{_verdict}/choice", $"{_verdict}/equal[]"]),
 
         // V2 loses writes if the primary's disk dies during a rebuild, which the search had missed. So V2.3 is safer.
@@ -51,7 +50,7 @@ internal static class CorrectedResults
         new(LastRelease: 5, ["seaweedfs"], [$"{_verdict}/kind/winner"]),
     ];
 
-    /// <summary>A program that is no numbered <paramref name="release"/> gets no exceptions.</summary>
+    /// <summary>Exceptions apply only to numbered releases.</summary>
     public static List<ScriptOutput> StillPromised(IEnumerable<ScriptOutput> written, int? release, string command)
     {
         var corrections = _all.Where(correction => release <= correction.LastRelease && correction.Commands.Contains(command));

@@ -5,8 +5,8 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>A script still finds every release's files, CSV columns, versions, JSON keys, JSON types and identifiers.</summary>
 public sealed class RecordedOutputTests
 {
-    /// <summary>The other sweeps have all their columns and keys, but lack two of their slides and some versions.</summary>
-    private static readonly string[] _onlyAtNight = ["ablations", "extremes", "failover", "smartwal"];
+    /// <summary>The other sweeps have all their columns and keys, but lack two of their slides and some identifiers.</summary>
+    private static readonly string[] _onlyAtNight = ["ablations", "extremes", "smartwal"];
 
     public static TheoryData<string> Sweeps =>
         [.. TestSample.Cases(OutputRecord.Reports.Commands(), sweep => !_onlyAtNight.Contains(sweep))];

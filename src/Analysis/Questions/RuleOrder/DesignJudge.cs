@@ -86,7 +86,7 @@ internal sealed record Effect(List<Contrast> Gains, List<Contrast> Prices, bool 
     /// <summary>Whether no scenario differs at all.</summary>
     public bool ChangesNothing { get; init; }
 
-    /// <summary>In the mean time without writes over all trials, up to the horizon. Only the JSON has them.</summary>
+    /// <summary>Differences in the mean time without writes over all trials, up to the horizon. Only the JSON has them.</summary>
     public List<Contrast> ExtraGains { get; init; } = [];
 
     /// <inheritdoc cref="ExtraGains"/>

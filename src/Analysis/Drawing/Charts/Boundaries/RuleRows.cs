@@ -157,7 +157,7 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         return $"When writes outrun the replay, {DisplayText.Listed(findings)}";
     }
 
-    /// <summary>The progress check decides few of a point's scenarios, so the WAL that it saves there needs no floor.</summary>
+    /// <summary>The progress check affects few scenarios, so even a small mean saving of WAL counts.</summary>
     private static bool ShowsGain(V2Limit limit, ExperimentResult with, ExperimentResult without, Measure gain) =>
         limit == V2Limit.Progress && gain == Measure.WalKept
             ? Clearly.InAdvice.IsWorse(without[gain], with[gain], floor: 0)

@@ -22,7 +22,7 @@ internal static class ValueRow
 
     /// <summary>The results decide which measures are drawn. Scripts find these in the file of points in any case.</summary>
     private static readonly Measure[] _alwaysInFile =
-        [Measure.CaughtUp, Measure.NotRecovered, Measure.Mean, Measure.Blocked, Measure.WalKept];
+        [Measure.CaughtUp, Measure.NotRecovered, Measure.Mean, Measure.Blocked, Measure.Stuck, Measure.WalKept];
 
     internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
     {
