@@ -49,7 +49,7 @@ internal sealed class WriteColumns(LogTable table)
     public static bool ChangesMeaning(List<string> before, List<string> after)
     {
         string[] ofCounting = ["total", "counter", "cumulative", "delta", "diff", "increase", .. PositionWords];
-        var namesOtherQuantity = after.Except(before).Intersect([.. _otherQuantities, .. _otherBytes]).Any();
+        var namesOtherQuantity = after.Except(before).Intersect([.. _otherWords, .. _otherBytes]).Any();
         var changesCounting = ofCounting.Any(word => before.Contains(word) != after.Contains(word));
         return namesOtherQuantity || changesCounting || (NamesReads(after) && !NamesReads(before));
     }

@@ -59,7 +59,7 @@ internal static class BoundarySection
                 .. study is null ? [] : new[] { LimitTable.Of(study, limits) },
                 .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
                 .. all.Count == 0 ? [] : new[] { LimitTable.Points(all) },
-                .. LimitTable.Reasons(limits),
+                .. LimitTable.Reasons(limits, hasAdvice: study?.Moves.Count > 0),
             ],
             Figures = rows.Count > 0 ? file : [],
             OffPage = file,

@@ -123,7 +123,9 @@ internal static class ChangeSection
         return
         [
             "Keep WAL for an absent replica until a copy would be faster than a replay",
-            gain is null ? "None found." : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
+            gain is null
+                ? "No large gain in this sweep."
+                : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
             $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" If both stream: {LimitText.Changes(before, after, prices)}.")}",
         ];
     }

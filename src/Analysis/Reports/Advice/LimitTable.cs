@@ -17,7 +17,7 @@ internal static class LimitTable
     internal static string Question(LimitStudy study) => $"Where do {study.Version.Label}'s limits belong?";
 
     /// <summary>A line for each limit that the sweep reaches, with the reason for its value.</summary>
-    internal static IEnumerable<ReportTable> Reasons(List<LimitFinding> limits)
+    internal static IEnumerable<ReportTable> Reasons(List<LimitFinding> limits, bool hasAdvice)
     {
         var reached = limits.FindAll(found => found.Advice != LimitAdvice.NotReached);
         var columns = new TableColumns<LimitFinding>
@@ -26,7 +26,10 @@ internal static class LimitTable
             { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
             { Words("reason", "why"), found => ReportCell.Of(LimitText.Reason(found)) },
         };
-        var table = columns.Of(ReasonsName, "Each limit, and why", reached.OrderBy(found => found.Curve is null));
+        var curve = reached.Find(found => found.Curve is not null)?.Curve;
+        var setup = hasAdvice ? ", with the rest of the advice applied" : "";
+        var origin = curve is null ? "" : $" (values ran on the first {NumberText.Counted(curve.Advised.Scenarios, "scenario")}{setup})";
+        var table = columns.Of(ReasonsName, $"Each limit, and why{origin}", reached.OrderBy(found => found.Curve is null));
         return reached.Count == 0 ? [] : [table with { IsOfPageOnly = true, IsFolded = true }];
     }
 

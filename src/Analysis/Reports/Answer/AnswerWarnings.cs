@@ -77,7 +77,7 @@ internal static class AnswerWarnings
 
         if (findings.LimitStudy is { Confirmed: { } confirmed } study && (study.Effect ?? study.StreamingEffect) is not null)
         {
-            yield return $"Gains and prices come from another {NumberText.Counted(confirmed.Now.Scenarios, "scenario")}.";
+            yield return $"The advice's gain and price come from another {NumberText.Counted(confirmed.Now.Scenarios, "scenario")}.";
         }
 
         var controlPlane = ControlPlaneShare.Assumption(findings);

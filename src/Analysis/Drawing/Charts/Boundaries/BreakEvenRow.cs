@@ -170,7 +170,8 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         static ChartPoint Dot(TriedBoundary point, string name) => new(WalOf(point), point.SlowestS.Value, Tooltip: name);
         List<double> peaks = [.. study.Retentions.Append(_own).Select(WalOf)];
         var axis = new Axis("wal", _peak, AxisUnit.Bytes, AxisScale.Logarithmic, peaks.Min() / _roomBeside, peaks.Max() * _roomBeside, 1);
-        var retained = study.Retentions.OrderBy(WalOf).Select(point => Dot(point, $"a retention of {NumberText.Bytes(point.At)}"));
+        var retained = study.Retentions.OrderBy(WalOf)
+            .Select(point => Dot(point, $"a retention of {NumberText.Bytes(point.At)}: {NumberText.Duration(point.SlowestS.Value)}"));
         var side = axis.DrawnAt(WalOf(_own)) > 0.4 ? Anchor.End : Anchor.Start;
         return new(new(axis), time, [_fixed with { Points = [.. retained] }, _scaled with { Points = [Dot(_own, _scaled.Label)] }])
         {
