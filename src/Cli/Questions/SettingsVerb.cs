@@ -4,7 +4,6 @@ using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Parquet;
 
 namespace WalSweep.Cli;
 

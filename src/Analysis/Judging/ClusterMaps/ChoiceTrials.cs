@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;

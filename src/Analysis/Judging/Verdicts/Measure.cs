@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Why;
 
 namespace WalSweep.Analysis.Verdicts;
 
