@@ -95,7 +95,7 @@ public sealed class RecordingTests : IDisposable
     {
         // The peak is in the first rows under the new header.
         var quiet = Table($"time,{before}", quietRows, row => $"{At(60 * row)},1.{row % 7}");
-        var busy = Table($"time,{after}", 10, row => $"{At(60 * (quietRows + row))},{(row < 2 ? value : "0.1")}");
+        var busy = Table($"time,{after}", 10, row => $"{At(60 * (quietRows + row))},{(row < 2 ? value : "0.001")}");
         var reply = _files.Writes(quiet + busy, "--outage 60s" + options);
         AssertGives(549e6, reply);
         MessageAssert.InOrder(reply.Errors, $"Warning: line {quietRows + 2}", after, before);

@@ -38,8 +38,7 @@ internal sealed class ColumnOrder
     public bool HasOtherColumns { get; }
 
     /// <summary>Null if the recording has the table's own header.</summary>
-    public static ColumnOrder? Of(string[] recording, string[] header) =>
-        recording.SequenceEqual(header, _anyCase) ? null : new(recording, header);
+    public static ColumnOrder? Of(string[] recording, string[] header) => recording.SequenceEqual(header) ? null : new(recording, header);
 
     public bool Lacks(int column) => PlaceOf(column) == _missing;
 
