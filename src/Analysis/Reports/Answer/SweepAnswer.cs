@@ -237,7 +237,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
             headings[0] = table.Columns[0].Heading!;
             var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
             var notice = Mixed is null ? [] : Wrap(Mixed.Notice);
-            lines.AddRange(["", .. notice, .. layout.Lines(width, isTerminal), .. TableNotes.SelectMany(Wrap)]);
+            var notes = TableNotes.Count == 0 ? [] : Wrap(string.Join(' ', TableNotes));
+            lines.AddRange(["", .. notice, .. layout.Lines(width, isTerminal), .. notes]);
         }
 
         foreach (var (recommendation, command) in Recommendations.Zip(commands))
