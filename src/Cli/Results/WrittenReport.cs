@@ -56,12 +56,6 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         int threadsForCells = request.Report ? 1 : Math.Min(InParallel.Threads, _mostThreadsForCells);
         var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, threadsForCells, stop);
         var written = page?.WaitAsync(stop).GetAwaiter().GetResult();
-        if (written is not null && streams.OwnsProcess)
-        {
-            // Cells and slides leave about 100 MB of garbage. Giving it back first keeps the figures from coming on top of it.
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        }
-
         List<string> WriteSlides(OwnFiles folder) => slides is null ? [] : PngPictures.WriteSlides(folder, slides, streams, stop);
         var files = written is null ? null : ReportFiles.WriteWithSlides(layout.ReportFolder, written, WriteSlides, stop);
         Save(start.Saved, layout, streams);
