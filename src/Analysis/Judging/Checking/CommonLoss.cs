@@ -21,10 +21,7 @@ internal sealed record LossCounts(int Losses, int Sorted, int Alike, int RuleInd
 /// <param name="runner">Counts the losses.</param>
 internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOnlyList<ProtocolVersion> versions, ExperimentRunner runner)
 {
-    /// <summary>How many losses are repeated under each of the rival's rules.</summary>
-    private const int _mostRetried = 1_000;
-
-    /// <summary>How many losses are sorted by the faults that they need, and how many of the commonest kind are then shrunk.</summary>
+    /// <summary>How many losses are examined, and how many of the commonest kind are then shrunk.</summary>
     private const int _mostSorted = 200, _mostShrunk = 5;
 
     /// <summary>A picture has room for no more steps.</summary>
@@ -68,9 +65,8 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
     {
         var trials = runner.Saved.Shared.First(set.Count, _config, loser, runner.Stop).Index();
         var lossy = trials.Where(trial => trial.Item.Outcome.LostEntries > 0 && modes.Contains(trial.Item.Durability));
-        List<long> losses = [.. lossy.Select(trial => trial.Index).Take(_mostRetried)];
-        var sorted = losses.Take(_mostSorted).ToList();
-        var byPattern = sorted.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
+        List<long> losses = [.. lossy.Select(trial => trial.Index).Take(_mostSorted)];
+        var byPattern = losses.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
         var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
 
         // A dead disk in the picture would take the blame for a loss that a crash causes too.
@@ -84,7 +80,7 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
         }
 
         var story = SimulateStory(chosen, simplest.Steps);
-        var counts = new LossCounts(CountLosses(loser), sorted.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
+        var counts = new LossCounts(CountLosses(loser), losses.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
         var bestRule = FindBestRule(story.Rival?.Version, losses);
         if (bestRule is not null)
         {

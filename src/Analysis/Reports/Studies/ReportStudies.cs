@@ -23,14 +23,15 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     private readonly SavedTrials _saved = start.Saved;
     private readonly SweepConfig _config = findings.Config, _done = findings.Config.EndingAt(findings.Scenarios);
 
-    /// <summary>Two rounds. A study may read the findings of an earlier round, and of the studies before it in its own list.</summary>
+    /// <summary>Three rounds. A study may read the findings of an earlier round, and of the studies before it in its own list.</summary>
     internal SweepAnswer RunAll(bool withClusterMaps = true)
     {
         SweepAnswer? answer = null;
         if (findings.Scenarios > 0)
         {
             AtOnce([Limits], [Versions, Promises], [Maps], withClusterMaps ? [MapOfCluster] : []);
-            AtOnce([Choices, () => answer = Answer(), () => Steps(answer!)], [LimitCharts], withClusterMaps ? [MapOfChoices] : []);
+            AtOnce([Choices]);
+            AtOnce([() => answer = Answer(), () => Steps(answer!)], [LimitCharts], withClusterMaps ? [MapOfChoices] : []);
         }
 
         return answer ?? Answer();
