@@ -33,6 +33,8 @@ internal static class ReportSlides
     /// <summary>The slides that this sweep has, each with a name.</summary>
     internal static List<(string Name, Slide Slide)> Of(SweepReport report)
     {
+        // Wait for the studies here, so that no pool thread has to.
+        var findings = report.Findings();
         var made = InParallel.Map(_all, maker => maker.Make(report));
         List<(string Name, Slide Slide)> slides = [];
         for (var index = 0; index < _all.Length; index++)
@@ -43,7 +45,7 @@ internal static class ReportSlides
             }
         }
 
-        return [.. slides, .. BoundarySlide.All(report.Findings()), .. BoundarySlide.WithoutCharts(report.Findings())];
+        return [.. slides, .. BoundarySlide.All(findings), .. BoundarySlide.WithoutCharts(findings)];
     }
 
     /// <summary>The files, each with its name.</summary>

@@ -12,8 +12,8 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
 {
     private const int _trialsPerProgress = 256;
 
-    /// <summary>A large set runs in parallel blocks. They depend only on its size, so all machines get the same sums.</summary>
-    private const int _mostBlocks = 64;
+    /// <summary>A set runs in parallel blocks. They depend only on its size, so all machines get the same sums.</summary>
+    private const int _mostBlocks = 64, _leastBlockSize = 2_500;
 
     /// <summary>Results that keep their trials are large, so they last only as long as this runner.</summary>
     private readonly ConcurrentDictionary<string, Lazy<ExperimentResult>> _paired = [];
@@ -63,11 +63,12 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
     private ExperimentResult Simulate(Experiment experiment)
     {
         var scenarios = experiment.Scenarios.Count;
-        var blockSize = TrialTally.CanMerge(experiment) ? Math.Max(WorkBudget.Scenarios, scenarios / _mostBlocks) : scenarios;
+        var blockSize = TrialTally.CanMerge(experiment) ? Math.Max(_leastBlockSize, scenarios / _mostBlocks) : scenarios;
+        var trialsOf = TrialsOf(experiment);
         TrialTally SimulateBlock(int start)
         {
             var tally = new TrialTally(experiment);
-            foreach (var trial in TrialsOf(experiment, experiment.Scenarios.Start + start, Math.Min(blockSize, scenarios - start)))
+            foreach (var trial in trialsOf(start, Math.Min(blockSize, scenarios - start)))
             {
                 tally.Add(trial);
                 if (tally.Count % _trialsPerProgress == 0)
@@ -87,10 +88,12 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
         return blocks.Aggregate((sum, block) => sum.Merge(block)).Finish();
     }
 
-    private IEnumerable<FinishedTrial> TrialsOf(Experiment experiment, long first, int count)
+    /// <summary>Gives the trials of a block, from its start within the set and its length.</summary>
+    private Func<int, int, IEnumerable<FinishedTrial>> TrialsOf(Experiment experiment)
     {
-        var (version, config) = (experiment.Version, experiment.Scenarios.Config);
-        if (experiment.Scenarios.IsSafetyTest)
+        var (version, set, _) = experiment;
+        var config = set.Config;
+        if (set.IsSafetyTest)
         {
             // SharedTrials keeps only the versions that a config lists. Listing the sweep's keeps other designs from taking up room.
             var test = SafetyTest.ConfigOf(config.With([version]));
@@ -98,11 +101,13 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
             config = test.With([.. config.Protocols.Where(listed => listed.IsBuiltIn)]);
         }
 
-        if (first > 0 || saved is null)
+        if (set.Start == 0 && Shortcut is not null && !TrialTally.CanMerge(experiment))
         {
-            return new VersionTrials(config, version, stop).FinishRange(first, count);
+            return (_, count) => Shortcut(count, Design.Of(version));
         }
 
-        return Shortcut?.Invoke(count, Design.Of(version)) ?? saved.Shared.First(count, config, version, stop);
+        var source = config.With([version]).CreateSource(version);
+        var kept = set.Start == 0 && saved is not null ? saved.Shared.KeepFirst(set.Count, config, version, stop) : [];
+        return (start, count) => new VersionTrials(source, version, stop) { Kept = kept }.FinishRange(set.Start + start, count);
     }
 }

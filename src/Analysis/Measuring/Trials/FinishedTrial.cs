@@ -38,7 +38,7 @@ internal sealed class FinishedTrial
 
     public bool LosesDisk => Record.LosesDisk;
 
-    /// <summary>The trial's scenario. Only the trials of <see cref="VersionTrials.FinishRange"/> have it.</summary>
+    /// <summary>The trial's scenario. Only the trials that <see cref="VersionTrials.FinishRange"/> simulates have it.</summary>
     public Scenario Scenario => Batch!.ScenarioAt(_index);
 
     public ScenarioBatch? Batch { private get; init; }

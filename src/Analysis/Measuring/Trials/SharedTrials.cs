@@ -27,24 +27,8 @@ internal sealed class SharedTrials
         Math.Min(bytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / Unsafe.SizeOf<TrialRecord>();
 
     /// <summary>The trials in the order of their scenarios.</summary>
-    public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
-    {
-        var kept = KeepFirst(count, config, version, stop);
-        var keptCount = Math.Min(count, kept.Length);
-        var trial = new FinishedTrial();
-        for (var scenario = 0; scenario < keptCount; scenario++)
-        {
-            yield return trial.PointAt(kept, scenario);
-        }
-
-        if (keptCount < count)
-        {
-            foreach (var other in new VersionTrials(config, version, stop).FinishRange(keptCount, count - keptCount))
-            {
-                yield return other;
-            }
-        }
-    }
+    public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop) =>
+        new VersionTrials(config, version, stop) { Kept = KeepFirst(count, config, version, stop) }.FinishRange(first: 0, count);
 
     /// <summary>For a study that picks single scenarios. It finds the trials that are kept by now, and keeps no others.</summary>
     public VersionTrials ForSingleScenarios(SweepConfig config, ProtocolVersion version, CancellationToken stop)

@@ -20,7 +20,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     {
     }
 
-    /// <summary>The trials of the first scenarios, if a study has already run them. <see cref="Finish"/> does not repeat those.</summary>
+    /// <summary>The trials of the first scenarios, if a study has already run them. They are not finished again.</summary>
     public TrialRecord[] Kept { get; init; } = [];
 
     /// <summary>The scenario of the latest <see cref="Run"/>, or one that the caller draws into it.</summary>
@@ -70,6 +70,11 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     /// </summary>
     public IEnumerable<FinishedTrial> FinishRange(long first, long count)
     {
+        for (; first < Kept.Length && count > 0; first++, count--)
+        {
+            yield return _latest.PointAt(Kept, (int)first);
+        }
+
         var records = new TrialRecord[Math.Min(count, _longestBatch)];
 
         // The batch only draws and sorts the scenarios, so it needs no room for outcomes.
