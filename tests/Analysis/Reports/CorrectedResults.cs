@@ -5,6 +5,7 @@ internal static class CorrectedResults
 {
     private const string _chart = "v2-chart-points.csv chart", _verdict = "verdict.json/verdict";
     private const string _advice = "v2-limits.csv advice", _confirmed = "v2-limits.csv confirmed_measure";
+    private const string _leftOut = "answer/left_out[]", _targetFault = "answer/target_flaw/sequence/timeline[]/fault";
 
     private static readonly string[] _failovers = ["failover", "ablations-failover"];
 
@@ -37,6 +38,17 @@ internal static class CorrectedResults
         // V2 loses writes if the primary's disk dies during a rebuild, which the search had missed. So V2.3 is safer.
         new(LastRelease: 6, ["check"], ["answer/results[]/promises/lost/result/holds"]),
         new(LastRelease: 6, [RecordedCommands.Calm], [$"{_verdict}/kind/tie", $"{_verdict}/equal[]/v2"]),
+
+        // The search now finds that both V1.5 and V2 lose writes, and the answer shows that flaw instead of a milder one.
+        new(LastRelease: 6, ["rules"], ["answer/start_flaw/promise/came_back", "answer/target_flaw/promise/no_primary"]),
+        new(LastRelease: 6, ["rules"], [$"{_targetFault}/link_down", $"{_targetFault}/link_up"]),
+
+        // The plan left out fencing, which is part of the smallest safe change.
+        new(LastRelease: 6, ["rules"], [$"{_leftOut}/change/fencing", $"{_leftOut}/pays_in_scenario/zombie_primary"]),
+        new(LastRelease: 6, ["rules"], [$"{_leftOut}/effect/prices[]/measure/test_without_writes_s_mean"]),
+
+        // The best retention is now the one that a report advises: here a size, and no longer a share of the WAL device.
+        new(LastRelease: 6, ["rules"], ["answer/v2_limits[]/best/of/wal_capacity_bytes"]),
 
         // Gains are measured against the runner-up, which is no longer V1.5 hardened.
         new(LastRelease: 6, ["overnight", "quickstart"], [$"{_verdict}/gains[]/rival/v1_5_hardened"]),
