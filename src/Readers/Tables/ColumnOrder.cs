@@ -15,10 +15,6 @@ internal sealed class ColumnOrder
     {
         var (inRecording, inHeader) = (PlacesByName(recording), PlacesByName(header));
 
-        // MB/s and Mb/s differ only in case.
-        static bool HaveOtherUnits(string name, string other) =>
-            name != other && ByteUnit.InName(name) is { } unit && ByteUnit.InName(other) is { } otherUnit && unit != otherUnit;
-
         // A name that occurs twice, as with two disks, finds its columns only if they have kept their places.
         int Find(string name, int column) => (inHeader[name].Count(), inRecording[name].Count()) switch
         {
@@ -55,6 +51,18 @@ internal sealed class ColumnOrder
     public int CountOf(int fields) => _places.Length + Math.Max(0, fields - _ownWidth);
 
     public string[] Arrange(string[] cells) => Array.ConvertAll(_places, place => cells.ElementAtOrDefault(place) ?? "");
+
+    /// <summary>Case can change a unit, as from MBps to Mbps, or make it unclear, as from MB/s to Mb/s.</summary>
+    private static bool HaveOtherUnits(string name, string other)
+    {
+        if (name == other)
+        {
+            return false;
+        }
+
+        var onlyOneIsClear = ByteUnit.IsScaled(name) != ByteUnit.IsScaled(other);
+        return onlyOneIsClear || (ByteUnit.InName(name) is { } unit && ByteUnit.InName(other) is { } otherUnit && unit != otherUnit);
+    }
 
     private static ILookup<string, int> PlacesByName(string[] names) => names.Index().ToLookup(one => one.Item, one => one.Index, _anyCase);
 }
