@@ -51,6 +51,7 @@ public sealed class ChartPointTests
         "losses" => Math.Sign(row.Number("lost_entries")),
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
+        "writes_stuck" => row["ended"] == "completed" ? 0 : row.Number("stuck"),
         "held_back_share" => row["blocked_s"] == "0" ? 0 : row.Number("blocked_s") / row.Number("end_s"),
         "without_writes_s_mean" => row.Number("blocked_s") + row.Number("unavailable_s"),
         _ => Optional(row, measure[..^"_mean".Length]),
@@ -180,13 +181,18 @@ public sealed class ChartPointTests
         JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
         var rows = RowsOf("boundaries", [$"count={count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
 
-        // Rows do not say when a trial ended.
+        // Rows do not say when a trial ended, or whether its writes were stuck.
         var config =
             ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols.ToJsonString())]);
         var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
         foreach (var row in rows.Where(row => row["blocked_s"] != "0"))
         {
             row["end_s"] = trials[row["protocol"]].Run((long)row.Number("scenario")).Result.EndS.ToString(CultureInfo.InvariantCulture);
+        }
+
+        foreach (var row in rows.Where(row => row["ended"] != "completed"))
+        {
+            row["stuck"] = trials[row["protocol"]].Finish((long)row.Number("scenario")).HeldBackAtEnd > 0 ? "1" : "0";
         }
 
         return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));
