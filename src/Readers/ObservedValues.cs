@@ -51,6 +51,9 @@ internal sealed record ObservedValues(
 
     public IReadOnlyList<Alternative> Rivals { get; init; } = [];
 
+    /// <inheritdoc cref="LogTable.FirstUnreadLine"/>
+    public int? FirstUnreadLine { get; init; }
+
     /// <summary>The host and the times of each value; empty if the log has none.</summary>
     public IReadOnlyList<Period> Periods { get; init; } = [];
 

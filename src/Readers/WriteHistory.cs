@@ -47,6 +47,9 @@ internal sealed class WriteHistory : IReading
     /// <summary>Which column was read as what, such as <c>"wal" as rates</c>.</summary>
     public string Reading { get; set; } = "";
 
+    /// <inheritdoc cref="LogTable.FirstUnreadLine"/>
+    public int? FirstUnreadLine { get; set; }
+
     /// <summary>How many rows were used and joined.</summary>
     public string Rows { get; set; } = "";
 

@@ -39,11 +39,13 @@ public sealed class RecordingTests : IDisposable
     }
 
     [Fact]
-    public void Earlier_rows_whose_header_has_nothing_in_common_are_named()
+    public void Earlier_rows_whose_header_has_nothing_in_common_are_refused_unless_a_column_is_named()
     {
         var first = Table("when,written", 10, row => $"{At(10 * row)},9000000");
         var reply = _files.Writes(_title + first + Later(), "--outage 60s");
-        Assert.Contains("Warning: lines 3 to 12 were not read", reply.Errors, StringComparison.Ordinal);
+        Assert.True(reply.RefusesLine(3), $"{reply}");
+        var named = _files.Writes(_title + first + Later(), "--outage 60s --writes-column writ");
+        MessageAssert.InOrder(named.Errors, "Warning: lines 3 to 12 were not read", "may be too small");
     }
 
     [Fact]

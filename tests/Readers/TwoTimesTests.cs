@@ -49,6 +49,21 @@ public sealed class TwoTimesTests : IDisposable
         Assert.Empty(reply.Offers);
     }
 
+    /// <summary>The local time is rounded, and in the last case its clock changes.</summary>
+    [Theory]
+    [InlineData(3600, 1, 0)]
+    [InlineData(-18_000, 1, 0)]
+    [InlineData(20_700, 60, 0)]
+    [InlineData(3600, 1, 3600)]
+    public void One_moment_in_two_time_zones_is_no_period(int offsetS, int stepS, int changeS)
+    {
+        string Local(int row) => At((101 * row / stepS * stepS) + offsetS + (row > 15 ? changeS : 0));
+        var reply = _files.Outages(
+            Table("ts,local,up", 20, row => $"{1_779_156_000 + (101 * row)}.{row % 7},{Local(row)},{(row is > 4 and < 8 ? 0 : 1)}"));
+        AssertGives(608e6, reply);
+        Assert.Empty(reply.Offers);
+    }
+
     [Theory]
     [InlineData("Crew on-site", nameof(StateWord.Unknown))]
     [InlineData("switched off today", nameof(StateWord.Down))]

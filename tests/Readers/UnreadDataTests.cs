@@ -16,7 +16,10 @@ public sealed class UnreadDataTests : IDisposable
     [InlineData("node,downtime,cause\nx,9s,link\ny,1min,link\nz,10min,power\0\0\0")]
     [InlineData("node,downtime,cause\nx,9s,link\nz,10min,\"no power\"\0\r\ny,1min,link\n\0\0")]
     [InlineData("downtime\n9s\n1min\n10min\0\n")]
-    public void A_row_that_ends_in_NUL_bytes_is_read(string log)
+    [InlineData("node,cause,downtime\nx,link,9s\nz,power\0,10min\ny,link,1min")]
+    [InlineData("node,cause,downtime\nx,link,9s\nz\0\0,\0\0po\0wer,10min\ny,link,1min")]
+    [InlineData("node,downtime\nx,9s\nz,10min\0\0y,1min")]
+    public void A_whole_row_is_read_despite_NUL_bytes(string log)
     {
         var reply = _files.Outages(log);
         AssertGives(1202e6, reply);
@@ -25,7 +28,51 @@ public sealed class UnreadDataTests : IDisposable
 
     [Fact]
     public void Text_before_NUL_bytes_within_a_line_is_quoted() =>
-        MessageAssert.Names(_files.Outages("node,downtime\nx,9s\ny,1min\nz,10min\0\0w,5s").Errors, "without \"z,10min\"");
+        MessageAssert.Names(_files.Outages("node,downtime\nx,9s\ny,1min\nz,\0\0w,5s").Errors, "without \"z,\"");
+
+    [Theory]
+    [InlineData("w,fan\0,7s", false)]
+    [InlineData("Exported on 2026-05-19", false)]
+    [InlineData("# 2 rows", false)]
+    [InlineData("w,fan,", true)]
+    [InlineData("w,fa", true)]
+    [InlineData("\0\0\0\0", true)]
+    public void The_answer_says_if_data_are_missing(string line, bool areMissing)
+    {
+        var path = _files.Save($"node,cause,downtime\nx,link,9s\nz,power,10min\ny,link,1min\n{line}\n");
+        var answer = TestCli.Run("size", "--write-rate", "2MB/s", "--outages", path).Output.ReplaceLineEndings(" ");
+        Assert.StartsWith("Keep 1.1", answer, StringComparison.Ordinal);
+        Assert.Equal(areMissing, answer.Contains("The size may be too small", StringComparison.Ordinal));
+        Assert.Equal(areMissing, answer.Contains("line 5", StringComparison.Ordinal));
+    }
+
+    /// <summary>The line is that of the first row with the rarer separator.</summary>
+    [Theory]
+    [InlineData(1, 40, 2, "tabs")]
+    [InlineData(70, 400, 2, "tabs")]
+    [InlineData(40, 1, 43, "commas")]
+    [InlineData(250, 900, 253, "commas")]
+    public void Rows_with_another_separator_are_refused(int withTabs, int withCommas, int line, string separator)
+    {
+        var reply = _files.Writes(Table("time\twal MB/s", withTabs, row => $"{At(60 * row)}\t7")
+            + Table("time,wal MB/s", withCommas, row => $"{At(60 * (withTabs + row))},2"));
+        Assert.True(reply.RefusesLine(line), $"{reply}");
+        MessageAssert.Names(reply.Errors, separator, "one separator");
+    }
+
+    [Theory]
+    [InlineData("gaps", """[{ "from": 1700000000, "to": 1700000200 }, { "from": 1700009000, "to": 1700009400 }]""")]
+    [InlineData("gaps", """[{ "seconds": 200 }, { "seconds": 400 }]""")]
+    [InlineData("gaps", "[[1700000000, 1700000060]]")]
+    [InlineData("outages", "[200, 400]")]
+    public void A_sum_beside_a_list_of_outages_is_read_only_on_request(string name, string list)
+    {
+        var log = $$"""[{ "host": "a", "seconds": 5 }, { "host": "b", "{{name}}": {{list}}, "seconds": 600 }]""";
+        var reply = _files.Outages(log);
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        MessageAssert.Names(reply.Errors, $"the list \"{name}\"", "--column");
+        AssertGives(1202e6, _files.Outages(log, "--column seconds"));
+    }
 
     [Theory]
     [InlineData("2026-05-19 0")]

@@ -45,6 +45,7 @@ internal static partial class TimeText
     public static bool TryParse(ReadOnlySpan<char> text, bool isDayFirst, out DateTime time)
     {
         time = default;
+        text = WithoutBrackets(text);
         if (text.Length is 0 or > _longest || !char.IsLetterOrDigit(text[0]))
         {
             return false;
@@ -67,6 +68,8 @@ internal static partial class TimeText
             : DateTime.TryParse(text, format, _styles, out time));
     }
 
+    public static ReadOnlySpan<char> WithoutBrackets(ReadOnlySpan<char> text) => text is ['[', .. var time, ']'] ? time.Trim() : text;
+
     /// <summary>A time for messages, without placeholders.</summary>
     public static string Spell(DateTime time, bool hasNoDate)
     {
@@ -86,7 +89,7 @@ internal static partial class TimeText
     public static bool IsTimeOfDay(string text) => text.IndexOf(':') is 1 or 2 && !IsTime(text) && IsTime($"{AnyDate} {text}");
 
     /// <summary>Whether it is a date without a time of day.</summary>
-    public static bool IsDate(string text) => !IsNumber(text) && !WithoutMidnight(text).Contains(':') && IsTime(text);
+    public static bool IsDate(string text) => !IsNumber(WithoutBrackets(text)) && !WithoutMidnight(text).Contains(':') && IsTime(text);
 
     /// <summary>Whether it has only digits and at most one decimal mark.</summary>
     public static bool IsNumber(ReadOnlySpan<char> text) =>

@@ -15,20 +15,12 @@ internal sealed class RowRemarks(LogTable table)
     public IEnumerable<string> Notes =>
         _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{SubjectOf(pair.Value)} left out: {pair.Key}.")
             .Concat(_mended.Select(pair => $"{SubjectOf(pair.Value)} read without {pair.Key}."))
-            .Concat(UnreadWarnings).Concat(UnreadLineWarnings);
+            .Concat(UnreadWarnings).Concat(table.Head.Titles.Notes);
 
     public long LeftOut { get; private set; }
 
     private IEnumerable<string> UnreadWarnings =>
         table.Unread.Names.Count == 0 ? [] : [$"Warning: these {table.Unread.Kind} were not read: {QuotedText.OfAll(table.Unread.Names)}."];
-
-    private IEnumerable<string> UnreadLineWarnings => table.UnreadLines switch
-    {
-        [var only] => [$"Warning: line {only} was not read, because it has other columns."],
-        [var first, .., var last] =>
-            [$"Warning: lines {first} to {last} were not read, because they have other columns. To read them, put them in their own file."],
-        _ => [],
-    };
 
     public string Account(long used) => (used, LeftOut) switch
     {
@@ -44,6 +36,18 @@ internal sealed class RowRemarks(LogTable table)
     {
         LeftOut++;
         Add(_leftOut, reason, lineNumber);
+    }
+
+    /// <summary>Leaves out a row that lacks its time or its value. Unless it is a note, the answer may then be too small.</summary>
+    public void LeaveOutIncomplete(LogRows row, string reason)
+    {
+        LeaveOut(row.LineNumber, reason);
+
+        // Only a table whose header is one of its rows can have notes among them.
+        if (!(table.FirstUnreadLine <= row.LineNumber) && (table.HeaderLine == 0 || table.Head.Shape.MayBeData(row.Cells())))
+        {
+            table.NoteUnread(row.LineNumber);
+        }
     }
 
     public void Refuse(LogRows row, string column, string expected, string found)

@@ -52,7 +52,7 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
     {
         foreach (var column in _columns)
         {
-            var cell = row[column.Column];
+            var cell = TimeText.WithoutBrackets(row[column.Column]);
             if (TimeText.IsNumber(cell) || IsSmallWithExponent(cell))
             {
                 LookAtNumber(cell, row.LineNumber, isFirst: column == _columns[0]);
@@ -111,7 +111,7 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
 
     public bool TryRead(LogRows row, TimeColumn column, bool isDayFirst, out long ticks)
     {
-        var cell = row[column.Column];
+        var cell = TimeText.WithoutBrackets(row[column.Column]);
         if (RelativeUnit is { } relative)
         {
             var isNumber = DurationText.TryParse(cell, new(_decimalMark, true), relative, out var seconds);
@@ -167,7 +167,11 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
 
     private static int SideOf(int month) => month < 3 ? 1 : 2;
 
-    private static bool IsUnixTime(string cell) => TimeText.IsNumber(cell) && TimeText.IsEpoch(cell) && cell.Length is not (12 or 14);
+    private static bool IsUnixTime(string cell)
+    {
+        var time = TimeText.WithoutBrackets(cell);
+        return TimeText.IsNumber(time) && TimeText.IsEpoch(time) && time.Length is not (12 or 14);
+    }
 
     /// <summary>A spreadsheet that writes Unix time as 1.77241E+09 has dropped digits, so such large values are rejected.</summary>
     private static bool IsSmallWithExponent(ReadOnlySpan<char> cell) => cell.ContainsAny('e', 'E')

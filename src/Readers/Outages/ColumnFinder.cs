@@ -174,7 +174,9 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
         if (pairs.Count == 0 && !table.IsNamed(column, [.. DurationWords, .. OutageWords])
             && _times.Dated.FindAll(other => other != column) is [var first, var second])
         {
-            pairs.Add(new(new(first), new(second)));
+            var pair = new TimePair(new(first), new(second));
+            var isSpan = !ColumnOffers.AreOneMoment(table, pair.Start, pair.End) || (WithPair(chosen, pair) is { } both && Agrees(both));
+            pairs.AddRange(isSpan ? [pair] : []);
         }
 
         var timed = pairs.Where(pair => pair.Start.Column != column && pair.End.Column != column)

@@ -6,6 +6,9 @@ internal static class ColumnOffers
     /// <summary>A second time that is usually closer than this is a delay, such as that of a log collector.</summary>
     private const double _shortestUsualPeriodS = 10;
 
+    /// <summary>Time zones differ by a multiple of this.</summary>
+    private const double _zoneStepS = 900;
+
     public static Alternative Length(LogTable table, int column) =>
         new($"with the durations in column {table.Quote(column)}", choice => choice with { Column = table.KeyOf(column) });
 
@@ -25,7 +28,29 @@ internal static class ColumnOffers
 
     /// <summary>Each pair of times that may be a start and an end.</summary>
     public static IEnumerable<Alternative> Spans(LogTable table, List<TimeColumn> times) =>
-        from start in times from end in times where Precedes(table, start, end) select Span(table, start.Column, end.Column);
+        from start in times
+        from end in times
+        let areWrittenAlike = table.KindsOf(start.Column).SequenceEqual(table.KindsOf(end.Column))
+        where Precedes(table, start, end) && (areWrittenAlike || !AreOneMoment(table, start, end))
+        select Span(table, start.Column, end.Column);
+
+    /// <summary>Whether two columns give the same moments in two time zones. One may be rounded, and its clock may change once.</summary>
+    public static bool AreOneMoment(LogTable table, TimeColumn one, TimeColumn other)
+    {
+        if (SampledSpans(table, one, other) is not { Count: >= Recordings.LeastRows } spans)
+        {
+            return false;
+        }
+
+        var oneHasNoSeconds = spans.TrueForAll(span => span.Start % TimeSpan.TicksPerMinute == 0)
+            != spans.TrueForAll(span => span.End % TimeSpan.TicksPerMinute == 0);
+        var toleranceS = oneHasNoSeconds ? TimeSpan.SecondsPerMinute : _shortestUsualPeriodS;
+        var distancesS = spans.Order().Select(span => Period.SecondsOf(span.End - span.Start)).ToList();
+        var offsetsS = distancesS.ConvertAll(distanceS => Math.Round(distanceS / _zoneStepS) * _zoneStepS);
+        var changesS = offsetsS.Zip(offsetsS.Skip(1), (before, after) => Math.Abs(after - before)).Where(changeS => changeS > 0).ToList();
+        return changesS is [] or [TimeSpan.SecondsPerHour] && offsetsS.Exists(offsetS => offsetS != 0)
+            && distancesS.Zip(offsetsS).All(row => Math.Abs(row.First - row.Second) < toleranceS);
+    }
 
     /// <summary>The pairs of times whose cells plainly are the starts and ends of periods.</summary>
     public static IEnumerable<Alternative> Periods(LogTable table, List<TimeColumn> times) =>
@@ -82,9 +107,9 @@ internal static class ColumnOffers
         var lengthsS = spans.Select(span => Period.SecondsOf(span.End - span.Start)).Order().ToList();
         var areInOrder = lengthsS.Count(lengthS => lengthS >= 0) >= LogTable.Most * spans.Count;
         var areLong = lengthsS[(spans.Count - 1) / 2] >= _shortestUsualPeriodS;
+        var differInLength = lengthsS[0] < lengthsS[^1] && !AreOneMoment(table, start, end);
 
-        // The same time in two zones has a fixed distance. The time of the last change, or of the export, repeats.
-        var differInLength = lengthsS[0] < lengthsS[^1];
+        // The time of the last change, or of the export, repeats.
         var differentTimes = Math.Min(spans.DistinctBy(span => span.Start).Count(), spans.DistinctBy(span => span.End).Count());
         return areInOrder && areLong && differInLength && 2 * differentTimes > spans.Count;
     }

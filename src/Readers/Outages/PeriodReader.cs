@@ -40,6 +40,11 @@ internal sealed class PeriodReader
 
     public static OrDoubt<ObservedValues> Read(LogTable table, LogRequest request, ColumnFinder finder, PeriodRows rows)
     {
+        if (request.AreOutages)
+        {
+            NestedData.CheckPeriods(table, request);
+        }
+
         if (!finder.Find().TryGet(out var columns, out var doubt))
         {
             return doubt;
@@ -181,11 +186,12 @@ internal sealed class PeriodReader
         if (_request.AreOutages && !_columns.AreUptimes && _cells.StartOf(row) is { } start)
         {
             _ongoing.Add(Placed(row, new Period(0, 0) { Host = 0, StartTicks = start }));
+            _table.NoteUnread(row.LineNumber);
             LogReader.RequireRoom(_ongoing.Count);
         }
         else
         {
-            _remarks.LeaveOut(row.LineNumber, WhyIncomplete);
+            _remarks.LeaveOutIncomplete(row, WhyIncomplete);
         }
     }
 
@@ -286,6 +292,7 @@ internal sealed class PeriodReader
         {
             Rivals = [.. rows.Rivals, .. _columns.Rivals, .. _repairs.RivalsAmong(_periods.Count), .. _cells.RivalsFor(outages), .. hosts],
             Periods = outages,
+            FirstUnreadLine = _table.FirstUnreadLine,
             ReplicaOf = host => _hosts!.ReplicaOf(host),
             LinesOf = index => outages[index].LinesText,
         };

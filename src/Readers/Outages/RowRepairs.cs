@@ -56,6 +56,7 @@ internal sealed class RowRepairs
         }
 
         _remarks.LeaveOut(line, "the end is before the start");
+        _table.NoteUnread(line);
         if (_table.Choice.Reversed is null)
         {
             Offer($"with start and end swapped in rows such as line {line}", choice => choice with { Reversed = ColumnChoice.Swap });

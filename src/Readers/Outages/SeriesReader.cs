@@ -92,6 +92,7 @@ internal sealed class SeriesReader
         {
             Rivals = [.. changes, .. RivalsOn(found, choice), .. _rivals, .. outages.Count < found.Outages.Count ? _hosts.EachSource : []],
             Periods = outages,
+            FirstUnreadLine = _table.FirstUnreadLine,
             ReplicaOf = host => (_hosts.ReplicaOf(host / _states.Length) * _states.Length) + (host % _states.Length),
             LinesOf = index => outages[index].LinesText,
         };
@@ -296,7 +297,7 @@ internal sealed class SeriesReader
 
         if (_time.IsMissingIn(row) || Array.TrueForAll(_states, state => state.IsDown(row) is null))
         {
-            _remarks.LeaveOut(row.LineNumber, "no time");
+            _remarks.LeaveOutIncomplete(row, "no time");
         }
         else
         {
@@ -321,6 +322,11 @@ internal sealed class SeriesReader
                 if (_states.Length == 1)
                 {
                     _remarks.LeaveOut(row.LineNumber, "no state");
+                }
+
+                if (_states.Length == 1 ? CellText.IsMissing(row[_states[0].Column]) : row.Count <= _states[index].Column)
+                {
+                    _table.NoteUnread(row.LineNumber);
                 }
 
                 continue;

@@ -26,20 +26,47 @@ internal static partial class AlignedTable
         return new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], names)) { HasTotals = true };
     }
 
-    /// <summary>Null unless the lines have two or more columns that can be told apart.</summary>
-    public static LogTable? TryRead(IEnumerable<(int LineNumber, string Text)> lines)
+    /// <summary>How many lines are above the line of names that gives the most columns; null if none gives two.</summary>
+    public static int? CountTitles(List<(int LineNumber, string Text)> sample, bool mayHaveTitles)
     {
-        lines = lines.Where(line => !Decoration().IsMatch(line.Text));
-        var filled = lines.Skip(1).SelectMany(line => Enumerable.Range(0, line.Text.Length).Where(at => line.Text[at] != ' ')).ToHashSet();
-        string[] sample = [.. lines.Take(TableHead.SampleRows).Select(line => line.Text)];
-        if (filled.Count == 0 || FindCuts(sample[0], sample[1..], filled) is not { } cuts)
+        bool HasOnlyNames(int index) =>
+            !Decoration().IsMatch(sample[index].Text) && !SpacedTable.Split(sample[index].Text).Any(TableHead.IsValue);
+        var most = mayHaveTitles ? Math.Min(HeaderFinder.MostTitleRows, sample.Count - 1) : 0;
+        var tables = from count in Enumerable.Range(0, most + 1)
+                     where count == 0 || HasOnlyNames(count)
+                     let table = TryRead(sample.Skip(count), titles: 0)
+                     where table is not null
+                     orderby table.Width descending
+                     select (int?)count;
+        return tables.FirstOrDefault();
+    }
+
+    /// <summary>Null unless the lines below the titles have two or more columns that can be told apart.</summary>
+    public static LogTable? TryRead(IEnumerable<(int LineNumber, string Text)> lines, int titles)
+    {
+        var body = lines.Skip(titles).Where(line => !Decoration().IsMatch(line.Text));
+        ListedTable? TableOf(IEnumerable<(int LineNumber, string[] Cells)>? rows)
         {
-            return null;
+            if (rows is null)
+            {
+                return null;
+            }
+
+            var above = lines.Take(titles).Select(line => (line.LineNumber, new[] { line.Text.Trim() }));
+            var table = new ListedTable(rows, TableHead.Of([.. above, .. rows.Take(TableHead.SampleRows)], [])) { HasTotals = true };
+            return table.Columns.Count(column => table.Has(column, 1, _ => true)) > 1 ? table : null;
         }
 
-        var rows = lines.Select(line => (line.LineNumber, cuts.Zip(cuts.Skip(1), (from, to) => Cell(line.Text, from, to)).ToArray()));
-        var table = new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], [])) { HasTotals = true };
-        return table.Columns.Count(column => table.Has(column, 1, _ => true)) > 1 ? table : null;
+        return body.Skip(1).Any() ? TableOf(TrySplit(body)) ?? TableOf(SpacedTable.TrySplit(body)) : null;
+    }
+
+    private static IEnumerable<(int LineNumber, string[] Cells)>? TrySplit(IEnumerable<(int LineNumber, string Text)> lines)
+    {
+        var filled = lines.Skip(1).SelectMany(line => Enumerable.Range(0, line.Text.Length).Where(at => line.Text[at] != ' ')).ToHashSet();
+        string[] sample = [.. lines.Take(TableHead.SampleRows).Select(line => line.Text)];
+        return FindCuts(sample[0], sample[1..], filled) is { } cuts
+            ? lines.Select(line => (line.LineNumber, cuts.Zip(cuts.Skip(1), (from, to) => Cell(line.Text, from, to)).ToArray()))
+            : null;
     }
 
     /// <summary>Where each column begins, and the last one ends. Null if a cell runs under the next name, or could belong to it.</summary>

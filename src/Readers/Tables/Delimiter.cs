@@ -22,12 +22,11 @@ internal static partial class Delimiter
         // Tabs that all stand beside another delimiter only pad the fields.
         var bare = Quoted().Replace(head, "");
         var lines = (Padding().Count(bare) == bare.AsSpan().Count('\t') ? Padding().Replace(bare, "") : bare).Split(['\r', '\n']);
-        int MostAlike(char mark) => lines.GroupBy(line => line.AsSpan().Count(mark)).Where(group => group.Key > 0)
-            .Select(group => group.Count()).DefaultIfEmpty().Max();
+        var sample = lines.Where(line => line.Length > 0).Take(TableHead.SampleRows).ToArray();
         char[] ranked =
         [
-            .. _known.Select(mark => (Mark: mark, Lines: MostAlike(mark))).Where(pair => pair.Lines > 0)
-                .OrderByDescending(pair => pair.Lines).Select(pair => pair.Mark),
+            .. _known.Where(mark => MostAlike(lines, mark) > 0)
+                .OrderByDescending(mark => (MostAlike(sample, mark), MostAlike(lines, mark))),
         ];
         return ranked switch
         {
@@ -36,6 +35,19 @@ internal static partial class Delimiter
             _ => ranked,
         };
     }
+
+    /// <summary>Refuses a row with another separator than the table's. It is not read, because its decimal mark may differ too.</summary>
+    public static void RequireSame(TableHead head, int lineNumber, string[] cells)
+    {
+        if (head.Shape.OtherSeparatorOf(cells) is { } separator)
+        {
+            throw new LogException(
+                lineNumber, $"this row has {separator} between its fields, but other rows do not; use one separator in the whole file");
+        }
+    }
+
+    private static int MostAlike(string[] lines, char mark) =>
+        lines.CountBy(line => line.AsSpan().Count(mark)).Where(same => same.Key > 0).Select(same => same.Value).DefaultIfEmpty().Max();
 
     /// <summary>Whether the file is one named column of values such as 31,5 or "2 hrs, 5 mins".</summary>
     private static bool AreCommasInValues(string head)

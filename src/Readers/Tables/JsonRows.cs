@@ -165,7 +165,7 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
             var depth = tokens.Depth;
             if (tokens.MoveNext() && tokens.Depth > depth)
             {
-                columns.NoteSkipped(key);
+                columns.NoteSkipped(key.ToString(), tokens);
             }
 
             tokens.SkipTo(depth);

@@ -38,7 +38,8 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
     private static JsonTable ReadList(string path, Encoding encoding, string? list, List<string> unread)
     {
         var columns = new JsonColumns();
-        using var rows = new JsonRows(new(path, encoding), list, columns);
+        var tokens = new JsonTokens(path, encoding);
+        using var rows = new JsonRows(tokens, list, columns);
         var sample = rows.ReadSample().ToList();
         while (rows.MoveNext())
         {
@@ -67,7 +68,9 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         {
             SampleColumn = rows.HasSeries ? columns.NumberOf(JsonRows.Value) : null,
             SharesLines = sample.DistinctBy(row => row.LineNumber).Count() < sample.Count,
-            Unread = ("parts", [.. unread.Union(columns.Skipped)]),
+            Unread = ("parts", [.. unread.Union(columns.Skipped.Keys)]),
+            NestedLists = [.. columns.Skipped.Values],
+            FirstUnreadLine = tokens.FirstLineWithNuls,
         };
     }
 
@@ -147,15 +150,17 @@ internal sealed class JsonColumns
 
     public HashSet<string> Metrics { get; } = [];
 
-    /// <summary>The keys of the lists within records, which do not fit in a cell.</summary>
-    public SortedSet<string> Skipped { get; } = new(StringComparer.Ordinal);
+    public SortedDictionary<string, NestedList> Skipped { get; } = new(StringComparer.Ordinal);
 
-    public void NoteSkipped(ReadOnlySpan<char> key)
+    /// <summary>Call at the first item of a list within a record.</summary>
+    public void NoteSkipped(string key, JsonTokens tokens)
     {
-        if (Skipped.Count < _most)
+        if (Skipped.Count < _most && !Skipped.ContainsKey(key))
         {
-            Skipped.Add(key.ToString());
+            Skipped[key] = new(key, tokens.LineNumber);
         }
+
+        Skipped.GetValueOrDefault(key)?.LookAt(tokens);
     }
 
     public int NumberOf(ReadOnlySpan<char> name)

@@ -32,6 +32,9 @@ internal sealed class JsonTokens : IDisposable
 
     public int LineNumber => _current.LineNumber;
 
+    /// <summary>A crash leaves NUL bytes in place of the lines that it lost.</summary>
+    public int? FirstLineWithNuls { get; private set; }
+
     /// <summary>A name, a text, a number, true or false; empty for null.</summary>
     public ReadOnlySpan<char> Text => _text.AsSpan(_current.Start, _current.Length);
 
@@ -71,7 +74,13 @@ internal sealed class JsonTokens : IDisposable
         }
 
         _length += _stream.ReadAtLeast(_bytes.AsSpan(_length), _bytes.Length - _length, throwOnEndOfStream: false);
-        _bytes.AsSpan(0, _length).Replace((byte)0, (byte)' '); // A crash leaves NUL bytes between the lines of a log.
+        var firstNul = _bytes.AsSpan(0, _length).IndexOf((byte)0);
+        if (firstNul >= 0)
+        {
+            FirstLineWithNuls ??= _lineNumber + _bytes.AsSpan(0, firstNul).Count((byte)'\n');
+            _bytes.AsSpan(0, _length).Replace((byte)0, (byte)' ');
+        }
+
         (_isAtEnd, _next) = (_length < _bytes.Length, 0);
         _tokens.Clear();
         try

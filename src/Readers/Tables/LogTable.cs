@@ -46,12 +46,17 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>The parts of the file that hold data, but are not offered as its table. The kind is a plural noun.</summary>
     public (string Kind, IReadOnlyList<string> Names) Unread { get; init; } = ("", []);
 
-    /// <inheritdoc cref="TableHead.UnreadLines"/>
-    public IReadOnlyList<int> UnreadLines => Head.UnreadLines;
+    public IReadOnlyList<NestedList> NestedLists { get; init; } = [];
+
+    /// <summary>The first line where data may be missing or unread; null if there is none.</summary>
+    public int? FirstUnreadLine { get; protected set; } = head.Titles.MayBeData ? head.Titles.Numbers[0] : null;
 
     public ColumnChoice Choice { get; set; } = new();
 
-    protected TableHead Head { get; } = head;
+    public TableHead Head { get; } = head;
+
+    /// <summary>Makes the answer say that it may be too small.</summary>
+    public void NoteUnread(int line) => FirstUnreadLine = Math.Min(line, FirstUnreadLine ?? line);
 
     /// <summary>Only these columns may be read. A recording in the file need not have the <paramref name="optional"/> ones.</summary>
     public LogRows Open(IReadOnlyCollection<int> columns, IEnumerable<int>? optional = null, RenamedColumns? renamed = null)
@@ -260,10 +265,10 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
 
     public abstract int Count { get; }
 
-    /// <summary>What the row is read without, if its line has NUL bytes. A crash leaves them in place of what was not flushed.</summary>
+    /// <summary>What the row is read without, if its line has <see cref="NulBytes"/>.</summary>
     public string? Damage { get; protected set; }
 
-    /// <summary>Whether the line ends in NUL bytes, so that its last cell may be cut off.</summary>
+    /// <summary>Whether NUL bytes follow the row, so that its last cell may be cut off.</summary>
     public bool EndsInNuls { get; protected set; }
 
     public LogRows Current => this;

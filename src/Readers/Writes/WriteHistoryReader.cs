@@ -42,6 +42,7 @@ internal sealed class WriteHistoryReader(string path)
         var (used, joined) = (rows.Samples.Count - curve.LeftOut, rows.Samples.Count - samples.Count);
         history.Notes = [.. rows.Notes, .. evidence.Notes, .. curve.Notes, .. curve.GapNotes];
         history.Rivals = [.. evidence.Rivals, .. rows.Rivals, .. curve.Rivals, .. RivalsOnRepeats(rows, meaning.Kind, choice)];
+        history.FirstUnreadLine = rows.FirstUnreadLine;
         history.Reading = $"{name} {evidence.Describe(meaning, bytesEach)}";
         history.Rows = FormattableString.Invariant($"{used:N0} rows of {rows.Source.TimeName} and {name} used")
             + (joined > 0 ? FormattableString.Invariant($"; {joined:N0} joined with a row of the same time") : "");

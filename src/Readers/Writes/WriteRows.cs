@@ -24,6 +24,8 @@ internal sealed class WriteRows
 
     public WriteSamples Samples => _scan.Samples;
 
+    public int? FirstUnreadLine => _table.FirstUnreadLine;
+
     public WriteCells Cells => _scan.Cells;
 
     public RowIntervals? Intervals => _scan.Intervals;
@@ -39,12 +41,15 @@ internal sealed class WriteRows
     public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Warnings).Concat(Source.Renamed.Warnings)
         .Concat(Cells.HasNegatives ? ["The values are negative, as Netdata exports writes, so their signs are ignored."] : []);
 
-    public static OrDoubt<WriteRows> Read(LogTable table) =>
-        WriteSource.Of(table).Then(source => RowSelection.Of(table, table.Choice.Where).Then<WriteRows>(selection =>
+    public static OrDoubt<WriteRows> Read(LogTable table)
+    {
+        NestedData.CheckWrites(table);
+        return WriteSource.Of(table).Then(source => RowSelection.Of(table, table.Choice.Where).Then<WriteRows>(selection =>
         {
             var rows = new WriteRows(table, source, selection);
             return (rows.ReadSamples() ?? rows.Order()) is { } doubt ? doubt : rows;
         }));
+    }
 
     /// <summary>Writes the time of a sample as the file does.</summary>
     public string Spell(long ticks) =>

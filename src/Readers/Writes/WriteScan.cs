@@ -8,6 +8,8 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     /// <summary>The rows with a time of day since the last row without one, which may be their total.</summary>
     private (int Rows, double Sum) _day;
 
+    private bool _isAtStart = true;
+
     public WriteSamples Samples { get; } = new();
 
     public WriteCells Cells { get; } = new(table.Choice, decimalMark);
@@ -84,7 +86,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     {
         if (CellText.IsMissing(row[source.Values[0]]) || !row[source.Time.Column].ContainsAnyInRange('0', '9'))
         {
-            Remarks.LeaveOut(row.LineNumber, "no time");
+            Remarks.LeaveOutIncomplete(row, "no time");
         }
         else if (Remarks.Admit(row, last))
         {
@@ -106,9 +108,15 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
                 continue;
             }
 
-            if (LacksAllValues(row))
+            // A rate needs two readings, so many tools leave the first row empty.
+            if (LacksAllValues(row) && Samples.Count == 0 && _isAtStart && row.Count >= table.Width)
             {
+                _isAtStart = false;
                 Remarks.LeaveOut(row.LineNumber, "no value");
+            }
+            else if (LacksAllValues(row))
+            {
+                Remarks.LeaveOutIncomplete(row, "no value");
             }
             else
             {

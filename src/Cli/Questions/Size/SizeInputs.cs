@@ -35,12 +35,14 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
     public IEnumerable<string> Warnings => Rivals.Select(rival =>
         $"Warning: {rival.Subject} can also be read {rival.Meaning}: {rival.Answer.Text}. If that fits, run:\n    {rival.Command}");
 
+    public bool HasUnreadData => (History?.FirstUnreadLine ?? Log?.FirstUnreadLine) is not null;
+
     /// <summary>What was understood of the files, in figures by which a person can spot a misreading; null without files.</summary>
     public string? Understood
     {
         get
         {
-            List<string> parts = [];
+            List<string> parts = [.. Caveat("the history", History?.FirstUnreadLine), .. Caveat("the log", Log?.FirstUnreadLine)];
             if (History is { } history)
             {
                 var (mean, peak) = (ClusterAdvice.Rate(history.MeanPerS), ClusterAdvice.Rate(history.Peak.BytesPerS));
@@ -70,6 +72,10 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         SizeOffer[] rivals = [.. log.Rivals, .. writes.Rivals, .. InKibibytes(request, outageS)];
         return new(log.Log, writes.History, [.. log.Notes, .. writes.Notes], rivals);
     }
+
+    private static string[] Caveat(string file, int? line) => line is null
+        ? []
+        : [$"The size may be too small, because part of {file} is missing or was not read: see line {line}."];
 
     private static SizeInputs ReadLog(SizeRequest request)
     {

@@ -153,7 +153,7 @@ internal sealed class SizeVerb : Verb
 
         NameDecidingLines(inputs, outagesS, answer.Deciding, trials, streams);
         var clusterAnswer = new ClusterAnswer(advice, answer, today) { Understood = inputs.Understood };
-        Give(request, clusterAnswer, json, streams);
+        Give(request, inputs, clusterAnswer, json, streams);
         if (request.SavePath is not null && answer.Deciding is not null && clusterAnswer.Finding == SizeFinding.CopyIsFaster)
         {
             streams.Say("The saved config has the size that avoids the copy.");
@@ -192,7 +192,7 @@ internal sealed class SizeVerb : Verb
             lines.AddRange(beyond is { Bytes: double.PositiveInfinity, IsTooLong: false } ? advice.Obstacles.WhyNot(beyond).Take(1) : []);
         }
 
-        Give(request, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);
+        Give(request, inputs, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);
         var usual = (ConstantSpec)WeatherParameters.Outage.Default;
         var kept = advice.Worst(usual.Value) is { Bytes: < double.PositiveInfinity } brief
             ? brief with { Bytes = Math.Max(brief.Bytes, today?.Bytes ?? 0) }
@@ -200,7 +200,7 @@ internal sealed class SizeVerb : Verb
         SavedCluster.Write(request, advice, kept, _ => Units.Format(usual.Value, UnitKind.Duration), streams);
     }
 
-    private static void Give(SizeRequest request, ClusterAnswer answer, JsonObject json, Streams streams)
+    private static void Give(SizeRequest request, SizeInputs inputs, ClusterAnswer answer, JsonObject json, Streams streams)
     {
         if (request.AsJson && answer.Understood is { } understood)
         {
@@ -208,6 +208,11 @@ internal sealed class SizeVerb : Verb
         }
 
         SizingJson.AddCluster(json, answer);
+        if (inputs.HasUnreadData)
+        {
+            json["may_be_too_small"] = true;
+        }
+
         streams.Give(request.AsJson ? [SizingJson.Text(json)] : [.. answer.Lines()]);
     }
 
