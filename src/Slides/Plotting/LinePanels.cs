@@ -224,7 +224,7 @@ internal sealed class LinePanels
         List<ChartPoint> points = [];
         foreach (var (bin, cell) in _counts.CellsOf(version, panel).Index())
         {
-            var x = _panels.X.Axis.ValueAt(IsOfCategories ? SpreadX(version, bin) : (bin + 0.5) / _counts.Width);
+            var x = IsOfCategories ? _panels.X.Axis.ValueAt(SpreadX(version, bin)) : _plan.Across.MiddleOf(bin);
             var isApart = IsOfCategories ? bin > 0 : _plan.Across.EndsInInfinity && bin == _counts.Width - 1;
             if (isApart)
             {

@@ -43,6 +43,9 @@ public sealed class Axis
     /// <summary>Whether the edges are close enough to even to be drawn evenly.</summary>
     private readonly bool _isDrawnEvenly;
 
+    /// <summary>Replaces the usual rule of <see cref="DrawnAt"/>.</summary>
+    private Func<double, double>? _placeOf;
+
     /// <summary>Cuts <paramref name="min"/>…<paramref name="max"/> into <paramref name="cellCount"/> cells.</summary>
     /// <param name="column">The column's name, such as outage_s.</param>
     /// <param name="label">Display name, such as outage.</param>
@@ -119,6 +122,14 @@ public sealed class Axis
     {
         var copy = (Axis)MemberwiseClone();
         copy.EntryBytes = bytes;
+        return copy;
+    }
+
+    /// <summary>The same cells, but ticks and curves draw each value at the fraction that <paramref name="placeOf"/> gives.</summary>
+    internal Axis DrawnBy(Func<double, double> placeOf)
+    {
+        var copy = (Axis)MemberwiseClone();
+        copy._placeOf = placeOf;
         return copy;
     }
 
@@ -272,7 +283,7 @@ public sealed class Axis
     }
 
     /// <summary>Where ticks and curves draw a value. Maps ignore the round edges here, or straight lines would wobble.</summary>
-    internal double DrawnAt(double value) => _isDrawnEvenly ? EvenFractionOf(value) : FractionOf(value);
+    internal double DrawnAt(double value) => _placeOf?.Invoke(value) ?? (_isDrawnEvenly ? EvenFractionOf(value) : FractionOf(value));
 
     private double EvenFractionOf(double value)
     {

@@ -23,10 +23,10 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
 
     internal ChartAxis ChartAxis => Axis.HasListedValues
         ? ChartAxis.OfNames(Field.Label, Enumerable.Range(0, Count).Select(TextOf))
-        : new(Axis)
+        : new(Axis.DrawnBy(PlaceOf))
         {
             Title = Field.Label,
-            LabelOf = tick => tick.Value > LastFinite ? "" : tick.Label,
+            LabelOf = tick => IsOnScale(tick.Value) ? tick.Label : "",
             OwnTicks = [.. OwnTicks()],
         };
 
@@ -93,13 +93,57 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
         var (from, to) => $"{Text(from)} to {Text(to)}",
     };
 
+    /// <summary>The value that <see cref="ChartAxis"/> draws in the middle of a bin.</summary>
+    internal double MiddleOf(int bin)
+    {
+        if (StepsOf(bin) is not { } steps)
+        {
+            return Axis.HasListedValues ? bin + 0.5 : Axis.ValueAt((bin + 0.5) / Count);
+        }
+
+        // The step from n to n + 1 has the same middle as the bin. On a logarithmic scale, that means n × (n + 1) = Min × Max.
+        return Axis.Scale == AxisScale.Linear ? (steps.Min + steps.Max - 1) / 2 : Math.Sqrt((steps.Min * steps.Max) + 0.25) - 0.5;
+    }
+
+    /// <summary>A whole number n fills the step from n to n + 1, so it is drawn in the middle of that step.</summary>
+    private double PlaceOf(double value)
+    {
+        var bin = Axis.CellOf(value);
+        if (bin < 0 || StepsOf(bin) is not { } steps)
+        {
+            return Axis.FractionOf(value);
+        }
+
+        var withinBin = (steps.FractionOf(value) + steps.FractionOf(value + 1)) / 2;
+        return (bin + withinBin) / Count;
+    }
+
+    /// <summary>The scale from a bin's first whole number to one beyond its last. Null if the bin is not such a range.</summary>
+    private Axis? StepsOf(int bin)
+    {
+        if (!Field.IsWhole || Axis.HasListedValues || (StartsAtZero && bin == 0))
+        {
+            return null;
+        }
+
+        var (from, to) = Axis.RangeOf(bin);
+        return new(Axis.Column, Axis.Label, Axis.Unit, Axis.Scale, from, bin == Count - 1 ? to + 1 : to, cellCount: 1);
+    }
+
+    private bool IsOnScale(double value)
+    {
+        var isBetweenWholeNumbers = Field.IsWhole && !double.IsInteger(value);
+        var isInBinOfZero = Field.IsWhole && StartsAtZero && value < Axis.EdgeAt(1);
+        return !(value > LastFinite || isBetweenWholeNumbers || isInBinOfZero);
+    }
+
     private string Text(double value) => Axis.EntryBytes is null || double.IsInfinity(value) ? Field.Text(value) : Axis.Text(value);
 
     private IEnumerable<(double Value, string Label)> OwnTicks()
     {
         if (StartsAtZero)
         {
-            yield return (Axis.Min, "0");
+            yield return (Field.IsWhole ? MiddleOf(0) : Axis.Min, "0");
         }
 
         if (LastFinite is not null)
