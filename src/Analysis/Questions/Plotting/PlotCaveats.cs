@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
@@ -37,4 +38,24 @@ internal static class PlotCaveats
             yield return "Retentions are mixed.";
         }
     }
+
+    /// <summary>Names the versions that ignore the retention by which the plot divides, whether they are drawn or not.</summary>
+    internal static IEnumerable<string> OnIgnoredRetention(PlotCounts counts)
+    {
+        var plan = counts.Plan;
+        if (plan.LeftOut.Length > 0)
+        {
+            yield return $"{IgnoreRetention(plan.LeftOut)}, so {(plan.LeftOut.Length == 1 ? "it is" : "they are")} left out.";
+        }
+
+        var drawn = counts.DrawnVersions.Select(version => plan.Versions[version]);
+        ProtocolVersion[] ignoring = [.. drawn.Where(version => !RetainedWal.FollowsSetting(version))];
+        if (plan.DividesByRetention && ignoring.Length > 0)
+        {
+            yield return $"{IgnoreRetention(ignoring)}, so a ratio of 1 is not {(ignoring.Length == 1 ? "its" : "their")} limit.";
+        }
+    }
+
+    private static string IgnoreRetention(ProtocolVersion[] versions) =>
+        $"{DisplayText.Listed(versions.Select(version => version.Label))} {(versions.Length == 1 ? "ignores" : "ignore")} the retention";
 }

@@ -79,8 +79,15 @@ internal sealed class PlotCounts
         ResultsLayout layout, SweepConfig config, FolderAudit audit, PlotRequest request, IProgressSink? progress, CancellationToken stop)
     {
         var rows = new PlotScan(layout, audit) { Progress = progress, Stop = stop };
-        var plan = new PlotPlan(config, rows, request);
+        var plan = new PlotPlan(config, rows, request, mayLeaveOut: request.Protocols.Count == 0);
         var counts = new PlotCounts(plan, rows, audit);
+        if (counts.UsedRows == 0 && plan.LeftOut.Length > 0)
+        {
+            // The filters may select only versions that were left out.
+            plan = new PlotPlan(config, rows, request, mayLeaveOut: false);
+            counts = new PlotCounts(plan, rows, audit);
+        }
+
         var needed = plan.Splits.Select(bins => bins.Field).Union(counts.Values.Fields).Select(field => field.Key);
         return counts switch
         {

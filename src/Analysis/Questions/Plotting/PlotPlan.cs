@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -23,7 +24,7 @@ internal sealed record PlotPlan
     private readonly FieldExtent? _up;
 
     /// <exception cref="ConfigException">The request does not fit the sweep.</exception>
-    internal PlotPlan(SweepConfig config, PlotScan rows, PlotRequest request)
+    internal PlotPlan(SweepConfig config, PlotScan rows, PlotRequest request, bool mayLeaveOut)
     {
         (Config, _rows, Request) = (config, rows, request);
         if (request.Minus is { } name)
@@ -33,7 +34,6 @@ internal sealed record PlotPlan
         }
 
         Versions = ChooseVersions();
-        PlaceOfVersion = [.. config.Protocols.Select(version => Array.IndexOf(Versions, version))];
         Fields = new SweepFields(config, rows, Versions);
         Measure = PlotMeasure.Parse(request.Show, Fields);
         if (Baseline is not null && Measure == PlotMeasure.Outcome)
@@ -45,6 +45,17 @@ internal sealed record PlotPlan
         var (across, up, by) = ChooseFields();
         Faults = [.. NeededFault.Of(Fields, [.. new[] { across, up, by }.OfType<RowField>()], Filters)];
         Filters = [.. Filters, .. Faults.Select(fault => fault.FilterIn(Fields))];
+
+        RowField?[] used = [across, up, by, Measure.Field, .. Filters.Select(filter => filter.Field)];
+        DividesByRetention = used.Any(field => field?.Derived == DerivedValue.MissedOverRetention);
+        if (mayLeaveOut && DividesByRetention && Versions.Any(RetainedWal.FollowsSetting))
+        {
+            LeftOut = Array.FindAll(Versions, version => !RetainedWal.FollowsSetting(version));
+            Versions = [.. Versions.Except(LeftOut)];
+            Fields = new SweepFields(config, rows, Versions);
+        }
+
+        PlaceOfVersion = [.. config.Protocols.Select(version => Array.IndexOf(Versions, version))];
         By = by is null ? null : PlotBins.OfPanels(by, ExtentOf(by));
         (_across, _up) = (ExtentOf(across), up is null ? null : ExtentOf(up));
         (Across, Up) = Cut(across, up, rows.Scenarios);
@@ -61,6 +72,12 @@ internal sealed record PlotPlan
     internal PlotRequest Request { get; }
 
     internal ProtocolVersion[] Versions { get; }
+
+    /// <summary>Whether an axis, the panels, a filter or the measure is missed WAL ÷ retention.</summary>
+    internal bool DividesByRetention { get; }
+
+    /// <summary>The versions that are not plotted, because the plot divides by a retention that they ignore.</summary>
+    internal ProtocolVersion[] LeftOut { get; } = [];
 
     /// <summary>For each version of the rows, its place in <see cref="Versions"/>, or −1.</summary>
     internal int[] PlaceOfVersion { get; }

@@ -57,6 +57,7 @@ internal static class PlotText
             sentences.Add($"No rows for {DisplayText.Listed(absent.Select(version => version.Label))}.");
         }
 
+        sentences.AddRange(PlotCaveats.OnIgnoredRetention(counts));
         sentences.AddRange(PlotCaveats.Of(plan));
         sentences.AddRange(counts.Summarised.Select(version => Summary(counts, version)));
         sentences.AddRange(NotRecoveredInPairs(counts));
