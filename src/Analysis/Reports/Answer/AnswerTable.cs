@@ -16,6 +16,9 @@ internal static class AnswerTable
     /// <summary>The lines that a small screen loses, in this order. The page has them all.</summary>
     private static readonly string[] _lesserQuestions = ["otherwise", "explicit", "stays_out"];
 
+    /// <summary>For a promise that can be broken, although the report's search did not break it.</summary>
+    internal static ReportCell NotAlways => new("not always", "") { IsBroken = true };
+
     /// <summary>A measure that the headline <paramref name="named"/> is added if the table lacks it.</summary>
     internal static ReportTable Build(
         SweepFindings findings, IReadOnlyList<(ProtocolVersion Better, Measure Measure)> named, ChoicesColumn? recommended = null)
@@ -138,8 +141,14 @@ internal static class AnswerTable
 
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
+        var kept = findings.Keeps(version, promise);
+        if (promise == Promise.Lost && kept == Kept.Yes && VersionFlaw.CanLoseVolume(version))
+        {
+            return NotAlways with { Detail = $"{version.Label} {VersionFlaw.LosesVolume}." };
+        }
+
         var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);
-        return CellOf(findings.Keeps(version, promise)) with { Detail = example is null ? null : CheckText.Finding(example) };
+        return CellOf(kept) with { Detail = example is null ? null : CheckText.Finding(example) };
     }
 
     private static string MainFailure(CutOffTrials unrecovered) => unrecovered.Usual switch

@@ -62,6 +62,6 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
     {
         var kept = choices.Search.Keeps(promise);
         var isBrokenOnlyInSample = kept is Kept.Yes or Kept.Undecided && (_inFailovers[harm] > 0 || _asSwept[harm] > 0);
-        return isBrokenOnlyInSample ? new("not always", "") { IsBroken = true } : AnswerTable.CellOf(kept);
+        return isBrokenOnlyInSample ? AnswerTable.NotAlways : AnswerTable.CellOf(kept);
     }
 }

@@ -182,6 +182,7 @@ internal sealed class JudgedSweep : IDisposable
         .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []])
         {
             LacksLease = version.Rules?[Rule.Fencing] < Behaviour.V2,
+            CanLoseVolume = version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22,
             Label = version.Label,
             CanLoseDisk = SweepTally.CanLoseDisk(Findings.SafetyTest?.Config ?? Findings.Config),
             Flaws = [.. Promises.In(Promises.OfSafety).Select(promise => (promise, Kept: Findings.Keeps(version, promise)))

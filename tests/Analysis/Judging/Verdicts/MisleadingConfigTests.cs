@@ -82,6 +82,7 @@ public sealed class MisleadingConfigTests
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("bigvol_rare"), "--count", "500");
         Assert.DoesNotContain("Build", sweep.Answer, StringComparison.Ordinal);
         MessageAssert.InOrder(sweep.Text, "can overwrite the last replica");
+        Assert.Equal("not always", sweep.Cell("v2_2", "safe"));
     }
 
     [Fact]

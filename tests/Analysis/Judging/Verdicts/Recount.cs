@@ -41,6 +41,9 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     /// <summary>Rows do not show two primaries. Only a lease prevents them.</summary>
     public bool LacksLease { get; init; }
 
+    /// <summary>Neither the rows nor a short search show that a rebuild can overwrite the last replica.</summary>
+    public bool CanLoseVolume { get; init; }
+
     public string Label { get; init; } = "";
 
     /// <summary>The safety promises that the search for harmful faults broke. A sample's rows can miss these.</summary>
@@ -101,6 +104,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         {
             Kept.No => answer == "no",
             Kept.UnlessDiskDies => answer == "unless a disk dies" && (!isSeen || CanLoseDisk),
+            _ when harm == "losses" && CanLoseVolume => answer is "not always" or "undecided" && !isSeen,
             _ => answer is "yes" or "undecided" && !isSeen,
         };
     }
