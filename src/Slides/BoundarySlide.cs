@@ -78,7 +78,7 @@ internal static class BoundarySlide
         Measure[] measures = found.With.Scenarios == 0 ? [] : [Measure.NotRecovered, Measure.Blocked, Measure.Sent, Measure.WalKept];
         var columns = new TableColumns<Measure>
         {
-            { "measure", $"It decides {found.With.Scenarios} of {found.Studied} scenarios", one => ReportCell.Of(one.Heading) },
+            { "measure", LimitText.Decides(found), one => ReportCell.Of(one.Heading) },
             { "with", "with it", one => ReportCell.Of(one.Text(found.With[one])) },
             { "without", "without it", one => ReportCell.Of(one.Text(found.Without[one])) },
         };

@@ -24,7 +24,7 @@ internal static class StorySlides
         List<string> sentences = [.. answer.ToBuild?.OnSlide ?? [], .. condition, .. answer.Opening];
         var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
 
-        var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.InWords}";
+        var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.OnSlide}";
         string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", answer.SampleNote, ControlPlaneShare.Assumption(findings)];
         var shown = WithoutAmended(table, findings, [sentences[0], .. caption]);
         return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), shown) with { Caption = string.Join(' ', caption) };

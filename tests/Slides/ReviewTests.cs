@@ -36,6 +36,9 @@ public sealed class ReviewTests
         var choice = LimitRows.Of(report.Findings()).Single(row => row.Name == ChoiceRow.Name);
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
+        Assert.All(pages, page => Assert.DoesNotContain(Packed("the listed"), page, StringComparison.Ordinal));
+        var table = BoundarySlide.WithoutCharts(report.Findings()).First().Slide;
+        Assert.Matches(@"Itdecides[\d,]+of\d+,\d{3}scenarios", PagesOf(Slide.ToPdf("", [table]))[0]);
         Assert.Equal(pdf, ReviewOf(report));
         CheckBrevity(report);
 

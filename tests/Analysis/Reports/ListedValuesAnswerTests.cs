@@ -27,6 +27,13 @@ public sealed class ListedValuesAnswerTests
         Assert.Equal(ending is null ? null : $"The table averages over the listed {ending}", notice);
     }
 
+    [Fact]
+    public void A_slide_does_not_refer_to_a_list_that_it_lacks()
+    {
+        var config = Configs.With(""" "parameters": { "retention_bytes": { "choice": ["1GiB", "2GiB"] } } """);
+        Assert.Equal("V2 (averaged over the sweep's retention values)", MixedChoices.BaselineOf(config, ProtocolVersion.V2));
+    }
+
     /// <summary>The outages miss up to 14 GiB, and a copy takes 26 min.</summary>
     [Theory]
     [Heavy]

@@ -130,7 +130,7 @@ internal static class LimitText
     /// <summary>What a rule does in the scenarios that it decides.</summary>
     public static string Evidence(LimitFinding finding)
     {
-        var text = $"It decides {NumberText.Count(finding.With.Scenarios)} of {NumberText.Counted(finding.Studied, "scenario")}.";
+        var text = $"{Decides(finding)}.";
         var changes = Changes(finding.With, finding.Without, finding.Buys.Concat(finding.Costs));
         if (changes.Length > 0)
         {
@@ -145,6 +145,10 @@ internal static class LimitText
 
         return text;
     }
+
+    /// <summary>Such as "It decides 1,200 of 200,000 scenarios".</summary>
+    internal static string Decides(LimitFinding finding) =>
+        $"It decides {NumberText.Count(finding.With.Scenarios)} of {NumberText.Counted(finding.Studied, "scenario")}";
 
     /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
     public static string Instruction(List<Move> moves)

@@ -13,10 +13,11 @@ internal sealed record MixedChoices(List<string> Keys)
     /// <summary>As many as <c>--compare</c> takes.</summary>
     private const int _mostNamedKeys = 2;
 
-    /// <summary>Such as "the listed retention values". Slides show it, so it has names instead of keys.</summary>
-    internal string InWords => Keys.Count > _mostNamedKeys
-        ? $"the listed values of {Keys.Count} parameters"
-        : $"the listed {DisplayText.Listed(Keys.Select(NameOf))} values";
+    /// <summary>Such as "the listed retention values".</summary>
+    internal string InWords => $"the listed {Values}";
+
+    /// <summary>The audience of a slide has not seen the config, and would look for a list on the slide.</summary>
+    internal string OnSlide => $"the sweep's {Values}";
 
     /// <summary>One line for above a table, with the flag that separates the values.</summary>
     internal string Notice
@@ -27,6 +28,10 @@ internal sealed record MixedChoices(List<string> Keys)
             return $"The table averages over {InWords}. To split it, add {string.Join(' ', flags)}.";
         }
     }
+
+    private string Values => Keys.Count > _mostNamedKeys
+        ? $"values of {Keys.Count} parameters"
+        : $"{DisplayText.Listed(Keys.Select(NameOf))} values";
 
     /// <summary>Null if nothing is mixed. A choice does not count if the result separates its values, or no version uses them.</summary>
     internal static MixedChoices? Find(
@@ -45,9 +50,9 @@ internal sealed record MixedChoices(List<string> Keys)
         return keys.Count == 0 ? null : new(keys);
     }
 
-    /// <summary>What a gain starts from, such as "V2" or "V2 (averaged over the listed retention values)".</summary>
+    /// <summary>What a gain starts from, such as "V2" or "V2 (averaged over the sweep's retention values)".</summary>
     internal static string BaselineOf(SweepConfig config, ProtocolVersion version) =>
-        Find(config, [version]) is { } mixed ? $"{version.Label} (averaged over {mixed.InWords})" : version.Label;
+        Find(config, [version]) is { } mixed ? $"{version.Label} (averaged over {mixed.OnSlide})" : version.Label;
 
     private static string NameOf(string key) => ParameterSpace.Find(key) is { } parameter ? SettingNames.Of(parameter) : key;
 
