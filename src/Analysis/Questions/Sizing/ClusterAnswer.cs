@@ -120,7 +120,7 @@ internal sealed class ClusterAnswer
         [
             .. ForSystem?.HowToPaste() ?? [], .. _sentences.Skip(OpeningHasDetails ? 1 : 0), .. ForSystem?.CopyLines() ?? [],
             .. Copy is null ? [] : new[] { Copy.Line(Decision, isNeedSaid) },
-            .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes) },
+            .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes, Copy) },
         ];
         if (actions.Count == 0)
         {
@@ -138,8 +138,9 @@ internal sealed class ClusterAnswer
         var mostLines = AdvisesCopy ? _shortLines : _mostLines + (Slots is null ? 0 : 2);
         while (actions.Count + prose.Count + assumed.Length > mostLines)
         {
-            // Nothing is left out: the two shortest neighbours share a line.
-            var at = Enumerable.Range(0, prose.Count - 1).MinBy(index => prose[index].Length + prose[index + 1].Length);
+            // Nothing is left out: the two shortest neighbours share a line. No words may follow a command.
+            var at = Enumerable.Range(0, prose.Count - 1)
+                .MinBy(index => (IsCommand: !prose[index].EndsWith('.'), prose[index].Length + prose[index + 1].Length));
             prose[at] += $" {prose[at + 1]}";
             prose.RemoveAt(at + 1);
         }

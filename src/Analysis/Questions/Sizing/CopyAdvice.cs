@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Sizing;
 
@@ -27,6 +28,8 @@ internal sealed class CopyAdvice
         RetentionBytes = _obstacle is null && !_trials.SizesDevice ? LeastWhileTrimmed() : null;
     }
 
+    public static string Headroom => $"{NumberText.Percent(DeviceMargin - 1)} headroom";
+
     public DiskAdvice? Disk { get; }
 
     /// <summary>The least retention for a copy during which the log is trimmed. Null if the version keeps that WAL by itself.</summary>
@@ -35,7 +38,11 @@ internal sealed class CopyAdvice
     /// <summary>The space that a copy needs on the WAL device.</summary>
     public double DeviceBytes => IsStreamed ? 0 : RetentionBytes ?? (DeviceMargin * _copy.Bytes);
 
-    public bool FitsDisk => Disk is null || DeviceBytes <= Disk.RoomBytes;
+    /// <summary>The parts of that space, with a leading space; empty if it has no headroom.</summary>
+    public string Breakdown => RetentionBytes is null ? $" ({_advice.CopySize(_copy.Bytes)} plus {Headroom})" : "";
+
+    /// <summary>Whether only the free space prevents a copy.</summary>
+    public bool ExceedsDisk => CanSucceed && DeviceBytes > Disk?.RoomBytes;
 
     /// <summary>0 if today's size is unknown.</summary>
     public double TodayBytes => _today is null ? 0 : _advice.Kept(_today);
@@ -60,21 +67,21 @@ internal sealed class CopyAdvice
 
         var keptBytes = KeptBytes(decision);
         var isSizeForCopy = _trials.SizesDevice || RetentionBytes is not null;
-        return isSizeForCopy ? DeviceBytes > keptBytes : !FitsDisk || (ExceedsDevice(DeviceBytes) && DeviceBytes > keptBytes);
+        return isSizeForCopy ? DeviceBytes > keptBytes : ExceedsDisk || (ExceedsDevice(DeviceBytes) && DeviceBytes > keptBytes);
     }
 
     /// <summary>What a copy needs, where <see cref="NeedsMoreThan"/> is true.</summary>
     public string NeedsMoreLine(SizeDecision? decision)
     {
-        var (needed, disk) = (_advice.Unit.Text(DeviceBytes), FitsDisk ? "" : $" That does not fit in {Disk!.Space}.");
+        var (needed, disk) = (_advice.Unit.Text(DeviceBytes), ExceedsDisk ? $" That does not fit in {Disk!.Space}." : "");
         if (_trials.SizesDevice)
         {
-            return $"A copy needs {needed} on the WAL device.{disk} {WithLessRoom}";
+            return $"A copy needs {needed} on the WAL device{Breakdown}.{disk} {WithLessRoom}";
         }
 
         if (RetentionBytes is null)
         {
-            return $"A copy needs {needed} on the WAL device, which {_advice.Name} reserves beyond its retention.{disk}";
+            return $"A copy needs {needed} on the WAL device{Breakdown}, which {_advice.Name} reserves beyond its retention.{disk}";
         }
 
         var than = decision is { Action: SizeAction.Raise } ? "the outage needs" : KeptName(decision);

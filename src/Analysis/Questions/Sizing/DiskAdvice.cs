@@ -84,11 +84,12 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
     };
 
     /// <summary><paramref name="standbyBytes"/> is what a new standby needs, if that is more than the advised size.</summary>
-    public string Line(SizeDecision? decision, double? standbyBytes)
+    public string Line(SizeDecision? decision, double? standbyBytes, CopyAdvice? copy)
     {
         var tooLarge = IsFilledToday ? $" {advice.Subject(today!)} can fill it: at most {SizeText.Exact(RoomBytes)} fits." : "";
         var fit = decision?.Action switch
         {
+            _ when copy is { ExceedsDisk: true } => $"{tooLarge} The WAL of a copy{copy.Breakdown} does not fit{Lacks(copy.DeviceBytes)}",
             SizeAction.NoSize when standbyBytes > RoomBytes => $" A new standby needs even more{Lacks(standbyBytes.Value)}",
             null or SizeAction.NoSize => tooLarge,
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",

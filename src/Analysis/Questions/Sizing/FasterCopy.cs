@@ -17,7 +17,7 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
     public static FasterCopy? Find(ClusterAdvice advice, CopyAdvice copy, SizeAnswer outages)
     {
         var trials = advice.Trials;
-        if (trials.Cluster.VolumeSize is null || trials.SizesDevice || !copy.CanSucceed || !copy.FitsDisk)
+        if (trials.Cluster.VolumeSize is null || trials.SizesDevice || !copy.CanSucceed || copy.ExceedsDisk)
         {
             return null;
         }
@@ -80,8 +80,8 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
             _ => $"To get the copy, lower the retention to {best}.",
         };
         var deviceBytes = Math.Max(copy.DeviceBytes, KeepsToday ? 0 : CopyAdvice.DeviceMargin * BestBytes);
-        var device = copy.ExceedsDevice(deviceBytes) ? $" The WAL device must hold {advice.Unit.Text(deviceBytes)} for that." : "";
-        return [Times(advice), keep + device];
+        var device = $" The WAL device must hold {advice.Unit.Text(deviceBytes)} for that, including {CopyAdvice.Headroom}.";
+        return [Times(advice), copy.ExceedsDevice(deviceBytes) ? keep + device : keep];
     }
 
     private static SizedOutage? WithManyRounds(OutageTrials trials, SizedOutage? uncovered) => uncovered is { } outage

@@ -10,6 +10,9 @@ internal sealed record NeededSetting(string Name, string Value, string Default)
 
     /// <summary>Whether the user gave the server's value, which then takes the place of the default.</summary>
     public bool IsKnown { get; init; }
+
+    /// <summary>What follows "is too low", if only a part of the value is.</summary>
+    public string? Reason { get; init; }
 }
 
 /// <summary>Finds the settings whose defaults would defeat an advised retention.</summary>
@@ -23,12 +26,16 @@ internal static class OtherLimits
         OutageTrials trials, SizedOutage outage, double retentionBytes, (double Bytes, double TimeS)? copy, bool isDecimal,
         KeptToday? today) =>
         trials.Cluster.System is { } system
-            ? [.. OfBuffer(system, retentionBytes, outage.CatchUpS, copy), .. OfTime(system, outage.LengthS + trials.ReconnectS)]
+            ? [.. OfBuffer(system, retentionBytes, outage.CatchUpS, copy, Math.Max(retentionBytes, today?.Bytes ?? 0)),
+                .. OfTime(system, outage.LengthS + trials.ReconnectS)]
             : [.. OfConfig(trials, outage, retentionBytes, copy?.Bytes ?? 0, isDecimal, today)];
 
-    /// <summary>The limit on a replica's output buffer, if it would end the catch-up or the copy.</summary>
+    /// <summary>
+    /// The limit on a replica's output buffer, if it would end the catch-up or the copy. Redis 7 raises the hard limit to
+    /// <paramref name="backlogBytes"/> by itself, but not the soft one.
+    /// </summary>
     public static IEnumerable<NeededSetting> OfBuffer(
-        SystemProfile system, double retentionBytes, double catchUpS, (double Bytes, double TimeS)? copy)
+        SystemProfile system, double retentionBytes, double catchUpS, (double Bytes, double TimeS)? copy, double backlogBytes)
     {
         if (system.BufferLimit is not { } limit)
         {
@@ -37,14 +44,15 @@ internal static class OtherLimits
 
         // Twice the size leaves room for what is written while the replica loads the copy, or catches up.
         var (copyBytes, copyS) = (2 * (copy?.Bytes ?? 0), 2 * (copy?.TimeS ?? 0));
-        if ((retentionBytes > limit.SoftBytes && catchUpS > limit.SoftS)
-            || copyBytes > limit.HardBytes || (copyBytes > limit.SoftBytes && copyS > limit.SoftS))
+        var exceedsHard = Math.Max(retentionBytes, copyBytes) > Math.Max(limit.HardBytes, backlogBytes);
+        bool ExceedsSoft(double bytes, double timeS) => bytes > limit.SoftBytes && timeS > limit.SoftS;
+        if (exceedsHard || ExceedsSoft(retentionBytes, catchUpS) || ExceedsSoft(copyBytes, copyS))
         {
             var hardBytes = Math.Max(limit.HardBytes, Math.Max(2 * retentionBytes, copyBytes));
             var value = $"{(double.IsFinite(hardBytes) ? system.ValueFor(hardBytes) : "0")} 0 0";
             var before = limit.Today
                 ?? $"{system.ValueFor(limit.HardBytes)}, or {system.ValueFor(limit.SoftBytes)} for {SizeText.Duration(limit.SoftS)}";
-            var setting = new NeededSetting(limit.Setting, value, before);
+            var setting = new NeededSetting(limit.Setting, value, before) { Reason = exceedsHard ? null : " because of its soft limit" };
             yield return limit.Today is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }
     }

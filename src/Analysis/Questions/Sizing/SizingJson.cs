@@ -98,7 +98,7 @@ internal static class SizingJson
         if (answer.Disk is { } disk)
         {
             var fits = disk.Fits(answer.Decision, answer.ForSystem?.LargerStandbyBytes);
-            fits &= answer.ForSystem?.MayNotFit != true;
+            fits &= answer.ForSystem?.MayNotFit != true && answer.Copy?.ExceedsDisk != true;
             json["disk"] = new JsonObject { ["free_bytes"] = disk.FreeBytes, ["fills_in_s"] = disk.FillsInS, ["fits"] = fits };
             if (disk.MaxWalBytes > 0)
             {

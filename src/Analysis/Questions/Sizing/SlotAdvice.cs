@@ -44,6 +44,18 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
     /// <summary>The setting to paste; null if it stays.</summary>
     public (string Name, string Value)? Change => Decision.SetsSize ? (_system.SlotSetting!, _system.ValueFor(Decision.Bytes)) : null;
 
+    /// <summary>The wal_keep_size that covers the outage once a slot is gone. Null if the user gave theirs, or if none fits.</summary>
+    public (string Name, string Value)? FloorWithoutSlot
+    {
+        get
+        {
+            // Today's value is unknown, so a size below Patroni's default could lower it.
+            var bytes = _system.RoundUp(Math.Max(neededBytes ?? double.PositiveInfinity, _system.HighestDefault.Bytes));
+            var fits = double.IsFinite(bytes) && !(bytes > disk?.RoomBytes);
+            return _settings.ReliesOnSlots && fits ? (_system.Setting, _system.ValueFor(bytes)) : null;
+        }
+    }
+
     private KeptToday Today => _settings.SlotLimit!;
 
     private bool IsUnlimited => double.IsPositiveInfinity(Today.Bytes);
@@ -95,18 +107,22 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
         }
 
         var floorBytes = _settings.Size is { } floor ? advice.Kept(floor) : 0;
-        if (!MustCoverOutage && decision.Action != SizeAction.NoSize && !(neededBytes <= floorBytes)
-            && decision.Bytes > floorBytes && decision.Bytes >= decision.NeededBytes)
+        if (!MustCoverOutage && decision.Action != SizeAction.NoSize && !(neededBytes <= floorBytes) && decision.Bytes > floorBytes)
         {
             var time = SizeText.Duration(advice.LongestWith(Math.Min(decision.Bytes, LeastRetention.MostBytes)));
-            yield return $"A slot lasts {(double.IsFinite(decision.Bytes) ? time : "until the disk is full")}. "
-                + $"So {_system.Setting} matters only for a standby without a slot, or under Patroni.";
+            var lasts = $"A slot lasts {(double.IsFinite(decision.Bytes) ? time : "until the disk is full")}";
+            yield return decision.Bytes < decision.NeededBytes
+                ? $"{lasts}, which is not enough."
+                : $"{lasts}. So {_system.Setting} matters only for a standby without a slot, or under Patroni.";
         }
 
-        if (_settings.ReliesOnSlots && hasOutage && !(decision.NeededBytes > disk?.RoomBytes))
+        if (_settings.ReliesOnSlots && hasOutage && decision.Action != SizeAction.NoSize)
         {
-            yield return $"A standby without a slot needs a {_system.Setting} of at least {advice.Unit.Text(decision.NeededBytes)}. "
-                + "So does one under Patroni, which drops an absent member's slot.";
+            var action = FloorWithoutSlot is { } setting
+                ? $"set {setting.Name} to {setting.Value}, unless yours is higher"
+                : $"{_system.Setting} must cover the outage, but the disk has too little room";
+            yield return "Patroni drops an absent member's slot after 30 s, or since version 4 after member_slots_ttl (default 30min). "
+                + $"Under Patroni or without a slot, {action}.";
         }
     }
 }

@@ -65,8 +65,11 @@ internal sealed class SystemAdvice(
 
     private ServerSettings Settings => advice.Trials.Cluster.Settings;
 
+    /// <summary>What is kept once the advice is followed; 0 if that is unknown.</summary>
+    private double KeptBytes => decision is { SetsSize: true } ? decision.Bytes : today?.Bytes ?? 0;
+
     private List<NeededSetting> OtherSettings => outages?.Deciding is { } outage ? advice.SettingsFor(outage)
-        : outages is null ? [.. OtherLimits.OfBuffer(system, 0, 0, advice.Copy)]
+        : outages is null ? [.. OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes)]
         : [];
 
     public IEnumerable<string> OtherLines => OtherSettings.Select(setting => system.Line(setting.Name, setting.Value));
@@ -111,7 +114,10 @@ internal sealed class SystemAdvice(
 
         if (system.Store == LogStore.Segments && !Settings.IsAmbiguous && SafeChanges is [_, ..] changes)
         {
-            var cost = Change is null ? "" : $"PostgreSQL always keeps {system.Setting} on the disk, for standbys with or without a slot. ";
+            // Of all that outlasts an absent member's slot, only the floor works in every version and needs no member's name.
+            changes.InsertRange(0, Slots?.FloorWithoutSlot is { } floor ? [floor] : []);
+            var setsFloor = changes[0].Name == system.Setting;
+            var cost = setsFloor ? $"PostgreSQL always keeps {system.Setting} on the disk, for standbys with or without a slot. " : "";
             var options = string.Concat(changes.Select(change => $" --pg {change.Name}={change.Value}"));
             yield return $"{cost}Under Patroni, run this instead: patronictl edit-config{options}";
         }
@@ -124,13 +130,23 @@ internal sealed class SystemAdvice(
 
         foreach (var known in OtherSettings.Where(setting => setting.IsKnown))
         {
-            yield return $"Your {known.Name} ({known.Default}) is too low.";
+            yield return $"Your {known.Name} ({known.Default}) is too low{known.Reason}.";
         }
 
         if (OtherSettings.FindAll(setting => !setting.IsKnown) is [_, ..] settings)
         {
-            var each = settings.Select(setting => $"The default of {setting.Name} ({setting.Default}) is too low. ");
+            var each = settings.Select(setting => $"The default of {setting.Name} ({setting.Default}) is too low{setting.Reason}. ");
             yield return $"{string.Concat(each)}Skip {(settings.Count == 1 ? "that line" : "either line")} if yours is higher already.";
+        }
+
+        // Valkey began as Redis 7.
+        var neededBytes = outages?.Deciding is { } outage ? system.RoundUp(outage.Bytes) : 0;
+        if (system.Name == SystemProfiles.Redis.Name && decision?.Action != SizeAction.NoSize
+            && OtherLimits.OfBuffer(system, neededBytes, 0, advice.Copy, backlogBytes: 0).FirstOrDefault() is { } forOlder
+            && !OtherSettings.Exists(setting => setting.Name == forOlder.Name))
+        {
+            yield return $"Since Redis 7, a replica's buffer can grow to the backlog's size. Older versions need a {forOlder.Name} "
+                + $"of at least {forOlder.Value}.";
         }
     }
 
@@ -141,13 +157,14 @@ internal sealed class SystemAdvice(
         {
             var copy = $"A copy of the volume takes {SizeText.Duration(timeS)}, and {advice.CopySize(bytes)} is written meanwhile.";
             var whose = system.BufferLimit?.Today is null ? "the default" : "your";
+            var overflows = OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes).Any();
             yield return system.Store switch
             {
                 LogStore.Segments => $"{copy} pg_basebackup streams that itself. {NewStandby(bytes / advice.Trials.ReplayBytesPerS)}",
+                LogStore.Memory when !overflows && bytes <= KeptBytes =>
+                    $"{copy} That fits in {(Change is null ? "today's" : "the advised")} backlog.",
                 LogStore.Memory => $"{copy} That waits in memory beyond maxmemory, "
-                    + (OtherLimits.OfBuffer(system, 0, 0, advice.Copy).Any()
-                        ? $"and the copy starts over if it exceeds {system.BufferLimit!.Setting}."
-                        : $"within {whose} {system.BufferLimit!.Setting}."),
+                    + $"{(overflows ? "and the copy starts over if it exceeds" : $"within {whose}")} {system.BufferLimit!.Setting}.",
                 _ => $"{copy} The joining node queues that, so it needs the disk space.",
             };
         }

@@ -29,7 +29,8 @@ public sealed class OpeningTests
     [InlineData($"{_longCopy} --retention 3h --disk 10GB", "fills_disk", "Lower the retention", "That does not fit in the 10 GB")]
     [InlineData($"{_v2Copy} --retention 1GB", "copy_needs_more", "A copy needs 31.7 GB on the WAL device", "today's 1 GB is enough")]
     [InlineData($"{_v2Copy} --disk 10GB", "copy_needs_more", "That does not fit in the 10 GB", "For the outage alone, keep 603 MB")]
-    [InlineData($"{_v2Copy} --protocol v2_2", "copy_needs_more", "A copy needs 29.6 GiB on the WAL device.", "alone, it must hold")]
+    [InlineData($"{_v2Copy} --protocol v2_2",
+        "copy_needs_more", "A copy needs 29.6 GiB on the WAL device (26.9 GiB", "alone, it must hold")]
     [InlineData($"{_longCopy} --retention 10GB", "copy_needs_more", "The WAL device must be larger still.", "today's 10 GB is enough")]
     [InlineData($"{_v2Copy} --disk 50GB", "outage_needs_more", "Keep 603 MB", "The size includes")]
     [InlineData("--write-rate 1MB/s --outage 2h --disk 1GB", "does_not_fit", "add at least 6.21 GB. It takes 7.21 GB", "The size includes")]
