@@ -9,6 +9,7 @@ namespace WalSweep.Analysis.Plotting;
 internal sealed record PlotBins(RowField Field, Axis Axis)
 {
     private const int _mostPanelValues = 8, _panelRanges = 3;
+    private const double _roundingError = 1e-9;
 
     internal int Count => Axis.CellCount;
 
@@ -133,7 +134,7 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
     private bool IsOnScale(double value)
     {
         var isBetweenWholeNumbers = Field.IsWhole && !double.IsInteger(value);
-        var isInBinOfZero = Field.IsWhole && StartsAtZero && value < Axis.EdgeAt(1);
+        var isInBinOfZero = StartsAtZero && value < Axis.EdgeAt(1) * (1 - _roundingError);
         return !(value > LastFinite || isBetweenWholeNumbers || isInBinOfZero);
     }
 
@@ -143,7 +144,7 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
     {
         if (StartsAtZero)
         {
-            yield return (Field.IsWhole ? MiddleOf(0) : Axis.Min, "0");
+            yield return (MiddleOf(0), "0");
         }
 
         if (LastFinite is not null)
