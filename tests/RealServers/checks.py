@@ -86,7 +86,8 @@ def full_copy(redis):
     wait_until_level(redis)
     redis.rate = 20_000_000
     sleep(1)
-    answer = ask(redis, 2, *measure(redis, 2), "--volume", f"{volume}B", "--rebuild-rate", f"{volume // copy_s}B/s")
+    copy = "--volume", f"{volume}B", "--rebuild-rate", f"{volume // copy_s}B/s"
+    answer = ask(redis, 2, *measure(redis, 2), *copy)
     line = line_of(answer, "client-output-buffer-limit replica")
     redis.paste(line_of(answer, "repl-backlog-size"))
     redis.link.slow_rate, redis.link.slow_bytes = volume / copy_s, volume
@@ -112,6 +113,14 @@ def full_copy(redis):
         yield "the advised buffer limit was too small"
     if finishes(third_of(line)):
         yield "a third of the buffer limit was enough"
+
+    # Now 40 MB is written during the copy, which fits in the backlog.
+    redis.rate, backlog = 2_000_000, "repl-backlog-size 128mb"
+    redis.paste(backlog)
+    for limit in ("client-output-buffer-limit replica 8mb 0 0", "client-output-buffer-limit replica 8mb 4mb 2"):
+        answer = ask(redis, 2, "--write-rate", f"{redis.rate}B/s", *copy, "--retention", backlog, "--retention", limit)
+        if finishes(limit) == ("too low" in answer):
+            yield f"the answer is wrong about {limit} with a larger backlog"
 
 
 def restarts_and_expiry(redis):

@@ -6,12 +6,13 @@ import glob
 import http.client
 import json
 import os
+import re
 import shutil
 import subprocess
 
 from nodes import CONTROL, Cluster
 from servers import LOOPBACK, ROW_BYTES, free_port, wait_for
-from steps import sleep
+from steps import ask, say, sleep
 from wire import PostgresConnection
 
 TTL_S, LOOP_WAIT_S = 20, 2
@@ -127,3 +128,52 @@ class Patroni(Cluster):
                 "basebackup": ["no-sync", {"checkpoint": "fast"}], "remove_data_directory_on_rewind_failure": True,
             },
         }
+
+
+class PatroniPair(Patroni):
+    """For the advice of `size`. Patroni 4 would keep an absent member's slot for 30 minutes, so that time is shortened."""
+
+    name, options = "postgres", ()
+
+    def __init__(self, folder):
+        super().__init__(folder, 2, {"member_slots_ttl": "5s"})
+
+    def _query(self, sql):
+        with contextlib.closing(self.connect(self.data[0].target_port, lambda: True)) as connection:
+            return connection.ask(sql)
+
+    def paste(self, command):
+        """Runs a command as printed, and answers its question."""
+        loaded = self._query("select pg_conf_load_time()")
+        environment = os.environ | {"PATRONICTL_CONFIG_FILE": f"{self.folder}/0.json"}
+        subprocess.run(command.split(), input=b"y\n", env=environment, stdout=subprocess.DEVNULL, check=True)
+        wait_for("the new settings", lambda: self._query("select pg_conf_load_time()") != loaded)
+
+    def catches_up(self, megabytes):
+        """The standby is away until its slot is dropped, and misses so much WAL."""
+        self.kill(1)
+        wait_for("Patroni to drop the slot", lambda: not self._query("select 1 from pg_replication_slots where slot_name = 'node1'"))
+        end = self._query("select pg_logical_emit_message(false, '', ''); select pg_switch_wal();" * megabytes)[-1]
+        self._query("checkpoint")
+        self.start_node(1)
+
+        def lacks_wal():
+            return "has already been removed" in (self.folder / "1.log").read_text()
+
+        wait_for("a catch-up or its failure", lambda: lacks_wal() or self._count(f"pg_stat_replication where replay_lsn >= '{end}'"), 180)
+        [floor], [ceiling] = self._query("show wal_keep_size"), self._query("show max_slot_wal_keep_size")
+        say(self, f"floor {floor}, ceiling {ceiling}, {megabytes} MiB missed: {'no catch-up' if lacks_wal() else 'caught up'}")
+        return not lacks_wal()
+
+
+def printed_command(pair):
+    """An outage of an hour misses more than the 128MB that Patroni keeps by default."""
+    missed_mb = 160
+    answer = ask(pair, 3600, "--write-rate", f"{missed_mb}MiB/h", "--retention", "max_slot_wal_keep_size=64MB")
+    pair.paste(re.search(r"patronictl .*", answer)[0])
+    if not pair.catches_up(missed_mb):
+        yield "the printed command did not cover the outage"
+        return
+    pair.paste("patronictl edit-config --pg wal_keep_size=null")
+    if pair.catches_up(missed_mb):
+        yield "the limit on slots alone was enough"

@@ -13,6 +13,7 @@ import time
 import traceback
 
 import checks
+import patroni
 import two_settings
 from galera import Galera
 from servers import Postgres, PostgresUnderPgbench, PostgresWithSlot, Redis
@@ -29,6 +30,7 @@ QUICK_CHECKS = {
     "floor": (two_settings.Quiet, two_settings.floor),
     "bulk": (two_settings.Quiet, two_settings.bulk_load),
     "idle": (functools.partial(two_settings.NearlyIdle, segment_mb=16), two_settings.forced_switches),
+    "patroni": (patroni.PatroniPair, patroni.printed_command),
     "restart": (Redis, checks.restarts_and_expiry),
     "redis": (Redis, checks.steady_and_varying_writes),
     "maxmemory": (Redis, checks.maxmemory),
