@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -48,9 +47,11 @@ internal sealed record PlotPlan
 
         RowField?[] used = [across, up, by, Measure.Field, .. Filters.Select(filter => filter.Field)];
         DividesByRetention = used.Any(field => field?.Derived == DerivedValue.MissedOverRetention);
-        if (mayLeaveOut && DividesByRetention && Versions.Any(RetainedWal.FollowsSetting))
+        static bool ReservesWal(ProtocolVersion version) => version.Rules?.ReservesToBreakEven == true;
+        if (mayLeaveOut && DividesByRetention && !Versions.All(ReservesWal))
         {
-            LeftOut = Array.FindAll(Versions, version => !RetainedWal.FollowsSetting(version));
+            // V1 ignores the retention too, but stays as the baseline that shows what the retention gains.
+            LeftOut = Array.FindAll(Versions, ReservesWal);
             Versions = [.. Versions.Except(LeftOut)];
             Fields = new SweepFields(config, rows, Versions);
         }

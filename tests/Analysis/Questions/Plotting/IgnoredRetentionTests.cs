@@ -28,14 +28,13 @@ public sealed class IgnoredRetentionTests
         });
     }
 
-    [Theory]
-    [InlineData("""{"name":"own","label":"Own","of":"v2_recommended","parameters":{"wal_capacity_bytes":"32GiB"}}""")]
-    [InlineData("""{"name":"own","label":"Own","of":"v2","rules":{"retention":"v1"}}""")]
-    public void V1_and_variants_are_left_out_too(string variant)
+    [Fact]
+    public void A_variant_is_left_out_too_and_V1_stays_with_a_warning()
     {
-        var counts = Count(_acrossRatio, $"""["v1",{variant},"v2"]""");
-        Assert.Equal(["v2"], Drawn(counts));
-        MessageAssert.Names(PlotText.Footer(counts), "V1 and Own ignore the retention, so they are left out.");
+        const string Variant = """{"name":"own","label":"Own","of":"v2_recommended","parameters":{"wal_capacity_bytes":"32GiB"}}""";
+        var counts = Count(_acrossRatio, $"""["v1",{Variant},"v2"]""");
+        Assert.Equal(["v1", "v2"], Drawn(counts));
+        MessageAssert.Names(PlotText.Footer(counts), "Own ignores the retention, so it is left out.", "V1 ignores the retention");
     }
 
     [Fact]
