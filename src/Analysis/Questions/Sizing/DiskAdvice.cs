@@ -89,7 +89,10 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
         var tooLarge = IsFilledToday ? $" {advice.Subject(today!)} can fill it: at most {SizeText.Exact(RoomBytes)} fits." : "";
         var fit = decision?.Action switch
         {
-            _ when copy is { ExceedsDisk: true } => $"{tooLarge} The WAL of a copy{copy.Breakdown} does not fit{Lacks(copy.DeviceBytes)}",
+            SizeAction.NoSize when copy is { ExceedsDisk: true } && double.IsFinite(decision.Bytes) && copy.DeviceBytes < decision.Bytes =>
+                $"{tooLarge} The WAL written during a copy{copy.Breakdown} does not fit either.",
+            _ when copy is { ExceedsDisk: true } =>
+                $"{tooLarge} The WAL written during a copy{copy.Breakdown} does not fit{Lacks(copy.DeviceBytes)}",
             SizeAction.NoSize when standbyBytes > RoomBytes => $" A new standby needs even more{Lacks(standbyBytes.Value)}",
             null or SizeAction.NoSize => tooLarge,
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",

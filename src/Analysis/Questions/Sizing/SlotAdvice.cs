@@ -112,7 +112,7 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
             var time = SizeText.Duration(advice.LongestWith(Math.Min(decision.Bytes, LeastRetention.MostBytes)));
             var lasts = $"A slot lasts {(double.IsFinite(decision.Bytes) ? time : "until the disk is full")}";
             yield return decision.Bytes < decision.NeededBytes
-                ? $"{lasts}, which is not enough."
+                ? $"{lasts}, which is not enough. {_system.Setting} also covers standbys with a slot."
                 : $"{lasts}. So {_system.Setting} matters only for a standby without a slot, or under Patroni.";
         }
 

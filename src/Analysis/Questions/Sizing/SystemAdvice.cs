@@ -114,12 +114,18 @@ internal sealed class SystemAdvice(
 
         if (system.Store == LogStore.Segments && !Settings.IsAmbiguous && SafeChanges is [_, ..] changes)
         {
-            // Of all that outlasts an absent member's slot, only the floor works in every version and needs no member's name.
-            changes.InsertRange(0, Slots?.FloorWithoutSlot is { } floor ? [floor] : []);
+            // Patroni drops an absent member's slot. wal_keep_size works in every version, and needs no member names.
+            var action = "run this instead";
+            if (Slots?.FloorWithoutSlot is { } floor)
+            {
+                changes.Insert(0, floor);
+                action += $", but leave out {floor.Name} if yours is higher";
+            }
+
             var setsFloor = changes[0].Name == system.Setting;
             var cost = setsFloor ? $"PostgreSQL always keeps {system.Setting} on the disk, for standbys with or without a slot. " : "";
             var options = string.Concat(changes.Select(change => $" --pg {change.Name}={change.Value}"));
-            yield return $"{cost}Under Patroni, run this instead: patronictl edit-config{options}";
+            yield return $"{cost}Under Patroni, {(setsFloor ? action : "set the slot limit with")}: patronictl edit-config{options}";
         }
 
         if (MoreMemoryBytes is { } more)
@@ -139,14 +145,14 @@ internal sealed class SystemAdvice(
             yield return $"{string.Concat(each)}Skip {(settings.Count == 1 ? "that line" : "either line")} if yours is higher already.";
         }
 
-        // Valkey began as Redis 7.
+        // Valkey forked from Redis 7, so it never needs this note.
         var neededBytes = outages?.Deciding is { } outage ? system.RoundUp(outage.Bytes) : 0;
         if (system.Name == SystemProfiles.Redis.Name && decision?.Action != SizeAction.NoSize
             && OtherLimits.OfBuffer(system, neededBytes, 0, advice.Copy, backlogBytes: 0).FirstOrDefault() is { } forOlder
             && !OtherSettings.Exists(setting => setting.Name == forOlder.Name))
         {
-            yield return $"Since Redis 7, a replica's buffer can grow to the backlog's size. Older versions need a {forOlder.Name} "
-                + $"of at least {forOlder.Value}.";
+            yield return "Since Redis 7, a replica's buffer can grow to the backlog's size. "
+                + $"Older versions also need \"{forOlder.Name} {forOlder.Value}\", unless yours is higher.";
         }
     }
 
@@ -165,7 +171,7 @@ internal sealed class SystemAdvice(
                     $"{copy} That fits in {(Change is null ? "today's" : "the advised")} backlog.",
                 LogStore.Memory => $"{copy} That waits in memory beyond maxmemory, "
                     + $"{(overflows ? "and the copy starts over if it exceeds" : $"within {whose}")} {system.BufferLimit!.Setting}.",
-                _ => $"{copy} The joining node queues that, so it needs the disk space.",
+                _ => $"{copy} The joining node queues that, so it needs that space on its own disk.",
             };
         }
     }

@@ -19,9 +19,10 @@ public sealed class ConsistentAdviceTests
     private const string _redisCopy = "--write-rate 3MB/s --volume 8GB --rebuild-rate 80MB/s";
 
     [Theory]
-    [InlineData("1GB --outage 1h", $"{_floor}=3968MB --pg {_ceiling}=3968MB", "to 3968MB, unless yours is higher")]
+    [InlineData("1GB --outage 1h", $"{_floor}=3968MB --pg {_ceiling}=3968MB", $"leave out {_floor} if yours is higher")]
     [InlineData("-1 --outage 1h --disk 41GiB", $"{_floor}=3968MB --pg {_ceiling}=30720MB", $"always keeps {_floor} on the disk")]
     [InlineData("16MB --outage 30s", $"{_floor}=128MB --pg {_ceiling}=48MB", $"set {_floor} to 128MB")]
+    [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "set the slot limit with")]
     [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "the disk has too little room")]
     public void The_Patroni_command_covers_the_outage_without_a_slot_if_that_fits(string options, string settings, string caveat) =>
         MessageAssert.InOrder(
@@ -62,6 +63,7 @@ public sealed class ConsistentAdviceTests
     [Theory]
     [InlineData("--outage 2min --retention 5GB", "110 GB on the WAL device (100 GB plus 10 % headroom)")]
     [InlineData("--disk 105GB", "(100 GB plus 10 % headroom) does not fit: add at least 5 GB.")]
+    [InlineData("--outage 8h --disk 105GB", "(100 GB plus 10 % headroom) does not fit either.")]
     [InlineData("--outage 3d --catchup-rate 10MB/s", "for that, including 10 % headroom.")]
     public void The_headroom_of_a_copy_is_named(string options, string expected) =>
         Assert.Contains(expected, Answer($"{_longCopy} {options}"), StringComparison.Ordinal);
