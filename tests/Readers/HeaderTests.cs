@@ -22,6 +22,7 @@ public sealed class HeaderTests : IDisposable
         [
             Line("Owner:", "storage team", "", ""),
             Line("Owner", "storage team", "Site", "west"),
+            Line("Host db-1", "Disk writes (kB)", "west", "rack", "a", "b", "c", "d", "e", "f", "g", "h"),
             Line("Host", "db-1") + Line("Interval", "10"),
             Line("Owner:", "storage team") + Line("Date:", At(0)) + Line("system", "disk", ""),
             string.Concat(Enumerable.Repeat("Made by a logger\n", 8)),
@@ -51,6 +52,7 @@ public sealed class HeaderTests : IDisposable
 
     [Theory]
     [InlineData("UTC,MB/s")]
+    [InlineData("Sample time,Bytes written")]
     [InlineData("timestamp,double")]
     [InlineData("Time of the sample,Data written")]
     public void A_line_that_describes_the_header_does_not_replace_it(string line)

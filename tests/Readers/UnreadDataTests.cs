@@ -34,8 +34,12 @@ public sealed class UnreadDataTests : IDisposable
     [InlineData("w,fan\0,7s", false)]
     [InlineData("Exported on 2026-05-19", false)]
     [InlineData("# 2 rows", false)]
+    [InlineData("3 rows selected.\nConfidential\nPage 1 of 1", false)]
     [InlineData("w,fan,", true)]
-    [InlineData("w,fa", true)]
+    [InlineData("x,fa", true)]
+    [InlineData("db-9 fan 2 h", true)]
+    [InlineData("at=1 took=7\nat=2 took=8\nat=3 took=9", true)]
+    [InlineData("fan for 7 s\nfan for 8 s\nfan for 9 s", true)]
     [InlineData("\0\0\0\0", true)]
     public void The_answer_says_if_data_are_missing(string line, bool areMissing)
     {
@@ -44,6 +48,26 @@ public sealed class UnreadDataTests : IDisposable
         Assert.StartsWith("Keep 1.1", answer, StringComparison.Ordinal);
         Assert.Equal(areMissing, answer.Contains("The size may be too small", StringComparison.Ordinal));
         Assert.Equal(areMissing, answer.Contains("line 5", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("node  downtime\na     2h\nb     3h\nc     4h\nnode  cause  downtime\nx     link   9s\ny     link   10min")]
+    [InlineData("server;took\na;2h\nb;3h\nc;4h\nnode,cause,downtime\nw,fan,5s\nx,link,9s\ny,link,1min\nz,link,10min")]
+    public void A_narrower_table_above_the_header_is_no_title(string log)
+    {
+        var reply = _files.Outages(log);
+        Assert.True(reply.ExitCode == ExitCode.Usage || reply.Output.Contains("may_be_too_small", StringComparison.Ordinal), $"{reply}");
+    }
+
+    [Theory]
+    [InlineData("related_incidents", "[17, 18]")]
+    [InlineData("calls", """[{ "duration_ms": 20 }, { "duration_ms": 30 }]""")]
+    [InlineData("updates", """[{ "at": 1700000000, "is": "down" }, { "at": 1700000600, "is": "up" }]""")]
+    public void An_outage_with_a_start_may_list_other_things(string name, string list)
+    {
+        var reply = _files.Outages($$"""[{ "start": 1700000000, "seconds": 600, "{{name}}": {{list}} }]""");
+        AssertGives(1202e6, reply);
+        Assert.DoesNotContain("too small", reply.Errors, StringComparison.Ordinal);
     }
 
     /// <summary>The line is that of the first row with the rarer separator.</summary>
@@ -65,6 +89,8 @@ public sealed class UnreadDataTests : IDisposable
     [InlineData("gaps", """[{ "seconds": 200 }, { "seconds": 400 }]""")]
     [InlineData("gaps", "[[1700000000, 1700000060]]")]
     [InlineData("outages", "[200, 400]")]
+    [InlineData("outages", """{ "a": { "took": 200 }, "b": { "took": 400 } }""")]
+    [InlineData("log", """[{ "at": 1700000000, "is": "down" }, { "at": 1700000200, "is": "up" }]""")]
     public void A_sum_beside_a_list_of_outages_is_read_only_on_request(string name, string list)
     {
         var log = $$"""[{ "host": "a", "seconds": 5 }, { "host": "b", "{{name}}": {{list}}, "seconds": 600 }]""";

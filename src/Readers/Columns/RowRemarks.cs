@@ -7,6 +7,7 @@ internal sealed class RowRemarks(LogTable table)
 
     private readonly Dictionary<string, Rows> _leftOut = [], _mended = [];
     private readonly Dictionary<string, (LogProblem First, Rows All)> _problems = [];
+    private readonly SimilarLines _run = new();
 
     /// <summary>Whether all rows since the first that was too wide are so too, but look usual otherwise; null before it.</summary>
     private bool? _mayHaveGrown;
@@ -42,11 +43,19 @@ internal sealed class RowRemarks(LogTable table)
     public void LeaveOutIncomplete(LogRows row, string reason)
     {
         LeaveOut(row.LineNumber, reason);
+        if (table.FirstUnreadLine <= row.LineNumber)
+        {
+            return;
+        }
 
-        // Only a table whose header is one of its rows can have notes among them.
-        if (!(table.FirstUnreadLine <= row.LineNumber) && (table.HeaderLine == 0 || table.Head.Shape.MayBeData(row.Cells())))
+        // Without a header line, as in JSON, every row counts as data.
+        if (table.HeaderLine == 0 || table.Head.Shape.MayBeData(row.Cells()))
         {
             table.NoteUnread(row.LineNumber);
+        }
+        else if (_run.Add(row.LineNumber, row.Cells()) is { } first)
+        {
+            table.NoteUnread(first);
         }
     }
 

@@ -175,8 +175,10 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
             && _times.Dated.FindAll(other => other != column) is [var first, var second])
         {
             var pair = new TimePair(new(first), new(second));
-            var isSpan = !ColumnOffers.AreOneMoment(table, pair.Start, pair.End) || (WithPair(chosen, pair) is { } both && Agrees(both));
-            pairs.AddRange(isSpan ? [pair] : []);
+            if (!ColumnOffers.AreOneMoment(table, pair.Start, pair.End) || (WithPair(chosen, pair) is { } both && Agrees(both)))
+            {
+                pairs.Add(pair);
+            }
         }
 
         var timed = pairs.Where(pair => pair.Start.Column != column && pair.End.Column != column)

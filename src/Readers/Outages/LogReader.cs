@@ -75,7 +75,7 @@ internal sealed class LogReader(string path, LogRequest request)
 
     private OrDoubt<ObservedValues> ReadSeries(LogTable table, SeriesRows rows, List<StateColumn> states)
     {
-        NestedData.CheckSeries(table);
+        NestedListCheck.CheckSeries(table);
         if (!SeriesReader.Read(table, request, rows.Time, states).TryGet(out var series, out var doubt)
             || !series.Outages(table.Choice.Gaps).TryGet(out var outages, out doubt))
         {

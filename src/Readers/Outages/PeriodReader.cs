@@ -42,7 +42,7 @@ internal sealed class PeriodReader
     {
         if (request.AreOutages)
         {
-            NestedData.CheckPeriods(table, request);
+            NestedListCheck.CheckPeriods(table, request);
         }
 
         if (!finder.Find().TryGet(out var columns, out var doubt))

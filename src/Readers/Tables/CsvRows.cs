@@ -6,7 +6,7 @@ namespace WalSweep.Readers;
 internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table = null) : LogRows(reader)
 {
     /// <summary>The rows of a line with NUL bytes. The first is the current row.</summary>
-    private List<string[]> _mended = [];
+    private List<string[]> _repairedRows = [];
 
     /// <summary>The number of fields in the last line without NUL bytes.</summary>
     private int _width;
@@ -14,10 +14,10 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
     // Sep starts at 2 if there is no header.
     public override int LineNumber => reader.Current.RowIndex == 0 ? 1 : reader.Current.LineNumberFrom;
 
-    public override int Count => _mended is [var cells, ..] ? cells.Length : reader.Current.ColCount;
+    public override int Count => _repairedRows is [var cells, ..] ? cells.Length : reader.Current.ColCount;
 
     public override ReadOnlySpan<char> this[int column] => column >= Count ? []
-        : _mended is [var cells, ..] ? cells[column]
+        : _repairedRows is [var cells, ..] ? cells[column]
         : reader.Current[column].Span.Trim();
 
     /// <summary>
@@ -27,9 +27,9 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
 
     public override bool MoveNext()
     {
-        if (_mended.Count > 1)
+        if (_repairedRows.Count > 1)
         {
-            _mended.RemoveAt(0);
+            _repairedRows.RemoveAt(0);
             return true;
         }
 
@@ -68,7 +68,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
 
     private void RemoveNuls()
     {
-        _mended.Clear();
+        _repairedRows.Clear();
         if (!reader.Current.Span.Contains('\0'))
         {
             (Damage, EndsInNuls, _width) = (null, false, Count);
@@ -76,8 +76,8 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
         }
 
         var cells = Cells();
-        var nuls = NulBytes.In(cells, delimiter, _width, table?.Head.Shape);
-        (_mended, Damage) = (nuls.Rows, nuls.Removed);
+        var nuls = LineWithNuls.Of(cells, delimiter, _width, table?.Head.Shape);
+        (_repairedRows, Damage) = (nuls.Rows, nuls.Removed);
         EndsInNuls = nuls.Rows.Count > 1 || cells[^1].EndsWith('\0');
         if (nuls.MayHideData)
         {

@@ -34,9 +34,11 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
             throw new LogException(0, "expected a line with the names of the columns, found an empty file");
         }
 
-        // Trying the first lines saves a pass over a long file of another kind.
-        var hasNoDelimiter = rows.Count > 2 && rows.Skip(rows.Count / 2).All(row => row.Cells.Length == 1);
+        var lowerHalf = rows[(rows.Count / 2)..];
+        var hasNoDelimiter = rows.Count > 2 && 2 * lowerHalf.Count(row => row.Cells.Length == 1) > lowerHalf.Count;
         var mayBeAligned = (hasNoDelimiter || rows[0].Cells.Length == 1) && 2 * rows.Count(row => row.Cells[0].Contains(' ')) > rows.Count;
+
+        // Trying the first lines saves a pass over a long file of another kind.
         var titles = mayBeAligned ? AlignedTable.CountTitles([.. lines.Take(TableHead.SampleRows)], mayHaveTitles: hasNoDelimiter) : null;
         if (titles is { } count && AlignedTable.TryRead(lines, count) is { } aligned)
         {

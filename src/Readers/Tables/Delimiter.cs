@@ -42,7 +42,7 @@ internal static partial class Delimiter
         if (head.Shape.OtherSeparatorOf(cells) is { } separator)
         {
             throw new LogException(
-                lineNumber, $"this row has {separator} between its fields, but other rows do not; use one separator in the whole file");
+                lineNumber, $"this row is separated by {separator}, but other rows are not; use one separator in the whole file");
         }
     }
 

@@ -5,9 +5,11 @@ internal static class HeaderFinder
 {
     public const int MostTitleRows = 50;
 
-    private static readonly string[] _usualWords =
-        ["time", "timestamp", "datetime", "date", "ts", "epoch", "when", "zeit", "datum", "start", "end", "state", "status", "host", "node",
-         "name", "volume", "size", .. ColumnFinder.DurationWords];
+    private static readonly string[] _timeWords =
+        ["time", "timestamp", "datetime", "date", "ts", "t", "at", "epoch", "when", "zeit", "datum", "start", "end", "from", "to"];
+
+    private static readonly string[] _textWords = ["host", "node", "server", "name", "volume", "state", "status"];
+    private static readonly string[] _amountWords = ["size", "up", .. ColumnFinder.DurationWords];
 
     /// <summary>The index of the header among a file's first rows; −1 if the data come first.</summary>
     public static int Find(List<string[]> rows, int width)
@@ -23,7 +25,7 @@ internal static class HeaderFinder
             }
 
             var hasOnlyNames = !cells.Any(TableHead.IsValue) || Recordings.IsLoggerHeader(cells);
-            if (hasOnlyNames && (header < 0 || (shape.HasNames(cells) && IsTitleOf(rows[header], cells))))
+            if (hasOnlyNames && (header < 0 || (shape.HasNames(cells) && IsTitleOf(rows[header], cells, shape.Example))))
             {
                 header = index;
             }
@@ -36,29 +38,43 @@ internal static class HeaderFinder
         return header;
     }
 
-    private static bool IsTitleOf(string[] above, string[] cells)
+    private static bool IsTitleOf(string[] above, string[] cells, string[] data)
     {
         if (Filled(above) == 1 || RowShape.IsLabelled(above) || NamesGroupsOf(above, cells))
         {
             return true;
         }
 
-        var merit = MeritOf(above);
-        return !RowShape.IsLabelled(cells) && (merit == 0 || MeritOf(cells) > merit);
+        // Names have fewer words than titles and descriptions.
+        var (upper, lower) = (above.Zip(data, ScoreOf).Sum(), cells.Zip(data, ScoreOf).Sum());
+        var isTerser = cells.Sum(cell => cell.AsSpan().Count(' ')) < above.Sum(cell => cell.AsSpan().Count(' '));
+        var repeatsNames = cells.Distinct().Count() < above.Distinct().Count();
+        return !RowShape.IsLabelled(cells) && (upper == 0 || (!repeatsNames && (lower > upper || (lower == upper && isTerser))));
     }
 
     /// <summary>Whether the row above only names groups of columns, as dstat's does. An empty cell continues a group.</summary>
     private static bool NamesGroupsOf(string[] above, string[] cells) => above.SkipWhile(cell => cell.Length == 0).Contains("")
         && Array.TrueForAll(cells, cell => !CellText.IsMissing(cell));
 
-    /// <summary>How much a line looks like a header. A usual name counts twice as much as a unit.</summary>
-    private static int MeritOf(string[] cells) => cells.Distinct().Sum(cell =>
+    /// <summary>How well a name suits a value below it. A usual word counts twice as much as a unit.</summary>
+    private static int ScoreOf(string name, string value)
     {
-        var words = LogTable.Words(cell);
-        var isUsual = words.Exists(_usualWords.Contains) || WriteColumns.NamesWrites(words);
-        var hasUnit = UnitWord.InName(cell) is not null || ByteUnit.InName(cell) is not null;
-        return isUsual ? 2 : hasUnit ? 1 : 0;
-    });
+        var words = LogTable.Words(name);
+        if (!RowShape.LooksLikeValue(value))
+        {
+            return words.Exists(_textWords.Contains) ? 2 : 0;
+        }
+
+        var namesTime = (TimeText.IsTime(value) || TimeText.IsTimeOfDay(value)) && words.Exists(_timeWords.Contains);
+        if (namesTime || CellText.KindOf(value) == CellKind.Time)
+        {
+            return namesTime ? 2 : 0;
+        }
+
+        var namesAmount = words.Exists(_amountWords.Contains) || WriteColumns.NamesWrites(words);
+        var hasUnit = UnitWord.InName(name) is not null || ByteUnit.InName(name) is not null;
+        return (namesAmount ? 2 : 0) + (hasUnit ? 1 : 0);
+    }
 
     private static int Filled(string[] cells) => cells.Count(cell => cell.Length > 0);
 }

@@ -265,7 +265,7 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
 
     public abstract int Count { get; }
 
-    /// <summary>What the row is read without, if its line has <see cref="NulBytes"/>.</summary>
+    /// <summary>What the row is read without, if its line has NUL bytes.</summary>
     public string? Damage { get; protected set; }
 
     /// <summary>Whether NUL bytes follow the row, so that its last cell may be cut off.</summary>

@@ -12,24 +12,29 @@ internal sealed class RowShape
 
     private readonly Content[] _usual;
     private readonly int[] _valueColumns;
+    private readonly List<string[]> _sample;
 
-    private RowShape(string[] cells)
+    private RowShape(string[] cells, List<string[]> sample)
     {
+        (Example, _sample) = (cells, sample);
         _usual = Array.ConvertAll(cells, ContentOf);
         _valueColumns = [.. Enumerable.Range(0, cells.Length).Where(column => IsValue(_usual[column]))];
     }
 
-    /// <summary>Another value is anything else that begins with a digit, such as 10Gi or 16/B374D848.</summary>
+    /// <summary>OtherValue is any other cell that starts with a digit, such as 10Gi or 16/B374D848.</summary>
     private enum Content { Nothing, Text, Time, Amount, OtherValue }
+
+    /// <summary>A typical row; empty if no row has a value.</summary>
+    public string[] Example { get; }
 
     /// <summary>A row with just one value can look like a title, such as "Outages,2026".</summary>
     public bool HasSeveralValues => _valueColumns.Length > 1;
 
     public static RowShape Of(IEnumerable<string[]> rows, int width)
     {
-        var data = rows.Where(cells => cells.Length == width && !IsLabelled(cells) && cells.Any(IsValue)).ToList();
-        var shapes = data.Skip((data.Count - 1) / 2).Take(_candidates).Select(cells => new RowShape(cells));
-        return shapes.MaxBy(shape => shape._valueColumns.Length) ?? new([]);
+        var data = rows.Where(cells => cells.Length == width && !IsLabelled(cells) && cells.Any(LooksLikeValue)).ToList();
+        var shapes = data.Skip((data.Count - 1) / 2).Take(_candidates).Select(cells => new RowShape(cells, data));
+        return shapes.MaxBy(shape => shape._valueColumns.Length) ?? new([], []);
     }
 
     /// <summary>Whether a row gives a fact about the file, as in "Host:,db-1".</summary>
@@ -48,7 +53,8 @@ internal sealed class RowShape
     }
 
     /// <summary>Whether a row has a value, whatever its separator.</summary>
-    public static bool HasValue(string[] cells) => cells.Any(IsValue) || OtherSplits(cells).Any(split => split.Cells.Any(IsValue));
+    public static bool HasValue(string[] cells) =>
+        cells.Any(LooksLikeValue) || OtherSplits(cells).Any(split => split.Cells.Any(LooksLikeValue));
 
     /// <summary>Whether a row has at least one of the usual values, and nothing else in their places.</summary>
     public bool Fits(string[] cells)
@@ -82,26 +88,29 @@ internal sealed class RowShape
     /// <summary>Whether a row that could not be used may be a damaged row of data, rather than a note.</summary>
     public bool MayBeData(string[] cells)
     {
-        if (IsComment(cells))
+        var filled = cells.Index().Where(cell => !CellText.IsMissing(cell.Item)).ToList();
+        if (filled is [var only] && !OtherSplits(cells).Any() && SpacedTable.Split(only.Item) is [_, _, ..] words)
+        {
+            return !IsComment(words) && (BeginsLikeData(words[0]) || (HasSeveralValues && HasUsualValues(words)));
+        }
+
+        var hasWordForTime = filled.Exists(cell => _usual.ElementAtOrDefault(cell.Index) == Content.Time && !HasDigit(cell.Item));
+        if (IsComment(cells) || hasWordForTime)
         {
             return false;
         }
 
-        if (HasValue(cells))
-        {
-            return true;
-        }
-
-        var filled = cells.Index().Where(cell => !CellText.IsMissing(cell.Item)).ToList();
-        if (filled is [var only] && SpacedTable.Split(only.Item) is [_, _, ..] words)
-        {
-            return HasUsualValues(words) && (HasSeveralValues || ContentOf(words[^1]) == _usual[^1]);
-        }
-
-        return filled.TrueForAll(cell => !IsValue(_usual.ElementAtOrDefault(cell.Index)));
+        var hasOnlyTexts = filled.TrueForAll(cell => !IsValue(_usual.ElementAtOrDefault(cell.Index)));
+        return HasValue(cells) || (hasOnlyTexts && (cells.Length >= _usual.Length || BeginsLikeData(cells[0])));
     }
 
-    public static bool IsValue(string cell) => IsValue(ContentOf(cell));
+    public static bool LooksLikeValue(string cell) => IsValue(ContentOf(cell));
+
+    public static bool HasDigit(string cell) => cell.Any(char.IsAsciiDigit);
+
+    /// <summary>"db-7" and a time do. The 30 of "30 rows selected" does not, unless the rows begin with numbers.</summary>
+    private bool BeginsLikeData(string word) => _sample.Exists(cells => cells[0].StartsWith(word, StringComparison.Ordinal))
+        || (HasDigit(word) && (ContentOf(word) != Content.Amount || _usual is [Content.Amount, ..]));
 
     private static bool IsValue(Content content) => content is not (Content.Nothing or Content.Text);
 

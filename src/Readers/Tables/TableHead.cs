@@ -19,7 +19,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var head = Recordings.HeadOf(rows, names) ?? WithOneHeader(rows, names);
-        var titles = TitleLines.Above(head, rows, isChosen: FindNamed(rows, names) >= 0);
+        var titles = TitleLines.Check(head, rows, isChosen: FindNamed(rows, names) >= 0);
         return head with { Titles = titles, MayHaveRecordings = head.Header.Length > 1 };
     }
 
@@ -34,7 +34,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
 
     public static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
 
-    private static bool IsData(string[] cells) => !RowShape.IsComment(cells) && cells.Any(RowShape.IsValue);
+    private static bool IsData(string[] cells) => !RowShape.IsComment(cells) && cells.Any(RowShape.LooksLikeValue);
 
     private static TableHead WithOneHeader(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {

@@ -1,3 +1,5 @@
+using Line = (int LineNumber, string[] Cells);
+
 namespace WalSweep.Readers;
 
 /// <summary>The lines above a table's header that have values. They are not read.</summary>
@@ -17,23 +19,14 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
     };
 
     /// <summary>Refuses lines that clearly are data. A table that the user chose by its columns may follow another.</summary>
-    public static TitleLines Above(TableHead head, IEnumerable<(int LineNumber, string[] Cells)> rows, bool isChosen)
+    public static TitleLines Check(TableHead head, IEnumerable<Line> rows, bool isChosen)
     {
         var above = rows.Where(row => row.LineNumber < head.DataLine && row.LineNumber != head.HeaderLine).ToList();
-        var ownHeader = above.Find(row => SplitsOf(row.Cells).Any(cells => IsHeaderLike(cells, head.Header))).LineNumber;
-        bool HasOwnHeader(int line) => ownHeader > 0 && line > ownHeader;
+        var underOwnHeader = above.SkipWhile(row => !SplitsOf(row.Cells).Any(cells => IsHeaderLike(cells, head.Header))).Skip(1).ToList();
         above.RemoveAll(row => RowShape.IsComment(row.Cells));
+        RequireOneSeparator(head, above, underOwnHeader);
 
-        var separated = above.FindAll(row => head.Shape.OtherSeparatorOf(row.Cells) is not (null or RowShape.Spaces));
-        if (separated is [var first, ..] && (separated.Count > 1 || head.Shape.HasSeveralValues || HasOwnHeader(first.LineNumber)))
-        {
-            Delimiter.RequireSame(head, first.LineNumber, first.Cells);
-        }
-
-        var usual = head.Rows.FirstOrDefault(cells => cells.Any(TableHead.IsValue));
-        var complete = above.FindAll(row => SplitsOf(row.Cells).Any(head.Shape.HasUsualValues));
-        var alike = above.FindAll(row => (usual is not null && SplitsOf(row.Cells).Any(cells => IsLike(cells, usual)))
-            || (complete.Contains(row) && (head.Shape.HasSeveralValues || HasOwnHeader(row.LineNumber))));
+        var alike = above.FindAll(row => SplitsOf(row.Cells).Any(cells => IsLikeData(cells, head.Shape, underOwnHeader.Contains(row))));
         if (alike.Count >= Recordings.LeastRows && !isChosen)
         {
             throw new LogException(
@@ -43,15 +36,38 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
         }
 
         // A single line without a header may be a title with a date.
-        var headed = above.Where(row => HasOwnHeader(row.LineNumber) && head.Shape.MayBeData(row.Cells) && row.Cells.Any(HasDigit));
-        var many = complete.Count >= Recordings.LeastRows ? complete : [];
-        var data = headed.Union(many).Union(alike.Count > 1 ? alike : []).Select(row => row.LineNumber).Order().ToList();
-        return data.Count > 0
-            ? new(data, MayBeData: true)
+        var withValues = above.FindAll(row => SplitsOf(row.Cells).Any(RowShape.HasValue));
+        var fitting = above.Where(row => row.Cells.Length > 1 && head.Shape.Fits(row.Cells)).Union(alike).ToList();
+        var data = withValues.Intersect(underOwnHeader).Where(row => head.Shape.MayBeData(row.Cells))
+            .Union(fitting.Count > 1 ? fitting : []);
+        List<int> numbers = [.. data.Select(row => row.LineNumber).Union(EndsOfRuns(above)).Order()];
+        return numbers.Count > 0
+            ? new(numbers, MayBeData: true)
             : new([.. above.Where(row => RowShape.HasValue(row.Cells)).Select(row => row.LineNumber)], MayBeData: false);
     }
 
-    private static bool HasDigit(string cell) => cell.Any(char.IsAsciiDigit);
+    /// <summary>One line with one value may be a title such as "Outages, 2026". Spaces do not count, since all titles have them.</summary>
+    private static void RequireOneSeparator(TableHead head, List<Line> above, List<Line> underOwnHeader)
+    {
+        var separated = above.FindAll(row => head.Shape.OtherSeparatorOf(row.Cells) is not (null or RowShape.Spaces));
+        if (separated is [var first, ..] && (separated.Count > 1 || head.Shape.HasSeveralValues || underOwnHeader.Contains(first)))
+        {
+            Delimiter.RequireSame(head, first.LineNumber, first.Cells);
+        }
+    }
+
+    private static IEnumerable<int> EndsOfRuns(List<Line> above)
+    {
+        var run = new SimilarLines();
+        foreach (var (number, cells) in above)
+        {
+            if (run.Add(number, cells) is { } first)
+            {
+                yield return first;
+                yield return number;
+            }
+        }
+    }
 
     private static IEnumerable<string[]> SplitsOf(string[] cells) =>
         [cells is [var line] ? SpacedTable.Split(line) : cells, .. RowShape.OtherSplits(cells).Select(split => split.Cells)];
@@ -61,10 +77,16 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
         || (Recordings.IsLoggerHeader(cells) && Recordings.NamesTime(cells[0]))
         || (header.Length > 0 && string.Join(' ', cells) == string.Join(' ', header));
 
-    /// <summary>Whether a row has the same kind of first value in the same column as a row of data, and more values.</summary>
-    private static bool IsLike(string[] cells, string[] data)
+    /// <summary>Whether a row has all the usual values, or else the first one in its usual column and more after it.</summary>
+    private static bool IsLikeData(string[] cells, RowShape shape, bool isUnderOwnHeader)
     {
-        var column = Array.FindIndex(data, TableHead.IsValue);
-        return cells.Skip(column + 1).Any(TableHead.IsValue) && CellText.KindOf(cells[column]) == CellText.KindOf(data[column]);
+        if (shape.HasUsualValues(cells) && (shape.HasSeveralValues || isUnderOwnHeader))
+        {
+            return true;
+        }
+
+        var column = Array.FindIndex(shape.Example, TableHead.IsValue);
+        return column >= 0 && cells.Skip(column + 1).Any(TableHead.IsValue)
+            && CellText.KindOf(cells[column]) == CellText.KindOf(shape.Example[column]);
     }
 }

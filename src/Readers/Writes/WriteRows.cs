@@ -43,7 +43,7 @@ internal sealed class WriteRows
 
     public static OrDoubt<WriteRows> Read(LogTable table)
     {
-        NestedData.CheckWrites(table);
+        NestedListCheck.CheckWrites(table);
         return WriteSource.Of(table).Then(source => RowSelection.Of(table, table.Choice.Where).Then<WriteRows>(selection =>
         {
             var rows = new WriteRows(table, source, selection);

@@ -5,12 +5,12 @@ namespace WalSweep.Readers;
 /// next row then follows in the same line.
 /// </summary>
 /// <param name="Rows">What is left of the line.</param>
-/// <param name="Removed">What it is read without, for a message.</param>
+/// <param name="Removed">Describes the removed text, for a message.</param>
 /// <param name="MayHideData">Whether a value may be cut short, or a row may be lost.</param>
-internal sealed record NulBytes(List<string[]> Rows, string Removed, bool MayHideData)
+internal sealed record LineWithNuls(List<string[]> Rows, string Removed, bool MayHideData)
 {
     /// <summary>The width is that of the row before. The shape is null while the file is sampled.</summary>
-    public static NulBytes In(string[] cells, char delimiter, int width, RowShape? shape)
+    public static LineWithNuls Of(string[] cells, char delimiter, int width, RowShape? shape)
     {
         const string Nuls = "the NUL bytes";
         var lastBreak = Array.FindLastIndex(cells, cell => cell.TrimEnd('\0', ' ', '"').Contains('\0'));

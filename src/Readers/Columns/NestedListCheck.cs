@@ -1,0 +1,93 @@
+namespace WalSweep.Readers;
+
+/// <summary>Checks whether a <see cref="NestedList"/> has the outages or the samples. The records then only have their sums.</summary>
+internal static class NestedListCheck
+{
+    private static readonly string[] _outageWords = ["outages", "downtimes", "incidents", "failures", .. ColumnFinder.OutageWords];
+
+    /// <summary>A record with a start and an end is an outage, whatever it lists.</summary>
+    public static void CheckPeriods(LogTable table, LogRequest request)
+    {
+        var areRecordsMeant = table.Choice.NamesPeriods || new TimeFinder(table).Pairs().Count > 0;
+        foreach (var list in table.NestedLists.Where(list => HasOutages(list, table, request)))
+        {
+            RefuseOrNote(table, list, "outage", areRecordsMeant);
+        }
+
+        // An object with a member for each outage has become columns such as "outages.17.start".
+        var keyed = table.Header.Select(name => name.Split('.')).Where(keys => keys is [var list, _, _] && _outageWords.Contains(list));
+        var repeated = keyed.CountBy(keys => (List: keys[0], Key: keys[2])).FirstOrDefault(same => same.Value > 1);
+        if (repeated.Value > 0 && !table.Choice.NamesPeriods)
+        {
+            throw Refusal(table, repeated.Key.List, lineNumber: 0, "outage");
+        }
+    }
+
+    /// <summary>Checks or events may list more of their own kind.</summary>
+    public static void CheckSeries(LogTable table)
+    {
+        foreach (var list in table.NestedLists)
+        {
+            var inner = new TimeFinder(list.Table);
+            if (inner.Pairs().Count > 0 || (inner.Dated.Count > 0 && Recordings.AreRelated(list.Table.Header, table.Header)))
+            {
+                table.NoteUnread(list.LineNumber);
+            }
+        }
+    }
+
+    public static void CheckWrites(LogTable table)
+    {
+        foreach (var list in table.NestedLists)
+        {
+            // The items of a pair such as [time, value] are named after their list.
+            var inner = list.Table;
+            bool IsLikeOuter(int column) =>
+                table.Header.Contains(inner.Header[column]) || inner.Header[column].StartsWith(list.Name, StringComparison.Ordinal);
+            bool MayBeWrites(int column) => IsLikeOuter(column) || inner.ByteUnitOf(column) is not null
+                || inner.IsNamed(column, ["value", "v"]) || WriteColumns.NamesWrites(inner.WordsOf(column));
+
+            // A large counter of bytes looks like a Unix time.
+            var times = new TimeFinder(inner).Dated.FindAll(column => inner.ByteUnitOf(column) is null);
+            var values = inner.Columns.Except(times.Take(1)).Where(column => inner.Has(column, 1, WriteColumns.IsValue));
+            if (times.Count > 0 && values.Any(MayBeWrites))
+            {
+                RefuseOrNote(table, list, "sample", areRecordsMeant: table.Choice.Column is not null);
+            }
+        }
+    }
+
+    /// <summary>A record with a start is probably an outage, and the events or steps that it lists are part of it.</summary>
+    private static bool HasOutages(NestedList list, LogTable outer, LogRequest request)
+    {
+        var (times, cells) = (new TimeFinder(list.Table), list.Table.Head.Rows[0]);
+        var outerTimes = new TimeFinder(outer);
+        var hasStart = outerTimes.Dated.Exists(column => outerTimes.SideOf(column) < 0);
+        var hasEvents = !hasStart && times.Dated.Count > 0 && cells.Any(cell => StateWords.IsState(cell));
+        var isNamed = _outageWords.Contains(list.Name, StringComparer.OrdinalIgnoreCase) && cells.Any(TableHead.IsValue);
+        if (isNamed || hasEvents || times.Pairs().Count > 0)
+        {
+            return true;
+        }
+
+        var lengths = new ColumnFinder(list.Table, request).PossibleLengths().Select(list.Table.NameOf).ToList();
+        return outerTimes.Dated.Count == 0
+            ? lengths.Count > 0 || times.Dated.Count > 1
+            : lengths.Exists(outer.Header.Contains) || (!hasStart && lengths.Count > 0 && times.Dated.Count > 0);
+    }
+
+    private static void RefuseOrNote(LogTable table, NestedList list, string item, bool areRecordsMeant)
+    {
+        if (list.HasSeveral && !areRecordsMeant)
+        {
+            throw Refusal(table, list.Name, list.LineNumber, item);
+        }
+
+        table.NoteUnread(list.LineNumber);
+    }
+
+    private static LogException Refusal(LogTable table, string list, int lineNumber, string item) => new(
+        lineNumber,
+        $"the {item}s seem to be in the list {QuotedText.Of(list)}, but nested lists are not read; export one record per {item}. "
+            + $"If each outer record is one {item}, add {table.Choice.Spell("column", "NAME")}");
+}
