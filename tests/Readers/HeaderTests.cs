@@ -75,6 +75,14 @@ public sealed class HeaderTests : IDisposable
     }
 
     [Fact]
+    public void A_title_that_looks_like_a_row_is_skipped_with_a_warning()
+    {
+        var reply = _files.Outages("Site,west\nYear,2026\nnode,seconds\na,20\nb,600\nc,45\n");
+        AssertGives(1202e6, reply);
+        MessageAssert.Names(reply.Errors, "line 2 was not read", "may be too small");
+    }
+
+    [Fact]
     public void A_row_between_spaces_that_lacks_a_cell_is_refused()
     {
         var reply = _files.Writes(Table("time wal_MB/s iops", 20, row => $"[{At(10 * row)}] {(row == 7 ? "" : "9 ")}3"), "--outage 60s");

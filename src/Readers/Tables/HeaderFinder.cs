@@ -16,7 +16,8 @@ internal static class HeaderFinder
     {
         var shape = RowShape.Of(rows, width);
         var mostFilled = rows.Where(cells => cells.Length == width).Max(Filled);
-        var header = -1;
+        var (header, factCount) = (-1, 0);
+        bool SuitsData(string[] names) => names.Zip(shape.Example, ScoreOf).Sum() > 0;
         foreach (var (index, cells) in rows.Take(MostTitleRows).Index())
         {
             if (cells.Length != width || Filled(cells) * 2 < mostFilled || Delimiter.IsDirective(cells[0]))
@@ -25,13 +26,19 @@ internal static class HeaderFinder
             }
 
             var hasOnlyNames = !cells.Any(TableHead.IsValue) || Recordings.IsLoggerHeader(cells);
-            if (hasOnlyNames && (header < 0 || (shape.HasNames(cells) && IsTitleOf(rows[header], cells, shape.Example))))
+            var mayBeHeader = hasOnlyNames && (factCount == 0 || SuitsData(cells));
+            if (mayBeHeader && (header < 0 || (shape.HasNames(cells) && IsTitleOf(rows[header], cells, shape.Example))))
             {
                 header = index;
             }
             else if (shape.Fits(cells) && !RowShape.IsLabelled(cells))
             {
-                break;
+                // A fact in the title, such as "Year,2026", can look like a row of data.
+                factCount++;
+                if (factCount >= Recordings.LeastRows || RowShape.HasDigit(cells[0]) || (header >= 0 && SuitsData(rows[header])))
+                {
+                    break;
+                }
             }
         }
 

@@ -11,9 +11,9 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
 
     public IEnumerable<string> Notes => (Numbers, MayBeData) switch
     {
-        ([var only], true) => [$"Warning: line {only} was not read, because it has other columns."],
+        ([var only], true) => [$"Warning: line {only} was not read, because it is above the header."],
         ([var first, .., var last], true) =>
-            [$"Warning: lines {first} to {last} were not read, because they have other columns. To read them, put them in their own file."],
+            [$"Warning: lines {first} to {last} were not read, because they are above the header. Put each table in its own file."],
         ([var first, .., var last], false) => [$"Lines {first} to {last} are skipped as part of the title."],
         _ => [],
     };
@@ -35,11 +35,11 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
                     + "below them; put each table in its own file");
         }
 
-        // A single line without a header may be a title with a date.
+        // A single line of another width and without a header may be a title with a date.
         var withValues = above.FindAll(row => SplitsOf(row.Cells).Any(RowShape.HasValue));
         var fitting = above.Where(row => row.Cells.Length > 1 && head.Shape.Fits(row.Cells)).Union(alike).ToList();
         var data = withValues.Intersect(underOwnHeader).Where(row => head.Shape.MayBeData(row.Cells))
-            .Union(fitting.Count > 1 ? fitting : []);
+            .Union(fitting.Where(row => fitting.Count > 1 || row.Cells.Count(cell => cell.Length > 0) == head.Width));
         List<int> numbers = [.. data.Select(row => row.LineNumber).Union(EndsOfRuns(above)).Order()];
         return numbers.Count > 0
             ? new(numbers, MayBeData: true)
