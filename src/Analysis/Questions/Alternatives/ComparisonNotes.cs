@@ -106,9 +106,14 @@ internal static class ComparisonNotes
     /// <summary>A line for each distinct answer, with the values for which it holds.</summary>
     private static IEnumerable<string> OnSafety(IReadOnlyList<SafetyFinding> findings)
     {
-        static string InWords(Kept kept) => (kept == Kept.UnlessDiskDies ? "yes, " : "") + AnswerTable.CellOf(kept).Text;
-        static string AnswerOf(IEnumerable<SafetyFinding> versions) => string.Join(' ', versions.GroupBy(one => one.Kept).Select(same =>
-            $"{DisplayText.Listed(same.Select(one => one.Version.Label))}: {InWords(same.Key)}."));
+        static string InWords(SafetyFinding finding) => finding.Kept switch
+        {
+            Kept.Yes when VersionFlaw.CanLoseVolume(finding.Version) => AnswerTable.NotAlways.Text,
+            Kept.UnlessDiskDies => $"yes, {AnswerTable.CellOf(finding.Kept).Text}",
+            _ => AnswerTable.CellOf(finding.Kept).Text,
+        };
+        static string AnswerOf(IEnumerable<SafetyFinding> versions) => string.Join(' ', versions.GroupBy(InWords).Select(same =>
+            $"{DisplayText.Listed(same.Select(one => one.Version.Label))}: {same.Key}."));
 
         const string Question = "Are acknowledged writes safe";
         var answers = findings.GroupBy(finding => finding.Values).GroupBy(AnswerOf, versions => versions.Key).ToList();

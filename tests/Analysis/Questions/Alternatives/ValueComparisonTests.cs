@@ -13,6 +13,11 @@ public sealed class ValueComparisonTests
         """;
 
     [Fact]
+    [Heavy]
+    public void A_version_that_can_lose_the_volume_is_never_called_safe() =>
+        MessageAssert.Names(NotesOf(Compare("write_rate=1k/s,2k/s", """protocols=["v2_2"]""")), "safe? V2.2: not always.");
+
+    [Fact]
     public void Equal_measures_fold_into_one_line_and_a_tied_default_is_named()
     {
         var comparison = Compare("write_rate=1k/s,2k/s", "weather.correlated_probability=0");
