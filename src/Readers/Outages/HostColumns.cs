@@ -93,7 +93,10 @@ internal sealed class HostColumns
 
         int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
         (_hosts, _known, _sources) = (new(hosts, arePeriods), new(known, arePeriods), new([.. known.Union(_unclear)], arePeriods));
-        _replicas = new([.. hosts.Except(standIns)], arePeriods);
+
+        // Row IDs keep all outages apart, so nobody is asked about a column of names. It still says which replica was down.
+        var likelyHosts = _unclear.Where(column => HasRowIds && table.Repeats(column) && HasHostNames(column));
+        _replicas = new([.. hosts.Except(standIns), .. likelyHosts], arePeriods);
         _nearlyAlwaysFilled =
             Array.FindAll(hosts, column => 4 * table.SampleOf(column).Count(cell => IsPlaceholder(cell)) < table.SampleCount);
     }
@@ -156,7 +159,7 @@ internal sealed class HostColumns
     {
         var message = $"cannot tell whether column {string.Join(" or ", unclear.Select(_table.Quote))} names the host";
         var without = ColumnOffers.Hosts(_table, _hosts.Columns);
-        return unclear is [var only] && _table.Has(only, 1, cell => cell.Split('-') is [{ Length: > 1 }, [>= '0' and <= '9', ..]])
+        return unclear is [var only] && HasHostNames(only)
             ? Doubt.Ask(_table.HeaderLine, message, [AlsoBy(only)]) with { Rivals = [without] }
             : Doubt.Ask(_table.HeaderLine, message, [.. unclear.Select(AlsoBy), without]);
     }
@@ -167,6 +170,8 @@ internal sealed class HostColumns
         _unclear.Select(one => new[] { one }).Append([]).Append(_hosts.Columns).Select(hosts => ColumnOffers.Hosts(_table, hosts)));
 
     private static bool IsPlaceholder(ReadOnlySpan<char> cell) => cell.Trim("-*#=_~.?").IsEmpty || CellText.IsMissing(cell);
+
+    private bool HasHostNames(int column) => _table.Has(column, 1, cell => cell.Split('-') is [{ Length: > 1 }, [>= '0' and <= '9', ..]]);
 
     private bool MayBeState(int column) => _table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames]);
 

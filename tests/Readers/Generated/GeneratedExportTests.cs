@@ -81,6 +81,13 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Row_IDs_do_not_carry_a_backlog_from_one_host_to_another()
+    {
+        using var judge = new Judge(true);
+        Assert.True(judge.GivesTruthDirectly(1009028));
+    }
+
+    [Fact]
     public void Another_series_shows_the_decimal_mark()
     {
         using var judge = new Judge(true);
