@@ -43,19 +43,22 @@ internal static class PlotCaveats
     internal static IEnumerable<string> OnIgnoredRetention(PlotCounts counts)
     {
         var plan = counts.Plan;
-        if (plan.LeftOut.Length > 0)
+        if (!plan.DividesByRetention)
         {
-            yield return $"{IgnoreRetention(plan.LeftOut)}, so {(plan.LeftOut.Length == 1 ? "it is" : "they are")} left out.";
+            yield break;
         }
 
-        var drawn = counts.DrawnVersions.Select(version => plan.Versions[version]);
-        ProtocolVersion[] ignoring = [.. drawn.Where(version => !RetainedWal.FollowsSetting(version))];
-        if (plan.DividesByRetention && ignoring.Length > 0)
+        foreach (var version in plan.LeftOut)
         {
-            yield return $"{IgnoreRetention(ignoring)}, so a ratio of 1 is not {(ignoring.Length == 1 ? "its" : "their")} limit.";
+            yield return $"{version.Label} is left out, because it ignores the retention.";
+        }
+
+        var used = counts.DrawnVersions.Select(version => plan.Versions[version]).Append(plan.Baseline?.Version).OfType<ProtocolVersion>();
+        foreach (var version in used.Where(version => !RetainedWal.FollowsSetting(version)))
+        {
+            yield return version.Retention == RetentionRule.CheckpointOnly
+                ? $"{version.Label} is a baseline without retention."
+                : $"{version.Label} ignores the retention, so missed WAL ÷ retention does not apply to it.";
         }
     }
-
-    private static string IgnoreRetention(ProtocolVersion[] versions) =>
-        $"{DisplayText.Listed(versions.Select(version => version.Label))} {(versions.Length == 1 ? "ignores" : "ignore")} the retention";
 }

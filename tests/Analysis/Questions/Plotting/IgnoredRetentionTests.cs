@@ -8,7 +8,7 @@ public sealed class IgnoredRetentionTests
 {
     private const string _ratio = "missed_over_retention";
     private const string _both = """["v2_recommended","v2"]""";
-    private const string _warning = "V2 recommended ignores the retention, so a ratio of 1 is not its limit.";
+    private const string _warning = "V2 recommended ignores the retention, so missed WAL ÷ retention does not apply to it.";
 
     private static readonly PlotRequest _acrossRatio = new() { Across = _ratio };
 
@@ -24,7 +24,7 @@ public sealed class IgnoredRetentionTests
         {
             var counts = Count(request, _both);
             Assert.Equal(CsvOf(Count(request, """["v2"]""")), CsvOf(counts));
-            MessageAssert.Names(PlotText.Footer(counts), "V2 recommended ignores the retention, so it is left out.");
+            MessageAssert.Names(PlotText.Footer(counts), "V2 recommended is left out, because it ignores the retention.");
         });
     }
 
@@ -34,7 +34,7 @@ public sealed class IgnoredRetentionTests
         const string Variant = """{"name":"own","label":"Own","of":"v2_recommended","parameters":{"wal_capacity_bytes":"32GiB"}}""";
         var counts = Count(_acrossRatio, $"""["v1",{Variant},"v2"]""");
         Assert.Equal(["v1", "v2"], Drawn(counts));
-        MessageAssert.Names(PlotText.Footer(counts), "Own ignores the retention, so it is left out.", "V1 ignores the retention");
+        MessageAssert.Names(PlotText.Footer(counts), "Own is left out, because it ignores the retention.", "V1 is a baseline");
     }
 
     [Fact]
@@ -44,6 +44,10 @@ public sealed class IgnoredRetentionTests
         Assert.Equal(["v2", "v2_recommended"], Drawn(counts));
         MessageAssert.Names(PlotText.Footer(counts), _warning);
     }
+
+    [Fact]
+    public void A_version_that_is_subtracted_gets_the_warning_too() =>
+        MessageAssert.Names(PlotText.Footer(Count(_acrossRatio with { Minus = "v2_recommended" }, _both)), _warning);
 
     [Fact]
     public void The_only_version_with_rows_is_drawn_with_a_warning_and_no_mark()
