@@ -51,6 +51,26 @@ public sealed class UnreadDataTests : IDisposable
     }
 
     [Theory]
+    [InlineData("w,fan,7s", false)]
+    [InlineData("\0\0\0\0", true)]
+    [Heavy]
+    public void The_answer_for_a_config_says_if_its_log_lacks_data(string line, bool areMissing)
+    {
+        var log = _files.Save($"node,cause,downtime\nx,link,9s\n{line}\nz,power,10min\ny,link,1min\n");
+        var config = Path.ChangeExtension(log, ".config.json");
+        File.WriteAllText(config, $$"""
+            { "name": "logged", "count": 10, "protocols": ["v2"],
+              "weather": { "outage": { "empirical": { "file": "{{Path.GetFileName(log)}}" } } } }
+            """);
+        var (text, json) = (TestCli.Run("size", config), TestCli.Run("size", config, "--json"));
+
+        Assert.Equal((ExitCode.Done, ExitCode.Done), (text.ExitCode, json.ExitCode));
+        Assert.Equal(areMissing, text.Output.StartsWith("The size may be too small", StringComparison.Ordinal));
+        Assert.Equal(areMissing, text.Errors.Contains(":3: weather.outage.empirical: part of the file", StringComparison.Ordinal));
+        Assert.Equal(areMissing, json.Output.Contains("may_be_too_small", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("node  downtime\na     2h\nb     3h\nc     4h\nnode  cause  downtime\nx     link   9s\ny     link   10min")]
     [InlineData("server;took\na;2h\nb;3h\nc;4h\nnode,cause,downtime\nw,fan,5s\nx,link,9s\ny,link,1min\nz,link,10min")]
     public void A_narrower_table_above_the_header_is_no_title(string log)

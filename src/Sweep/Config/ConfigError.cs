@@ -10,6 +10,9 @@ public sealed record ConfigError(TextPlace Place, string Path, string Message)
     /// <summary>Whether it is a key, version or word that this program does not know. A newer release may know it.</summary>
     internal bool IsUnknownName { get; init; }
 
+    /// <summary>Whether it warns that part of a file of measurements was not read.</summary>
+    internal bool IsUnreadData { get; init; }
+
     /// <summary>file:line:column: path: message.</summary>
     public override string ToString() => Path.Length == 0 ? $"{Place}: {Message}" : $"{Place}: {Path}: {Message}";
 }

@@ -169,8 +169,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
             }
 
             var rivals = verdict.Rivals.Select(rival => $"The file can also be read {ChoiceKeys.Offered(rival, choice)}");
-            errors.Warnings.AddRange(
-                read.Notes.Concat(verdict.Notes).Concat(rivals).Select(note => new ConfigError(new(shown), value.Path, note)));
+            Warn(read.Notes.Concat(verdict.Notes).Concat(rivals), read.FirstUnreadLine, shown, value);
             return Within(min, max, read.Values.ConvertAll(number => numbers.Convert(definition, number, unit.Kind)),
                 $"column {QuotedText.Of(read.Column)} of {QuotedText.Of(shown)}", value);
         }
@@ -184,6 +183,19 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         }
 
         return null;
+    }
+
+    private void Warn(IEnumerable<string> notes, int? unreadLine, string file, LocatedValue value)
+    {
+        // In a config every note is a warning, and is printed with that word.
+        const string Prefix = "Warning: ";
+        var messages = notes.Select(note => note.StartsWith(Prefix, StringComparison.Ordinal) ? note[Prefix.Length..] : note);
+        errors.Warnings.AddRange(messages.Select(message => new ConfigError(new(file), value.Path, message)));
+        if (unreadLine is { } line)
+        {
+            const string Unread = "part of the file is missing or was not read, so the results may be wrong";
+            errors.Warnings.Add(new(new(file, line), value.Path, Unread) { IsUnreadData = true });
+        }
     }
 
     /// <summary>If an option can fix a problem, the error blames the config, not the log.</summary>

@@ -98,6 +98,10 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             : longestS;
     }
 
+    /// <summary>What an outage from <see cref="LongestWith"/> needs; null if the retention covers none.</summary>
+    public SizedOutage? Covered(double longestS) =>
+        longestS > 0 && Worst(longestS) is { Bytes: < double.PositiveInfinity } outage ? outage : null;
+
     /// <summary>A slightly longer outage, so that advice on rounds does not depend on the exact timing.</summary>
     public double WithMargin(double outageS) =>
         Math.Min(WeatherParameters.Outage.Max, (_roundsMargin * (outageS + trials.ReconnectS)) - trials.ReconnectS);

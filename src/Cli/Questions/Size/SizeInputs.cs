@@ -73,7 +73,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         return new(log.Log, writes.History, [.. log.Notes, .. writes.Notes], rivals);
     }
 
-    private static string[] Caveat(string file, int? line) => line is null
+    public static string[] Caveat(string file, int? line) => line is null
         ? []
         : [$"The size may be too small, because part of {file} is missing or was not read: see line {line}."];
 

@@ -58,6 +58,7 @@ internal sealed class SizeVerb : Verb
         ConfigChange[] changes = today is null ? [] : [new("--retention", VolumeParameters.RetentionBytes.Path, today.Value.Text)];
         var config = ConfigReader.LoadChanged(path, changes);
         streams.Warn(config.Warnings);
+        var unread = config.Warnings.Where(warning => warning.IsUnreadData).Select(warning => warning.Place).ToList();
         var curves = CurvesOf(config, request);
         var opening = WriteStopLines(path, changes, config.With([SizePicture.Asked(curves).Version]), request, isDecimal);
         if (request.AsJson)
@@ -69,10 +70,12 @@ internal sealed class SizeVerb : Verb
                 streams.Say(opening);
             }
 
+            SizingJson.AddCaveat(json, hasUnreadData: unread.Count > 0);
             streams.Give(SizingJson.Text(json));
         }
         else
         {
+            streams.Give(unread.SelectMany(place => SizeInputs.Caveat(place.File, place.LineNumber)));
             streams.Give(opening.Length == 0 ? [] : [.. opening, "", "The sizes below are for the config as it is.", ""]);
             foreach (var curve in curves)
             {
@@ -182,10 +185,9 @@ internal sealed class SizeVerb : Verb
         if (today is not null)
         {
             var lastsS = advice.LongestWith(advice.Kept(today));
-            var longest = advice.Worst(lastsS) is { Bytes: < double.PositiveInfinity } found && lastsS > 0 ? found : default(SizedOutage?);
             json["today"] = new JsonObject { ["retention_bytes"] = today.Bytes, ["lasts_s"] = lastsS };
             lines.Add(advice.Lasts(today, null));
-            lines.AddRange(longest is { } outage ? [advice.CatchUp(outage, isOneOfMany: true)] : []);
+            lines.AddRange(advice.Covered(lastsS) is { } outage ? [advice.CatchUp(outage, isOneOfMany: true)] : []);
 
             // In a slightly longer outage, the replay may fail before the retention does.
             var beyond = advice.Worst(Math.Max(1.03 * advice.WithMargin(lastsS), 1));
@@ -208,11 +210,7 @@ internal sealed class SizeVerb : Verb
         }
 
         SizingJson.AddCluster(json, answer);
-        if (inputs.HasUnreadData)
-        {
-            json["may_be_too_small"] = true;
-        }
-
+        SizingJson.AddCaveat(json, inputs.HasUnreadData);
         streams.Give(request.AsJson ? [SizingJson.Text(json)] : [.. answer.Lines()]);
     }
 
