@@ -116,18 +116,23 @@ internal sealed class ClusterAnswer
             .. Slots?.Sentence(_purpose) is { } forSlots ? ForSystem!.LinesOf(Slots.Change).Prepend(forSlots) : [],
         ];
         var isNeedSaid = CopyNeedsMore && Finding is SizeFinding.CopyNeedsMore or SizeFinding.FillsDisk;
+        List<string> howToPaste = [.. ForSystem?.HowToPaste() ?? []];
+        List<string> otherLines = [.. ForSystem?.OtherLines ?? []];
         List<string> prose =
         [
-            .. ForSystem?.HowToPaste() ?? [], .. _sentences.Skip(OpeningHasDetails ? 1 : 0), .. ForSystem?.CopyLines() ?? [],
+            .. howToPaste, .. _sentences.Skip(OpeningHasDetails ? 1 : 0), .. ForSystem?.CopyLines() ?? [],
             .. Copy is null ? [] : new[] { Copy.Line(Decision, isNeedSaid) },
             .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes, Copy) },
         ];
         if (actions.Count == 0)
         {
-            (actions, prose) = ([.. prose.Take(1)], [.. prose.Skip(1)]);
+            // A remark on a line to paste cannot open the answer, because the line comes second.
+            var opening = otherLines.Count > 0 ? howToPaste.Count : 0;
+            actions.AddRange(prose.Skip(opening).Take(1));
+            prose.RemoveRange(opening, actions.Count);
         }
 
-        actions.AddRange(ForSystem?.OtherLines ?? []);
+        actions.AddRange(otherLines);
         prose.InsertRange(0, Understood is null ? [] : [Understood]);
         prose.AddRange(HasTwoCases ? [$"For one answer, name your setting, as in --retention {Setting}=1GB."] : []);
 

@@ -35,8 +35,8 @@ internal sealed class CopyAdvice
     /// <summary>The least retention for a copy during which the log is trimmed. Null if the version keeps that WAL by itself.</summary>
     public double? RetentionBytes { get; }
 
-    /// <summary>The space that a copy needs on the WAL device.</summary>
-    public double DeviceBytes => IsStreamed ? 0 : RetentionBytes ?? (DeviceMargin * _copy.Bytes);
+    /// <summary>The space that a copy needs on the WAL device. It is rounded, or 1.1 × 400 GB would not fit in 440 GB.</summary>
+    public double DeviceBytes => IsStreamed ? 0 : RetentionBytes ?? Math.Round(DeviceMargin * _copy.Bytes);
 
     /// <summary>The parts of that space, with a leading space; empty if it has no headroom.</summary>
     public string Breakdown => RetentionBytes is null ? $" ({_advice.CopySize(_copy.Bytes)} plus {Headroom})" : "";
@@ -130,7 +130,8 @@ internal sealed class CopyAdvice
             return $"If your system trims its log during a copy, copies repeat unless you keep {_advice.Unit.Text(least)}.";
         }
 
-        return _trials.SizesDevice ? WithLessRoom : "The WAL device must hold that until the copy ends.";
+        var headroom = RetentionBytes is null ? $", plus {Headroom}," : "";
+        return _trials.SizesDevice ? WithLessRoom : $"The WAL device must hold that{headroom} until the copy ends.";
     }
 
     private double? LeastWhileTrimmed()

@@ -13,6 +13,9 @@ internal sealed record NeededSetting(string Name, string Value, string Default)
 
     /// <summary>What follows "is too low", if only a part of the value is.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>What to do if the server's value is above the default.</summary>
+    public string IfHigher { get; init; } = "Skip that line if yours is higher already.";
 }
 
 /// <summary>Finds the settings whose defaults would defeat an advised retention.</summary>
@@ -52,7 +55,11 @@ internal static class OtherLimits
             var value = $"{(double.IsFinite(hardBytes) ? system.ValueFor(hardBytes) : "0")} 0 0";
             var before = limit.Today
                 ?? $"{system.ValueFor(limit.HardBytes)}, or {system.ValueFor(limit.SoftBytes)} for {SizeText.Duration(limit.SoftS)}";
-            var setting = new NeededSetting(limit.Setting, value, before) { Reason = exceedsHard ? null : " because of its soft limit" };
+            var setting = new NeededSetting(limit.Setting, value, before)
+            {
+                Reason = exceedsHard ? null : " because of its soft limit",
+                IfHigher = "If your hard limit is higher than the advised one, keep it, but still turn off the soft limit with 0 0.",
+            };
             yield return limit.Today is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }
     }

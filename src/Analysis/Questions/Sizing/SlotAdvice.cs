@@ -45,14 +45,14 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
     public (string Name, string Value)? Change => Decision.SetsSize ? (_system.SlotSetting!, _system.ValueFor(Decision.Bytes)) : null;
 
     /// <summary>The wal_keep_size that covers the outage once a slot is gone. Null if the user gave theirs, or if none fits.</summary>
-    public (string Name, string Value)? FloorWithoutSlot
+    public double? FloorWithoutSlot
     {
         get
         {
             // Today's value is unknown, so a size below Patroni's default could lower it.
             var bytes = _system.RoundUp(Math.Max(neededBytes ?? double.PositiveInfinity, _system.HighestDefault.Bytes));
             var fits = double.IsFinite(bytes) && !(bytes > disk?.RoomBytes);
-            return _settings.ReliesOnSlots && fits ? (_system.Setting, _system.ValueFor(bytes)) : null;
+            return _settings.ReliesOnSlots && fits ? bytes : null;
         }
     }
 
@@ -110,20 +110,28 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
         if (!MustCoverOutage && decision.Action != SizeAction.NoSize && !(neededBytes <= floorBytes) && decision.Bytes > floorBytes)
         {
             var time = SizeText.Duration(advice.LongestWith(Math.Min(decision.Bytes, LeastRetention.MostBytes)));
-            var lasts = $"A slot lasts {(double.IsFinite(decision.Bytes) ? time : "until the disk is full")}";
+            var lasts = double.IsFinite(decision.Bytes) ? time : "until the disk is full";
             yield return decision.Bytes < decision.NeededBytes
-                ? $"{lasts}, which is not enough. {_system.Setting} also covers standbys with a slot."
-                : $"{lasts}. So {_system.Setting} matters only for a standby without a slot, or under Patroni.";
+                ? $"A slot lasts only {lasts}, so standbys with a slot also depend on {_system.Setting}."
+                : $"A slot lasts {lasts}. So {_system.Setting} matters only for a standby without a slot, or under Patroni.";
         }
 
         if (_settings.ReliesOnSlots && hasOutage && decision.Action != SizeAction.NoSize)
         {
-            var action = FloorWithoutSlot is { } setting
-                ? $"set {setting.Name} to {setting.Value}, unless yours is higher"
-                : $"{_system.Setting} must cover the outage, but the disk has too little room";
             yield return "Patroni drops an absent member's slot after 30 s, or since version 4 after member_slots_ttl (default 30min). "
-                + $"Under Patroni or without a slot, {action}.";
+                + WithoutSlot();
         }
+    }
+
+    private string WithoutSlot()
+    {
+        if (FloorWithoutSlot is not { } bytes)
+        {
+            return $"Without a slot, {_system.Setting} must cover the outage, but the disk has too little room.";
+        }
+
+        var cost = disk is null ? "" : $" That takes {NumberText.Percent(bytes / disk.FreeBytes)} of the free space for good.";
+        return $"Without a slot, a {_system.Setting} of {_system.ValueFor(bytes)} covers the outage.{cost}";
     }
 }
 

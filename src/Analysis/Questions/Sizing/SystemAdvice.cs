@@ -68,9 +68,12 @@ internal sealed class SystemAdvice(
     /// <summary>What is kept once the advice is followed; 0 if that is unknown.</summary>
     private double KeptBytes => decision is { SetsSize: true } ? decision.Bytes : today?.Bytes ?? 0;
 
-    private List<NeededSetting> OtherSettings => outages?.Deciding is { } outage ? advice.SettingsFor(outage)
-        : outages is null ? [.. OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes)]
-        : [];
+    private List<NeededSetting> OtherSettings => field ??= outages switch
+    {
+        null => SettingsForCopy(),
+        { Deciding: { } outage } => advice.SettingsFor(outage),
+        _ => [],
+    };
 
     public IEnumerable<string> OtherLines => OtherSettings.Select(setting => system.Line(setting.Name, setting.Value));
 
@@ -116,10 +119,10 @@ internal sealed class SystemAdvice(
         {
             // Patroni drops an absent member's slot. wal_keep_size works in every version, and needs no member names.
             var action = "run this instead";
-            if (Slots?.FloorWithoutSlot is { } floor)
+            if (Slots?.FloorWithoutSlot is { } floorBytes)
             {
-                changes.Insert(0, floor);
-                action += $", but leave out {floor.Name} if yours is higher";
+                changes.Insert(0, (system.Setting, system.ValueFor(floorBytes)));
+                action = $"set both with this command, but leave out {system.Setting} if yours is higher";
             }
 
             var setsFloor = changes[0].Name == system.Setting;
@@ -134,15 +137,10 @@ internal sealed class SystemAdvice(
                 + $"If you set a limit, raise maxmemory by {system.ValueFor(more)}, or keys may be evicted and writes refused.";
         }
 
-        foreach (var known in OtherSettings.Where(setting => setting.IsKnown))
+        foreach (var setting in OtherSettings)
         {
-            yield return $"Your {known.Name} ({known.Default}) is too low{known.Reason}.";
-        }
-
-        if (OtherSettings.FindAll(setting => !setting.IsKnown) is [_, ..] settings)
-        {
-            var each = settings.Select(setting => $"The default of {setting.Name} ({setting.Default}) is too low{setting.Reason}. ");
-            yield return $"{string.Concat(each)}Skip {(settings.Count == 1 ? "that line" : "either line")} if yours is higher already.";
+            var isTooLow = $"{setting.Name} ({setting.Default}) is too low{setting.Reason}.";
+            yield return setting.IsKnown ? $"Your {isTooLow}" : $"The default of {isTooLow} {setting.IfHigher}";
         }
 
         // Valkey forked from Redis 7, so it never needs this note.
@@ -162,15 +160,10 @@ internal sealed class SystemAdvice(
         if (advice.Copy is var (bytes, timeS))
         {
             var copy = $"A copy of the volume takes {SizeText.Duration(timeS)}, and {advice.CopySize(bytes)} is written meanwhile.";
-            var whose = system.BufferLimit?.Today is null ? "the default" : "your";
-            var overflows = OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes).Any();
             yield return system.Store switch
             {
                 LogStore.Segments => $"{copy} pg_basebackup streams that itself. {NewStandby(bytes / advice.Trials.ReplayBytesPerS)}",
-                LogStore.Memory when !overflows && bytes <= KeptBytes =>
-                    $"{copy} That fits in {(Change is null ? "today's" : "the advised")} backlog.",
-                LogStore.Memory => $"{copy} That waits in memory beyond maxmemory, "
-                    + $"{(overflows ? "and the copy starts over if it exceeds" : $"within {whose}")} {system.BufferLimit!.Setting}.",
+                LogStore.Memory => $"{copy} {InMemory(bytes)}",
                 _ => $"{copy} The joining node queues that, so it needs that space on its own disk.",
             };
         }
@@ -182,6 +175,34 @@ internal sealed class SystemAdvice(
         var neededBytes = LargerStandbyBytes!.Value;
         var disk = neededBytes > RoomBytes ? " That much does not fit on the disk." : "";
         return $"A new standby needs a {system.Setting} of {system.TextFor(neededBytes)}, which is more than {Today}.{disk}";
+    }
+
+    /// <summary>Today's size may need a setting too, for the longest outage that it covers. One value must then serve both.</summary>
+    private List<NeededSetting> SettingsForCopy()
+    {
+        var forCopy = OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes).ToList();
+        if (forCopy.Count == 0 || today is null || advice.Covered(advice.LongestWith(advice.Kept(today))) is not { } longest)
+        {
+            return forCopy;
+        }
+
+        var forBoth = advice.SettingsFor(longest);
+        return forCopy.ConvertAll(setting => forBoth.Find(other => other.Name == setting.Name) ?? setting);
+    }
+
+    private string InMemory(double bytes)
+    {
+        var limit = $"{(system.BufferLimit!.Today is null ? "the default" : "your")} {system.BufferLimit.Setting}";
+        var overflows = OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes).Any();
+        if (bytes <= KeptBytes)
+        {
+            var risk = overflows ? $", but {limit} can still make the copy start over" : "";
+            return $"That fits in {(Change is null ? "today's" : "the advised")} backlog{risk}.";
+        }
+
+        return overflows
+            ? $"That waits in memory beyond maxmemory, and the copy starts over if it exceeds {system.BufferLimit.Setting}."
+            : $"That waits in memory beyond maxmemory, within {limit}.";
     }
 
     private string NewStandby(double replayS)

@@ -21,7 +21,8 @@ public sealed class ConsistentAdviceTests
     [Theory]
     [InlineData("1GB --outage 1h", $"{_floor}=3968MB --pg {_ceiling}=3968MB", $"leave out {_floor} if yours is higher")]
     [InlineData("-1 --outage 1h --disk 41GiB", $"{_floor}=3968MB --pg {_ceiling}=30720MB", $"always keeps {_floor} on the disk")]
-    [InlineData("16MB --outage 30s", $"{_floor}=128MB --pg {_ceiling}=48MB", $"set {_floor} to 128MB")]
+    [InlineData("16MB --outage 30s", $"{_floor}=128MB --pg {_ceiling}=48MB", $"a {_floor} of 128MB covers the outage")]
+    [InlineData("1GB --outage 1h --disk 5GiB", $"{_floor}=3968MB --pg {_ceiling}=3968MB", "of the free space for good")]
     [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "set the slot limit with")]
     [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "the disk has too little room")]
     public void The_Patroni_command_covers_the_outage_without_a_slot_if_that_fits(string options, string settings, string caveat) =>
@@ -41,7 +42,7 @@ public sealed class ConsistentAdviceTests
     /// <summary>2048 MiB ÷ 1.1 ÷ 1 MiB/s, less 5 s to reconnect.</summary>
     [Theory]
     [InlineData("10min", "A slot lasts 30.9 min. So")]
-    [InlineData("1h", "A slot lasts 30.9 min, which is not enough.")]
+    [InlineData("1h", "A slot lasts only 30.9 min, so")]
     public void The_answer_says_how_long_a_slot_lasts_even_if_the_outage_is_longer(string outage, string expected) => Assert.Contains(
         expected, Answer($"{_postgres} --outage {outage} --retention {_floor}=64MB --retention {_ceiling}=2GB"), StringComparison.Ordinal);
 
@@ -51,6 +52,7 @@ public sealed class ConsistentAdviceTests
     [InlineData("--outage 2min --disk 105GB --protocol v2_2", false)]
     [InlineData("--outage 2min --disk 90GB --protocol v1_5", false)]
     [InlineData("--disk 105GB", false)]
+    [InlineData("--outage 2min --disk 110GB", true)]
     [InlineData("--outage 2min --disk 115GB", true)]
     public void The_disk_gets_one_verdict_that_includes_the_copy(string options, bool fits)
     {
@@ -64,6 +66,7 @@ public sealed class ConsistentAdviceTests
     [InlineData("--outage 2min --retention 5GB", "110 GB on the WAL device (100 GB plus 10 % headroom)")]
     [InlineData("--disk 105GB", "(100 GB plus 10 % headroom) does not fit: add at least 5 GB.")]
     [InlineData("--outage 8h --disk 105GB", "(100 GB plus 10 % headroom) does not fit either.")]
+    [InlineData("--outage 2min --disk 115GB", "needs 100 GB of WAL. The WAL device must hold that, plus 10 % headroom, until")]
     [InlineData("--outage 3d --catchup-rate 10MB/s", "for that, including 10 % headroom.")]
     public void The_headroom_of_a_copy_is_named(string options, string expected) =>
         Assert.Contains(expected, Answer($"{_longCopy} {options}"), StringComparison.Ordinal);
@@ -82,6 +85,21 @@ public sealed class ConsistentAdviceTests
         Assert.Contains(expected, answer, StringComparison.Ordinal);
         Assert.Equal(needsLine, answer.Contains("too low", StringComparison.Ordinal));
         Assert.Equal(needsLine, Json(options, limit).ToJsonString().Contains(_buffer, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_soft_limit_must_go_even_if_the_hard_limit_is_high_enough() => MessageAssert.InOrder(
+        Answer($"{_redisCopy} --system redis --outage 5min"),
+        "because of its soft limit", "still turn off the soft limit", "That fits in the advised backlog, but the default");
+
+    [Fact]
+    public void The_buffer_limit_has_one_value_for_a_copy_and_for_the_longest_outage()
+    {
+        var answer = Answer($"{_redisCopy} --system redis --retention 3gb");
+        var values = Regex.Matches(answer, @"\d+mb 0 0").Select(match => match.Value).Distinct();
+
+        Assert.Equal(["6144mb 0 0"], values);
+        Assert.StartsWith("The 3gb you keep lasts", answer, StringComparison.Ordinal);
     }
 
     [Theory]
