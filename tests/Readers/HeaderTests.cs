@@ -63,6 +63,13 @@ public sealed class HeaderTests : IDisposable
     }
 
     [Theory]
+    [InlineData("time,MB/s\nsample time,bytes written")]
+    [InlineData("minute,MB/s\nDateTime,Float64")]
+    [InlineData("Uhr,Rate MB/s\ntimestamp,write rate")]
+    public void A_header_keeps_its_unit_even_if_the_line_below_has_better_names(string top) =>
+        AssertGives(549e6, _files.Writes(Table(top, 20, row => $"{At(10 * row)},9.0{row % 3}"), "--outage 60s"));
+
+    [Theory]
     [InlineData("time wal_MB/s", "[{0}] {1}")]
     [InlineData("time wal MB/s", "{0} {1}")]
     [InlineData("Writes\ntime host wal", "[{0} UTC] db-1 {1} MB/s")]

@@ -73,10 +73,62 @@ public sealed class UnreadDataTests : IDisposable
     [Theory]
     [InlineData("node  downtime\na     2h\nb     3h\nc     4h\nnode  cause  downtime\nx     link   9s\ny     link   10min")]
     [InlineData("server;took\na;2h\nb;3h\nc;4h\nnode,cause,downtime\nw,fan,5s\nx,link,9s\ny,link,1min\nz,link,10min")]
-    public void A_narrower_table_above_the_header_is_no_title(string log)
+    [InlineData("NODE  DOWNTIME\nnas   2h\n\nNODE  CAUSE  DOWNTIME\nx     link   9s\ny     link   10min\nz     fan    1min")]
+    [InlineData("Unplanned\nserver,hours\nnas,2\n\nPlanned\nnode,cause,downtime\nx,link,9s\ny,link,1min\nz,link,10min")]
+    [InlineData("┌──┐\n│ node │ downtime │\n│ x │ 9s │\n│ y │ 1min │\n└──┘\nz  2h")]
+    public void No_second_table_is_dropped_silently(string log)
     {
         var reply = _files.Outages(log);
         Assert.True(reply.ExitCode == ExitCode.Usage || reply.Output.Contains("may_be_too_small", StringComparison.Ordinal), $"{reply}");
+    }
+
+    [Fact]
+    public void Another_table_of_the_same_width_above_the_header_is_refused()
+    {
+        var list = Table("node,start,seconds", 10, row => $"db-{row},{At(9000 * row)},30");
+        var reply = _files.Outages($"server,cause,hours\nnas,fan,2\npg-1,fan,3\netcd,fan,4\n\n{list}");
+        Assert.True(reply.RefusesLine(2), $"{reply}");
+    }
+
+    [Fact]
+    public void A_later_header_with_another_unit_is_refused_whatever_the_time_is_called()
+    {
+        var outages = _files.Outages(Table("node,start,seconds", 5, row => $"x,{At(9000 * row)},30")
+            + Table("node,start,hours", 1, row => $"y,{At(9000 * row)},2"));
+        var writes = _files.Writes(Table("Date,write kB/s", 40, row => $"{At(60 * row)},900")
+            + Table("Date,write MB/s", 40, row => $"{At(60 * (40 + row))},7"));
+
+        Assert.True(outages.RefusesLine(7), $"{outages}");
+        Assert.True(writes.RefusesLine(42), $"{writes}");
+    }
+
+    [Theory]
+    [InlineData("########")]
+    [InlineData("#REF!")]
+    public void A_row_whose_time_is_a_spreadsheet_error_counts_as_missing(string time)
+    {
+        var reply = _files.Writes(Table("time,wal MB/s", 60, row => $"{(row == 20 ? time : At(60 * row))},{(row == 20 ? 90 : 2)}"));
+        MessageAssert.Names(reply.Errors, "may be too small", "line 22");
+    }
+
+    [Theory]
+    [InlineData("node;seconds\nx;9\ny;600\nz;60\n\nAcme Ltd., 2026")]
+    [InlineData("Acme Ltd., 2026\nOutages of May, 2026\nnode;seconds\nx;9\ny;600\nz;60")]
+    public void A_note_with_a_comma_and_a_year_is_no_row_with_another_separator(string log) => AssertGives(1202e6, _files.Outages(log));
+
+    [Theory]
+    [InlineData("start", "steps", """[{ "name": "stop", "seconds": 200 }, { "name": "boot", "seconds": 400 }]""")]
+    [InlineData("start", "incidents", "[17, 18]")]
+    [InlineData("start", "outage", """{ "cause": { "id": 1 }, "team": { "id": 2 } }""")]
+    [InlineData("time", "timeline", """[{ "at": 1700000000, "is": "down" }, { "at": 1700000600, "is": "up" }]""")]
+    public void An_outage_with_a_start_is_never_refused_for_what_it_lists(string time, string name, string list) =>
+        AssertGives(1202e6, _files.Outages($$"""[{ "{{time}}": 1700000000, "seconds": 600, "{{name}}": {{list}} }]"""));
+
+    [Fact]
+    public void A_summary_with_the_time_of_its_last_update_is_no_outage()
+    {
+        var reply = _files.Outages("""[{ "updated": 1700000000, "mean_seconds": 60, "past": [{ "seconds": 900 }, { "seconds": 9 }] }]""");
+        MessageAssert.Names(reply.Errors, "the list \"past\"", "nested lists are not read");
     }
 
     [Theory]

@@ -24,6 +24,9 @@ internal static class CellText
 
     public static bool IsMissing(ReadOnlySpan<char> cell) => cell.IsEmpty || _missing.Contains(cell);
 
+    /// <summary>Whether a spreadsheet wrote #REF!, #NAME? or ######## in place of a value.</summary>
+    public static bool IsSpreadsheetError(ReadOnlySpan<char> cell) => cell is ['#', .., '!' or '?' or '#'] && !cell.Contains(' ');
+
     /// <summary>Whether a row's first cell labels it as a total, as in "Total:" or Ceph's &lt;TOTAL&gt;.</summary>
     public static bool IsTotal(ReadOnlySpan<char> cell) => _totals.Contains(cell.Trim(" :<>[]()*"));
 

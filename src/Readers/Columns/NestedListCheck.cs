@@ -5,19 +5,19 @@ internal static class NestedListCheck
 {
     private static readonly string[] _outageWords = ["outages", "downtimes", "incidents", "failures", .. ColumnFinder.OutageWords];
 
-    /// <summary>A record with a start and an end is an outage, whatever it lists.</summary>
+    /// <summary>A record with a start is an outage, whatever it lists.</summary>
     public static void CheckPeriods(LogTable table, LogRequest request)
     {
-        var areRecordsMeant = table.Choice.NamesPeriods || new TimeFinder(table).Pairs().Count > 0;
+        var hasStart = HasStart(table);
+        var areRecordsMeant = table.Choice.NamesPeriods || hasStart || new TimeFinder(table).Pairs().Count > 0;
         foreach (var list in table.NestedLists.Where(list => HasOutages(list, table, request)))
         {
             RefuseOrNote(table, list, "outage", areRecordsMeant);
         }
 
-        // An object with a member for each outage has become columns such as "outages.17.start".
-        var keyed = table.Header.Select(name => name.Split('.')).Where(keys => keys is [var list, _, _] && _outageWords.Contains(list));
+        var keyed = table.Header.Where(IsInKeyedList).Select(name => name.Split('.'));
         var repeated = keyed.CountBy(keys => (List: keys[0], Key: keys[2])).FirstOrDefault(same => same.Value > 1);
-        if (repeated.Value > 0 && !table.Choice.NamesPeriods)
+        if (repeated.Value > 0 && !table.Choice.NamesPeriods && !hasStart)
         {
             throw Refusal(table, repeated.Key.List, lineNumber: 0, "outage");
         }
@@ -57,12 +57,22 @@ internal static class NestedListCheck
         }
     }
 
-    /// <summary>A record with a start is probably an outage, and the events or steps that it lists are part of it.</summary>
+    /// <summary>An object with a member for each outage has become columns such as "outages.17.start".</summary>
+    private static bool IsInKeyedList(string column) => column.Split('.') is [var list, _, _] && _outageWords.Contains(list);
+
+    /// <summary>A host's summary may have a time too, such as "updated".</summary>
+    private static bool HasStart(LogTable table)
+    {
+        var times = new TimeFinder(table);
+        var own = times.Dated.Where(column => !IsInKeyedList(table.NameOf(column)));
+        return own.Any(column => times.SideOf(column) < 0 || Recordings.NamesTime(table.NameOf(column)));
+    }
+
+    /// <summary>The events that a record with a start lists are part of its outage.</summary>
     private static bool HasOutages(NestedList list, LogTable outer, LogRequest request)
     {
         var (times, cells) = (new TimeFinder(list.Table), list.Table.Head.Rows[0]);
-        var outerTimes = new TimeFinder(outer);
-        var hasStart = outerTimes.Dated.Exists(column => outerTimes.SideOf(column) < 0);
+        var hasStart = HasStart(outer);
         var hasEvents = !hasStart && times.Dated.Count > 0 && cells.Any(cell => StateWords.IsState(cell));
         var isNamed = _outageWords.Contains(list.Name, StringComparer.OrdinalIgnoreCase) && cells.Any(TableHead.IsValue);
         if (isNamed || hasEvents || times.Pairs().Count > 0)
@@ -71,9 +81,9 @@ internal static class NestedListCheck
         }
 
         var lengths = new ColumnFinder(list.Table, request).PossibleLengths().Select(list.Table.NameOf).ToList();
-        return outerTimes.Dated.Count == 0
-            ? lengths.Count > 0 || times.Dated.Count > 1
-            : lengths.Exists(outer.Header.Contains) || (!hasStart && lengths.Count > 0 && times.Dated.Count > 0);
+        return hasStart
+            ? lengths.Exists(outer.Header.Contains) || (lengths.Count > 0 && times.Dated.Count > 0)
+            : lengths.Count > 0 || (times.Dated.Count > 1 && new TimeFinder(outer).Dated.Count == 0);
     }
 
     private static void RefuseOrNote(LogTable table, NestedList list, string item, bool areRecordsMeant)

@@ -19,11 +19,19 @@ internal static partial class AlignedTable
     /// <summary>Reads the rows between borders, without a terminal's colours.</summary>
     public static LogTable ReadBoxed(IEnumerable<(int LineNumber, string Text)> lines, IReadOnlyList<string> names)
     {
+        static bool HasBorder(string line) => _borders.Contains(line.TrimStart()[0]);
         var rows = from line in lines
-                   where _borders.Contains(line.Text.TrimStart()[0])
+                   where HasBorder(line.Text)
                    let cells = Regex.Replace(line.Text, @"\e\[[0-9;]*m", "").Trim().Trim(_borders)
                    select (line.LineNumber, cells.Split(_borders, StringSplitOptions.TrimEntries));
-        return new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], names)) { HasTotals = true };
+        var table = new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], names)) { HasTotals = true };
+        var strayRows = lines.Where(line => !HasBorder(line.Text) && RowShape.SplitsOf([line.Text]).Any(table.Head.Shape.IsRow));
+        foreach (var (lineNumber, _) in strayRows.Take(1))
+        {
+            table.NoteUnread(lineNumber);
+        }
+
+        return table;
     }
 
     /// <summary>How many lines are above the line of names that gives the most columns; null if none gives two.</summary>

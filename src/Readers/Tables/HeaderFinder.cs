@@ -45,6 +45,11 @@ internal static class HeaderFinder
         return header;
     }
 
+    /// <summary>Whether a line has only names, and one of them suits a time or an amount in the row below it.</summary>
+    public static bool NamesValuesOf(string[] names, string[] row) => Filled(names) > 1 && names.Length == row.Length
+        && !names.Any(RowShape.LooksLikeValue)
+        && names.Zip(row).Any(column => RowShape.LooksLikeValue(column.Second) && ScoreOf(column.First, column.Second) > 0);
+
     private static bool IsTitleOf(string[] above, string[] cells, string[] data)
     {
         if (Filled(above) == 1 || RowShape.IsLabelled(above) || NamesGroupsOf(above, cells))
@@ -52,9 +57,15 @@ internal static class HeaderFinder
             return true;
         }
 
-        // Names have fewer words than titles and descriptions.
-        var (upper, lower) = (above.Zip(data, ScoreOf).Sum(), cells.Zip(data, ScoreOf).Sum());
+        // Names have fewer words than titles and descriptions. A wrong choice would lose the unit, and so change the size.
         var isTerser = cells.Sum(cell => cell.AsSpan().Count(' ')) < above.Sum(cell => cell.AsSpan().Count(' '));
+        var givesUnit = above.Zip(data).Any(column => ByteUnit.InName(column.First) is not null && TableHead.IsValue(column.Second));
+        if (givesUnit && !isTerser)
+        {
+            return false;
+        }
+
+        var (upper, lower) = (above.Zip(data, ScoreOf).Sum(), cells.Zip(data, ScoreOf).Sum());
         var repeatsNames = cells.Distinct().Count() < above.Distinct().Count();
         return !RowShape.IsLabelled(cells) && (upper == 0 || (!repeatsNames && (lower > upper || (lower == upper && isTerser))));
     }

@@ -62,7 +62,7 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
     {
         // Right below a header, a row that shares only the time column's name gives the units.
         var givesUnits = _rowsUnderHeader == 0 && !Recordings.AreRelated(names, head.Header);
-        var isHeader = _isFromLogger ? Recordings.IsLoggerHeader(names) : Recordings.HaveSameNames(names, head.Header);
+        var isHeader = _isFromLogger ? Recordings.IsLoggerHeader(names) : Recordings.IsLaterHeader(names, head.Header);
         if (givesUnits || !isHeader)
         {
             return false;
@@ -80,13 +80,15 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
             return;
         }
 
+        // A logger's header may also stand above a short table of totals.
+        var leastRows = _isFromLogger ? Recordings.LeastRows : 1;
         foreach (var column in needed.Where(_order.Lacks))
         {
             if (renamed?.Contains(_headerLine, column) == true)
             {
                 _order.KeepInPlace(column);
             }
-            else if (_rowsUnderHeader == Recordings.LeastRows)
+            else if (_rowsUnderHeader == leastRows)
             {
                 AcceptOrRefuse(column, _order.NewNameAt(column));
             }

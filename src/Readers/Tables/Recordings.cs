@@ -2,7 +2,7 @@ namespace WalSweep.Readers;
 
 /// <summary>
 /// A logger may append several recordings to one file, each with its own header and perhaps other columns. They are read as one table.
-/// A logger's header has a time column. In any other table, a later header must have the same names, in any order.
+/// A logger's header has a time column. In any other table, a later header must resemble the first.
 /// </summary>
 internal static class Recordings
 {
@@ -61,7 +61,13 @@ internal static class Recordings
     /// <summary>Whether two headers have more in common than the time.</summary>
     public static bool AreRelated(string[] one, string[] other) => one.Intersect(other, _anyCase).Count(name => name.Length > 0) > 1;
 
-    public static bool HaveSameNames(string[] one, string[] other) => one.Order(_anyCase).SequenceEqual(other.Order(_anyCase), _anyCase);
+    /// <summary>Whether a row has a header's names in any order, or begins like it. Its other names may then give other units.</summary>
+    public static bool IsLaterHeader(string[] cells, string[] header)
+    {
+        var hasSameNames = cells.Order(_anyCase).SequenceEqual(header.Order(_anyCase), _anyCase);
+        var beginsAlike = _anyCase.Equals(cells[0], header[0]) && (Filled(cells) == Filled(header) || AreRelated(cells, header));
+        return hasSameNames || (beginsAlike && !cells.Any(RowShape.LooksLikeValue));
+    }
 
     private static List<Recording> Split(List<(int LineNumber, string[] Cells)> rows)
     {

@@ -52,6 +52,10 @@ internal sealed class RowShape
                select (separator.Name, Array.ConvertAll(line.Split(separator.Mark), cell => cell.Trim(' ', '\t', '"')));
     }
 
+    /// <summary>The cells of a row under each separator that it may have.</summary>
+    public static IEnumerable<string[]> SplitsOf(string[] cells) =>
+        [cells is [var line] ? SpacedTable.Split(line) : cells, .. OtherSplits(cells).Select(split => split.Cells)];
+
     /// <summary>Whether a row has a value, whatever its separator.</summary>
     public static bool HasValue(string[] cells) =>
         cells.Any(LooksLikeValue) || OtherSplits(cells).Any(split => split.Cells.Any(LooksLikeValue));
@@ -63,14 +67,24 @@ internal sealed class RowShape
         return filled.Length > 0 && Array.TrueForAll(filled, column => ContentOf(cells[column]) == _usual[column]);
     }
 
+    /// <summary>Whether some cells are a whole row of the table, and no note or total.</summary>
+    public bool IsRow(string[] cells)
+    {
+        if (cells.Length != _usual.Length || !Fits(cells) || IsComment(cells) || CellText.IsTotal(cells[0]))
+        {
+            return false;
+        }
+
+        // Where rows have one value, only the words before it tell them from a note such as "Outage report, 2026".
+        return HasSeveralValues || !cells[0].Contains(' ') || _sample.Exists(row => row[0].Contains(' '));
+    }
+
     /// <summary>Whether a row has a name where the others have a value.</summary>
     public bool HasNames(string[] cells) => Array.Exists(_valueColumns, column => ContentOf(cells[column]) == Content.Text);
 
     /// <summary>The name of another separator with which a line is a whole row of the table; null if there is none.</summary>
     public string? OtherSeparatorOf(string[] cells)
     {
-        bool IsRow(string[] split) => split.Length == _usual.Length && Fits(split) && !IsComment(split) && !CellText.IsTotal(split[0]);
-
         // "2026-12-31 2" is a time that was cut short.
         var words = HasSeveralValues && cells is [var line] ? SpacedTable.Split(line) : [];
         var isSpaced = IsRow(words) && !TimeText.IsDate(words[0]);
@@ -88,6 +102,11 @@ internal sealed class RowShape
     /// <summary>Whether a row that could not be used may be a damaged row of data, rather than a note.</summary>
     public bool MayBeData(string[] cells)
     {
+        if (cells.Any(cell => CellText.IsSpreadsheetError(cell)) && HasValue(cells))
+        {
+            return true;
+        }
+
         var filled = cells.Index().Where(cell => !CellText.IsMissing(cell.Item)).ToList();
         if (filled is [var only] && !OtherSplits(cells).Any() && SpacedTable.Split(only.Item) is [_, _, ..] words)
         {

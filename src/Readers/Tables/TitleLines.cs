@@ -22,11 +22,13 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
     public static TitleLines Check(TableHead head, IEnumerable<Line> rows, bool isChosen)
     {
         var above = rows.Where(row => row.LineNumber < head.DataLine && row.LineNumber != head.HeaderLine).ToList();
-        var underOwnHeader = above.SkipWhile(row => !SplitsOf(row.Cells).Any(cells => IsHeaderLike(cells, head.Header))).Skip(1).ToList();
+        var underOwnHeader = above.SkipWhile(row => !IsHeaderLike(row.Cells, head.Header)).Skip(1).ToList();
         above.RemoveAll(row => RowShape.IsComment(row.Cells));
         RequireOneSeparator(head, above, underOwnHeader);
 
-        var alike = above.FindAll(row => SplitsOf(row.Cells).Any(cells => IsLikeData(cells, head.Shape, underOwnHeader.Contains(row))));
+        var inOtherTables = RowsOfOtherTables(above).ToList();
+        var alike = above.FindAll(row => (inOtherTables.Contains(row) && row.Cells.Length == head.Width)
+            || RowShape.SplitsOf(row.Cells).Any(cells => IsLikeData(cells, head.Shape, underOwnHeader.Contains(row))));
         if (alike.Count >= Recordings.LeastRows && !isChosen)
         {
             throw new LogException(
@@ -36,11 +38,11 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
         }
 
         // A single line of another width and without a header may be a title with a date.
-        var withValues = above.FindAll(row => SplitsOf(row.Cells).Any(RowShape.HasValue));
+        var withValues = above.FindAll(row => RowShape.SplitsOf(row.Cells).Any(RowShape.HasValue));
         var fitting = above.Where(row => row.Cells.Length > 1 && head.Shape.Fits(row.Cells)).Union(alike).ToList();
         var data = withValues.Intersect(underOwnHeader).Where(row => head.Shape.MayBeData(row.Cells))
             .Union(fitting.Where(row => fitting.Count > 1 || row.Cells.Count(cell => cell.Length > 0) == head.Width));
-        List<int> numbers = [.. data.Select(row => row.LineNumber).Union(EndsOfRuns(above)).Order()];
+        List<int> numbers = [.. data.Union(inOtherTables).Select(row => row.LineNumber).Union(EndsOfRuns(above)).Order()];
         return numbers.Count > 0
             ? new(numbers, MayBeData: true)
             : new([.. above.Where(row => RowShape.HasValue(row.Cells)).Select(row => row.LineNumber)], MayBeData: false);
@@ -69,13 +71,31 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
         }
     }
 
-    private static IEnumerable<string[]> SplitsOf(string[] cells) =>
-        [cells is [var line] ? SpacedTable.Split(line) : cells, .. RowShape.OtherSplits(cells).Select(split => split.Cells)];
+    /// <summary>The rows that stand under their own line of names, however unlike the table's rows they are.</summary>
+    private static IEnumerable<Line> RowsOfOtherTables(List<Line> above)
+    {
+        string[]? names = null;
+        foreach (var (before, row) in above.Zip(above.Skip(1)))
+        {
+            var splits = RowShape.SplitsOf(row.Cells).Where(cells => cells.Any(RowShape.LooksLikeValue)).ToList();
+            if (!splits.Exists(cells => cells.Length == names?.Length))
+            {
+                bool NamesRow(string[] line) => splits.Exists(cells => HeaderFinder.NamesValuesOf(line, cells));
+                names = RowShape.SplitsOf(before.Cells).FirstOrDefault(NamesRow);
+            }
+
+            if (names is not null)
+            {
+                yield return row;
+            }
+        }
+    }
 
     /// <summary>Whether a line may be the header of an earlier part of the table.</summary>
-    private static bool IsHeaderLike(string[] cells, string[] header) => Recordings.AreRelated(cells, header)
+    private static bool IsHeaderLike(string[] line, string[] header) => RowShape.SplitsOf(line).Any(cells =>
+        Recordings.AreRelated(cells, header)
         || (Recordings.IsLoggerHeader(cells) && Recordings.NamesTime(cells[0]))
-        || (header.Length > 0 && string.Join(' ', cells) == string.Join(' ', header));
+        || (header.Length > 0 && string.Join(' ', cells) == string.Join(' ', header)));
 
     /// <summary>Whether a row has all the usual values, or else the first one in its usual column and more after it.</summary>
     private static bool IsLikeData(string[] cells, RowShape shape, bool isUnderOwnHeader)
