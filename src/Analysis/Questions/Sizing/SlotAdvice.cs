@@ -130,8 +130,8 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
             return $"Without a slot, {_system.Setting} must cover the outage, but the disk has too little room.";
         }
 
-        var cost = disk is null ? "" : $" That takes {NumberText.Percent(bytes / disk.FreeBytes)} of the free space for good.";
-        return $"Without a slot, a {_system.Setting} of {_system.ValueFor(bytes)} covers the outage.{cost}";
+        var cost = disk is null ? "" : $" That takes {NumberText.Percent(bytes / disk.FreeBytes)} of the free space permanently.";
+        return $"Under Patroni or without a slot, set {_system.Setting} to at least {_system.ValueFor(bytes)}.{cost}";
     }
 }
 

@@ -122,7 +122,7 @@ internal sealed class SystemAdvice(
             if (Slots?.FloorWithoutSlot is { } floorBytes)
             {
                 changes.Insert(0, (system.Setting, system.ValueFor(floorBytes)));
-                action = $"set both with this command, but leave out {system.Setting} if yours is higher";
+                action = $"use this command, but leave out {system.Setting} if yours is higher";
             }
 
             var setsFloor = changes[0].Name == system.Setting;

@@ -21,8 +21,8 @@ public sealed class ConsistentAdviceTests
     [Theory]
     [InlineData("1GB --outage 1h", $"{_floor}=3968MB --pg {_ceiling}=3968MB", $"leave out {_floor} if yours is higher")]
     [InlineData("-1 --outage 1h --disk 41GiB", $"{_floor}=3968MB --pg {_ceiling}=30720MB", $"always keeps {_floor} on the disk")]
-    [InlineData("16MB --outage 30s", $"{_floor}=128MB --pg {_ceiling}=48MB", $"a {_floor} of 128MB covers the outage")]
-    [InlineData("1GB --outage 1h --disk 5GiB", $"{_floor}=3968MB --pg {_ceiling}=3968MB", "of the free space for good")]
+    [InlineData("16MB --outage 30s", $"{_floor}=128MB --pg {_ceiling}=48MB", $"set {_floor} to at least 128MB")]
+    [InlineData("1GB --outage 1h --disk 5GiB", $"{_floor}=3968MB --pg {_ceiling}=3968MB", "of the free space permanently")]
     [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "set the slot limit with")]
     [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "the disk has too little room")]
     public void The_Patroni_command_covers_the_outage_without_a_slot_if_that_fits(string options, string settings, string caveat) =>
