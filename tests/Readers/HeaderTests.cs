@@ -66,7 +66,9 @@ public sealed class HeaderTests : IDisposable
     [InlineData("time,MB/s\nsample time,bytes written")]
     [InlineData("minute,MB/s\nDateTime,Float64")]
     [InlineData("Uhr,Rate MB/s\ntimestamp,write rate")]
-    public void A_header_keeps_its_unit_even_if_the_line_below_has_better_names(string top) =>
+    [InlineData("Host db1,Cache 512 GB\nSample time,WAL written (MB/s)")]
+    [InlineData("Disks,sizes in GB\nSample time,WAL written (MB/s)")]
+    public void Neither_a_description_nor_a_title_replaces_the_unit_of_the_header(string top) =>
         AssertGives(549e6, _files.Writes(Table(top, 20, row => $"{At(10 * row)},9.0{row % 3}"), "--outage 60s"));
 
     [Theory]

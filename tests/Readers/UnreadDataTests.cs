@@ -75,6 +75,7 @@ public sealed class UnreadDataTests : IDisposable
     [InlineData("server;took\na;2h\nb;3h\nc;4h\nnode,cause,downtime\nw,fan,5s\nx,link,9s\ny,link,1min\nz,link,10min")]
     [InlineData("NODE  DOWNTIME\nnas   2h\n\nNODE  CAUSE  DOWNTIME\nx     link   9s\ny     link   10min\nz     fan    1min")]
     [InlineData("Unplanned\nserver,hours\nnas,2\n\nPlanned\nnode,cause,downtime\nx,link,9s\ny,link,1min\nz,link,10min")]
+    [InlineData("""[{ "time": 1700000000, "seconds": 5, "outages": { "a": { "took": 200 }, "b": { "took": 400 } } }]""")]
     [InlineData("┌──┐\n│ node │ downtime │\n│ x │ 9s │\n│ y │ 1min │\n└──┘\nz  2h")]
     public void No_second_table_is_dropped_silently(string log)
     {
@@ -118,6 +119,7 @@ public sealed class UnreadDataTests : IDisposable
 
     [Theory]
     [InlineData("start", "steps", """[{ "name": "stop", "seconds": 200 }, { "name": "boot", "seconds": 400 }]""")]
+    [InlineData("date", "steps", """[{ "name": "stop", "duration_s": 200 }, { "name": "boot", "duration_s": 400 }]""")]
     [InlineData("start", "incidents", "[17, 18]")]
     [InlineData("start", "outage", """{ "cause": { "id": 1 }, "team": { "id": 2 } }""")]
     [InlineData("time", "timeline", """[{ "at": 1700000000, "is": "down" }, { "at": 1700000600, "is": "up" }]""")]

@@ -5,6 +5,9 @@ internal static class NestedListCheck
 {
     private static readonly string[] _outageWords = ["outages", "downtimes", "incidents", "failures", .. ColumnFinder.OutageWords];
 
+    /// <summary>A host's summary may have a time too, which these words name.</summary>
+    private static readonly string[] _updateWords = ["updated", "last", "seen", "modified", "generated", "exported", "checked"];
+
     /// <summary>A record with a start is an outage, whatever it lists.</summary>
     public static void CheckPeriods(LogTable table, LogRequest request)
     {
@@ -17,10 +20,17 @@ internal static class NestedListCheck
 
         var keyed = table.Header.Where(IsInKeyedList).Select(name => name.Split('.'));
         var repeated = keyed.CountBy(keys => (List: keys[0], Key: keys[2])).FirstOrDefault(same => same.Value > 1);
-        if (repeated.Value > 0 && !table.Choice.NamesPeriods && !hasStart)
+        if (repeated.Value == 0 || table.Choice.NamesPeriods)
+        {
+            return;
+        }
+
+        if (!hasStart)
         {
             throw Refusal(table, repeated.Key.List, lineNumber: 0, "outage");
         }
+
+        table.NoteUnread(line: 1);
     }
 
     /// <summary>Checks or events may list more of their own kind.</summary>
@@ -60,13 +70,8 @@ internal static class NestedListCheck
     /// <summary>An object with a member for each outage has become columns such as "outages.17.start".</summary>
     private static bool IsInKeyedList(string column) => column.Split('.') is [var list, _, _] && _outageWords.Contains(list);
 
-    /// <summary>A host's summary may have a time too, such as "updated".</summary>
-    private static bool HasStart(LogTable table)
-    {
-        var times = new TimeFinder(table);
-        var own = times.Dated.Where(column => !IsInKeyedList(table.NameOf(column)));
-        return own.Any(column => times.SideOf(column) < 0 || Recordings.NamesTime(table.NameOf(column)));
-    }
+    private static bool HasStart(LogTable table) =>
+        new TimeFinder(table).Dated.Exists(column => !IsInKeyedList(table.NameOf(column)) && !table.IsNamed(column, _updateWords));
 
     /// <summary>The events that a record with a start lists are part of its outage.</summary>
     private static bool HasOutages(NestedList list, LogTable outer, LogRequest request)

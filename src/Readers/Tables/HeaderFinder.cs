@@ -59,8 +59,8 @@ internal static class HeaderFinder
 
         // Names have fewer words than titles and descriptions. A wrong choice would lose the unit, and so change the size.
         var isTerser = cells.Sum(cell => cell.AsSpan().Count(' ')) < above.Sum(cell => cell.AsSpan().Count(' '));
-        var givesUnit = above.Zip(data).Any(column => ByteUnit.InName(column.First) is not null && TableHead.IsValue(column.Second));
-        if (givesUnit && !isTerser)
+        var givesUnit = above.Zip(data).Any(column => NamesUnit(column.First) && TableHead.IsValue(column.Second));
+        if (givesUnit && !isTerser && !cells.Any(NamesUnit))
         {
             return false;
         }
@@ -69,6 +69,9 @@ internal static class HeaderFinder
         var repeatsNames = cells.Distinct().Count() < above.Distinct().Count();
         return !RowShape.IsLabelled(cells) && (upper == 0 || (!repeatsNames && (lower > upper || (lower == upper && isTerser))));
     }
+
+    /// <summary>"MB/s" does. "Cache 512 MB" is a fact, and "bytes written" may only describe the column.</summary>
+    private static bool NamesUnit(string cell) => ByteUnit.InName(cell) is { Bytes: > 1 } && !RowShape.HasDigit(cell);
 
     /// <summary>Whether the row above only names groups of columns, as dstat's does. An empty cell continues a group.</summary>
     private static bool NamesGroupsOf(string[] above, string[] cells) => above.SkipWhile(cell => cell.Length == 0).Contains("")
