@@ -164,13 +164,15 @@ internal sealed class OutageTrials
         SizedOutage outage, double replayPerS, int steps)
     {
         var (history, backS) = (Cluster.History!, outage.StartS + outage.LengthS + ReconnectS);
-        var (timeS, backlog) = (0.0, MissedBytes(outage));
+        var (timeS, backlog, isGrowing) = (0.0, MissedBytes(outage), true);
         for (var step = 0; step == 0 || (backlog > 0 && step < _mostSteps); step++)
         {
-            var leastS = Math.Max(backlog / replayPerS, timeS) / steps;
+            // If the replica returns during a burst, the backlog peaks where the burst ends. A merged step would hide that peak.
+            var leastS = isGrowing && step < steps ? 0 : Math.Max(backlog / replayPerS, timeS) / steps;
             var lengthS = Math.Max(history.RestOfPeriod(backS + timeS), Math.Max(leastS, 1e-3));
             var written = history.BytesIn(backS + timeS, lengthS);
             backlog += written - (replayPerS * lengthS);
+            isGrowing &= written > replayPerS * lengthS;
             yield return (timeS, timeS + lengthS, written / lengthS, backlog);
             timeS += lengthS;
         }

@@ -63,6 +63,24 @@ public sealed class CloseOutageTests : IDisposable
         AssertGives(1220e6 + (59 * 930e6), Size(Options, "--writes", _files.Save(rates, "writes.csv"), "--outages", log));
     }
 
+    /// <summary>
+    /// At worst, the first outage begins with a burst, and the replica is back for good 6 s before the next burst ends. In 1,580 s,
+    /// 120 s × 100 MB/s and 1,460 s × 1 MB/s are written. The replay has then run for 49 s and 6 s, at 50 MB/s.
+    /// </summary>
+    [Fact]
+    [Heavy]
+    public void The_backlog_grows_until_the_end_of_a_burst_in_which_the_replica_returns()
+    {
+        var rates = Table("time,write_bytes_per_sec", 912, row => $"{At(20 * row)},{(row % 76 < 3 ? 100_000_000 : 1_000_000)}");
+
+        // The longest outage is always tried at the end of a burst, so that must be another one.
+        var log = _files.Save($"start,end\n{At(0)},{At(717)}\n{At(767)},{At(1573)}\n{At(10_800)},{At(11_630)}\n");
+        const string Options = "--protocol v1_5 --threads 1 --target 99.99% --catchup-rate 50MB/s";
+        const double WorstBytes = 13_460e6 - (55 * 50e6);
+        var bytes = SizeCalls.Bytes(Options, "--writes", _files.Save(rates, "writes.csv"), "--outages", log);
+        Assert.InRange(bytes, 0.998 * WorstBytes, 1.002 * WorstBytes);
+    }
+
     /// <summary>The bursts are further apart than an outage lasts, but a series of outages can take in several.</summary>
     [Fact]
     [Sampled]
