@@ -58,7 +58,7 @@ internal static class OtherLimits
             var setting = new NeededSetting(limit.Setting, value, before)
             {
                 Reason = exceedsHard ? null : " because of its soft limit",
-                IfHigher = "Keep your hard limit if it is higher or unlimited, but still turn off the soft limit with 0 0.",
+                IfHigher = "Keep a higher or unlimited hard limit, but turn off the soft limit.",
             };
             yield return limit.Today is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }

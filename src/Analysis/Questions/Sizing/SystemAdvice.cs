@@ -137,10 +137,9 @@ internal sealed class SystemAdvice(
                 + $"If you set a limit, raise maxmemory by {system.ValueFor(more)}, or keys may be evicted and writes refused.";
         }
 
-        foreach (var setting in OtherSettings)
+        if (OtherSettings.Count > 0)
         {
-            var isTooLow = $"{setting.Name} ({setting.Default}) is too low{setting.Reason}.";
-            yield return setting.IsKnown ? $"Your {isTooLow}" : $"The default of {isTooLow} {setting.IfHigher}";
+            yield return string.Join(' ', OtherSettings.Select(WhyNeeded));
         }
 
         // Valkey forked from Redis 7, so it never needs this note.
@@ -175,6 +174,12 @@ internal sealed class SystemAdvice(
         var neededBytes = LargerStandbyBytes!.Value;
         var disk = neededBytes > RoomBytes ? " That much does not fit on the disk." : "";
         return $"A new standby needs a {system.Setting} of {system.TextFor(neededBytes)}, which is more than {Today}.{disk}";
+    }
+
+    private static string WhyNeeded(NeededSetting setting)
+    {
+        var isTooLow = $"{setting.Name} ({setting.Default}) is too low{setting.Reason}.";
+        return setting.IsKnown ? $"Your {isTooLow}" : $"The default of {isTooLow} {setting.IfHigher}";
     }
 
     /// <summary>Today's size may need a setting too, for the longest outage that it covers. One value must then serve both.</summary>

@@ -90,7 +90,7 @@ public sealed class ConsistentAdviceTests
     [Fact]
     public void A_soft_limit_must_go_even_if_the_hard_limit_is_high_enough() => MessageAssert.InOrder(
         Answer($"{_redisCopy} --system redis --outage 5min"),
-        "because of its soft limit", "still turn off the soft limit", "That fits in the advised backlog, but the default");
+        "because of its soft limit", "but turn off the soft limit", "That fits in the advised backlog, but the default");
 
     [Fact]
     public void The_buffer_limit_has_one_value_for_a_copy_and_for_the_longest_outage()
