@@ -21,6 +21,9 @@ public sealed class SharedLinkAgreementTests(ITestOutputHelper output)
     public void Both_simulators_agree_on_further_seeds() =>
         RequireAgreement(6_000 + TestSample.Seed, TestSample.Size(small: 200, full: 30_000, longest: 200_000));
 
+    [Fact]
+    public void Two_changes_of_the_link_at_one_moment_do_not_end_a_replay() => RequireAgreement(795_529_376, count: 1);
+
     /// <summary>Returns what happened in the compared scenarios.</summary>
     private List<string> RequireAgreement(int first, int count)
     {
