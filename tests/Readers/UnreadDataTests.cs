@@ -118,6 +118,24 @@ public sealed class UnreadDataTests : IDisposable
     public void A_note_with_a_comma_and_a_year_is_no_row_with_another_separator(string log) => AssertGives(1202e6, _files.Outages(log));
 
     [Theory]
+    [InlineData("node;seconds\nx;9\ny;600\nz;60\n\nAcme, 2026", 6)]
+    [InlineData("node,start,seconds\nx,2026-06-01 10:00:00,9\ny,2026-06-02 10:00:00,600\nnode,start,note\nz,2026-07-01 10:00:00,", 5)]
+    public void A_last_line_that_may_be_a_note_gives_a_size_with_a_warning(string log, int line)
+    {
+        var reply = _files.Outages(log);
+        AssertGives(1202e6, reply);
+        MessageAssert.Names(reply.Errors, "may be too small", $"line {line}");
+    }
+
+    [Fact]
+    public void A_later_header_with_another_unit_is_refused_even_if_its_first_row_has_no_value()
+    {
+        var reply = _files.Outages(Table("node,start,seconds", 5, row => $"x,{At(9000 * row)},30")
+            + Table("node,start,hours", 2, row => $"y,{At(9000 * row)},{(row == 0 ? "" : "2")}"));
+        Assert.True(reply.RefusesLine(7), $"{reply}");
+    }
+
+    [Theory]
     [InlineData("start", "steps", """[{ "name": "stop", "seconds": 200 }, { "name": "boot", "seconds": 400 }]""")]
     [InlineData("date", "steps", """[{ "name": "stop", "duration_s": 200 }, { "name": "boot", "duration_s": 400 }]""")]
     [InlineData("start", "incidents", "[17, 18]")]

@@ -27,11 +27,11 @@ internal sealed class ColumnOrder
         _places = [.. header.Select(Find)];
         _ownWidth = recording.Length;
         _newNames = recording.Length == header.Length ? [.. recording.Select(name => inHeader.Contains(name) ? null : name)] : [];
-        HasOtherColumns = Enumerable.Range(0, recording.Length).Except(_places).Any(place => recording[place].Length > 0);
+        OtherPlaces = [.. Enumerable.Range(0, recording.Length).Except(_places).Where(place => recording[place].Length > 0)];
     }
 
-    /// <summary>Whether the recording has columns that match none of the table's. One of them may be a renamed column.</summary>
-    public bool HasOtherColumns { get; }
+    /// <summary>The recording's columns that match none of the table's. One of them may be a renamed column.</summary>
+    public IReadOnlyList<int> OtherPlaces { get; }
 
     /// <summary>Null if the recording has the table's own header.</summary>
     public static ColumnOrder? Of(string[] recording, string[] header) => recording.SequenceEqual(header) ? null : new(recording, header);

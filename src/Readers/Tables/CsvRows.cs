@@ -89,7 +89,14 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
     private void CheckSeparator(bool hasNoQuotes)
     {
         var mayBeSplit = delimiter == ',' && hasNoQuotes && reader.Current.Span.ContainsAny(';', '|', '\t');
-        if (table is { Width: > 1 } && (Count == 1 || mayBeSplit))
+        if (table is not { Width: > 1 } || (Count > 1 && !mayBeSplit))
+        {
+            return;
+        }
+
+        // Where rows have one value, "Acme, 2026" may be a row or a note. The readers leave it out and say that data may be missing.
+        var mayBeNote = Count == 1 && !table.Head.Shape.HasSeveralValues && this[0].Contains(", ", StringComparison.Ordinal);
+        if (!mayBeNote)
         {
             Delimiter.RequireSame(table.Head, LineNumber, Cells());
         }

@@ -75,20 +75,21 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
     private void CountRow()
     {
         _rowsUnderHeader++;
-        if (_rowsUnderHeader > Recordings.LeastRows || _order is not { HasOtherColumns: true })
+        if (_rowsUnderHeader > Recordings.LeastRows || _order is not { OtherPlaces.Count: > 0 })
         {
             return;
         }
 
-        // A logger's header may also stand above a short table of totals.
-        var leastRows = _isFromLogger ? Recordings.LeastRows : 1;
+        // A logger's header may also stand above a short table of totals. In other files, one value under a new name is enough.
+        var hasNewValue = !_isFromLogger && _order.OtherPlaces.Any(place => RowShape.HasDigit(rows[place].ToString()));
+        var isRecording = hasNewValue || _rowsUnderHeader == Recordings.LeastRows;
         foreach (var column in needed.Where(_order.Lacks))
         {
             if (renamed?.Contains(_headerLine, column) == true)
             {
                 _order.KeepInPlace(column);
             }
-            else if (_rowsUnderHeader == leastRows)
+            else if (isRecording)
             {
                 AcceptOrRefuse(column, _order.NewNameAt(column));
             }
