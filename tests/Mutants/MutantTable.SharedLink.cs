@@ -12,6 +12,7 @@ internal static partial class MutantTable
         OfLink("writes-beyond-the-link-vanish", LinkFile, ": leftBytesPerS)", ": Math.Max(0, leftBytesPerS))"),
         OfLink("copies-share-one-stream", LinkFile, "(shareBytesPerS, HeadRatePerS)", "(shareBytesPerS, HeadRatePerS / _s.Copying)"),
         OfLink("a-second-copy-stalls-the-first", LinkFile, " / (_s.Copying + 1)", ""),
+        OfLink("a-needless-decision-ends-the-replay", LinkFile, " || DueOf(node).AtS <= _s.NowS", ""),
         OfLink("break-even-mixes-write-rates", "ProtocolV21.cs", "CopyS(copyBytes, writesPerS)", "CopyS(copyBytes, limits.WriteRatePerS)"),
         OfLink("the-best-copy-starts-in-a-burst", "SharedCopies.cs", "Max(0, _bestProgress", "Max(double.MinValue, _bestProgress"),
     ];

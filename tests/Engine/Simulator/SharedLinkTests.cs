@@ -117,6 +117,18 @@ public sealed class SharedLinkTests
         Assert.Equal(2 * 150, Run(p, [.. NewDisk(1), .. Away(2, backS: 20)]).RebuildTimeS, _toleranceS);
     }
 
+    /// <summary>The slower link has no room for a second copy, until the first copy is cut off.</summary>
+    [Fact]
+    public void A_replay_goes_on_if_the_link_loses_and_regains_its_room_at_one_moment()
+    {
+        var p = _cluster with { Replicas = 4, CatchupRatePerS = 2_000, RetentionBytes = 2e9 };
+        Fault[] before = [.. NewDisk(1), .. Away(2, backS: 60), new(70, FaultKind.RebuildRate, Value: 1_500 * _entryBytes)];
+        double ReplayS(double cutOffS) => Run(p, [.. before, new(cutOffS, FaultKind.LinkDown, 1)]).CatchupTimeS;
+
+        Assert.Equal(59, ReplayS(cutOffS: 70.001), tolerance: 2);
+        Assert.Equal(59, ReplayS(cutOffS: 70), tolerance: 2);
+    }
+
     /// <summary>The times are those of pg_basebackup -X stream, for 24 MiB over a link of 2 MiB/s.</summary>
     [Theory]
     [InlineData(0.3, 18)]

@@ -189,9 +189,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.Parameters.LinkBytesPerS = linkBytesPerS;
         UpdateBeliefs();
         ShareCopy();
-
-        // A change at the same moment may have made a replay due for a new decision, and this one may undo the reason.
-        Touch(SharesLink ? AllReplicas : 0);
     }
 
     /// <summary>Gives every copy its share of the rebuild rate.</summary>

@@ -46,8 +46,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             {
                 ForgetPace(ref replica);
             }
-            else if (IsReplaying(in replica) && MustAskAgain(in replica))
+            else if (IsReplaying(in replica) && (MustAskAgain(in replica) || DueOf(node).AtS <= _s.NowS))
             {
+                // If the replay is due now, an earlier change at this moment may have scheduled a decision that is no longer needed.
                 Touch(Only(node));
             }
         }
