@@ -64,6 +64,8 @@ public sealed class HeaderTests : IDisposable
 
     [Theory]
     [InlineData("time,MB/s\nsample time,bytes written")]
+    [InlineData("time,db1 MB/s\nsample time,bytes written")]
+    [InlineData("time,MB/s (1 min avg)\nsample time,average bytes written per second")]
     [InlineData("minute,MB/s\nDateTime,Float64")]
     [InlineData("Uhr,Rate MB/s\ntimestamp,write rate")]
     [InlineData("Host db1,Cache 512 GB\nSample time,WAL written (MB/s)")]

@@ -76,6 +76,7 @@ public sealed class UnreadDataTests : IDisposable
     [InlineData("NODE  DOWNTIME\nnas   2h\n\nNODE  CAUSE  DOWNTIME\nx     link   9s\ny     link   10min\nz     fan    1min")]
     [InlineData("Unplanned\nserver,hours\nnas,2\n\nPlanned\nnode,cause,downtime\nx,link,9s\ny,link,1min\nz,link,10min")]
     [InlineData("""[{ "time": 1700000000, "seconds": 5, "outages": { "a": { "took": 200 }, "b": { "took": 400 } } }]""")]
+    [InlineData("""[{ "date": "2026-06-30", "mttr_s": 400, "events": [{ "duration_s": 100 }, { "duration_s": 700 }] }]""")]
     [InlineData("┌──┐\n│ node │ downtime │\n│ x │ 9s │\n│ y │ 1min │\n└──┘\nz  2h")]
     public void No_second_table_is_dropped_silently(string log)
     {
@@ -127,6 +128,15 @@ public sealed class UnreadDataTests : IDisposable
         MessageAssert.Names(reply.Errors, "may be too small", $"line {line}");
     }
 
+    [Theory]
+    [InlineData("node;seconds\nx;9\ny;600\nz;60\nx, 7200")]
+    [InlineData("start,node,seconds\n2026-06-01 09:00,x,9\n2026-06-01 10:00,y,60\nstart,host,seconds\n2026-06-01 12:00,x,7200")]
+    public void A_filter_does_not_hide_an_unread_row(string log)
+    {
+        var reply = _files.Outages(log, "--where node=x");
+        Assert.True(reply.RefusesLine(4) || reply.Output.Contains("may_be_too_small", StringComparison.Ordinal), $"{reply}");
+    }
+
     [Fact]
     public void A_later_header_with_another_unit_is_refused_even_if_its_first_row_has_no_value()
     {
@@ -138,6 +148,7 @@ public sealed class UnreadDataTests : IDisposable
     [Theory]
     [InlineData("start", "steps", """[{ "name": "stop", "seconds": 200 }, { "name": "boot", "seconds": 400 }]""")]
     [InlineData("date", "steps", """[{ "name": "stop", "duration_s": 200 }, { "name": "boot", "duration_s": 400 }]""")]
+    [InlineData("start", "calls", """[{ "duration_ms": 20 }, { "duration_ms": 30 }]""")]
     [InlineData("start", "incidents", "[17, 18]")]
     [InlineData("start", "outage", """{ "cause": { "id": 1 }, "team": { "id": 2 } }""")]
     [InlineData("time", "timeline", """[{ "at": 1700000000, "is": "down" }, { "at": 1700000600, "is": "up" }]""")]
@@ -153,7 +164,6 @@ public sealed class UnreadDataTests : IDisposable
 
     [Theory]
     [InlineData("related_incidents", "[17, 18]")]
-    [InlineData("calls", """[{ "duration_ms": 20 }, { "duration_ms": 30 }]""")]
     [InlineData("updates", """[{ "at": 1700000000, "is": "down" }, { "at": 1700000600, "is": "up" }]""")]
     public void An_outage_with_a_start_may_list_other_things(string name, string list)
     {

@@ -73,7 +73,7 @@ internal static class NestedListCheck
     private static bool HasStart(LogTable table) =>
         new TimeFinder(table).Dated.Exists(column => !IsInKeyedList(table.NameOf(column)) && !table.IsNamed(column, _updateWords));
 
-    /// <summary>The events that a record with a start lists are part of its outage.</summary>
+    /// <summary>Whether a list may have outages. Changes of state count only if the record has no start of its own.</summary>
     private static bool HasOutages(NestedList list, LogTable outer, LogRequest request)
     {
         var (times, cells) = (new TimeFinder(list.Table), list.Table.Head.Rows[0]);
@@ -85,10 +85,8 @@ internal static class NestedListCheck
             return true;
         }
 
-        var lengths = new ColumnFinder(list.Table, request).PossibleLengths().Select(list.Table.NameOf).ToList();
-        return hasStart
-            ? lengths.Exists(outer.Header.Contains) || (lengths.Count > 0 && times.Dated.Count > 0)
-            : lengths.Count > 0 || (times.Dated.Count > 1 && new TimeFinder(outer).Dated.Count == 0);
+        var hasLengths = new ColumnFinder(list.Table, request).PossibleLengths().Any();
+        return hasLengths || (times.Dated.Count > 1 && new TimeFinder(outer).Dated.Count == 0);
     }
 
     private static void RefuseOrNote(LogTable table, NestedList list, string item, bool areRecordsMeant)

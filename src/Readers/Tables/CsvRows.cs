@@ -94,11 +94,15 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
             return;
         }
 
-        // Where rows have one value, "Acme, 2026" may be a row or a note. The readers leave it out and say that data may be missing.
+        // Where rows have one value, "Acme, 2026" may be a row or a note.
         var mayBeNote = Count == 1 && !table.Head.Shape.HasSeveralValues && this[0].Contains(", ", StringComparison.Ordinal);
         if (!mayBeNote)
         {
             Delimiter.RequireSame(table.Head, LineNumber, Cells());
+        }
+        else if (table.Head.Shape.OtherSeparatorOf(Cells()) is not null)
+        {
+            table.NoteUnread(LineNumber);
         }
     }
 }

@@ -1,7 +1,7 @@
 namespace WalSweep.Readers;
 
 /// <summary>The header is the last line of names above the data. A line that only gives its units or types does not count.</summary>
-internal static class HeaderFinder
+internal static partial class HeaderFinder
 {
     public const int MostTitleRows = 50;
 
@@ -70,8 +70,8 @@ internal static class HeaderFinder
         return !RowShape.IsLabelled(cells) && (upper == 0 || (!repeatsNames && (lower > upper || (lower == upper && isTerser))));
     }
 
-    /// <summary>"MB/s" does. "Cache 512 MB" is a fact, and "bytes written" may only describe the column.</summary>
-    private static bool NamesUnit(string cell) => ByteUnit.InName(cell) is { Bytes: > 1 } && !RowShape.HasDigit(cell);
+    /// <summary>Whether a cell names a unit. "Cache 512 MB" is a fact instead, and "bytes written" may only describe the column.</summary>
+    private static bool NamesUnit(string cell) => ByteUnit.InName(cell) is { Bytes: > 1 } && !Size().IsMatch(cell);
 
     /// <summary>Whether the row above only names groups of columns, as dstat's does. An empty cell continues a group.</summary>
     private static bool NamesGroupsOf(string[] above, string[] cells) => above.SkipWhile(cell => cell.Length == 0).Contains("")
@@ -98,4 +98,7 @@ internal static class HeaderFinder
     }
 
     private static int Filled(string[] cells) => cells.Count(cell => cell.Length > 0);
+
+    [GeneratedRegex(@"(?<!\S)[0-9][0-9.,]* ?[kKMGT]i?B\b(?!/)")]
+    private static partial Regex Size();
 }

@@ -81,7 +81,7 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
         }
 
         // A logger's header may also stand above a short table of totals. In other files, one value under a new name is enough.
-        var hasNewValue = !_isFromLogger && _order.OtherPlaces.Any(place => RowShape.HasDigit(rows[place].ToString()));
+        var hasNewValue = !_isFromLogger && _order.OtherPlaces.Any(place => !CellText.IsMissing(rows[place]));
         var isRecording = hasNewValue || _rowsUnderHeader == Recordings.LeastRows;
         foreach (var column in needed.Where(_order.Lacks))
         {
