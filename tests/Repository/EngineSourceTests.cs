@@ -39,6 +39,14 @@ public partial class EngineSourceTests
         Assert.Equal(["KeptWal.cs"], files.Where(file => Movement().IsMatch(File.ReadAllText(file))).Select(Path.GetFileName));
     }
 
+    [Fact]
+    public void The_simulator_knows_no_version_by_name()
+    {
+        var files = Directory.GetFiles(Golden.PathOf("src/Engine/Simulator"), "*.cs", SearchOption.AllDirectories);
+        Assert.NotEmpty(files);
+        Assert.All(files, file => Assert.DoesNotMatch(VersionName(), Comment().Replace(File.ReadAllText(file), "")));
+    }
+
     [Theory]
     [InlineData("var x = Math.Pow(2, y);", "Math.Pow")]
     [InlineData("var x = System.Math.Log(y);", "Math.Log")]
@@ -75,6 +83,9 @@ public partial class EngineSourceTests
 
     [GeneratedRegex(@"\.(Position|HeadMotion)(\.\w+)?( [-+]?= |\.ChangeRate)")]
     private static partial Regex Movement();
+
+    [GeneratedRegex(@"\b(ProtocolV\d+|RecommendedRules|AmendedRules)\b")]
+    private static partial Regex VersionName();
 
     [GeneratedRegex("//[^\n]*")]
     private static partial Regex Comment();

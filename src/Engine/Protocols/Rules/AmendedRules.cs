@@ -74,4 +74,10 @@ internal readonly struct AmendedRules : IRules
     public bool ReplaysToBreakEven => false;
 
     public bool CopiesLive => false;
+
+    public double RetainedBytes(double configuredBytes) => configuredBytes;
+
+    public double WorthKeepingEntries(in AbsenceView view) => double.PositiveInfinity;
+
+    public double CopiesInS(in ReplayView view) => double.PositiveInfinity;
 }

@@ -46,10 +46,10 @@ internal interface IRules
     /// <summary>Whether a primary that restarts without its disk stays primary, unless it has been replaced.</summary>
     bool ResumesEmpty { get; }
 
-    /// <summary>Whether <c>retention</c> is that of <see cref="RecommendedRules"/>.</summary>
+    /// <summary>Whether reservations outlast a promotion, and end at <see cref="WorthKeepingEntries"/>.</summary>
     bool ReservesToBreakEven { get; }
 
-    /// <summary>Whether <c>convergence</c> is that of <see cref="RecommendedRules"/>.</summary>
+    /// <summary>Whether a replay is asked again when commits stop or resume, and aborts after <see cref="CopiesInS"/>.</summary>
     bool ReplaysToBreakEven { get; }
 
     /// <summary>Whether a copy is streamed and written beside the old data, whatever the settings say.</summary>
@@ -64,6 +64,15 @@ internal interface IRules
     RebuildVerdict GrantsRebuild(in RebuildView view);
 
     double ReserveWhileAway(in AbsenceView view);
+
+    /// <summary>The retention to use, given the config's. Asked only with <see cref="ReservesToBreakEven"/>.</summary>
+    double RetainedBytes(double configuredBytes);
+
+    /// <summary>The gap at which an absent replica's reservation ends, if a copy can be ordered.</summary>
+    double WorthKeepingEntries(in AbsenceView view);
+
+    /// <summary>How soon a replay gives way to a copy, if no rate changes.</summary>
+    double CopiesInS(in ReplayView view);
 
     RejoinRoute RestartRejoinPolicy(in RestartView view);
 
@@ -117,6 +126,12 @@ internal readonly struct Compiled<TProtocol> : IRules
     public bool ReplaysToBreakEven => false;
 
     public bool CopiesLive => false;
+
+    public double RetainedBytes(double configuredBytes) => configuredBytes;
+
+    public double WorthKeepingEntries(in AbsenceView view) => double.PositiveInfinity;
+
+    public double CopiesInS(in ReplayView view) => double.PositiveInfinity;
 
     public LaggingTreatment CanAttemptCatchup(in ContactView view) => TProtocol.CanAttemptCatchup(in view);
 

@@ -132,6 +132,13 @@ internal readonly struct MixedRules : IRules
     public double ReserveWhileAway(in AbsenceView view) =>
         _retention == Behaviour.V22 ? ProtocolV22.ReserveWhileAway(in view) : ProtocolV23.ReserveWhileAway(in view);
 
+    public double RetainedBytes(double configuredBytes) => ReservesToBreakEven ? RecommendedRules.RetentionBytes : configuredBytes;
+
+    public double WorthKeepingEntries(in AbsenceView view) =>
+        ReservesToBreakEven ? RecommendedRules.WorthKeepingEntries(in view) : double.PositiveInfinity;
+
+    public double CopiesInS(in ReplayView view) => ReplaysToBreakEven ? RecommendedRules.CopiesInS(in view) : double.PositiveInfinity;
+
     public int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) => _promotion switch
     {
         Behaviour.V1 => ProtocolV1.PromotionPolicy(reports, in view),

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// V2 recommended: V2 with four choices (docs/versions.md). It streams live writes during a copy, keeps the old data beside the copy, and
+/// V2 recommended: V2 with four choices (docs/protocol.md). It streams live writes during a copy, keeps the old data beside the copy, and
 /// establishes each epoch. And it copies only where that is faster than a replay, which is beyond the break-even gap:
 /// (replay rate − write rate) × (plan delay + copy time). Each member names its rule.
 /// </summary>
@@ -144,6 +144,10 @@ internal readonly struct RecommendedRules : IRules
         ref readonly var limits = ref view.Limits;
         return limits.BreakEvenFactor * ProtocolV21.BreakEvenEntries(view.ReplayRatePerS, writesPerS, view.CopyBytes, in limits);
     }
+
+    double IRules.RetainedBytes(double configuredBytes) => RetentionBytes;
+    double IRules.WorthKeepingEntries(in AbsenceView view) => WorthKeepingEntries(in view);
+    double IRules.CopiesInS(in ReplayView view) => CopiesInS(in view);
 
     // The rest is as in V2, except that only the device limits the WAL of a copy that is not live.
     bool IRules.LimitsRebuildReservations => false;

@@ -21,8 +21,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (Rules.ReservesToBreakEven)
         {
-            p.RetentionBytes = RecommendedRules.RetentionBytes;
-            _s.KeepEntries = Branchless.Max(p.CheckpointWindowBytes, RecommendedRules.RetentionBytes) / p.EntryBytes;
+            p.RetentionBytes = Rules.RetainedBytes(p.RetentionBytes);
+            _s.KeepEntries = Branchless.Max(p.CheckpointWindowBytes, p.RetentionBytes) / p.EntryBytes;
         }
     }
 
@@ -36,7 +36,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private double EndOfPatienceS(in Replica replica) =>
-        _s.NowS + RecommendedRules.CopiesInS(ViewReplay(in replica, replica.Position.At(_s.NowS)));
+        _s.NowS + Rules.CopiesInS(ViewReplay(in replica, replica.Position.At(_s.NowS)));
 
     /// <summary>The hook is not asked again, because rounding would decide its answer. Observers still see a decision.</summary>
     private void GiveUpAtDeadline(int node, ref Replica replica)

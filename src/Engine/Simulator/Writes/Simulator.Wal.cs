@@ -111,7 +111,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (Rules.ReservesToBreakEven)
         {
-            replica.WorthKeepingEntries = RecommendedRules.WorthKeepingEntries(in view);
+            replica.WorthKeepingEntries = Rules.WorthKeepingEntries(in view);
         }
 
         // A reservation within the window would keep nothing more.
