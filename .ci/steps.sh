@@ -39,5 +39,14 @@ summarise() {
 }
 trap summarise EXIT
 
+# Usage: check_spec [ARGUMENT...], as for spec/check. Only CI fails if Spin is missing.
+check_spec() {
+  if { have spin && have gcc; } || provide Spin --no-install-recommends spin gcc libc6-dev; then
+    spec/check "$@"
+  else
+    ! in_ci && skipped 'the specification, which needs Spin.'
+  fi
+}
+
 # Usage: test_tier TIER [OPTION...]. A tier without tests is a failure.
 test_tier() { dotnet test tests "-p:Tier=$1" "${@:2}" -- RunConfiguration.TreatNoTestsAsError=true; }

@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [samples, platforms, slurm, real, earlier, mutants]
+        part: [samples, spec, platforms, slurm, real, earlier, mutants]
     runs-on: ubuntu-24.04
     # Wine, qemu and the real servers need Debian's packages. Slurm needs root and namespaces.
     container:
