@@ -75,10 +75,10 @@ inline receive(n) {
 }
 
 inline acknowledge(n) {
-    node[n].role == LIVE ->
+    node[n].role == LIVE || (!RULE(28) && IN_SESSION(n) && node[n].joined == node[n].promised) ->
     PRIMARY_OF(n).has_joined[n] = true;
-    PRIMARY_OF(n).acked[n] = node[n].last;
-    printf("%c acknowledges LSN %d to %c.\n", NAME(n), node[n].last, NAME(node[n].primary))
+    PRIMARY_OF(n).acked[n] = RECEIVED(n);
+    printf("%c acknowledges LSN %d to %c.\n", NAME(n), RECEIVED(n), NAME(node[n].primary))
 }
 
 #define ACKS_BEYOND(n, lsn) ((node[n].acked[A] > lsn) + (node[n].acked[B] > lsn) + (node[n].acked[C] > lsn))
@@ -100,7 +100,7 @@ inline read(n) {
     k = (RULE(5) -> node[n].commit : node[n].last);
     printf("A client reads from %c, and sees its log up to LSN %d.\n", NAME(n), k);
     collect_writes(n, k);
-    BROKEN_IF(acknowledged & ~held, STALE, "Broken: the read misses an acknowledged write.\n");
+    BROKEN_IF(acknowledged & ~held, STALE, "Broken: the read misses a committed write.\n");
     acknowledged = acknowledged | held
 }
 
@@ -258,7 +258,7 @@ inline deliver() {
     late.kind = NOTHING; late.peer = 0; late.number = 0; late.joined = 0; late.last = 0
 }
 
-/* ---- Recovery: rules 23 to 26 ---- */
+/* ---- Recovery: rules 23 to 28 ---- */
 
 #define CAN_SHAKE_HANDS(p, n) (p != n && IS_PRIMARY(p) && ACCEPTS(n, node[p].joined))
 inline handshake(p, n) {
@@ -288,13 +288,26 @@ inline handshake(p, n) {
     fi
 }
 
+/* A late handshake from the start of the epoch knows none of the epoch's own entries. */
+inline late_handshake(n) {
+    IN_SESSION(n) ->
+    end_session(n);
+    k = 0;
+    do
+    :: k < node[n].last && (RULE(27) || epoch_of[node[n].log[k]] < node[n].promised) -> k++
+    :: else -> break
+    od;
+    cut_log(n, k);
+    printf("%c gets an old handshake of epoch %d, and keeps its log up to LSN %d.\n", NAME(n), node[n].promised, k)
+}
+
 /* Any gap may be copied, from any base. No order is needed, which covers every delayed order too. */
 inline start_copy(n) {
     node[n].role == REPLAYING ->
     node[n].role = COPYING;
     node[n].is_barred = !RULE(18);
     if
-    :: RULE(25) -> printf("%c starts a copy beside its old data.\n", NAME(n))
+    :: RULE(25) -> printf("%c starts to receive a copy.\n", NAME(n))
     :: else -> make_blank(n); printf("%c starts a copy over its old data.\n", NAME(n))
     fi
 }
@@ -305,7 +318,7 @@ inline replace_old_data(replica) {
     node[replica].last = node[replica].copied;
     node[replica].synced = node[replica].copied;
     node[replica].copied = 0;
-    printf("%c replaces its old data with the copy, which ends at LSN %d.\n", NAME(replica), node[replica].last)
+    printf("%c switches to the copy, which ends at LSN %d.\n", NAME(replica), node[replica].last)
 }
 
 inline switch_early(n) {

@@ -24,6 +24,7 @@ inline recover(prefers_failover) {
     BROKEN_IF(!KEEPS_PRIMARY, STUCK, "Broken: nobody can be promoted.\n");
 
     for (each : A .. C) {
+        WHEN(!ACCEPTS(each, node[appointed].joined), printf("%c refuses epoch %d.\n", NAME(each), node[appointed].joined));
         WHEN(CAN_SHAKE_HANDS(appointed, each), handshake(appointed, each));
         WHEN(IN_SESSION(each) && IS_BLANK(each), start_copy(each));
         WHILE(CAN_RECEIVE(each), receive(each));
@@ -53,16 +54,15 @@ active proctype cluster() {
     :: ON_ANY_NODE(write) :: ON_ANY_NODE(fsync) :: ON_ANY_NODE(receive) :: ON_ANY_NODE(acknowledge)
     :: ON_ANY_NODE(commit_next) :: ON_ANY_NODE(read)
 
-    :: ON_ANY_NODE(crash) :: ON_ANY_NODE(lose_disk) :: STEP(restart_control_plane())
-
     :: STEP(start_failover(EPOCHS)) :: ON_ANY_NODE(send_report) :: ON_ANY_NODE(lose_report)
     :: ON_ANY_NODE(promote) :: ON_ANY_NODE(resume) :: STEP(send_appointment()) :: ON_ANY_NODE(establish)
 
+    :: ON_ANY_NODE(crash) :: ON_ANY_NODE(lose_disk) :: STEP(restart_control_plane())
     :: ON_ANY_NODE(delay_request) :: ON_ANY_NODE(delay_report) :: STEP(delay_appointment()) :: STEP(deliver())
 
     :: STEP(handshake(A, B)) :: STEP(handshake(B, C)) :: STEP(handshake(C, A))
     :: STEP(handshake(A, C)) :: STEP(handshake(B, A)) :: STEP(handshake(C, B))
-    :: ON_ANY_NODE(start_copy) :: ON_ANY_NODE(switch_early) :: ON_ANY_NODE(final_barrier)
+    :: ON_ANY_NODE(late_handshake) :: ON_ANY_NODE(start_copy) :: ON_ANY_NODE(switch_early) :: ON_ANY_NODE(final_barrier)
 
     /* Both ways must work: resuming and a failover. Rule 18 counts as needed only if resuming cannot replace it. */
     :: STEP(recover(false)); break

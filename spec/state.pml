@@ -106,11 +106,11 @@ inline check_promises() {
         on_disks = on_disks | held;
         if
         :: node[k].joined == newest_served ->
-            BROKEN_IF(node[k].role == SERVING && (acknowledged & ~held), LOST, "Broken: the primary lacks an acknowledged write.\n");
+            BROKEN_IF(node[k].role == SERVING && (acknowledged & ~held), LOST, "Broken: the primary lacks a committed write.\n");
             BROKEN_IF(discarded & held, RETURNS, "Broken: a discarded write is back.\n")
         :: else
         fi
     }
-    BROKEN_IF(acknowledged & ~on_disks, LOST, "Broken: no node has an acknowledged write any more.\n");
+    BROKEN_IF(acknowledged & ~on_disks, LOST, "Broken: a write was committed or read, but no node has it now.\n");
     i = 0; k = 0; held = 0; on_disks = 0
 }

@@ -110,8 +110,8 @@ internal static class CheckText
         AddBlock(TerminalLayout.List(CoverageText.Tried(result), proseWidth));
         AddBlock(CoverageText.Clusters(result, width, proseWidth));
 
-        const string Caveat = "\"Holds\" covers only these sequences and clusters. A real store must also meet the model's assumptions: "
-            + "see \"What your implementation must also do\" in docs/versions.md.";
+        const string Caveat = "\"Holds\" covers only these sequences and clusters. A real store must also cope with lost and delayed "
+            + "messages: follow the rules in docs/protocol.md.";
         lines.AddRange(TerminalLayout.Wrap(Caveat, proseWidth));
         return lines;
     }
