@@ -25,7 +25,7 @@ internal static class ReportSlides
         new(_regions, report => MapSlide.OfSweep(report.Findings())),
         new(_rightChoice, report => MapSlide.OfChoices(report.Findings().RightChoice)),
         new("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
-        new(_knobs, report => SettingSlide.Of(report.Findings())),
+        new(_knobs, StorySlides.Settings),
         new("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
         new(_changes, StorySlides.Changes), new(_rare, StorySlides.Rare),
     ];

@@ -41,6 +41,10 @@ internal static class StorySlides
         return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
 
+    internal static Slide? Settings(SweepReport report) => OutcomesBySetting.Of(report.Findings()) is { } outcomes
+        ? EstimateSlide.Of(outcomes.Title, MapFigures.Subtitle(report.Findings()), outcomes.Table)
+        : null;
+
     internal static Slide? Loss(SweepReport report) => report.Findings().Safety.Loss is { } loss
         ? new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
         { Caption = loss.Caption }

@@ -119,7 +119,7 @@ public sealed class SettingsVerbTests
     public void A_question_typed_without_a_command_suggests_settings() =>
         Assert.Equal(["settings", "probing"], PathSuggestion.CommandFor("probing")!);
 
-    /// <summary>A map has at most 256 columns. With more values, the figure has lines.</summary>
+    /// <summary>A map has at most 256 columns. With more values, the figure has a row of bars for each.</summary>
     [Theory]
     [InlineData(257, false)]
     [InlineData(256, true)]
@@ -134,6 +134,15 @@ public sealed class SettingsVerbTests
         string config = ConfigFiles.Write(folder, $$"""{"name": "many", "count": 5, "protocols": ["v2"], {{settings}} }""");
         var (exitCode, _, errors) = TestCli.Run("settings", config, "--svg", folder["x.svg"]);
         Assert.True(exitCode == ExitCode.Done, errors);
+
+        if (count > Axis.MaxCellCount)
+        {
+            var texts = XDocument.Load(folder["x.svg"]).Descendants().Where(element => (string?)element.Attribute("class") == "detail");
+            var rows = texts.Select(text => (double)text.Attribute("y")!).Distinct().Order().ToList();
+            Assert.InRange(rows.Count, count, 2 * count);
+            Assert.All(rows.Zip(rows.Skip(1)), pair => Assert.True(pair.Second - pair.First > Theme.DetailSizePx));
+            return;
+        }
 
         var labels = XDocument.Load(folder["x.svg"]).Descendants().Where(element => (string?)element.Attribute("class") == "tick")
             .GroupBy(label => (double)label.Attribute("y")!).MaxBy(row => row.Key)!

@@ -74,7 +74,7 @@ internal sealed class SettingsVerb : Verb
 
         if (picture is not null)
         {
-            OutputFile.Write(picture, SvgWriter.ToBytes(SettingStudyFigure.Of(study, FigureShape.Wide)), streams);
+            OutputFile.Write(picture, SvgWriter.ToBytes(SettingStudyTable.Picture(study, FigureShape.Wide)), streams);
         }
 
         if (table is not null)

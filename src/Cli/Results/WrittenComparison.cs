@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
@@ -12,7 +13,7 @@ namespace WalSweep.Cli;
 internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion question, ReportRequest request, Streams streams)
 {
     private const int _widestLine = 100;
-    private const string _csvName = $"{ValueTable.Name}.csv";
+    private const string _csvName = $"{ValueComparison.Name}.csv";
 
     private static readonly string[] _pictureNames = [ComparisonPage.PngName, ComparisonPage.SvgName];
 
@@ -92,7 +93,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
     {
         IEnumerable<string> Wrap(string text) => TerminalLayout.Wrap(text, Math.Min(streams.Width, _widestLine));
         streams.Give(["", .. Wrap(DisplayText.Clean(question.Title)), ""]);
-        streams.Give(new ValueTable(comparison).Lines(streams.Width));
+        streams.Give(comparison.Table.Lines(streams.Width));
         streams.Give(["", .. ComparisonNotes.Of(comparison).SelectMany(Wrap)]);
     }
 
@@ -108,7 +109,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
             folder.RemoveIfOurs(name);
         }
 
-        folder.Write(_csvName, OutputFile.BytesOf(new ValueTable(comparison).ForFiles().WriteCsv));
+        folder.Write(_csvName, OutputFile.BytesOf(comparison.ForFile.WriteCsv));
         foreach (var (name, content) in pictures)
         {
             folder.Write(name, content);
@@ -123,7 +124,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         Dictionary<string, byte[]> pictures = [];
         var problem = PngPictures.ProblemOf(() =>
         {
-            var slide = ComparisonSlide.Of(comparison);
+            var slide = EstimateSlide.Of(comparison);
             var png = InParallel.Within(request.Threads, () => InParallel.Begin(slide.ToPng));
             pictures = new() { [ComparisonPage.SvgName] = slide.ToSvg(), [ComparisonPage.PngName] = png.GetAwaiter().GetResult() };
         });

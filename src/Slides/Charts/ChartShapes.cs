@@ -61,11 +61,9 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
                 continue;
             }
 
-            if (series.HasErrorBars || run.Count < 2)
+            if (run.Count < 2)
             {
-                var style = series.HasErrorBars
-                    ? styles.Line(Theme.BandStyle)
-                    : new(_dotPx * styles.Scale, styles.Fill(VersionTheme.BandOf(series.Style)));
+                var style = new LineStyle(_dotPx * styles.Scale, styles.Fill(VersionTheme.BandOf(series.Style)));
                 run.ForEach(bar => plot.Add.Line(bar.X, bar.Bottom, bar.X, bar.Top).LineStyle = style);
             }
             else

@@ -124,7 +124,8 @@ public sealed class OverviewMapsTests
     public void The_titles_of_the_slides_quote_the_shares_that_they_draw()
     {
         var shares = _findings.Settings!.Varied[0].Fates[2].Select(bar => NumberText.Percent((double)bar.CaughtUp / bar.Total)).ToList();
-        MessageAssert.InOrder(SettingSlide.Of(_findings)!.Title, "64 MiB to 1 GiB", $"rises from {shares[0]} to {shares[^1]} under V2");
+        MessageAssert.InOrder(
+            OutcomesBySetting.Of(_findings)!.Title, "64 MiB to 1 GiB", $"rises from {shares[0]} to {shares[^1]} under V2");
         var times = new SimulatedFindings(ConfigOf(Choice), 2000);
         var late = times.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && !double.IsNaN(trial.Outcome.RecoveryS))
             .Average(trial => trial.Outcome.RecoveryS > 60 ? 1.0 : 0);

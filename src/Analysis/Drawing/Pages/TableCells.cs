@@ -1,5 +1,5 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Sampling;
 
@@ -57,12 +57,10 @@ internal static class TableCells
             Text = harm.Count == 0 ? $"none in {NumberText.Count(harm.Trials)}" : NumberText.RarePercent((double)harm.Count / harm.Trials),
         };
 
-    /// <summary>A share of scenarios, with its count and interval on hover.</summary>
-    internal static ReportCell Share(long count, long trials) => trials == 0
-        ? new ReportCell("–", "")
-        : new ReportCell(NumberText.Percent((double)count / trials), "")
-        {
-            Detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}"
-                + (NumberText.Between(Proportion.Of(count, trials), NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : ""),
-        };
+    /// <inheritdoc cref="EstimateCell.Share"/>
+    internal static ReportCell Share(long count, long trials)
+    {
+        var share = EstimateCell.Share(count, trials);
+        return new(share.Text, "") { Detail = share.Detail };
+    }
 }

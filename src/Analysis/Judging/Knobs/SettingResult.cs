@@ -62,8 +62,6 @@ internal sealed class SettingResult
     /// <summary>Mean time of completed first recoveries.</summary>
     internal double MeanRecoveryS => Sample[Measure.Mean];
 
-    internal Interval RecoveryIntervalS => Sample.Estimate(Measure.Mean).Interval;
-
     /// <summary>99th percentile of completed first recoveries.</summary>
     internal double LongRecoveryS { get; }
 

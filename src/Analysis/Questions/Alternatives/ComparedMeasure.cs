@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -15,8 +16,6 @@ namespace WalSweep.Analysis.Alternatives;
 internal sealed record ComparedMeasure(
     string Name, string Heading, Func<ComparedRow, Measured> Of, Func<double, string> Format, string? IfZero, string IfEqual)
 {
-    public const string LeftOutText = "–";
-
     private static readonly Measured _leftOut = new(double.NaN, new(double.NaN, double.NaN));
     private static readonly Measure _rebuilt = Measure.Unweighed("rebuilt", trial => trial.Outcome.Rebuilds > 0 ? 1 : 0);
     private static readonly Measure _failover = Measure.Unweighed("failover", trial => trial.Outcome.Promotions > 0 ? 1 : 0);
@@ -72,6 +71,19 @@ internal sealed record ComparedMeasure(
 
     /// <summary>A bare dash would hide the worst rows, so stuck writes show their share.</summary>
     public string TextOf(ComparedRow row) => IsStuck(row) ? $"{StuckShare(row)}\u00a0stuck" : Format(Of(row).Value);
+
+    public EstimateCell CellOf(ComparedRow row)
+    {
+        var (value, interval) = Of(row);
+        var cell = EstimateCell.Of(new Measured(value, interval with { Low = Math.Max(0, interval.Low) }), Format);
+        if (IsStuck(row))
+        {
+            return cell with { Text = TextOf(row), EndlessText = TextOf(row) };
+        }
+
+        var endless = row.Result[Measure.NotRecovered] == 1 ? "none recover" : "not all recover";
+        return double.IsNaN(value) && this != LostWrites ? cell with { EndlessText = endless } : cell;
+    }
 
     /// <summary>What to say if every row reads like this one; null if the value is left out.</summary>
     public string? ClauseOf(ComparedRow row) => Of(row).Value switch

@@ -24,7 +24,7 @@ internal static class ComparisonNotes
         var affectsCommits = comparison.Question.Keys.Any(key => _keysOfCommitLatency.Contains(key.Name));
         string?[] notes =
         [
-            new ValueTable(comparison).InEveryRow(),
+            ComparisonColumns.InEveryRow(comparison.Table, comparison.Rows[0]),
             .. OnIdleKeys(comparison),
             .. OnMissingMeans(comparison),
             OnLostWrites(comparison),

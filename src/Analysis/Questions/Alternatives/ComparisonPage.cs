@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Alternatives;
 /// <summary>Writes a comparison as one self-contained page: the table, its notes and the slide.</summary>
 internal static class ComparisonPage
 {
-    public const string FileName = "index.html", PngName = $"{ValueTable.Name}.png", SvgName = $"{ValueTable.Name}.svg";
+    public const string FileName = "index.html", PngName = $"{ValueComparison.Name}.png", SvgName = $"{ValueComparison.Name}.svg";
 
     private const string _policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 
@@ -31,7 +31,7 @@ internal static class ComparisonPage
         var main = Html.Of(
             "main",
             Html.Of("h1", title, ("dir", "auto")),
-            TableWriter.Write(new ValueTable(comparison).ForFiles()),
+            TableWriter.Write(comparison.Table.ToReport(ValueComparison.Name, ComparisonNotes.Origin(comparison))),
             ComparisonNotes.Of(comparison).Select(note => Html.Of("p", note)),
             comparison.Warnings.Select(warning => Html.Of("p", warning, ("class", "warning"))),
             slideSvg is null ? null : Html.Of("h2", "As a slide"),

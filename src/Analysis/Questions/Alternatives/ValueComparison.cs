@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -18,6 +20,8 @@ namespace WalSweep.Analysis.Alternatives;
 internal sealed record ValueComparison(
     SweepConfig Sweep, ComparisonQuestion Question, IReadOnlyList<ComparedRow> Rows, IReadOnlyList<SafetyFinding> Safety)
 {
+    public const string Name = "comparison";
+
     private const int _usualScenarios = 100_000, _sweptPerCompared = 1_000;
 
     /// <summary>An estimate times a growing sample, until that takes this long.</summary>
@@ -25,6 +29,13 @@ internal sealed record ValueComparison(
 
     /// <summary>Roughly what the search for faults and the slide take.</summary>
     private const double _otherWorkS = 1;
+
+    private readonly EstimateTable _allRows = ComparisonColumns.TableOf(Question, Rows);
+
+    /// <summary>The table for people, in which a version whose rows are all equal has only one.</summary>
+    public EstimateTable Table => _allRows.Folded(runLength: Rows.Count / Sweep.Protocols.Count);
+
+    public ReportTable ForFile => _allRows.ToReport(Name, "");
 
     public int Scenarios => Rows[0].Result.Scenarios;
 

@@ -26,6 +26,8 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     /// <summary>The durability modes of its scenarios, in words.</summary>
     public string Modes => DisplayText.Listed(Config.Durability.Modes.Select(mode => Spelling.Of(mode)));
 
+    public string Origin => $"{NumberText.Counted(Config.Count, "scenario")}, the same for each value; seed {Config.Seed}";
+
     /// <summary>The study as people see it, without the versions that its config hides.</summary>
     public SettingStudy WithoutHidden() =>
         new(Config.With(Config.Shown), Settings, [.. Results.Where(result => Config.Shown.Contains(result.Version))]);

@@ -25,7 +25,7 @@ internal sealed class SettingStudyMap : Figure
     private readonly int _columns;
 
     internal SettingStudyMap(SettingStudy study, FigureShape shape)
-        : base(study.Config.Name.Replace('_', '-'), study.Config.Title, SettingStudyFigure.OriginOf(study), shape)
+        : base(study.Config.Name.Replace('_', '-'), study.Config.Title, study.Origin, shape)
     {
         (_other, _columns) = (study.Settings[1], study.Settings[0].Values.Count);
         _panels = [.. study.Results.Chunk(_columns * _other.Values.Count)];

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
@@ -29,19 +30,16 @@ internal static class SettingChoiceTable
         var hasLaterRebuilds = Harm.HasLaterRebuilds(findings);
         var tailDecides = verdict.Gains.Count > 0 && verdict.Gains[0].Measure == Measure.Tail;
         bool IsMarkedBest(SettingRanges row) => marksBest && verdict.Equal.Contains(row.Name);
-        ReportCell MeanCell(SettingRanges row, Measure measure, Func<double, string> format) =>
-            new(double.IsNaN(results[row][measure]) ? "–" : format(measure.Shown(results[row][measure])), "");
-        ReportCell ShareWithout(Measure harm, SettingRanges row, long counted) => listed is null
-            ? TableCells.Share(counted, row.Costs.Trials)
-            : TableCells.Share(results[row].Scenarios - results[row].CountOf(harm).Count, results[row].Scenarios);
+        EstimateCell MeanCell(SettingRanges row, Measure measure, Func<double, string> format) =>
+            double.IsNaN(results[row][measure]) ? new("–") : EstimateCell.Of(measure.Shown(results[row][measure]), format);
+        EstimateCell ShareWithout(Measure harm, SettingRanges row, long counted) => listed is null
+            ? EstimateCell.Share(counted, row.Costs.Trials)
+            : EstimateCell.Share(results[row].Scenarios - results[row].CountOf(harm).Count, results[row].Scenarios);
 
         // The page hides a column whose heading is null.
-        var columns = new TableColumns<SettingRanges>
+        var columns = new EstimateColumns<SettingRanges>
         {
-            {
-                new ReportColumn("setting", $"{version.Label} by {rows[0].Settings}", IsNumber: false),
-                row => ReportCell.Of(row.Name.Label)
-            },
+            { "setting", $"{version.Label} by {rows[0].Settings}", ColumnRole.Key, row => EstimateCell.Of(row.Name.Label) },
             { "recovered", "recovers", row => ShareWithout(Measure.NotRecovered, row, row.Costs.Trials - row.Costs.NotRecovered) },
             {
                 Measure.CaughtUp.Name, hasLaterRebuilds ? null : "catches up",
@@ -49,15 +47,15 @@ internal static class SettingChoiceTable
             },
             { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(row, TrialMeasures.NoRebuild, NumberText.Percent) },
             { _worstS.Name, tailDecides ? null : "slowest replica, mean", row => MeanCell(row, _worstS, NumberText.Duration) },
-            { Measure.Tail.Name, tailDecides ? "p99" : null, row => new(Measure.Tail.Text(row.Costs.ValueOf(Measure.Tail).Value), "") },
+            { Measure.Tail.Name, tailDecides ? "p99" : null, row => new(Measure.Tail.Text(row.Costs.ValueOf(Measure.Tail).Value)) },
             {
                 Measure.WithoutWrites.Name, findings.Summary.TellsSafety ? "no writes, mean" : null,
                 row => MeanCell(row, Measure.WithoutWrites, NumberText.Duration)
             },
             { Measure.WalKept.Name, "peak WAL", row => MeanCell(row, Measure.WalKept, NumberText.Bytes) },
-            { new ReportColumn("remark", "", IsNumber: false), row => ReportCell.Of(RemarkOn(row, deviceBytes, IsMarkedBest(row))) },
+            { "remark", "", ColumnRole.Remark, row => EstimateCell.Of(RemarkOn(row, deviceBytes, IsMarkedBest(row))) },
         };
-        return columns.Of("setting-choice", "The answer by setting", rows) with { IsOfPageOnly = true };
+        return columns.Of(rows, versionOf: _ => null).ToReport("setting-choice", "The answer by setting") with { IsOfPageOnly = true };
     }
 
     private static string RemarkOn(SettingRanges row, double deviceBytes, bool isBest)

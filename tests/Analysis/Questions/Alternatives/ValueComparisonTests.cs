@@ -22,7 +22,7 @@ public sealed class ValueComparisonTests
     {
         var comparison = Compare("write_rate=1k/s,2k/s", "weather.correlated_probability=0");
 
-        Assert.DoesNotContain("recovered", string.Concat(new ValueTable(comparison).Lines(100)), StringComparison.Ordinal);
+        Assert.DoesNotContain("recovered", string.Concat(comparison.Table.Lines(100)), StringComparison.Ordinal);
         MessageAssert.InOrder(
             NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stop", "the primary fails too",
             "safe? V1.5: no.", "catchup_rate moves with write_rate, because its default is 5 × write_rate.");
@@ -48,7 +48,7 @@ public sealed class ValueComparisonTests
         var stranding = soon.Rows.First(row => row.Version == ProtocolVersion.V2);
         MessageAssert.Names(string.Join('|', ComparedMeasure.All.Select(measure => measure.TextOf(stranding))), "|–|never|–|");
         Assert.Equal(CsvOf(soon), CsvOf(late));
-        Assert.All(new ValueTable(soon).Lines(200), line => Assert.InRange(line.Length, 0, 100));
+        Assert.All(soon.Table.Lines(200), line => Assert.InRange(line.Length, 0, 100));
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class ValueComparisonTests
         var comparison = Compare(
             "retention_bytes=8MiB,1GiB",
             "protocols=['v2', {'name': 'own', 'label': '<b>own', 'of': 'v2', 'parameters': {'retention_bytes': '2GiB'}}]");
-        var svg = ComparisonSlide.Of(comparison).ToSvg();
+        var svg = EstimateSlide.Of(comparison).ToSvg();
         var texts = XElement.Load(new MemoryStream(svg)).Descendants().Select(element => element.Value).ToHashSet();
 
         MessageAssert.Names(ComparisonPage.Write(comparison, svg), "&lt;b&gt;own has its own retention_bytes");
@@ -109,7 +109,7 @@ public sealed class ValueComparisonTests
     }
 
     internal static string CsvOf(ValueComparison comparison) =>
-        Encoding.UTF8.GetString(OutputFile.BytesOf(new ValueTable(comparison).ForFiles().WriteCsv));
+        Encoding.UTF8.GetString(OutputFile.BytesOf(comparison.ForFile.WriteCsv));
 
     private static string NotesOf(ValueComparison comparison) => string.Join('\n', ComparisonNotes.Of(comparison));
 }

@@ -115,7 +115,7 @@ public sealed class QuestionTests
     public void Only_V21_always_takes_the_faster_way()
     {
         var study = Ask("boundary");
-        var picture = SettingStudyFigure.Of(study, FigureShape.Wide);
+        var picture = SettingStudyTable.Picture(study, FigureShape.Wide);
         Assert.Contains("V2.1 takes the slower way in 0 of", picture.Description, StringComparison.Ordinal);
         Assert.DoesNotContain("V2 takes the slower way in 0 of", picture.Description, StringComparison.Ordinal);
         Assert.DoesNotContain("V1.5 takes the slower way in 0 of", picture.Description, StringComparison.Ordinal);
@@ -136,7 +136,8 @@ public sealed class QuestionTests
         var path = Golden.PathOf($"configs/questions/{question}.json");
         var study = SettingStudy.Run(ConfigReader.Load(path), path, Environment.ProcessorCount);
         Golden.Check(
-            $"docs/gallery/{question}.svg", Encoding.UTF8.GetString(SvgWriter.ToBytes(SettingStudyFigure.Of(study, FigureShape.Wide))));
+            $"docs/gallery/{question}.svg",
+            Encoding.UTF8.GetString(SvgWriter.ToBytes(SettingStudyTable.Picture(study, FigureShape.Wide))));
     }
 
     /// <summary>Runs the question's config with another seed and at most a thousand scenarios.</summary>

@@ -15,13 +15,12 @@ public sealed class SettingStudyPictureTests
 
     [Fact]
     public void Replicas_that_never_recover_are_shown() =>
-        Assert.Contains("V1.5: 1\u00a0s: 100\u00a0%, 5\u00a0s: 100\u00a0%",
+        Assert.Contains("V1.5, any: not recovered 100\u00a0%",
             Draw("v1_5", _probing, $"\"outage\": \"10s\", {_lost}").Description, StringComparison.Ordinal);
 
     [Fact]
     public void Without_outages_no_replica_is_lost() =>
-        Assert.Contains(
-            "V2: 1\u00a0s: 0\u00a0%, 5\u00a0s: 0\u00a0%", Draw("v2", _probing, "\"outages\": 0").Description, StringComparison.Ordinal);
+        MessageAssert.Names(Encoding.UTF8.GetString(SvgWriter.ToBytes(Draw("v2", _probing, "\"outages\": 0"))), "No measure differs");
 
     [Fact]
     public void A_map_does_not_say_that_a_lost_replica_catches_up()
@@ -41,6 +40,6 @@ public sealed class SettingStudyPictureTests
             {"name": "small", "count": 20, "protocols": ["{{{version}}}"], "parameters": {"restart_notice": "1h", {{{parameters}}} },
               "weather": { {{{weather}}} } }
             """);
-        return SettingStudyFigure.Of(SettingStudy.Run(ConfigReader.Load(path), path, threads: 1), FigureShape.Wide);
+        return SettingStudyTable.Picture(SettingStudy.Run(ConfigReader.Load(path), path, threads: 1), FigureShape.Wide);
     }
 }

@@ -1,18 +1,12 @@
 using WalSweep.Analysis.Knobs;
-using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>
-/// What each setting costs at each of its values: a column per setting, a row per cost. Reading along a row shows which setting
-/// matters.
-/// </summary>
+/// <summary>What each setting costs: bars for listed values, and curves for ranges.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KnobFigure : Figure
 {
-    private const double _plotHeightPx = 96;
-    private const double _rowTitlePx = 32;
+    private readonly bool _hasBars;
     private readonly KnobFigureContent _content;
 
     /// <summary>Lays the figure out.</summary>
@@ -20,19 +14,17 @@ public sealed class KnobFigure : Figure
         : base(content.Name, content.Title, content.Subtitle, shape)
     {
         _content = content;
-        var columns = ColumnsIn(Math.Min(content.Knobs.Count, IsNarrow ? 2 : 5));
         var average = content.Knobs.Count > 1 ? " Each line averages over all values of the other settings." : "";
-        Show(
-            SettingCost.All.SelectMany((cost, row) => content.Knobs.Select((knob, index) => PanelOf(cost, row, knob, index, columns))),
-            columns.BottomPx,
-            [
-                [
-                    LegendItem.OfLine(SettingWords.Default, "curve"),
-                    .. content.Versions.Select((version, index) =>
-                        LegendItem.OfVersion(version.Label, version, StyleIndex(index), LineStyle(index))),
-                ],
-            ],
-            $"Shaded: 95 % interval.{average}");
+        if (content.Knobs.All(knob => knob.Knob.Axis.HasListedValues) && TableOf(content) is { Rows.Count: > 0 } table)
+        {
+            var bars = new EstimateChart(table, InnerPx);
+            _hasBars = true;
+            Show([canvas => bars.Draw(canvas, TopPx)], TopPx + bars.HeightPx, [], $"Each value has scenarios of its own.{average}");
+            return;
+        }
+
+        var curves = new KnobCurves(content, TopPx, WidthPx, mostColumns: IsNarrow ? 2 : 5);
+        Show(curves.Panels, curves.BottomPx, [curves.Legend], $"Shaded: 95 % interval.{average}");
     }
 
     /// <summary>What changes from the lowest to the highest value of each setting.</summary>
@@ -41,7 +33,7 @@ public sealed class KnobFigure : Figure
         + $"{string.Join("; ", _content.Knobs.Select(knob => $"{knob.Knob.Axis.Label}: {ChangeOf(knob.Costs[_content.Main])}"))}.";
 
     /// <inheritdoc/>
-    public override string StyleRules(bool isDark) => SettingTheme.Rules(isDark);
+    public override string StyleRules(bool isDark) => _hasBars ? EstimateChart.StyleRules(isDark) : SettingTheme.Rules(isDark);
 
     private static string ChangeOf(IReadOnlyList<SettingCosts> costs)
     {
@@ -54,107 +46,13 @@ public sealed class KnobFigure : Figure
                     + $"to {SettingWords.Text(cost, cost.ValueIn(known[^1]))}"));
     }
 
-    /// <summary>The most columns whose headings still fit.</summary>
-    private PanelRows ColumnsIn(int count)
+    private static EstimateTable TableOf(KnobFigureContent content)
     {
-        var headPx = _content.Knobs.Max(knob => DisplayText.WidthPx(knob.Knob.Axis.Label, Theme.DetailSizePx * DisplayText.BoldFactor));
-        var columns = new PanelRows(_content.Knobs.Count, count, TopPx, WidthPx)
-        {
-            LeftPx = 74,
-            RightPx = 18,
-            GapPx = 26,
-            AbovePx = 34,
-            BelowPx = 50,
-            MostWidthPx = 420,
-            PlotHeightPx = SettingCost.All.Count * (_rowTitlePx + _plotHeightPx),
-        };
-        return count > 2 && columns.PlotWidthPx + 13 < headPx ? ColumnsIn(count - 1) : columns;
+        var columns = SettingValue.Keys(content.Knobs);
+        columns.Add(SettingValue.CostColumns<SettingValue>(SettingCost.All, row => row.Costs.HasEnoughTrials ? row.Costs : null));
+        var values = SettingValue.All(content.Knobs, content.Versions).Where(row => row.Costs.Trials > 0);
+        return columns.Of(values, row => row.Version).Showing((_, cells) => cells.Exists(cell => cell.Value > 0));
     }
-
-    private Panel PanelOf(SettingCost cost, int row, KnobSettings knob, int knobIndex, PanelRows columns)
-    {
-        var column = columns[knobIndex];
-        var box = new BoxPx(column.X, column.Y + _rowTitlePx + (row * (_rowTitlePx + _plotHeightPx)), column.Width, _plotHeightPx);
-        var beginsRow = columns.BeginsRow(knobIndex);
-        var panel = ChartOf(cost, knob).PanelIn(box) with { HasXLabels = row == SettingCost.All.Count - 1, HasYLabels = beginsRow };
-        return panel with { Layers = [(canvas, _) => DrawHead(canvas, cost, row, knob.Knob, beginsRow, box), .. panel.Layers] };
-    }
-
-    private Chart ChartOf(SettingCost cost, KnobSettings knob)
-    {
-        var axis = CostAxes.Of(cost, _content.Knobs.SelectMany(settings => settings.Costs.SelectMany(costs => costs)));
-        var x = new ChartAxis(knob.Knob.Axis) { Title = knob.Knob.Axis.Scale == AxisScale.Logarithmic ? "log scale" : "" };
-
-        // A single point says nothing about the setting.
-        var series = _content.Versions.Select((_, version) => SeriesOf(cost, knob, version)).Where(one => one.Points.Count > 1).ToList();
-        return new(x, CostAxes.Labelled(cost, axis) with { Title = "" }, series)
-        {
-            VerticalLines = knob.Knob.DefaultSetting >= 0 ? [(knob.Knob.Default, "curve")] : [],
-            InFront = [(canvas, area) => DrawMissing(canvas, cost, knob, area, hasAxis: axis is not null)],
-        };
-    }
-
-    private static void DrawHead(ICanvas canvas, SettingCost cost, int row, Knob knob, bool beginsRow, BoxPx box)
-    {
-        if (row == 0)
-        {
-            var reached = knob.DefaultSetting < 0 && !double.IsNaN(knob.Default) ? ", not reached" : "";
-            canvas.Text(new PointPx(box.X, box.Y - 52), knob.Axis.Label, "strong");
-            canvas.Text(new PointPx(box.X, box.Y - 36), $"{SettingWords.Default} {SettingWords.DefaultOf(knob)}{reached}", "note");
-        }
-
-        var title = cost == SettingCost.Pinned ? $"{cost.Label} beyond the checkpoint window, mean"
-            : cost == SettingCost.Needless ? $"{cost.Label}: catching up was faster" : SettingWords.Heading(cost);
-        canvas.Text(new PointPx(MarginPx, box.Y - 11), beginsRow ? title : "", "axis");
-    }
-
-    /// <summary>A point in the middle of each range.</summary>
-    private Series SeriesOf(SettingCost cost, KnobSettings knob, int version)
-    {
-        var (label, x) = (_content.Versions[version].Label, knob.Knob.Axis);
-        ChartPoint PointOf(int index, SettingCosts costs) => new(
-            x.ValueAt((index + 0.5) / x.CellCount), cost.ValueIn(costs), cost.BandOf(costs),
-            $"{AxisText.Range(x, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
-        var points = DrawnRanges(cost, knob, version).ConvertAll(index => PointOf(index, knob.Costs[version][index]));
-        return new(label, StyleIndex(version), points)
-        {
-            Version = _content.Versions[version],
-            Emphasis = version == _content.Main ? SettingTheme.MainLine : null,
-        };
-    }
-
-    /// <summary>Explains missing points: too few scenarios, or "never" for an infinite median.</summary>
-    private void DrawMissing(ICanvas canvas, SettingCost cost, KnobSettings knob, PlotArea area, bool hasAxis)
-    {
-        var ofMain = knob.Costs[_content.Main];
-        bool IsNever(int index) => ofMain[index].HasEnoughTrials && double.IsPositiveInfinity(cost.ValueIn(ofMain[index]));
-        int[] never = [.. Enumerable.Range(0, ofMain.Count).Where(IsNever)];
-        if (Enumerable.Range(0, _content.Versions.Count).All(version => DrawnRanges(cost, knob, version).Count < 2))
-        {
-            canvas.Text(area.Box.Middle with { Y = area.Box.Middle.Y + 4 },
-                !hasAxis && never.Length > 0 ? NumberText.Never : SettingWords.TooFew, "note", Anchor.Middle);
-        }
-        else if (never.Length > 0)
-        {
-            var halfPx = (DisplayText.WidthPx(NumberText.Never, Theme.NoteSizePx) / 2) + 2;
-            var x = never.Average(setting => area.CellBox(setting, 0).Middle.X);
-            canvas.Text(new(Math.Clamp(x, area.Box.X + halfPx, area.Box.Right - halfPx), area.Box.Y + 13), NumberText.Never, "note",
-                Anchor.Middle);
-        }
-    }
-
-    /// <summary>The indexes of a setting's values that have enough scenarios and a finite cost.</summary>
-    private static List<int> DrawnRanges(SettingCost cost, KnobSettings knob, int version)
-    {
-        var costs = knob.Costs[version];
-        bool IsKnown(int index) => costs[index].HasEnoughTrials && double.IsFinite(cost.ValueIn(costs[index]));
-        return [.. Enumerable.Range(0, costs.Count).Where(IsKnown)];
-    }
-
-    private string LineStyle(int version) =>
-        VersionTheme.StyleOf(StyleIndex(version)) + (version == _content.Main ? $" {SettingTheme.MainLine}" : "");
-
-    private int StyleIndex(int version) => VersionTheme.IndexOf(_content.Versions[version], _content.Versions);
 }
 
 /// <summary>The content of a figure of settings. Title and subtitle may be any text.</summary>

@@ -27,9 +27,6 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
     /// <summary>A second style for the line, such as <see cref="Main"/>.</summary>
     internal string? Emphasis { get; init; }
 
-    /// <summary>Whether each point has its interval as a vertical line, in place of a band.</summary>
-    internal bool HasErrorBars { get; init; }
-
     /// <summary>Whether only its band is drawn.</summary>
     internal bool IsArea { get; init; }
 
@@ -46,7 +43,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
         var xsPx = XsIn(area);
         if (LineIn(area, xsPx, point => point.Y) is { Count: > 0 } line)
         {
-            if (!HasErrorBars && Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
+            if (Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
             {
                 var lows = Polyline.Thinned(LineIn(area, xsPx, point => point.Band!.Value.Low), _finestPx);
                 var highs = Polyline.Thinned(LineIn(area, xsPx, point => point.Band!.Value.High), _finestPx);
@@ -63,11 +60,6 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
         foreach (var point in Points.Where(point => point.Tooltip is not null))
         {
             PointPx At(double y) => new(area.XOf(point.X), area.YOf(Math.Clamp(y, area.Y.Min, area.Y.Max)));
-            if (HasErrorBars && point.Band is var (low, high) && !double.IsNaN(low + high))
-            {
-                canvas.Line([At(low), At(high)], Theme.BandStyle);
-            }
-
             canvas.Rectangle(BoxPx.Around(At(point.Y), Emphasis == Main ? 2 * _dotPx : _dotPx), VersionTheme.FillOf(Style), point.Tooltip);
         }
 

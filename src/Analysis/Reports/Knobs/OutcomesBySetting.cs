@@ -2,22 +2,20 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 
-namespace WalSweep.Slides;
+namespace WalSweep.Analysis.Reports;
 
-/// <summary>Outcomes by setting value: one setting for up to four versions, or several for the main version.</summary>
-internal static class SettingSlide
+/// <summary>The slide of the settings: the outcomes by one setting under a few versions, or by several under the main version.</summary>
+internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
 {
-    private const int _mostPanels = 4;
-
-    private static readonly Axis _share = new("share", "scenarios", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
+    /// <summary>More rows would be too small to read. The title needs two panels in any case.</summary>
+    private const int _mostRows = 24, _leastPanels = 2;
 
     /// <summary>Null if no setting has two values with enough scenarios to compare.</summary>
-    internal static Slide? Of(SweepFindings findings)
+    internal static OutcomesBySetting? Of(SweepFindings findings)
     {
         if (findings.Settings is not { } all || Comparable(all) is not { Varied.Count: > 0 } found)
         {
@@ -29,55 +27,23 @@ internal static class SettingSlide
             :
             [
                 .. found.Varied.Select(settings => new Panel(settings.Knob.Axis.Label, settings, found.Main))
-                    .OrderByDescending(panel => Fates.All.Max(panel.SpreadOf)).Take(_mostPanels),
+                    .OrderByDescending(panel => Fates.All.Max(panel.SpreadOf)).Take(found.Varied.Min(PanelsThatFit)),
             ];
         var title = found.Varied.Count == 1 ? TitleOfVersions(panels, found.Main) : TitleOfSettings(panels[0], found);
-        List<(string Label, string Style)> legend = [];
-        foreach (var outcome in Fates.All)
+        FateCounts CountsOf(SettingValue row) =>
+            found.Varied.First(settings => settings.Knob == row.Knob).Fates[findings.IndexOf(row.Version)][row.Setting];
+        var columns = SettingValue.Keys(found.Varied);
+        foreach (var fate in Fates.All)
         {
-            if (panels.Exists(panel => panel.Outcomes.Exists(counts => counts[outcome] > 0)))
-            {
-                legend.Add((Fates.Label(outcome), OutcomeBars.StyleOf(outcome)));
-            }
+            columns.Add(Fates.Column(fate), Fates.Label(fate), row => EstimateCell.Percent((double)CountsOf(row)[fate] / row.Costs.Trials));
         }
 
-        if (panels.Exists(panel => panel.Settings.Knob.DefaultSetting >= 0))
-        {
-            legend.Add((SettingWords.Default, "curve"));
-        }
-
-        var charts = new SlideCharts(panels.ConvertAll(panel => ChartOf(panel, found)))
-        {
-            SharesY = true,
-            Legend = legend,
-            Finish = (row, styles) => AddBars(row, styles, panels),
-        };
-        return new Slide(title, MapFigures.Subtitle(findings), charts.Draw);
+        var rows = panels.SelectMany(panel => SettingValue.All(panel.Settings, findings.Config.Protocols[panel.Version], panel.Version));
+        var table = columns.Of(rows.Where(row => row.Costs.HasEnoughTrials), row => row.Version);
+        return new(title, table.Showing((_, cells) => cells.Exists(cell => cell.Value > 0)));
     }
 
-    private static Chart ChartOf(Panel panel, SettingFindings found)
-    {
-        var setting = panel.Settings.Knob;
-        var x = new ChartAxis(setting.Axis);
-        var y = ChartAxis.InQuarters(_share);
-        if (found.Varied.Count > 1)
-        {
-            x = x with { Title = setting.Axis.Scale == AxisScale.Logarithmic ? "log scale" : "" };
-            y = y with { Title = $"{_share.Label} under {found.Version.Label}" };
-        }
-
-        return new(x, y, []) { Heading = panel.Name };
-    }
-
-    private static void AddBars(PlotRow row, PlotStyles styles, List<Panel> panels)
-    {
-        foreach (var (index, panel) in panels.Index())
-        {
-            var setting = panel.Settings.Knob;
-            var bars = new OutcomeBars(panel.Outcomes, setting.DefaultSetting >= 0 ? setting.Axis.DrawnAt(setting.Default) : null);
-            bars.AddTo(row.Plots[index], row.PageBox, styles);
-        }
-    }
+    private static int PanelsThatFit(KnobSettings settings) => Math.Max(_leastPanels, _mostRows / settings.Knob.Axis.CellCount);
 
     /// <summary>Keeps the settings that get at least two bars.</summary>
     private static SettingFindings Comparable(SettingFindings found) => found with
@@ -114,7 +80,7 @@ internal static class SettingSlide
         var others = all.Where(panel => Fates.All.Any(panel.Changes))
             .OrderBy(panel => !ProtocolVersion.All.Contains(versions[panel.Version]));
         var chosen = all.Where(IsNeeded).Union(others).DistinctBy(panel => IsNeeded(panel) ? panel.Name : string.Join(' ', panel.Outcomes));
-        return [.. all.Intersect(chosen.Take(_mostPanels))];
+        return [.. all.Intersect(chosen.Take(PanelsThatFit(settings)))];
     }
 
     /// <summary>How the outcome that changes most changes under the main version, and under the last one.</summary>

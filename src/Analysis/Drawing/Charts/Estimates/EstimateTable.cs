@@ -1,0 +1,153 @@
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>
+/// What each of some alternatives costs: a row for each, with its keys and its estimates. <see cref="EstimateChart"/> draws it, and
+/// <c>EstimateWriter</c> writes it for a file, a page or a terminal.
+/// </summary>
+internal sealed record EstimateTable(IReadOnlyList<EstimateColumn> Columns, IReadOnlyList<EstimateRow> Rows)
+{
+    public const string NothingMoves = "No measure differs between the rows.";
+
+    /// <summary>The indexes of the columns that people see.</summary>
+    public List<int> Shown(ColumnRole role) =>
+        [.. Enumerable.Range(0, Columns.Count).Where(column => Columns[column].Heading is not null && Columns[column].Role == role)];
+
+    public bool Shows(string name) => Columns.Any(column => column.Name == name && column.Heading is not null);
+
+    /// <summary>Hides the columns that fail a test, except the keys. A file still has them.</summary>
+    public EstimateTable Showing(Func<EstimateColumn, List<EstimateCell>, bool> test)
+    {
+        bool Stays(int index) => Columns[index].Role == ColumnRole.Key || test(Columns[index], [.. Rows.Select(row => row.Cells[index])]);
+        return this with { Columns = [.. Columns.Select((column, index) => Stays(index) ? column : column with { Heading = null })] };
+    }
+
+    /// <summary>Hides the columns that read the same in every row. A single row keeps them all.</summary>
+    public EstimateTable WithoutConstants() => Showing((_, cells) => cells.Count == 1 || cells.Exists(cell => cell.Text != cells[0].Text));
+
+    /// <summary>Cuts the rows into runs of one length, and folds each run that reads the same throughout into one row.</summary>
+    public EstimateTable Folded(int runLength)
+    {
+        List<int> compared = [.. Shown(ColumnRole.Estimate), .. Shown(ColumnRole.Remark)];
+        bool ReadAlike(EstimateRow one, EstimateRow other) => compared.TrueForAll(at => one.Cells[at].Text == other.Cells[at].Text);
+        return Folded(runLength, (first, other) => ReadAlike(Rows[first], Rows[other]));
+    }
+
+    /// <summary>The same with another test of two rows' indexes. An estimate that differs all the same is shown as a range.</summary>
+    public EstimateTable Folded(int runLength, Func<int, int, bool> areEqual)
+    {
+        List<EstimateRow> rows = [];
+        for (var first = 0; first < Rows.Count; first += runLength)
+        {
+            var run = Enumerable.Range(first, runLength);
+            var folds = run.All(other => areEqual(first, other));
+            rows.AddRange(folds ? [Merged(Rows[first], Rows[first + runLength - 1])] : run.Select(row => Rows[row]));
+        }
+
+        return this with { Rows = rows };
+    }
+
+    private EstimateRow Merged(EstimateRow first, EstimateRow last)
+    {
+        EstimateCell Merge(EstimateCell cell, int column)
+        {
+            var other = last.Cells[column];
+            if (cell.Text == other.Text || cell.Text.Length == 0)
+            {
+                return cell;
+            }
+
+            return Columns[column].Role == ColumnRole.Key ? EstimateCell.Of("any") : new($"{cell.Text} – {other.Text}", other.Value);
+        }
+
+        return first with { Cells = [.. first.Cells.Select(Merge)] };
+    }
+}
+
+internal enum ColumnRole
+{
+    /// <summary>A number, which a chart draws as a bar.</summary>
+    Estimate,
+
+    /// <summary>It names the row. A chart groups the rows by the first key.</summary>
+    Key,
+
+    /// <summary>Words after the numbers.</summary>
+    Remark,
+}
+
+/// <summary>Where a file has the ends of a column's interval.</summary>
+internal enum IntervalColumns
+{
+    None,
+
+    /// <summary>Right after it. A table then shows them to people too.</summary>
+    Next,
+
+    /// <summary>After all other columns.</summary>
+    Last,
+}
+
+/// <summary><paramref name="Name"/> is for files. People see only the columns that have a <paramref name="Heading"/>.</summary>
+internal sealed record EstimateColumn(string Name, string? Heading, ColumnRole Role = ColumnRole.Estimate)
+{
+    public IntervalColumns Interval { get; init; }
+
+    public bool IsNumber { get; init; } = Role == ColumnRole.Estimate;
+
+    /// <summary>Whether a page sets it apart from the column before.</summary>
+    public bool BeginsGroup { get; init; }
+
+    /// <summary>The column after which people see it, if a file must have it later.</summary>
+    public string? ShownAfter { get; init; }
+}
+
+/// <summary>The version gives the bars their colour, and a page hides the row with it.</summary>
+internal sealed record EstimateRow(ProtocolVersion? Version, IReadOnlyList<EstimateCell> Cells);
+
+/// <summary>People see the text. A file has the value, which is NaN if there is none.</summary>
+internal sealed record EstimateCell(string Text, double Value = double.NaN)
+{
+    public static EstimateCell Empty { get; } = new("");
+
+    public Interval Interval { get; init; } = Interval.Unbounded;
+
+    /// <summary>What a file has in place of the value, such as an identifier.</summary>
+    public string? InFile { get; init; }
+
+    /// <summary>A longer text with the interval. Where there is no room for it, it shows on hover.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>If the value has no end, a chart writes this on a bar of full length.</summary>
+    public string? EndlessText { get; init; } = double.IsPositiveInfinity(Value) ? Text : null;
+
+    public static EstimateCell Of(string text, string? identifier = null) => new(text) { InFile = identifier ?? text };
+
+    public static EstimateCell Of(ProtocolVersion version) => Of(version.Label, version.Name);
+
+    public static EstimateCell Of(double value, Func<double, string> format) => new(format(value), value);
+
+    public static EstimateCell Of(Measured estimate, Func<double, string> format) => new(format(estimate.Value), estimate.Value)
+    {
+        Interval = estimate.Interval,
+        Detail = double.IsNaN(estimate.Interval.HalfWidth) ? null : NumberText.WithInterval(estimate.Value, estimate.Interval, format),
+    };
+
+    public static EstimateCell Count(long count) => new(NumberText.Count(count), count);
+
+    public static EstimateCell Percent(double share) => Of(share, NumberText.Percent);
+
+    /// <summary>A share of scenarios, with its count and interval on hover.</summary>
+    public static EstimateCell Share(long count, long trials)
+    {
+        if (trials == 0)
+        {
+            return new("–");
+        }
+
+        var interval = NumberText.Between(Proportion.Of(count, trials), NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : "";
+        return Percent((double)count / trials) with { Detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}{interval}" };
+    }
+}

@@ -1,0 +1,67 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Alternatives;
+
+/// <summary>The columns of a comparison. People see the measures that move, and the file has them all.</summary>
+internal static class ComparisonColumns
+{
+    private const string _reason = "reason";
+
+    public static EstimateTable TableOf(ComparisonQuestion question, IReadOnlyList<ComparedRow> rows)
+    {
+        var columns = new EstimateColumns<ComparedRow> { { "protocol", "version", ColumnRole.Key, row => EstimateCell.Of(row.Version) } };
+        foreach (var (index, key) in question.Keys.Index())
+        {
+            columns.Add(key.Name, key.Name, ColumnRole.Key, row => EstimateCell.Of(row.Values[index].Text));
+        }
+
+        columns.Add("scenarios", null, row => EstimateCell.Count(row.Result.Scenarios));
+        foreach (var measure in ComparedMeasure.All)
+        {
+            var interval = measure == ComparedMeasure.MostWal ? IntervalColumns.None : IntervalColumns.Last;
+            columns.Add(new(measure.Name, measure.Heading) { Interval = interval }, measure.CellOf);
+        }
+
+        columns.Add(_reason, "stated reason", ColumnRole.Remark, row => EstimateCell.Of(ReasonOf(row), ReasonInFile(row)));
+        columns.Add(Measure.Stuck.Name, null, row => EstimateCell.Percent(row.Result[Measure.Stuck]));
+        columns.Add("lost_writes_scenarios", null, row => EstimateCell.Count(row.WithFailingPrimary?.Scenarios ?? 0));
+        return columns.Of(rows, row => row.Version).WithoutConstants();
+    }
+
+    /// <summary>The sentence for the measures that do not move; null if all do.</summary>
+    public static string? InEveryRow(EstimateTable table, ComparedRow first)
+    {
+        var constant = ComparedMeasure.All.Where(measure => !table.Shows(measure.Name));
+        var clauses = constant.Select(measure => measure.ClauseOf(first)).OfType<string>().ToList();
+        if (!table.Shows(_reason) && first.Result.CommonestReason is not null)
+        {
+            clauses.Add($"the stated reason is \"{ReasonOf(first)}\"");
+        }
+
+        return clauses switch
+        {
+            [] => null,
+            [var only] => $"In every row, {only}.",
+            _ => $"In every row, {string.Join(", ", clauses[..^1])}, and {clauses[^1]}.",
+        };
+    }
+
+    /// <summary>The rows' reason is that of the first recovery. If that one caught up, a later one went wrong.</summary>
+    private static string ReasonOf(ComparedRow row) => row.Result.CommonestReason switch
+    {
+        null => "",
+        Cause.Recovered => "a later recovery",
+        var cause => CauseWords.Briefly(cause.Value),
+    };
+
+    private static string ReasonInFile(ComparedRow row) => row.Result.CommonestReason switch
+    {
+        null => "",
+        Cause.Recovered => CauseWords.Of(FailureCause.LaterFault).Name,
+        var cause => Spelling.Of(cause.Value),
+    };
+}
