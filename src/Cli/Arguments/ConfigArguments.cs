@@ -92,8 +92,17 @@ internal sealed class ConfigArguments(Argument<string> path)
         var changes = ChangesIn(call);
         SweepConfig ReadWithComparedValues(StoredSpecs? stored)
         {
-            changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, ChangesIn(call), () => Read(call, stored)) ?? []];
-            return Read(call, changes, stored);
+            try
+            {
+                changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, ChangesIn(call), () => Read(call, stored)) ?? []];
+                return Read(call, changes, stored);
+            }
+            catch (ConfigException refusal) when (Compare?.WordsIn(call) is [_, ..] words
+                && refusal.Errors.All(error => error.Message.EndsWith(CompareTerm.RunApart, StringComparison.Ordinal)))
+            {
+                var commands = SeparateRuns.For(call, Read(call, stored), words);
+                throw new UsageException($"{CompareTerm.Option}: {refusal.Errors[0].Message}{(commands is null ? "" : ":")}{commands}");
+            }
         }
 
         var (today, notice) = new StoredValues(folder).Load(ReadWithComparedValues);

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
@@ -19,6 +20,9 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
 
     private ExperimentRunner? _runner;
     private Task<ValueComparison>? _simulation;
+
+    /// <summary>Whether <c>--set</c> can be added to the command: it is a <c>run</c> that names no folder.</summary>
+    public bool TakesSettings { get; init; }
 
     /// <summary>Fails before the work starts if a file cannot be written.</summary>
     /// <inheritdoc cref="OutputFile.Require"/>
@@ -93,8 +97,27 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
     {
         IEnumerable<string> Wrap(string text) => TerminalLayout.Wrap(text, Math.Min(streams.Width, _widestLine));
         streams.Give(["", .. Wrap(DisplayText.Clean(question.Title)), ""]);
+        foreach (var notice in comparison.Defaults)
+        {
+            streams.Give([.. Wrap(notice.Text), .. Remedy(notice, comparison)]);
+        }
+
+        streams.Give(comparison.Defaults.Count > 0 ? [""] : []);
         streams.Give(comparison.Table.Lines(streams.Width));
         streams.Give(["", .. ComparisonNotes.Of(comparison).SelectMany(Wrap)]);
+    }
+
+    private string[] Remedy(DefaultNotice notice, ValueComparison comparison)
+    {
+        if (TakesSettings || notice.Options.Length == 0)
+        {
+            return notice.Lines[1..];
+        }
+
+        string[] count = comparison.Scenarios < comparison.Sweep.Count ? ["--count", $"{comparison.Scenarios}"] : [];
+        string[] changes = [.. notice.Options, .. question.Words.SelectMany(word => new[] { CompareTerm.Option, word }), .. count];
+        var folder = new SweepCommands(comparison.Sweep, Path.TrimEndingDirectorySeparator(layout.Root)).Beside("lifted", changes);
+        return [$"{notice.Purpose}:", $"    {CommandText.Of(["run", layout.ConfigLockPath, .. changes, "--out", folder])}"];
     }
 
     private void WriteFiles(ValueComparison comparison, CancellationToken stop)

@@ -140,7 +140,8 @@ internal sealed class RunVerb : Verb
         request = request with { Report = request.Report with { Threads = request.Threads, Start = headStart } };
         if (request.Report.Report && sweep.Question is not null)
         {
-            request = request with { Comparison = new(new(root), sweep.Question, request.Report, streams) };
+            var comparison = new WrittenComparison(new(root), sweep.Question, request.Report, streams) { TakesSettings = canStartOver };
+            request = request with { Comparison = comparison };
             request.Comparison.Reserve();
         }
 

@@ -119,6 +119,10 @@ public sealed class ConfigReader
         if (_errors.IsEmpty)
         {
             _errors.Warnings.AddRange(TimeLimitWarning.Find(_root, specs, listed).Distinct());
+
+            // A server has a weather of its own, in which a disk is lost without primary_losses.
+            var idleWeather = _root.Find(ServerSpec.Key) is null ? FaultSwitches.Warnings(specs) : [];
+            _errors.Warnings.AddRange(idleWeather.Select(_parameters.Locate));
         }
 
         return new SweepConfig

@@ -120,7 +120,7 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
         }
     }
 
-    private ConfigError Locate(RuleBreach breach)
+    public ConfigError Locate(RuleBreach breach)
     {
         // If a default conflicts with an explicit value, blame the explicit one.
         var blamed = breach.Concerned.FirstOrDefault(_places.ContainsKey) ?? breach.Concerned[0];

@@ -127,7 +127,7 @@ public sealed class VariantReaderTests
         Encoding.UTF8.GetBytes($$"""
             {
               "name": "test", "count": 10, "protocols": ["v2", {{variants}}],
-              "weather": { "outage_gap": { "of": "retention_time", "times": 0.1 } }
+              "weather": { "outages": 2, "outage_gap": { "of": "retention_time", "times": 0.1 } }
             }
             """),
         "test.json",

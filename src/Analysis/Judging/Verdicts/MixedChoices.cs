@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Verdicts;
 /// The keys whose listed values a result averages together. A choice without weights usually lists alternatives, and then no cluster has
 /// their average. A choice with weights says how often each value occurs, so it does not count.
 /// </summary>
-internal sealed record MixedChoices(List<string> Keys)
+internal sealed record MixedChoices(List<string> Keys, List<string> KeysToCompare)
 {
     /// <summary>As many as <c>--compare</c> takes.</summary>
     private const int _mostNamedKeys = 2;
@@ -24,7 +24,7 @@ internal sealed record MixedChoices(List<string> Keys)
     {
         get
         {
-            var flags = Keys.Take(_mostNamedKeys).Select(key => $"--compare {key}");
+            var flags = KeysToCompare.Select(key => $"--compare {key}").DefaultIfEmpty($"--compare {Keys[0]}=VALUE,VALUE");
             return $"The table averages over {InWords}. To split it, add {string.Join(' ', flags)}.";
         }
     }
@@ -47,12 +47,32 @@ internal sealed record MixedChoices(List<string> Keys)
             }
         }
 
-        return keys.Count == 0 ? null : new(keys);
+        return keys.Count == 0 ? null : new(keys, FittingOneTable(config, keys));
     }
 
     /// <summary>What a gain starts from, such as "V2" or "V2 (averaged over the sweep's retention values)".</summary>
     internal static string BaselineOf(SweepConfig config, ProtocolVersion version) =>
         Find(config, [version]) is { } mixed ? $"{version.Label} (averaged over {mixed.OnSlide})" : version.Label;
+
+    /// <summary>The first keys whose combinations stay within the rows of a comparison.</summary>
+    private static List<string> FittingOneTable(SweepConfig config, List<string> keys)
+    {
+        static int ValuesOf(ParameterSpec spec) =>
+            spec is RelativeSpec multiple ? ValuesOf(multiple.Ratio) : ((ChoiceSpec)spec).Values.Count;
+        List<string> fitting = [];
+        var rows = config.Shown.Count;
+        foreach (var key in keys)
+        {
+            var values = ParameterSpace.Find(key) is { } parameter ? ValuesOf(config.Specs[parameter]) : config.Durability.Modes.Count;
+            if (fitting.Count < _mostNamedKeys && rows * values <= ComparisonReader.MostRows)
+            {
+                fitting.Add(key);
+                rows *= values;
+            }
+        }
+
+        return fitting;
+    }
 
     private static string NameOf(string key) => ParameterSpace.Find(key) is { } parameter ? SettingNames.Of(parameter) : key;
 

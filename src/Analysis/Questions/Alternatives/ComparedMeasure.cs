@@ -17,8 +17,9 @@ internal sealed record ComparedMeasure(
     string Name, string Heading, Func<ComparedRow, Measured> Of, Func<double, string> Format, string? IfZero, string IfEqual)
 {
     private static readonly Measured _leftOut = new(double.NaN, new(double.NaN, double.NaN));
-    private static readonly Measure _rebuilt = Measure.Unweighed("rebuilt", trial => trial.Outcome.Rebuilds > 0 ? 1 : 0);
     private static readonly Measure _failover = Measure.Unweighed("failover", trial => trial.Outcome.Promotions > 0 ? 1 : 0);
+
+    public static Measure Rebuilt { get; } = Measure.Unweighed("rebuilt", trial => trial.Outcome.Rebuilds > 0 ? 1 : 0);
 
     public static Measure LostWithoutDiskLoss { get; } =
         Measure.Unweighed("lost_without_disk_loss", trial => trial.Outcome.LostEntries > 0 && !trial.LosesDisk ? 1 : 0);
@@ -31,12 +32,12 @@ internal sealed record ComparedMeasure(
     /// <summary>What a comparison measures in the sweep's own scenarios.</summary>
     public static IReadOnlyList<Measure> OfTrials { get; } =
     [
-        .. OfSafetyTest, Measure.NotRecovered, _rebuilt, _failover, Measure.Stuck, Measure.WithoutWrites.InFiles, TrialMeasures.Slowest,
+        .. OfSafetyTest, Measure.NotRecovered, Rebuilt, _failover, Measure.Stuck, Measure.WithoutWrites.InFiles, TrialMeasures.Slowest,
         TrialMeasures.SlowestTail, Measure.Sent.InFiles,
     ];
 
     public static ComparedMeasure LostWrites { get; } = new(
-        "lost_writes", "lost writes", row => row.WithFailingPrimary is null ? _leftOut : row.ShareOf(TrialMeasures.Lost),
+        "lost_writes", "scenarios that lose writes", row => row.WithFailingPrimary is null ? _leftOut : row.ShareOf(TrialMeasures.Lost),
         NumberText.RarePercent, IfZero: null, "{0} of the scenarios lose writes");
 
     public static ComparedMeasure WithoutWrites { get; } = new(
@@ -47,6 +48,10 @@ internal sealed record ComparedMeasure(
         "slowest_s_mean", "slowest replica, mean", row => MeanUnless(row, TrialMeasures.Slowest, Measure.NotRecovered),
         NumberText.CountedDuration, "no replica falls behind", "the slowest replica takes {0} on average");
 
+    public static ComparedMeasure SlowestTail { get; } = new(
+        "slowest_s_p99", "slowest replica, p99", row => row.Result.Estimate(TrialMeasures.SlowestTail), NumberText.DurationOrNever,
+        "the slowest replica's p99 is 0 s", "the slowest replica's p99 is {0}");
+
     public static ComparedMeasure MostWal { get; } = new(
         "wal_bytes_max", "WAL, max", row => _leftOut with { Value = row.Result.MostWalBytes }, NumberText.Bytes,
         "no WAL is kept", "the WAL peaks at {0}");
@@ -56,14 +61,13 @@ internal sealed record ComparedMeasure(
         LostWrites,
         new("not_recovered", "not recovered", row => row.ShareOf(Measure.NotRecovered), NumberText.RarePercent,
             "all replicas recover", "a replica never recovers in {0} of the scenarios"),
-        new("rebuilt", "rebuilt", row => row.ShareOf(_rebuilt), NumberText.RarePercent,
+        new("rebuilt", "rebuilt", row => row.ShareOf(Rebuilt), NumberText.RarePercent,
             "no replica is rebuilt", "{0} of the scenarios have a rebuild"),
         new("failover", "failover", row => row.ShareOf(_failover), NumberText.RarePercent,
             "there is no failover", "{0} of the scenarios have a failover"),
         WithoutWrites,
         SlowestMean,
-        new("slowest_s_p99", "slowest replica, p99", row => row.Result.Estimate(TrialMeasures.SlowestTail), NumberText.DurationOrNever,
-            "the slowest replica's p99 is 0 s", "the slowest replica's p99 is {0}"),
+        SlowestTail,
         new("sent_bytes_mean", "data sent, mean", row => MeanUnless(row, Measure.Sent.InFiles, Measure.NotRecovered), NumberText.Bytes,
             "recovery sends nothing", "recovery sends {0} on average"),
         MostWal,

@@ -16,14 +16,14 @@ internal static class ComparisonNotes
         [ConfigKeys.Durability, VolumeParameters.Latency.Key, VolumeParameters.Fsync.Key];
 
     public static string Origin(ValueComparison comparison) =>
-        $"Every row uses the same {NumberText.Counted(comparison.Scenarios, "scenario")} of {comparison.Sweep.Name}.";
+        $"Every row uses the same {NumberText.Counted(comparison.Scenarios, "scenario")}.";
 
     /// <summary>What follows the table, a line each.</summary>
     public static List<string> Of(ValueComparison comparison)
     {
-        var affectsCommits = comparison.Question.Keys.Any(key => _keysOfCommitLatency.Contains(key.Name));
         string?[] notes =
         [
+            ComparedCluster.Describe(comparison.Sweep, comparison.Question),
             ComparisonColumns.InEveryRow(comparison.Table, comparison.Rows[0]),
             .. OnIdleKeys(comparison),
             .. OnMissingMeans(comparison),
@@ -31,7 +31,7 @@ internal static class ComparisonNotes
             .. OnSafety(comparison.Safety),
             .. OnCutOffTrials(comparison),
             .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison, key)),
-            affectsCommits ? "WalSweep does not measure the latency of a commit." : null,
+            .. OnAssumptions(comparison),
         ];
         return [.. notes.OfType<string>()];
     }
@@ -50,6 +50,10 @@ internal static class ComparisonNotes
         var combinations = question.Combinations();
         var byText = from values in combinations from text in WarningsWith(values) group values by text;
         var all = byText.Select(same => same.Count() == combinations.Count ? same.Key : $"{Condition([.. same])}: {same.Key}").ToList();
+
+        // A value that switches a fault off is meant to, so these count only if every row has them.
+        var idle = combinations.SelectMany(values => FaultSwitches.Warnings(ComparedValue.SetAll(sweep, values).Specs));
+        all.AddRange(idle.GroupBy(breach => breach.Message).Where(same => same.Count() == combinations.Count).Select(same => same.Key));
         var others = $"Other values have {NumberText.Counted(all.Count - MostWarnings, "more warning")} like these.";
         return all.Count <= MostWarnings ? all : [.. all.Take(MostWarnings), others];
     }
@@ -66,9 +70,59 @@ internal static class ComparisonNotes
         bool IsIdle(ComparedKey key) =>
             comparison.Rows.GroupBy(row => $"{row.Version.Name} {ComparedValue.Describe(row.Values.Except(key.Values))}").All(AreEqual);
 
-        var noFailover = comparison.UsesSafetyTest ? $" No primary fails in them unless you set {WeatherParameters.PrimaryLosses}." : "";
         var idle = comparison.Question.Keys.Where(key => key.Values.Count > 1 && IsIdle(key));
-        return idle.Select(key => $"These values of {key.Name} change nothing in these scenarios.{noFailover}");
+        return idle.Select(key => $"These values of {key.Name} change nothing in these scenarios{WhyIdle(comparison, key)}.");
+    }
+
+    /// <summary>A clause with the cause, if it is certain and the same in every row.</summary>
+    private static string WhyIdle(ValueComparison comparison, ComparedKey key)
+    {
+        string? CauseIn(ComparedRow row)
+        {
+            var specs = ComparedValue.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
+            var device = VolumeParameters.WalCapacityBytes;
+            if (key.Parameter == VolumeParameters.RetentionBytes && specs.Support(key.Parameter).Min >= specs.Support(device).Max)
+            {
+                return $"{device.Key} caps them at {NumberText.Bytes(specs.Support(device).Max)}";
+            }
+
+            return key.Parameter is null ? null : FaultSwitches.WhyIdle(specs, key.Parameter);
+        }
+
+        return comparison.Rows.Select(CauseIn).Distinct().ToList() is [{ } cause] ? $", because {cause}" : "";
+    }
+
+    /// <summary>Where the model is simpler than a real cluster, in a way that can decide this question.</summary>
+    private static IEnumerable<string> OnAssumptions(ValueComparison comparison)
+    {
+        var keys = comparison.Question.Keys.Select(key => key.Name).ToList();
+        SpaceSpecs SpecsOf(ComparedRow row) => ComparedValue.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
+        bool HasFreeStream(ComparedRow row) => (RebuildTail)SpecsOf(row).Support(RecoveryParameters.RebuildTail).Max switch
+        {
+            RebuildTail.Shared => false,
+            RebuildTail.Streamed => true,
+            _ => row.Version.Rules is { CopiesLive: true },
+        };
+        if (keys.Intersect(_keysOfCommitLatency).Any())
+        {
+            yield return "The table leaves out the latency of a commit. A commit that waits for a replica takes 2 × latency + fsync.";
+        }
+
+        if (keys.Contains(RecoveryParameters.LeaseTimeout.Key) || comparison.Rows.Any(row => TableCaveats.LosesControlPlane(SpecsOf(row))))
+        {
+            yield return $"We assume that {TableCaveats.Leases}. If yours do not, a fenced primary stops once its lease ends.";
+        }
+
+        if (keys.Contains(VolumeParameters.BarrierTimeout.Key))
+        {
+            yield return "Even the shortest outage breaks the connection, and is noticed only at the timeout. "
+                + $"For stalls that a longer timeout can ride out, set {WeatherParameters.SpikeProbability.Path}.";
+        }
+
+        if (comparison.Rows.Any(row => row.Result[ComparedMeasure.Rebuilt] > 0 && HasFreeStream(row)))
+        {
+            yield return "Writes that are streamed during a copy get extra bandwidth. If you have none, set rebuild_tail=shared.";
+        }
     }
 
     private static IEnumerable<string> OnMissingMeans(ValueComparison comparison)
@@ -109,6 +163,7 @@ internal static class ComparisonNotes
         static string InWords(SafetyFinding finding) => finding.Kept switch
         {
             Kept.Yes when VersionFlaw.CanLoseVolume(finding.Version) => AnswerTable.NotAlways.Text,
+            Kept.Yes when finding.LosesOnceItCopies => "only while it refuses every copy, as it does here",
             Kept.UnlessDiskDies => $"yes, {AnswerTable.CellOf(finding.Kept).Text}",
             _ => AnswerTable.CellOf(finding.Kept).Text,
         };
@@ -167,9 +222,21 @@ internal static class ComparisonNotes
             yield return "write_rate and catchup_rate stay the same in entries per second, so their MB/s move with entry_bytes.";
         }
 
-        foreach (var variant in comparison.Sweep.Protocols.OfType<Variant>().Where(variant => variant.Settings.ContainsKey(compared)))
+        foreach (var version in comparison.Sweep.Protocols)
         {
-            yield return $"{variant.Label} has its own {key.Name}, so these values do not apply to it.";
+            if (HasOwn(version, compared))
+            {
+                yield return $"{version.Label} has its own {key.Name}, so these values do not apply to it.";
+            }
+            else if (compared == RecoveryParameters.RebuildTail && version.Rules is { CopiesLive: true })
+            {
+                yield return $"{version.Label} has its own {key.Name}: it always streams, so only \"shared\" changes it.";
+            }
         }
     }
+
+    private static bool HasOwn(ProtocolVersion version, ParameterDefinition setting) =>
+        (version is Variant variant && variant.Settings.ContainsKey(setting))
+        || (setting == VolumeParameters.RetentionBytes && version.Rules is { ReservesToBreakEven: true })
+        || (setting == RecoveryParameters.RebuildTarget && version.Rules is { CopiesLive: true });
 }

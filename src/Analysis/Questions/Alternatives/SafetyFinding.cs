@@ -12,6 +12,9 @@ namespace WalSweep.Analysis.Alternatives;
 /// <param name="Kept">The answer.</param>
 internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Values, Kept Kept)
 {
+    /// <summary>Whether it keeps them only because it refuses every copy.</summary>
+    public bool LosesOnceItCopies { get; private init; }
+
     public static List<SafetyFinding> SearchAll(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
     {
         // One search covers a range of numbers. A mode, an option or another quorum changes the protocol, and gets a search of its own.
@@ -31,11 +34,13 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
         List<SafetyFinding> findings = [];
         foreach (var values in (question with { Keys = apart }).Combinations())
         {
-            var searched = Search(ComparedValue.SetAll(sweep, values), stop);
+            var config = ComparedValue.SetAll(sweep, values);
+            var searched = Search(config, stop);
             foreach (var version in sweep.Protocols)
             {
                 var found = searched.Versions.Where(result => result.Version == version).Select(result => result.Keeps(Promise.Lost));
-                findings.Add(new(version, values, WorstOf([.. found])));
+                var kept = WorstOf([.. found]);
+                findings.Add(new(version, values, kept) { LosesOnceItCopies = kept == Kept.Yes && LosesIfStreamed(config, version, stop) });
             }
         }
 
@@ -56,6 +61,18 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
         var result = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
         stop.ThrowIfCancellationRequested();
         return result;
+    }
+
+    /// <summary>V2 refuses a copy whose WAL does not fit, and so never overwrites a replica. It grants every streamed copy.</summary>
+    private static bool LosesIfStreamed(SweepConfig config, ProtocolVersion version, CancellationToken stop)
+    {
+        if (version.Rules?[Rule.RebuildGrant] != Behaviour.V2)
+        {
+            return false;
+        }
+
+        var specs = config.Specs.With(RecoveryParameters.RebuildTail, new ConstantSpec((double)RebuildTail.Streamed));
+        return Search(config.With([version]).With(specs, config.Durability), stop).Versions.Any(one => one.Keeps(Promise.Lost) > Kept.Yes);
     }
 
     private static Kept KeptInSample(ComparedRow row)

@@ -45,6 +45,8 @@ internal sealed record ValueComparison(
     /// <inheritdoc cref="ComparisonNotes.Warnings"/>
     public List<string> Warnings { get; } = ComparisonNotes.Warnings(Sweep, Question);
 
+    public IReadOnlyList<DefaultNotice> Defaults { get; private init; } = [];
+
     /// <summary>How many scenarios each row gets, once <paramref name="swept"/> of the sweep's are done.</summary>
     public static int SizeFor(SweepConfig sweep, long swept) =>
         (int)Math.Min(sweep.Count, Math.Max(_usualScenarios, swept / _sweptPerCompared));
@@ -57,6 +59,7 @@ internal sealed record ValueComparison(
 
         // Much of the search uses one thread, so it runs beside the experiments.
         var search = InParallel.Begin(() => SafetyFinding.SearchAll(sweep, question, stop));
+        var defaults = new DecidingDefaults(sweep, question, stop).Find();
         var planned = Plan(sweep, question, SizeFor(sweep, swept), SafetyTest.SizeFor(sweep, swept));
         var experiments = ExperimentsOf(planned);
         var results = runner.SimulateAll(experiments);
@@ -70,7 +73,8 @@ internal sealed record ValueComparison(
         }
 
         var rows = InParallel.Map(planned, Finish, stop);
-        return new(sweep, question, rows, search.GetAwaiter().GetResult().ConvertAll(finding => finding.WithLossesIn(rows)));
+        var safety = search.GetAwaiter().GetResult().ConvertAll(finding => finding.WithLossesIn(rows));
+        return new(sweep, question, rows, safety) { Defaults = defaults };
     }
 
     /// <summary>Roughly how long <see cref="Run"/> takes for a finished sweep.</summary>

@@ -12,7 +12,7 @@ internal static class ServerAssumptions
         WeatherParameters.Outage, RecoveryParameters.VolumeBytes, VolumeParameters.WriteRate, VolumeParameters.EntryBytes,
         VolumeParameters.RetentionBytes, VolumeParameters.CatchupRate, RecoveryParameters.RebuildRate, RecoveryParameters.RebuildTail,
         VolumeParameters.WalCapacityBytes, VolumeParameters.CheckpointWindow, RecoveryParameters.ReservationBytes,
-        RecoveryParameters.ReservationTtl, RecoveryParameters.ControlCycle,
+        VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl, RecoveryParameters.ControlCycle,
     ];
 
     public static IEnumerable<string> Lines(ServerStudy study)

@@ -11,6 +11,9 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
     /// <summary>The key that compares only the versions and variants.</summary>
     public const string Protocol = "protocol";
 
+    /// <summary>Ends the message for a comparison that does not fit one sweep.</summary>
+    public const string RunApart = "to compare two setups, run each with --set, and then use diff";
+
     public const int MostKeys = 2;
 
     public static IReadOnlyList<string> Keys { get; } = [Protocol, ConfigKeys.Durability, .. ParameterSpace.All.Select(one => one.Key)];
@@ -48,7 +51,7 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
         }
         else if (keyCount > MostKeys)
         {
-            errors.Add(given, FormattableString.Invariant($"expected one or two keys, found {keyCount}"));
+            errors.Add(given, FormattableString.Invariant($"expected one or two keys, found {keyCount}; {RunApart}"));
         }
 
         return terms;
@@ -56,7 +59,7 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
 
     public override string ToString() => Values.Count == 0 ? Key : $"{Key}={string.Join(',', Values)}";
 
-    private static IEnumerable<CompareTerm> Split(string text, TextPlace place)
+    public static IEnumerable<CompareTerm> Split(string text, TextPlace place)
     {
         static string[] Items(string list) => list.Split(',', StringSplitOptions.TrimEntries);
         var sides = text.Split('=', 2);
@@ -80,6 +83,11 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
         if (Values.Any(value => value.Contains('=', StringComparison.Ordinal) || Keys.Contains(value)))
         {
             return $"found another key among the values of {Key}; give each key separately";
+        }
+
+        if (Values.Skip(1).FirstOrDefault(value => value is ['0', >= '0' and <= '9', ..]) is { } digits)
+        {
+            return $"found {QuotedText.Of(digits)} among the values of {Key}; commas separate values, so write 10,000 as 10000 or 10k";
         }
 
         return Values.Count == 1 ? $"{Key} needs at least two values with commas between them, found {QuotedText.Of(Values[0])}" : null;

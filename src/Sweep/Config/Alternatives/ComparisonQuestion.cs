@@ -5,6 +5,9 @@ namespace WalSweep.Sweep.Config;
 /// <summary>What a user asks to compare. Without keys, it compares only the versions.</summary>
 internal sealed record ComparisonQuestion(string Title, IReadOnlyList<ComparedKey> Keys)
 {
+    /// <summary>The values of <c>--compare</c>; empty if the config asks.</summary>
+    public IReadOnlyList<string> Words { get; init; } = [];
+
     /// <summary>Every way to pick a value for each key. The last key changes fastest.</summary>
     public List<ComparedValue[]> Combinations()
     {

@@ -111,5 +111,5 @@ public sealed class ValueComparisonTests
     internal static string CsvOf(ValueComparison comparison) =>
         Encoding.UTF8.GetString(OutputFile.BytesOf(comparison.ForFile.WriteCsv));
 
-    private static string NotesOf(ValueComparison comparison) => string.Join('\n', ComparisonNotes.Of(comparison));
+    internal static string NotesOf(ValueComparison comparison) => string.Join('\n', ComparisonNotes.Of(comparison));
 }

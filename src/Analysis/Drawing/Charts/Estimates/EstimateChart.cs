@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Charts;
 /// </summary>
 internal sealed class EstimateChart
 {
-    private const double _linePx = 14, _gapPx = 12, _labelGapPx = 4, _toBaselinePx = 4.2, _widestNamePx = 190, _shortestBarPx = 26;
+    private const double _linePx = 14, _gapPx = 12, _labelGapPx = 4, _toBaselinePx = 4.2, _widestNamePx = 190, _shortestBarPx = 34;
     private const double _boldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
 
     /// <summary>The space between two groups, and the thickness of a bar, in rows.</summary>

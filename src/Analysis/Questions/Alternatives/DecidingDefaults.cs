@@ -1,0 +1,142 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Alternatives;
+
+/// <summary>A warning about defaults. <paramref name="Options"/> change them, and are empty if only the user knows the value.</summary>
+internal sealed record DefaultNotice(string Text, string Purpose = "", params string[] Options)
+{
+    public string[] Lines => Options.Length == 0 ? [Text] : [Text, $"{Purpose}, add {string.Join(' ', Options)}"];
+}
+
+/// <summary>Finds by experiment the defaults that decide a comparison, although the user has never seen them.</summary>
+internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
+{
+    private const int _mostScenarios = 2_000;
+    private const double _clearShare = 0.2, _clearFactor = 2, _clearTimeS = 10;
+
+    /// <summary>Streaming is tried if at least this share does not recover.</summary>
+    private const double _leastStrandedShare = 0.01;
+
+    private static readonly Measure[] _shares = [ComparedMeasure.Rebuilt, Measure.NotRecovered];
+    private static readonly ComparedMeasure[] _times =
+        [ComparedMeasure.WithoutWrites, ComparedMeasure.SlowestMean, ComparedMeasure.SlowestTail];
+
+    private static readonly Lift _streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed, "");
+    private static readonly Lift[] _lifts =
+    [
+        new(VolumeParameters.RetentionTime, double.PositiveInfinity, "drops WAL"),
+        new(RecoveryParameters.ReservationTtl, double.PositiveInfinity, "ends a replay"),
+        new(VolumeParameters.WalCapacityBytes, VolumeParameters.WalCapacityBytes.Max, "your device's size"),
+        new(VolumeParameters.RetentionBytes, VolumeParameters.RetentionBytes.Max, "the WAL that you keep"),
+    ];
+
+    public List<DefaultNotice> Find()
+    {
+        var rows = sweep.Protocols.SelectMany(version =>
+            question.Combinations().Select(values => new ComparedRow(version, values, ExperimentResult.Empty, null, default)));
+        var asGiven = Simulate([.. rows], []);
+        var deciding = FindDeciding(asGiven);
+        var timers = deciding.FindAll(found => found.Lift.Parameter.Unit == UnitKind.Duration);
+        return [.. deciding.Except(timers).Select(found => OnSize(found.Lift)), .. OnTimers(timers), .. OnStreaming(asGiven)];
+    }
+
+    /// <summary>A mean that is left out counts as no change.</summary>
+    private static bool DifferClearly(ComparedRow one, ComparedRow other)
+    {
+        static bool IsFarLonger(double timeS, double thanS) => timeS >= _clearFactor * thanS && timeS - thanS >= _clearTimeS;
+        static bool AreFarApart(double oneS, double otherS) => IsFarLonger(oneS, otherS) || IsFarLonger(otherS, oneS);
+        return _shares.Any(share => Math.Abs(one.Result[share] - other.Result[share]) >= _clearShare)
+            || _times.Any(time => AreFarApart(time.Of(one).Value, time.Of(other).Value));
+    }
+
+    /// <summary>An endless size would mislead, so this asks for the real one.</summary>
+    private static DefaultNotice OnSize(Lift size) =>
+        new($"{size.Parameter.Key} has its default of {size.DefaultText}, which decides this table. Set it to {size.Words}.");
+
+    private static IEnumerable<DefaultNotice> OnTimers(List<Found> timers)
+    {
+        var facts = string.Join(", and ", timers.Select(one => $"{one.Version.Label} {one.Lift.Words} after {one.Lift.DefaultText}"));
+        string[] options = [.. timers.SelectMany(timer => timer.Lift.Options)];
+        return timers.Count switch
+        {
+            0 => [],
+            1 => [new($"A default decides this table: {facts}.", "To lift it", options)],
+            _ => [new($"Two defaults decide this table: {facts}.", "To lift them", options)],
+        };
+    }
+
+    /// <summary>Defaults hide each other, so all are lifted together. Then each is put back, and stays if that changes little.</summary>
+    private List<Found> FindDeciding(List<ComparedRow> asGiven)
+    {
+        List<Lift> lifts = [.. _lifts.Where(lift => CanTry(lift, asGiven))];
+        if (lifts.Count == 0)
+        {
+            return [];
+        }
+
+        var changed = Simulate(asGiven, lifts).Where((row, index) => DifferClearly(row, asGiven[index])).ToList();
+        List<Found> deciding = [];
+        foreach (var lift in lifts.ToList())
+        {
+            var withDefault = Simulate(changed, [.. lifts.Except([lift])]);
+            if (changed.Where((row, index) => DifferClearly(row, withDefault[index])).FirstOrDefault() is { } decided)
+            {
+                deciding.Add(new(lift, decided.Version));
+            }
+            else
+            {
+                lifts.Remove(lift);
+            }
+        }
+
+        return deciding;
+    }
+
+    private IEnumerable<DefaultNotice> OnStreaming(List<ComparedRow> asGiven)
+    {
+        static double Stranded(ComparedRow row) => row.Result[Measure.NotRecovered];
+        var stranding = CanTry(_streaming, asGiven) ? asGiven.FindAll(row => Stranded(row) >= _leastStrandedShare) : [];
+        var helped = Simulate(stranding, [_streaming]).Where((row, index) => _clearFactor * Stranded(row) <= Stranded(stranding[index]));
+        var versions = helped.Select(row => row.Version.Label).Distinct().ToList();
+        if (versions.Count > 0)
+        {
+            var text = "By default, the primary holds the WAL that is written during a copy. "
+                + $"Streaming it lets more replicas recover under {DisplayText.Listed(versions)}.";
+            yield return new(text, "To stream it", _streaming.Options);
+        }
+    }
+
+    /// <summary>A value that is tied to the default could leave its range.</summary>
+    private bool CanTry(Lift lift, List<ComparedRow> rows) => ConfigLock.IsDefault(sweep.Specs, lift.Parameter)
+        && question.Keys.All(key => key.Parameter != lift.Parameter)
+        && rows.TrueForAll(row => SpaceRules.Check(ConfigOf(row, [lift]).Specs.For(row.Version)).Count == 0);
+
+    private SweepConfig ConfigOf(ComparedRow row, List<Lift> lifts)
+    {
+        var lifted = lifts.Select(lift => new ComparedValue("", lift.Parameter, new ConstantSpec(lift.Value)));
+        return ComparedValue.SetAll(sweep.With([row.Version]), row.Values.Concat(lifted));
+    }
+
+    private List<ComparedRow> Simulate(List<ComparedRow> rows, List<Lift> lifts)
+    {
+        var count = (int)Math.Min(sweep.Count, _mostScenarios);
+        var experiments = rows.ConvertAll(row => new Experiment(row.Version, new(ConfigOf(row, lifts), count), ComparedMeasure.OfTrials));
+        var results = new ExperimentRunner(stop).SimulateAll(experiments);
+        return [.. rows.Select((row, index) => new ComparedRow(row.Version, row.Values, results[index], null, default))];
+    }
+
+    /// <summary><paramref name="Words"/> say what a timer does, or what a size should be.</summary>
+    private sealed record Lift(ParameterDefinition Parameter, double Value, string Words)
+    {
+        public string DefaultText => SpecText.AsWritten(((ConstantSpec)Parameter.Default).Value, Parameter.Unit);
+
+        public string[] Options => ["--set", $"{Parameter.Path}={Units.Format(Value, Parameter.Unit)}"];
+    }
+
+    /// <summary>A default, and the first version whose rows it decides.</summary>
+    private sealed record Found(Lift Lift, ProtocolVersion Version);
+}

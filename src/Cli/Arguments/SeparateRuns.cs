@@ -1,0 +1,35 @@
+using System.CommandLine;
+using WalSweep.Analysis.Reports;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Cli;
+
+/// <summary>The commands for a comparison that does not fit one sweep: a run for each of two setups, and their diff.</summary>
+internal static class SeparateRuns
+{
+    /// <summary>One setup has the first value of each key, and the other the last. Null unless the words list values for each.</summary>
+    public static string? For(ParseResult call, SweepConfig sweep, IEnumerable<string> words)
+    {
+        var terms = words.SelectMany(word => CompareTerm.Split(word, default)).Where(term => term.Key != CompareTerm.Protocol).ToList();
+        if (call.CommandResult.Command.Name != "run" || terms.Exists(term => term.Values.Count == 0))
+        {
+            return null;
+        }
+
+        string[] replaced = [CompareTerm.Option, "--out"];
+        var typed = call.Tokens.Select(token => token.Value).ToList();
+        var kept = typed.Where((word, at) => !replaced.Contains(word) && (at == 0 || !replaced.Contains(typed[at - 1])));
+        List<string> commands = [], folders = [];
+        foreach (var place in new Index[] { 0, ^1 })
+        {
+            string[] Setting(CompareTerm term) => ["--set", $"{ParameterSpace.Find(term.Key)?.Path ?? term.Key}={term.Values[place]}"];
+            string[] settings = [.. terms.SelectMany(Setting)];
+            folders.Add(SweepArguments.FolderFor($"{sweep.Name}-{SweepCommands.TagOf(sweep, settings)}", given: null));
+            commands.Add(CommandText.Of([.. kept, .. settings, CompareTerm.Option, CompareTerm.Protocol, "--out", folders[^1]]));
+        }
+
+        commands.Add(CommandText.Of(["diff", .. folders]));
+        return string.Concat(commands.Select(command => $"\n    {command}"));
+    }
+}
