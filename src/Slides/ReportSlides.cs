@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
@@ -10,10 +9,11 @@ internal static class ReportSlides
 {
     internal const string ReviewFile = "review.pdf";
 
-    private const int _mostInReview = 10;
+    private const int _mostInReview = 12;
 
     private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
     private const string _knobs = "slide-knobs.png", _steps = "slide-steps.png", _rightChoice = "slide-right-choice.png";
+    private const string _limits = "slide-limits.png";
 
     /// <summary>These are tables, which only the PDF has.</summary>
     private const string _answer = "answer", _changes = "changes", _rare = "rare";
@@ -25,7 +25,7 @@ internal static class ReportSlides
         new(_regions, report => MapSlide.OfSweep(report.Findings())),
         new(_rightChoice, report => MapSlide.OfChoices(report.Findings().RightChoice)),
         new("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
-        new(_knobs, StorySlides.Settings),
+        new(_knobs, StorySlides.Settings), new(_limits, StorySlides.Limits),
         new("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
         new(_changes, StorySlides.Changes), new(_rare, StorySlides.Rare),
     ];
@@ -70,7 +70,7 @@ internal static class ReportSlides
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
-    /// <summary>At most ten slides, in the order of the story. What the sweep does not reach is left out.</summary>
+    /// <summary>At most twelve slides, in the order of the proposal. What the sweep does not reach is left out.</summary>
     internal static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
     {
         var (findings, named) = (report.Findings(), slides.ToDictionary());
@@ -79,21 +79,16 @@ internal static class ReportSlides
         IEnumerable<Slide> Drawn(IEnumerable<BoundaryRow> some) => some.Select(row => BoundarySlide.Of(findings, row));
         var rows = BoundarySection.RowsInReview(findings);
         var examples = rows.FindAll(row => row.Name == ExampleRow.Name);
-        var values = rows.FindAll(row => row.Name == AdviceRow.Name || row.Name == V2Limit.Retention.Name);
-        var boundaries = rows.Except(examples).Except(values);
+        var breakEven = rows.FindAll(row => row.Name is BreakEvenRow.Name or ChoiceRow.Name);
+        var map = First(named.ContainsKey(_regions) ? _regions : _cluster);
+        Slide?[] whyV2IsBetter = [First(_answer), .. Drawn(examples), First(_loss), First(_steps)];
+        Slide?[] itsBoundaries = [map, First(_limits), .. Drawn(rows.Except(examples).Except(breakEven)), First(_rightChoice)];
+        Slide?[] whatWeWouldAdd = [First(_changes), .. Drawn(breakEven), First(_rare)];
 
         // A sweep about settings ends with them, if there is room.
         var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
-        List<Slide> ofValues = [.. Drawn(values)];
-        Slide?[] story =
-        [
-            First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), First(_rightChoice), First(_steps),
-            .. Drawn(examples), First(_loss), .. Drawn(boundaries), First(_changes), .. ofValues, First(_rare), ofSettings,
-        ];
-
-        // The values for fixed limits are the first to go. The page still has them.
-        List<Slide> review = [.. story.OfType<Slide>()];
-        return review.Count > _mostInReview ? [.. review.Except(ofValues).Take(_mostInReview)] : review;
+        Slide?[] story = [.. whyV2IsBetter, .. itsBoundaries, .. whatWeWouldAdd, ofSettings];
+        return [.. story.OfType<Slide>().Take(_mostInReview)];
     }
 
     /// <summary>A slide's name, and how to make it. That gives null if the sweep has no such slide.</summary>

@@ -10,7 +10,7 @@ namespace WalSweep.Slides;
 /// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
-    /// <summary>If there is a design to build, the title names it. The caption has two short sentences, with its condition.</summary>
+    /// <summary>The title says what the sweep found, and the caption what its table assumes. What to build comes later.</summary>
     internal static Slide? Answer(SweepReport report)
     {
         const int MostSentences = 2;
@@ -20,8 +20,9 @@ internal static class StorySlides
             return null;
         }
 
-        string[] condition = answer.ToBuild is { HasConditionOnSlide: true } ? [FourChoices.Condition] : [];
-        List<string> sentences = [.. answer.ToBuild?.OnSlide ?? [], .. condition, .. answer.Opening];
+        var title = answer.Lead is null ? answer.Headline : GenerationTitle.Of(findings) ?? answer.Lead.Numbers;
+        string?[] parts = [title, answer.StoppedWrites, .. answer.TableNotes, answer.Lead?.Numbers, answer.Lead?.Explanation];
+        List<string> sentences = [.. parts.OfType<string>().Concat(answer.Warnings).Except([""])];
         var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
 
         var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.OnSlide}";
@@ -41,6 +42,10 @@ internal static class StorySlides
         return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
 
+    internal static Slide? Limits(SweepReport report) => LimitOverview.Of(report.Findings()) is { } limits
+        ? EstimateSlide.Of(limits.Title, limits.Origin, limits.Table(), string.Join(' ', limits.Notes.Prepend(LimitOverview.Guide)))
+        : null;
+
     internal static Slide? Settings(SweepReport report) => OutcomesBySetting.Of(report.Findings()) is { } outcomes
         ? EstimateSlide.Of(outcomes.Title, MapFigures.Subtitle(report.Findings()), outcomes.Table)
         : null;
@@ -50,7 +55,6 @@ internal static class StorySlides
         { Caption = loss.Caption }
         : null;
 
-    /// <summary>It states the design's condition only if the first slide does not.</summary>
     internal static Slide? Changes(SweepReport report)
     {
         if (ChangeSection.Of(report.Findings()) is not { } section)
@@ -59,7 +63,7 @@ internal static class StorySlides
         }
 
         var result = ChangeSection.Outcome(report.Findings().Choices!);
-        var caption = report.Answer().ToBuild is { HasConditionOnSlide: true } ? result : $"{FourChoices.Condition} {result}";
+        var caption = $"{FourChoices.Condition} {result}";
         return TableSlide.Of(section.Paragraphs[0], ChangeSection.Origin(report.Findings()), section.Tables[0]) with { Caption = caption };
     }
 

@@ -11,25 +11,30 @@ public sealed class ReviewTests
 {
     [Fact]
     [Heavy]
-    public void The_ten_slides_have_short_titles_and_no_config_keys()
+    public void The_twelve_slides_follow_the_proposal_and_have_short_titles()
     {
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Build V2 recommended…\nV2 catches up while…\nV2 rebuilds large volumes too soon…\n"
-                + "…failover cuts…\nV1.5 fails on a stale address, and a streamed copy ends…\n"
-                + "V1.5 promotes…\nRebuild only if a copy is faster…\n…writes outrun…\nFour choices…\n"
-                + "V2 was left without a primary…",
+            "Against V1.5,…V2 loses writes less often and catches up more often, but strands more replicas\n"
+                + "V1.5 fails on a stale address, and extra bandwidth ends…\nV1.5 promotes…\n…failover cuts…\n"
+                + "V2 catches up while…\nFive of V2's limits cut…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
+                + "V2 rebuilds large volumes too soon…\n"
+                + "Four choices that the proposal leaves open…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(pages[0], Packed(FourChoices.Condition), Packed("unless a copy is faster"), Packed("alone, V2 recovers"));
+        MessageAssert.Names(pages[0], Packed("later outages"), Packed("leases survive"), Packed("alone, V2 recovers"));
+        MessageAssert.Names(pages[2], Packed("no limit on lag"));
+        MessageAssert.InOrder(pages[3], Packed("keep the missed WAL"), Packed("copy if that is faster"));
+        MessageAssert.Names(pages[5], Packed("no end"), Packed("raise to 128"), Packed("Unlike V2, both sides"));
+        MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
-        MessageAssert.Names(pages[6], Packed(FourChoices.Formula), Packed("Both designs stream"));
-        var advice = BoundarySlide.Of(report.Findings(), BoundarySection.RowsInReview(report.Findings())[^1]);
+        MessageAssert.Names(pages[10], Packed(FourChoices.Formula), Packed("Both designs stream"));
+        var advice = BoundarySlide.Of(report.Findings(), AdviceRow.Of(report.Findings().LimitStudy!)!);
         MessageAssert.Fits("If V2 keeps fixed limits, set the retention to … and the round limit to …", advice.Title);
         var (now, advised, _) = report.Findings().LimitStudy!.Confirmed!;
         MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], CaughtUp(now), CaughtUp(advised));
@@ -70,7 +75,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("set the retention to"));
+        MessageAssert.Names(text, Packed("With a retention of"), Packed("keep what a replica needs"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }
@@ -81,19 +86,19 @@ public sealed class ReviewTests
     {
         var report = ReportOf("knobs", 2000);
         var pages = PagesOf(ReviewOf(report));
-        Assert.InRange(pages.Count, 3, 10);
+        Assert.InRange(pages.Count, 3, 12);
         Assert.DoesNotContain(pages, page => page.Contains(Packed("three rules"), StringComparison.Ordinal));
         Assert.Contains(Packed("caught up"), pages[^1], StringComparison.Ordinal);
         CheckBrevity(report);
     }
 
-    /// <summary>At most ten slides, four lines or rows of bars in a chart, and two short sentences below it.</summary>
+    /// <summary>At most twelve slides, four lines or rows of bars in a chart, and two short sentences below it.</summary>
     private static void CheckBrevity(SweepReport report)
     {
         const int MostWords = 25;
         var (findings, all) = (report.Findings(), ReportSlides.Of(report));
         var review = ReportSlides.InReview(report, all);
-        Assert.InRange(review.Count, 1, 10);
+        Assert.InRange(review.Count, 1, 12);
         var charts = LimitRows.Of(findings).Union(BoundarySection.RowsInReview(findings)).SelectMany(row => row.Charts);
         Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
         static bool IsTooLong(string caption)

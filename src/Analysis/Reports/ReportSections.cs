@@ -95,7 +95,7 @@ internal static class ReportSections
         var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
         var rare = sections.FirstOrDefault(section => section.Id == RareSection.Id && section.Remarks.Count > 0);
         List<string?> story = own is null
-            ? [RightChoiceSection.Id, StepSection.Id, ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, rare?.Id]
+            ? [ExamplesId, PromiseSection.Id, StepSection.Id, BoundarySection.Id, RightChoiceSection.Id, ChangeSection.Id, rare?.Id]
             : [own, map?.Id];
 
         // The slides have nothing of the map's section but the map.

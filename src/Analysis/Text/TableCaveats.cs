@@ -6,6 +6,18 @@ namespace WalSweep.Analysis.Text;
 internal static class TableCaveats
 {
     public const string Leases = "leases survive an outage of the control plane";
+    public const string LaterOutages = "Recovery times include later outages";
 
     public static bool LosesControlPlane(SpaceSpecs specs) => specs.Support(WeatherParameters.ControlOutageProbability).Max > 0;
+
+    public static bool HasSeveralOutages(SpaceSpecs specs) => specs.Support(WeatherParameters.Outages).Max > 1;
+
+    /// <summary>One sentence; null if neither caveat applies.</summary>
+    public static string? For(SpaceSpecs specs) => (HasSeveralOutages(specs), LosesControlPlane(specs)) switch
+    {
+        (true, true) => $"{LaterOutages}, and we assume that {Leases}.",
+        (true, false) => $"{LaterOutages}.",
+        (false, true) => $"We assume that {Leases}.",
+        _ => null,
+    };
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Settings;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
@@ -60,6 +61,7 @@ internal sealed class SettingsVerb : Verb
 
         streams.Give([.. SettingAdvice.For(study), ""]);
         streams.Give(streams.Fit(SettingStudyTable.Short(study)));
+        streams.Say(TableCaveats.For(config.Specs) is { } caveats ? [caveats] : []);
 
         foreach (var (variant, key) in study.Unaffected)
         {

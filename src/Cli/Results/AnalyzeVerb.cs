@@ -139,7 +139,7 @@ internal sealed class AnalyzeVerb : Verb
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
             var sections = ReportSections.ForTables(report, hasMap, wanted);
             var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables)
-                .Where(table => table.Name is not (LimitTable.ReasonsName or RareSection.OverviewName));
+                .Where(table => table.Name is not (LimitOverview.Name or RareSection.OverviewName));
             return (sweep, [.. tables.OrderBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id)], isEqual);
         }
 

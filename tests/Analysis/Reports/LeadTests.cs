@@ -10,24 +10,24 @@ public sealed class LeadTests
     [Heavy]
     [InlineData(
         """ "rebuild_tail": "rolling" """, """ "outage": "1min" """,
-        "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's reservations.")]
+        "V2 recovers its replicas in every scenario, and V1.5 in none. The difference comes from V2's reservations.")]
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
-        "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's faster restarts")]
+        "V2 recovers its replicas in every scenario, and V1.5 in none. The difference comes from V2's faster restarts")]
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V2 blocks writes for over a minute in no scenario, and V1.5 in all. The gap comes from V2's reservations.")]
+        "V2 blocks writes for over a minute in no scenario, and V1.5 in all. The difference comes from V2's reservations.")]
     [InlineData(
         """ "retention_bytes": "4GiB" """, """ "outage": "10min" """,
-        "V2 catches up in every scenario, and V1.5 in none. The gap comes from V1.5's 5 min limit on keeping WAL.")]
+        "V2 catches up in every scenario, and V1.5 in none. The difference comes from V1.5's 5 min limit on keeping WAL.")]
     [InlineData(
         """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
-        "V1.5 recovers its replicas in every scenario, and V2 in none. The gap comes from V2's reservations.",
+        "V1.5 recovers its replicas in every scenario, and V2 in none. The difference comes from V2's reservations.",
         "Does recovery complete? 100 % 0 % 100 %", "Is the outcome explicit? 0 % 0 %", "alone, V2 recovers in 100 %",
         "Build V2 recommended")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
-        "V1.5 catches up in every scenario, and V2 in none. The gap comes from V2's reservations.")]
+        "V1.5 catches up in every scenario, and V2 in none. The difference comes from V2's reservations.")]
     [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V1.5 and V2 hardly differ", "V2 is safer")]
     [Sampled]
     public void The_first_sentence_has_both_numbers_and_the_cause(string parameters, string weather, params string[] facts)
@@ -49,7 +49,7 @@ public sealed class LeadTests
     /// <summary>A catch-up needs enough retention, and a time limit above the minute that it takes.</summary>
     [Theory]
     [Heavy]
-    [InlineData("1h", "The gap comes from x's retention (4GiB).")]
+    [InlineData("1h", "The difference comes from x's retention (4GiB).")]
     [InlineData("5s", "")]
     public void A_cause_is_named_only_if_one_step_makes_the_gap_by_itself(string timeLimit, string explanation)
     {

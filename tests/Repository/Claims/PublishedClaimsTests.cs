@@ -21,7 +21,7 @@ public sealed class PublishedClaimsTests
     [
         ("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, TrialMeasures.Lost)),
         ("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
-        ("Most of that gap comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
+        ("Most of that difference comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
         ("A replay would beat at least a quarter of V2's rebuilds", mix => NeedlessShare(mix.Held) >= 0.25),
         ("More retention turns rebuilds into catch-ups",
             mix => mix.Run(V2With(Change.KeepMoreWal))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
@@ -35,11 +35,11 @@ public sealed class PublishedClaimsTests
     ];
 
     [Fact]
-    public void The_published_deck_has_ten_slides_and_opens_with_the_decision()
+    public void The_published_deck_has_twelve_slides_and_opens_with_V2()
     {
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
-        Assert.Equal(10, deck.NumberOfPages);
-        Assert.StartsWith("Build", deck.GetPage(1).Text, StringComparison.Ordinal);
+        Assert.Equal(12, deck.NumberOfPages);
+        Assert.StartsWith("Against", deck.GetPage(1).Text, StringComparison.Ordinal);
     }
 
     [Fact]

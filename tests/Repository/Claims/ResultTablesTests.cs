@@ -10,17 +10,44 @@ public sealed class ResultTablesTests
     private const string _page = "results/README.md";
     private const int _scenarios = 50_000;
 
-    private static readonly string _bitmaps = Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0];
+    private static readonly string _streaming = Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0];
+    private static readonly string _bitmaps = Golden.Read(_page).Split("--set 'protocols=")[2].Split('\'')[0];
 
     [Fact]
     public void The_table_on_streaming_has_the_simulated_numbers()
     {
-        var results = Run("['v1_5', 'v2', 'v2_recommended']", new ConfigChange("--set", "parameters.rebuild_tail", "streamed"));
-        foreach (var (label, result) in results)
+        var sweep = SweepOf(_streaming, new ConfigChange("--set", "parameters.rebuild_tail", "streamed"));
+        Assert.All(sweep.Protocols, version =>
         {
-            var stranded = NumberText.RarePercent(result[Measure.NotRecovered]);
-            AssertSays($"| {label} | {stranded} | {result[Measure.Mean]:0} s | {NumberText.Bytes(result[Measure.WalKept])} |");
+            var trials = new VersionTrials(sweep, version, default).FinishRange(0, _scenarios).Select(trial => trial.Outcome).ToList();
+            var stranded = NumberText.RarePercent(trials.Average(trial => trial.Ended == Ending.Completed ? 0 : 1));
+            var meanS = trials.Select(trial => trial.RecoveryS).Where(double.IsFinite).Average();
+            var peaks = trials.Select(trial => trial.WalPeakBytes).Order().ToList();
+            var p99 = NumberText.Bytes(peaks[(_scenarios * 99 / 100) - 1]);
+            AssertSays($"| {version.Label} | {stranded} | {meanS:0} s | {NumberText.Bytes(peaks.Average())} | {p99} |");
+        });
+        var single = Run("['v2_recommended']", new ConfigChange("--set", "weather.outages", "1"));
+        AssertSays($"V2 recommended takes {single["V2 recommended"][Measure.Mean]:0} s");
+    }
+
+    /// <summary>A config cannot add two rates, so this adjusts each drawn scenario.</summary>
+    [Fact]
+    public void If_only_the_backlog_is_throttled_even_V15_strands_no_replica()
+    {
+        static Outcome Unthrottled(VersionTrials trials, int scenario)
+        {
+            ref var cluster = ref trials.Drawn.Draw(scenario).Parameters;
+            cluster.CatchupRatePerS += cluster.WriteRatePerS;
+            return trials.RunDrawn().Result;
         }
+
+        var older = new VersionTrials(SweepOf(_streaming), ProtocolVersion.V15, default);
+        var scenarios = Enumerable.Range(0, _scenarios);
+        Assert.InRange(scenarios.Count(scenario => older.Run(scenario).Result.Ended != Ending.Completed), _scenarios / 100, _scenarios);
+        Assert.Equal(0, scenarios.Count(scenario => Unthrottled(older, scenario).Ended != Ending.Completed));
+
+        var ours = new VersionTrials(SweepOf(_streaming), ProtocolVersion.V2Recommended, default);
+        AssertSays($"{Unthrottled(ours, 2290).RecoveryS:0.0} s instead of {ours.Run(2290).Result.RecoveryS / 60:0} min");
     }
 
     [Fact]
@@ -38,11 +65,14 @@ public sealed class ResultTablesTests
     }
 
     private static void AssertSays(FormattableString text) =>
-        Assert.Contains(FormattableString.Invariant(text).Replace('\u00a0', ' '), Golden.Read(_page), StringComparison.Ordinal);
+        MessageAssert.Names(Golden.Read(_page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
+
+    private static SweepConfig SweepOf(string protocols, params ConfigChange[] changes) =>
+        ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols), .. changes]);
 
     private static Dictionary<string, ExperimentResult> Run(string protocols, params ConfigChange[] changes)
     {
-        var sweep = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols), .. changes]);
+        var sweep = SweepOf(protocols, changes);
         Measure[] measures = [Measure.NotRecovered, Measure.Mean, Measure.WalKept];
         var experiments = sweep.Protocols.Select(version => new Experiment(version, new(sweep, _scenarios), measures));
         var results = new ExperimentRunner(default).SimulateAll([.. experiments]);

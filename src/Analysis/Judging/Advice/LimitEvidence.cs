@@ -9,6 +9,9 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, RatioCurves? Curv
 {
     private const int _leastForced = 10_000;
 
+    /// <summary>The share of V2 recommended's rebuilds that a replay would beat; NaN if it has none.</summary>
+    public double NeedlessShare { get; private init; } = double.NaN;
+
     /// <summary>The scenarios that are forced to replay and to copy.</summary>
     public static ScenarioSet ForcedIn(LimitStudy study) =>
         new ScenarioSet(study.Config, study.Scenarios).Take(Math.Max(_leastForced, study.Scenarios / 2));
@@ -24,11 +27,18 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, RatioCurves? Curv
         }
 
         var curves = InParallel.Begin(() => RatioCurves.Simulate(study, saved, stop));
-        var forced = ReplayOrCopy.Of(config.EndingAt(ForcedIn(study).Count), Design.Of(version), study.Replaying, saved, stop);
+        var recommended = FourChoices.MadeBy(version, sweep: []);
+        List<ProtocolVersion> judged = [.. study.Replaying.Union([recommended])];
+        var forced = ReplayOrCopy.Of(config.EndingAt(ForcedIn(study).Count), Design.Of(version), judged, saved, stop);
         List<ProtocolVersion> generations = [.. config.Shown.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), version];
         var examples = generations.Contains(ProtocolVersion.V15)
-            ? ProposalExample.Find(config.EndingAt(study.Scenarios), generations, FourChoices.MadeBy(version, sweep: []), stop)
+            ? ProposalExample.Find(config.EndingAt(study.Scenarios), generations, recommended, stop)
             : [];
-        return new(BreakEven(), curves.GetAwaiter().GetResult(), forced, examples);
+        var own = forced?.Versions[judged.IndexOf(recommended)];
+        var ofSweep = forced is null ? null : forced with { Versions = forced.Versions[..study.Replaying.Count] };
+        return new(BreakEven(), curves.GetAwaiter().GetResult(), ofSweep, examples)
+        {
+            NeedlessShare = own is null ? double.NaN : (double)own.Needless.Sum() / own.Rebuilds.Sum(),
+        };
     }
 }

@@ -94,27 +94,6 @@ internal static class LimitText
         };
     }
 
-    /// <summary>The reason for the advice, in a few words.</summary>
-    public static string Reason(LimitFinding finding)
-    {
-        var curve = finding.Curve;
-        if (curve is null)
-        {
-            return ReasonWithoutCurve(finding);
-        }
-
-        if (finding.Move is not null)
-        {
-            var worst = curve.Worst;
-            var measure = curve.FlawOf(worst) ?? Measure.Mean;
-            var configured = worst ?? curve.OwnPoints[0];
-            return Values(curve, measure, configured, curve.Advised);
-        }
-
-        var flawed = curve.TooHigh ?? curve.TooLow;
-        return flawed is null ? "its value hardly matters" : Values(curve, curve.FlawOf(flawed)!, curve.Advised, flawed);
-    }
-
     /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128". A time comes with the share that it leaves out.</summary>
     public static string Values(ValueCurve curve, Measure measure, params IEnumerable<ExperimentResult> points)
     {
@@ -269,40 +248,6 @@ internal static class LimitText
             (false, 0) => $"With {setting}, {version} {effect}, {contrast}",
             (false, _) => $"With the advised changes and {setting}, {version} {effect}, {contrast}",
         };
-    }
-
-    private static string ReasonWithoutCurve(LimitFinding finding)
-    {
-        if (finding.Stalls is { } stalls)
-        {
-            return stalls.Text;
-        }
-
-        var measure = MeasureToQuote(finding);
-        if (measure is null)
-        {
-            return finding.Move is null ? "it makes no clear difference" : "it stops replays that could now finish";
-        }
-
-        var with = measure.Text(finding.With[measure]);
-        var without = measure.Text(finding.Without[measure]);
-        var share = NumberText.Percent((double)finding.With.Scenarios / Math.Max(1, finding.Studied));
-        return $"{Noun(measure)}: {with} with it, {without} without ({share} of scenarios)";
-    }
-
-    /// <summary>
-    /// The main gain of a limit that stays, and otherwise its main cost. A cost in safety comes before a gain in anything else.
-    /// </summary>
-    private static Measure? MeasureToQuote(LimitFinding finding)
-    {
-        var cost = finding.Costs.FirstOrDefault();
-        if (finding.Move is not null || finding.Buys.Count == 0)
-        {
-            return cost;
-        }
-
-        var gain = finding.Buys[0];
-        return cost?.Topic == Topic.Safety && gain.Topic != Topic.Safety ? cost : gain;
     }
 
     /// <summary>The words between a version and a measure's value, as in "V2 catches up in 83 %".</summary>

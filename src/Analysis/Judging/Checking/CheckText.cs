@@ -139,7 +139,8 @@ internal static class CheckText
             return "no version is shown to keep all five promises";
         }
 
-        return versions.Count == 1 ? $"{versions[0].Version.Label} breaks a promise" : "every version breaks a promise";
+        var labels = DisplayText.Listed(versions.Select(result => result.Version.Label));
+        return versions.Count == 1 ? $"{labels} breaks a promise" : $"{labels} each break a promise";
     }
 
     private static string NameOf(CheckCluster cluster) => cluster switch

@@ -78,7 +78,8 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
                 ? $"A simplified scenario. Of the first {counts.Sorted} losses, {counts.Alike} are like it."
                 : "It is the shortest such sequence of faults.";
             var rate = NumberText.Rate(parameters.WriteRatePerS);
-            return $"Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {typical}";
+            var lag = Loser.Version.Rules == ProtocolVersion.V15.Rules ? "Unlike SeaweedFS's, this V1.5 has no limit on lag. " : "";
+            return $"{lag}Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {typical}";
         }
     }
 

@@ -55,8 +55,8 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
         }
 
         // A device that is a multiple of the retention must not grow when a replay is forced.
-        held[WalCapacityBytes] = new ConstantSpec(Math.Round(typical.Specs.Support(WalCapacityBytes).Min));
-        held[RetentionBytes] = new ConstantSpec(Math.Round(typical.Specs.Support(RetentionBytes).Min));
+        held[WalCapacityBytes] = Held(typical.Specs, WalCapacityBytes);
+        held[RetentionBytes] = Held(typical.Specs, RetentionBytes);
         if (Over(WriteRate, sweep, held) is not { } upper)
         {
             return [];
@@ -72,19 +72,37 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
             held[Outage] = OutagesAroundEdges(typical.Specs.With(held));
         }
 
-        return Over(VolumeBytes, sweep, held) is { } lower ? [upper, lower] : [];
+        // A size that follows the volume may be invalid at the ends of that wide range.
+        var lower = Over(VolumeBytes, sweep, held) ?? Over(VolumeBytes, sweep, held.Where(one => one.Key != VolumeBytes).ToDictionary());
+        return lower is null ? [] : [upper, lower];
     }
+
+    internal static bool FollowsVolume(SpaceSpecs specs, ParameterDefinition size) =>
+        size == VolumeBytes || (specs[size] is RelativeSpec multiple && FollowsVolume(specs, multiple.BaseParameter));
 
     internal static bool SharesLink(SpaceSpecs specs) =>
         specs.Support(RecoveryParameters.RebuildTail).Min == (double)Engine.RebuildTail.Shared;
 
     internal double ValueOf(ParameterDefinition parameter) => Cluster.Specs.Support(parameter).Min;
 
-    internal double ValueAt(PointPx place, ParameterDefinition parameter) =>
-        parameter == Up.Parameter ? Up.ValueAt(place.Y) : ValueOf(parameter);
+    internal double ValueAt(PointPx place, ParameterDefinition parameter) => Cluster.Specs[parameter] switch
+    {
+        _ when parameter == Up.Parameter => Up.ValueAt(place.Y),
+        RelativeSpec { Ratio: ConstantSpec ratio } multiple => ratio.Value * ValueAt(place, multiple.BaseParameter),
+        _ => ValueOf(parameter),
+    };
 
     internal string TextOf(ParameterDefinition parameter) =>
         MapAxis.Text(ValueOf(parameter), parameter.Unit, MapPlan.EntryBytesOf(parameter, Cluster.Specs, []));
+
+    /// <summary>A size with its typical value. If the config ties it to the volume, it keeps that tie and no other.</summary>
+    private static ParameterSpec Held(SpaceSpecs typical, ParameterDefinition size)
+    {
+        var bytes = typical.Support(size).Min;
+        return FollowsVolume(typical, size)
+            ? new RelativeSpec(VolumeBytes, new ConstantSpec(bytes / typical.Support(VolumeBytes).Min))
+            : new ConstantSpec(Math.Round(bytes));
+    }
 
     private static double KeptBytesOf(SpaceSpecs specs) =>
         RetainedWal.Bytes(specs.Support(RetentionBytes).Min, specs.Support(CheckpointWindow).Min, specs.Support(WalCapacityBytes).Min);
@@ -94,7 +112,7 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     {
         var bytesPerS = specs.Support(WriteRate).Min * specs.Support(EntryBytes).Min;
         var firstEdgeS = Math.Min(KeptBytesOf(specs), specs.Support(VolumeBytes).Min) / bytesPerS;
-        var lastEdgeS = specs.Support(WalCapacityBytes).Min / bytesPerS;
+        var lastEdgeS = specs.Support(WalCapacityBytes).Max / bytesPerS;
         var longestS = Math.Clamp(_beyondEdges * lastEdgeS, 1, Math.Min(_longestOutageS, Outage.Max));
         var shortestS = Math.Min(firstEdgeS / _beyondEdges, longestS / _leastOutageRatio);
         return new([Math.Max(shortestS, Outage.Min), longestS], [], whole: false);

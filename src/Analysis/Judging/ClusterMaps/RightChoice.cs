@@ -51,6 +51,9 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
     internal double LongestSweptOutageS { get; private init; }
 
+    /// <inheritdoc cref="LimitEvidence.NeedlessShare"/>
+    internal double NeedlessShare { get; private init; } = double.NaN;
+
     internal IEnumerable<ChoicePanel> Panels => Rows.SelectMany(row => row.Panels);
 
     /// <summary>The regions that occur.</summary>
@@ -68,7 +71,8 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         // Limits hide each other, so the advised retention comes with the other advised limits. The map keeps the config's hardware,
         // so it cannot use a retention that was advised for a larger device or a faster replay.
         var changesOnlyLimits = advice.TrueForAll(move => V2Limit.All.Any(limit => limit.Setting == move.Setting));
-        var isAdvised = changesOnlyLimits && advice.Exists(move => move.Setting == VolumeParameters.RetentionBytes);
+        var isTied = ChoicePlane.FollowsVolume(config.Specs.For(v2), VolumeParameters.RetentionBytes);
+        var isAdvised = changesOnlyLimits && !isTied && advice.Exists(move => move.Setting == VolumeParameters.RetentionBytes);
         var limits = isAdvised ? advice : [];
         var planes = ChoicePlane.Both(config.With(config.Specs.For(v2), config.Durability), limits);
         if (planes.Count == 0)
@@ -94,6 +98,8 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
             LongestSweptOutageS = MapPlan.Range(config.Specs, WeatherParameters.Outage).Max,
         };
     }
+
+    internal RightChoice WithSweepOf(LimitEvidence? evidence) => this with { NeedlessShare = evidence?.NeedlessShare ?? double.NaN };
 
     internal ProtocolVersion VersionOf(ChoicePanel panel) =>
         panel.Version == ProtocolVersion.V2.Name ? V2 : Versions.First(version => version.Name == panel.Version);

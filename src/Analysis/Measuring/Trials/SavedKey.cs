@@ -13,6 +13,7 @@ internal enum Study
     LossesWithAllDisks,
     RebuildsBesideOldData,
     Limits,
+    EffectsOfLimits,
     RefusedCopies,
     ForcedReplaysAndCopies,
     BreakEvenGap,

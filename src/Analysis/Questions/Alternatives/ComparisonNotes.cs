@@ -113,6 +113,11 @@ internal static class ComparisonNotes
             yield return $"We assume that {TableCaveats.Leases}. If yours do not, a fenced primary stops once its lease ends.";
         }
 
+        if (comparison.Rows.Any(row => TableCaveats.HasSeveralOutages(SpecsOf(row))))
+        {
+            yield return $"{TableCaveats.LaterOutages}.";
+        }
+
         if (keys.Contains(VolumeParameters.BarrierTimeout.Key))
         {
             yield return "Even the shortest outage breaks the connection, and is noticed only at the timeout. "

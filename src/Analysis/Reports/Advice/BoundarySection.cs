@@ -16,12 +16,13 @@ internal static class BoundarySection
 {
     internal const string Id = "v2-boundaries";
 
-    /// <summary>A review has at most ten slides, and without a study of limits, seven may be about other things.</summary>
+    /// <summary>Without a study of limits, a review gets this many charts from the counts.</summary>
     private const int _mostCountedInReview = 3;
 
     private static readonly string[] _guideToLimits =
     [
         "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
+        "It also affects a scenario if it changes a time or the traffic by over 15 %.",
         FourChoices.Definition,
     ];
 
@@ -48,20 +49,22 @@ internal static class BoundarySection
         List<BoundaryRow> all = [.. rows, .. notDrawn];
         ReportFigure[] file = all.Count == 0 ? []
             : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFolded = true }];
-        var limits = findings.Limits;
+        var overview = LimitOverview.Of(findings);
         section = WithOwnScenarios(section, findings);
         return section with
         {
-            Remarks = study is null ? [] : [.. Remarks(study, rows)],
+            Remarks = study is null
+                ? []
+                : [.. Remarks(study, rows), .. findings.Limits.Select(one => one.Stalls?.Text).OfType<string>()],
             OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
             Tables =
             [
-                .. study is null ? [] : new[] { LimitTable.Of(study, limits) },
+                .. study is null ? [] : new[] { LimitTable.Of(study, findings.Limits) },
                 .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
                 .. all.Count == 0 ? [] : new[] { LimitTable.Points(all) },
-                .. LimitTable.Reasons(limits, hasAdvice: study?.Moves.Count > 0),
+                .. overview is null ? [] : new[] { overview.File() },
             ],
-            Figures = rows.Count > 0 ? file : [],
+            Figures = [.. overview is null ? [] : new[] { overview.Figure() }, .. rows.Count > 0 ? file : []],
             OffPage = file,
             Verdicts = [.. RowsInReview(findings).Select(VerdictOf)],
             Guide =
@@ -84,9 +87,9 @@ internal static class BoundarySection
         BoundaryRow? Row(params string[] names) => LimitRows.Of(findings).Find(row => names.Contains(row.Name));
         BoundaryRow?[] rows =
         [
-            Row(ExampleRow.Name), Row(BreakEvenRow.Name) ?? Row(ChoiceRow.Name),
+            Row(ExampleRow.Name), Row(V2Limit.Retention.Name) ?? AdviceRow.Of(study),
             Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name, V2Limit.Grant.Name),
-            AdviceRow.Of(study) ?? Row(V2Limit.Retention.Name),
+            Row(BreakEvenRow.Name) ?? Row(ChoiceRow.Name),
         ];
         return [.. rows.OfType<BoundaryRow>()];
     }

@@ -31,21 +31,18 @@ internal static class ChangeSection
             return null;
         }
 
-        var (name, recommended) = (choices.Version.Label, choices.Recommended);
+        var recommended = choices.Recommended;
         string[][] rows = [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
         string[] search = [.. recommended.IsVariant ? [] : new[] { "--protocols", recommended.Name }, "--random", "400k"];
         var versions = ProtocolList.InOrder([.. new[] { choices.WithNeeded, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
             new ReportConfig(
                 "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 safe?", findings.LimitStudy!.Scenarios, versions));
-        var claim = choices.IsSound
-            ? $"Four choices fix the flaws that we found in {name}, each at a price."
-            : $"{name} leaves four choices open.";
         var baseline = MixedChoices.BaselineOf(findings.Config, choices.Version);
         string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Price for {recommended.Label}"];
         return new(Id, "What does V2's design leave open?")
         {
-            Paragraphs = [claim],
+            Paragraphs = ["Four choices that the proposal leaves open."],
             Tables =
             [
                 new("changes", "The choices", [.. headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false))],
@@ -88,7 +85,7 @@ internal static class ChangeSection
 
     private static string[] Beside(OpenChoices choices) =>
     [
-        "Keep the replica's old data until the copy ends",
+        "Keep the replica's old data during a copy (we assumed that V2 overwrites it)",
         choices.Losses is { Tried: > 1 } many
             ? $"Prevents {many.Removed} of {many.Tried} losses of writes after a disk died."
             : IfNeeded(choices, FourChoices.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds."),
@@ -122,10 +119,11 @@ internal static class ChangeSection
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return
         [
-            "Keep WAL for an absent replica until a copy would be faster than a replay",
+            "Keep the WAL that a replica misses, and copy only if that is faster",
             gain is null
                 ? "No large gain in this sweep."
-                : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}.",
+                : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}. "
+                    + $"Keeping the WAL alone gives {gain.Text(choices.WithWalKept[gain])}.",
             $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" If both stream: {LimitText.Changes(before, after, prices)}.")}",
         ];
     }

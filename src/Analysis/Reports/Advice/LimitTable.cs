@@ -9,29 +9,12 @@ using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The tables of V2's limits: the verdicts, their reasons, and the points of the charts.</summary>
+/// <summary>The tables of V2's limits: the verdicts, and the points of the charts.</summary>
 internal static class LimitTable
 {
-    internal const string PointsName = "v2-chart-points", ReasonsName = "limits";
+    internal const string PointsName = "v2-chart-points";
 
     internal static string Question(LimitStudy study) => $"Where do {study.Version.Label}'s limits belong?";
-
-    /// <summary>A line for each limit that the sweep reaches, with the reason for its value.</summary>
-    internal static IEnumerable<ReportTable> Reasons(List<LimitFinding> limits, bool hasAdvice)
-    {
-        var reached = limits.FindAll(found => found.Advice != LimitAdvice.NotReached);
-        var columns = new TableColumns<LimitFinding>
-        {
-            { Words("limit", "limit"), found => ReportCell.Of(found.Limit.Label) },
-            { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
-            { Words("reason", "why"), found => ReportCell.Of(LimitText.Reason(found)) },
-        };
-        var curve = reached.Find(found => found.Curve is not null)?.Curve;
-        var setup = hasAdvice ? ", with the rest of the advice applied" : "";
-        var origin = curve is null ? "" : $" (values ran on the first {NumberText.Counted(curve.Advised.Scenarios, "scenario")}{setup})";
-        var table = columns.Of(ReasonsName, $"Each limit, and why{origin}", reached.OrderBy(found => found.Curve is null));
-        return reached.Count == 0 ? [] : [table with { IsOfPageOnly = true, IsFolded = true }];
-    }
 
     internal static ReportTable Of(LimitStudy study, List<LimitFinding> limits)
     {

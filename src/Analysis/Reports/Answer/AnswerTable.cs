@@ -13,9 +13,6 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal static class AnswerTable
 {
-    /// <summary>The lines that a small screen loses, in this order. The page has them all.</summary>
-    private static readonly string[] _lesserQuestions = ["otherwise", "explicit", "stays_out"];
-
     /// <summary>For a promise that can be broken, although the report's search did not break it.</summary>
     internal static ReportCell NotAlways => new("not always", "") { IsBroken = true };
 
@@ -50,29 +47,6 @@ internal static class AnswerTable
     /// <summary>A line for each version, and only the main questions.</summary>
     private static ReportTable Shortened(ReportTable table) =>
         table with { Columns = [table.Columns[0], .. table.Columns.Skip(1).Select(Narrow)], IsTurned = false };
-
-    /// <summary>The table, and then ever shorter forms of it for a screen that is too small.</summary>
-    internal static IEnumerable<ReportTable> LongestFirst(ReportTable table)
-    {
-        yield return table;
-        if (table.IsTurned)
-        {
-            foreach (var lesser in _lesserQuestions)
-            {
-                table = Without(table, lesser);
-                yield return table;
-            }
-
-            table = Shortened(table);
-            yield return table;
-        }
-
-        // With a name as long as "V2 recommended", 80 columns have room for one measure less.
-        yield return Without(table, "blocked_long");
-    }
-
-    private static ReportTable Without(ReportTable table, string name) =>
-        table with { Columns = [.. table.Columns.Select(column => column.Name == name ? column with { Heading = null } : column)] };
 
     internal static ReportCell CellOf(Kept kept) => kept switch
     {

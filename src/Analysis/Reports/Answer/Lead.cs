@@ -100,7 +100,7 @@ internal sealed record Lead(string Numbers, StepPlan? Plan)
     {
         var plan = PlanBetween(findings, better, worse);
         var step = plan is null ? null : new StepWalk(plan, findings.First, runner).FindCause(harm.Measure, worse);
-        var explanation = step is null ? "" : $"The gap comes from {StepWords.For(plan!, step).Cause}.";
+        var explanation = step is null ? "" : $"The difference comes from {StepWords.For(plan!, step).Cause}.";
         return new(SayBothShares(harm, better, worse), plan) { Harm = harm, Explanation = explanation };
     }
 

@@ -23,12 +23,6 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     /// <summary>Whether it says to build V2 recommended, or a variant of V2 with its four choices.</summary>
     internal bool IsOfFourChoices { get; private init; }
 
-    /// <summary>The first slide's title, and the start of its caption. Empty if the headline should be that title.</summary>
-    internal List<string> OnSlide { get; private init; } = [];
-
-    /// <summary>Whether the first slide's caption ends with <see cref="FourChoices.Condition"/>.</summary>
-    internal bool HasConditionOnSlide { get; private init; }
-
     /// <summary>The values that it says to set.</summary>
     internal List<Move> Moves { get; private init; } = [];
 
@@ -86,7 +80,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     }
 
     internal static string SayBuildFourChoices(ProtocolVersion design) =>
-        $"Build {design.Label}: it replays missed WAL unless a copy is faster.";
+        $"Build {design.Label}: it keeps the WAL that a replica misses, and copies only if that is faster.";
 
     /// <inheritdoc cref="LinkLoad.Warning"/>
     internal static string? WarnOfLink(SweepFindings findings, ProtocolVersion version) =>
@@ -115,8 +109,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         var command = findings.Versions.Contains(design) ? Check(design) : RunInstead(findings, choices.Version, design, "recommended");
         var fasterVariant = NameFasterVariant(findings);
         var action = $"{SayBuildFourChoices(design)} {fasterVariant ?? SayWhereCopyWins(findings)}";
-        return new Recommendation(action, ConditionIfNear(findings, design), command) { IsOfFourChoices = true }
-            .WithSlideOf(design, fasterVariant ?? CreditStreaming(findings));
+        return new Recommendation(action, ConditionIfNear(findings, design), command) { IsOfFourChoices = true };
     }
 
     /// <summary>The advice must not read as "the fastest" if the user's own variant is faster. Null if none clearly is.</summary>
@@ -137,22 +130,14 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         BreakEvenStudy.TypicalGapOf(findings.LimitStudy!) switch
         {
             { FillsDeviceFirst: true } gap =>
-                $"Here a full WAL device would force a copy sooner, at about {NumberText.Bytes(gap.Bytes)}.",
+                $"Here it must also copy once its WAL device is full, at about {NumberText.Bytes(gap.Bytes)}.",
             { Bytes: 0 } => "Here a copy typically wins after any outage.",
             var gap => $"Here a copy typically wins from {NumberText.Bytes(gap.Bytes)} of missed WAL.",
         };
 
     /// <summary>The table has the effect of a version that is in the sweep.</summary>
     private static Recommendation BuildVersion(SweepFindings findings, ProtocolVersion version, Claim claim) =>
-        version.Origin == ProtocolVersion.V2Recommended
-            ? new Recommendation(claim.Headline, ConditionIfNear(findings, version), Check(version)).WithSlideOf(version)
-            : new(claim.Headline, [], Check(version)) { OnSlide = [claim.Headline] };
-
-    private Recommendation WithSlideOf(ProtocolVersion design, string? remark = null) => this with
-    {
-        OnSlide = [SayBuildFourChoices(design), remark ?? "During a copy, it streams new writes and keeps the replica's old data."],
-        HasConditionOnSlide = true,
-    };
+        new(claim.Headline, version.Origin == ProtocolVersion.V2Recommended ? ConditionIfNear(findings, version) : [], Check(version));
 
     private static Recommendation? Stream(SweepFindings findings)
     {

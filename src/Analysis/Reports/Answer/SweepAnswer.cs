@@ -21,8 +21,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
 {
     private const int _mostWarnings = 2;
 
-    /// <summary>A screen of 24 lines then has room for the paths of the slides and the page.</summary>
-    private const int _mostLines = 22;
+    /// <summary>In a terminal, any further sentences follow the table.</summary>
+    private const int _mostSentencesAboveTable = 4;
 
     /// <summary>A sweep that crosses this many of V2's boundaries is about the versions, not about one setting.</summary>
     private const int _manyBoundaries = 3;
@@ -43,8 +43,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <inheritdoc cref="ChoicesColumn.Origin"/>
     internal string? SampleNote { get; private init; }
 
-    /// <summary>What a reader needs to compare the column of V2 recommended fairly with the others.</summary>
-    internal List<string> TableNotes => Present(StreamingNote, SampleNote);
+    /// <summary>What a reader needs to compare the columns fairly.</summary>
+    internal List<string> TableNotes => Present(StreamingNote, Caveats);
 
     /// <inheritdoc cref="Recommendation.ToBuild"/>
     internal Recommendation? ToBuild { get; private init; }
@@ -70,7 +70,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
     internal VersionVerdict? Versions { get; private init; }
 
-    private string? StoppedWrites { get; init; }
+    internal string? StoppedWrites { get; private init; }
+
+    private string? Caveats { get; init; }
 
     private string? Condition { get; init; }
 
@@ -113,17 +115,38 @@ internal sealed record SweepAnswer(string Question, string Headline)
         return verdict is null ? ForOneVersion(findings, runner, findings.Versions[0]) : ForSeveralVersions(findings, runner, verdict);
     }
 
-    /// <summary>The form for a terminal. If it is too long, it loses its blank lines, and then the lesser questions of its table.</summary>
+    /// <summary>The form for a terminal, in three blocks: the finding, the table and the advice.</summary>
     /// <param name="width">The terminal's columns.</param>
     /// <param name="isTerminal">Whether to wrap sentences.</param>
     /// <param name="commandOf">A recommendation's command, as the user would type it.</param>
     internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
     {
-        List<ReportTable?> tables = Table is null ? [null] : [.. AnswerTable.LongestFirst(Table)];
-        var commands = Recommendations.ConvertAll(recommendation => commandOf?.Invoke(recommendation) ?? "");
-        var forms = tables.ConvertAll(table => LinesWith(table, width, isTerminal, commands));
-        var lines = forms.Find(form => form.Count(line => line.Length > 0) <= _mostLines) ?? forms.MinBy(form => form.Count)!;
-        return lines.Count <= _mostLines ? lines : lines.FindAll(line => line.Length > 0);
+        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
+        int SentencesUpTo(int last) => Opening.Take(last + 1).Sum(text => text.Split(". ").Length);
+        var above = Opening.TakeWhile((_, at) => at == 0 || SentencesUpTo(at) <= _mostSentencesAboveTable).ToList();
+        List<string> lines = [.. above.SelectMany(Wrap)];
+        if (Table is not null)
+        {
+            var (headings, rows, _) = TableText.Shown(Table);
+            headings[0] = Table.Columns[0].Heading!;
+            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+        }
+
+        List<string> below = [.. Opening.Skip(above.Count), .. Present(Mixed?.Notice), .. TableNotes];
+        lines.AddRange(below.SelectMany(Wrap));
+        lines.AddRange(Recommendations.Count > 0 ? [""] : []);
+        foreach (var recommendation in Recommendations)
+        {
+            string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
+            lines.AddRange(isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""]));
+            if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
+            {
+                lines.AddRange([recommendation == ToSet ? "To try the advice:" : "To test it:", $"    {command}"]);
+            }
+        }
+
+        return lines;
     }
 
     /// <summary>The content of verdict.json.</summary>
@@ -198,6 +221,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             Condition = claim.Condition,
             OtherWarnings = [.. warnings.Take(shownWarnings)],
             Table = ownTable ?? AnswerTable.Build(findings, claim.NamedDifferences, addedColumn),
+            Caveats = TableCaveats.For(findings.Config.Specs),
             SampleNote = addedColumn?.Origin,
             StreamingNote = recommendsChoices ? Recommendation.CreditStreaming(findings) : null,
             Mixed = MixedChoices.Find(findings.Config, findings.Versions),
@@ -226,31 +250,4 @@ internal sealed record SweepAnswer(string Question, string Headline)
     private static List<string> Present(params string?[] sentences) => [.. sentences.OfType<string>()];
 
     private List<string> WithOtherWarnings(params string?[] first) => [.. Present(first), .. OtherWarnings];
-
-    private List<string> LinesWith(ReportTable? table, int width, bool isTerminal, List<string> commands)
-    {
-        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        List<string> lines = [.. Opening.SelectMany(Wrap)];
-        if (table is not null)
-        {
-            var (headings, rows, _) = TableText.Shown(table);
-            headings[0] = table.Columns[0].Heading!;
-            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
-            var notice = Mixed is null ? [] : Wrap(Mixed.Notice);
-            var notes = TableNotes.Count == 0 ? [] : Wrap(string.Join(' ', TableNotes));
-            lines.AddRange(["", .. notice, .. layout.Lines(width, isTerminal), .. notes]);
-        }
-
-        foreach (var (recommendation, command) in Recommendations.Zip(commands))
-        {
-            string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
-            lines.AddRange(["", .. isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""])]);
-            if (command.Length > 0)
-            {
-                lines.Add(recommendation == ToSet ? $"To try the advice: {command}" : $"To test it: {command}");
-            }
-        }
-
-        return lines;
-    }
 }

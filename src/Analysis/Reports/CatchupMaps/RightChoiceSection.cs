@@ -57,10 +57,10 @@ internal static class RightChoiceSection
     private static IEnumerable<ReportRow> RowsOf(ChoicePlane plane, ChoicePanel panel, ProtocolVersion version)
     {
         static ReportCell Number(double value) => TableCells.Number(value, "");
-        var retention = Number(version == ProtocolVersion.V2Recommended ? double.NaN : plane.ValueOf(RetentionBytes));
         for (var cell = 0; cell < panel.Centres.Length; cell++)
         {
             var (place, point) = (ChoicePlane.CentreOf(cell), panel.Centres[cell]);
+            var retention = Number(version == ProtocolVersion.V2Recommended ? double.NaN : plane.ValueAt(place, RetentionBytes));
             var region = ClusterLooks.OfChoices[point.Kind].Style.Replace('-', '_');
             yield return new(
             [

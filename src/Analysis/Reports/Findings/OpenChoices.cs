@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
@@ -43,8 +44,16 @@ internal sealed record OpenChoices(
 
     internal required BeforeAndAfter OfBreakEven { get; init; }
 
+    /// <summary>Between the two sides of <see cref="OfBreakEven"/>: see <see cref="KeepingWal"/>.</summary>
+    internal required ExperimentResult WithWalKept { get; init; }
+
     /// <summary>V2 with only the choices that it needs, as released files have it.</summary>
     internal Variant WithNeeded => Design.Of(Version).With(Needed).AsVariant("v2_with_choices", "V2 with these choices", Version);
+
+    /// <summary>V2 recommended with its break-even out of reach. It keeps the missed WAL, and replays whenever that can end.</summary>
+    internal static Variant KeepingWal(ProtocolVersion recommended) => Design.Of(recommended)
+        .With(Move.Lifting(RecoveryParameters.BreakEvenFactor).Change)
+        .AsVariant("step_keep_wal", "WAL step", ProtocolVersion.V2Recommended);
 
     /// <summary>The rows that follow V2 in the table of steps.</summary>
     internal IEnumerable<StepRow> Steps()
@@ -55,7 +64,8 @@ internal sealed record OpenChoices(
         }
 
         yield return new(StepTable.OpenChoices, new(WithNeeded.Label), WithNeeded);
-        yield return new(StepTable.Recommended, new("copy only if faster", Note: "with two safety fixes"), Recommended);
+        yield return new(StepTable.KeepWal, new("keep the missed WAL", Note: "with two safety fixes"), KeepingWal(Recommended));
+        yield return new(StepTable.Recommended, new("copy if that is faster"), Recommended);
     }
 }
 

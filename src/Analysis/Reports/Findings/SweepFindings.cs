@@ -61,6 +61,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The study's findings, with what the safety test adds to them.</summary>
     internal List<LimitFinding> Limits { get; set; } = [];
 
+    internal List<LimitEffect> LimitEffects { get; set; } = [];
+
     internal LimitEvidence? LimitEvidence { get; set; }
 
     /// <summary>From the scenarios that the config sets aside for the charts.</summary>

@@ -57,6 +57,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
             OfStream = ofStream,
             OfSharedLink = new(onOwnLink, Run(findings.First, _recommended, FourChoices.StreamOnSharedLink)),
             OfEstablishing = new(Run(findings.Failovers, _recommended, promotionOfV2), results.InFailovers),
+            WithWalKept = runner.Run(OpenChoices.KeepingWal(_recommended), findings.First),
             OfBreakEven = new(Run(findings.First, _version, FourChoices.LiveCopy, FourChoices.Establish), results.AsSwept),
         };
         return choices with { IsSound = choices.Search.KeepsAll && IsSoundBeyondSearch(choices) };

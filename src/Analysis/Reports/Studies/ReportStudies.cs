@@ -30,8 +30,9 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         if (findings.Scenarios > 0)
         {
             AtOnce([Limits], [Versions, Promises], [Maps], withClusterMaps ? [MapOfCluster] : []);
-            AtOnce([Choices]);
+            AtOnce([Choices], [EffectsOfLimits]);
             AtOnce([() => answer = Answer(), () => Steps(answer!)], [LimitCharts], withClusterMaps ? [MapOfChoices] : []);
+            findings.RightChoice = findings.RightChoice?.WithSweepOf(findings.LimitEvidence);
         }
 
         return answer ?? Answer();
@@ -67,6 +68,9 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         findings.LimitStudy = LimitStudy.For(_done, _saved, stop);
         findings.Charted = ChartedScenarios.For(_config, findings.Counts, _saved, stop);
     }
+
+    internal void EffectsOfLimits() =>
+        findings.LimitEffects = findings.LimitStudy is { } study ? LimitEffects.For(study, _saved, stop) : [];
 
     internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
 

@@ -37,6 +37,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(BreakEvenStudy))]
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]
 [JsonSerializable(typeof(LimitStudy))]
+[JsonSerializable(typeof(List<LimitEffect>))]
 [JsonSerializable(typeof(ReplayOrCopy.SavedCounts))]
 [JsonSerializable(typeof(SafetyTest.SavedTest))]
 [JsonSerializable(typeof(TypicalScenarios.SavedScenarios))]

@@ -37,7 +37,7 @@ public sealed class LimitChartTests
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).With([ProtocolVersion.V2]).EndingAt(2000);
         var grant = new SimulatedFindings(config, 2000).Findings.WithLimits().Limits.Single(found => found.Limit == V2Limit.Grant);
         Assert.All([grant, grant with { Costs = [] }], (LimitFinding one) => Assert.Equal("trade-off", LimitText.Advice(one)));
-        MessageAssert.InOrder(LimitText.Reason(grant), "the copy that commits wait for", "the primary fails during an outage", "of 2,000");
+        MessageAssert.InOrder(grant.Stalls!.Text, "the copy that commits wait for", "the primary fails during an outage", "of 2,000");
     }
 
     private static BoundaryRow RetentionRow()

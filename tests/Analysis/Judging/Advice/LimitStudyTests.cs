@@ -167,7 +167,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var found = Of(study, V2Limit.Retention);
         var row = ValueRow.Of(study, found, found.Curve!);
         Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));
-        Assert.All([row.Text, LimitText.Reason(found)], (string text) => MessageAssert.InOrder(text, "recovery time", "% stranded"));
+        MessageAssert.InOrder(row.Text, "recovery time", "% stranded");
         Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!));
     }
 

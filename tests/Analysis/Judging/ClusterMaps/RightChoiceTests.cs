@@ -35,6 +35,19 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         ]
         """).Protocols;
 
+    [Fact]
+    public void A_retention_that_is_tied_to_the_volume_follows_its_axis()
+    {
+        var config = Configs.With("""
+            "parameters": { "catchup_rate": "200MiB/s", "reservation_ttl": "none", "retention_bytes": { "of": "volume_bytes", "times": 1 } }
+            """);
+        var map = RightChoice.Of(config, ProtocolVersion.V2, [new(VolumeParameters.RetentionBytes, _gib)], new(), default)!;
+        var (plane, panels) = map.Rows[1];
+        Assert.Equal(plane.Up.ValueAt(0.3), plane.ValueAt(new(0, 0.3), VolumeParameters.RetentionBytes));
+        Assert.All([ChoiceKind.RebuildsTooSoon, ChoiceKind.ReplaysTooLong], kind => Assert.True(panels[^2].Outlines.ShareOf(kind) < 0.005));
+        Assert.Contains("keeps 1 × volume", new RightChoiceText(map).HeadingOf(plane, panels[^2]));
+    }
+
     /// <summary>Only points on an edge, or on an island that is too small to be found, may differ.</summary>
     [Fact]
     [Sampled]

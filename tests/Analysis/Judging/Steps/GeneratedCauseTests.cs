@@ -40,7 +40,7 @@ public sealed class GeneratedCauseTests(ITestOutputHelper output)
         config["protocols"] = new JsonArray("v1_5", "v2");
         var findings = new SimulatedFindings(Configs.Parse(config.ToJsonString()), _scenarios).Findings.WithSafety();
         var headline = $"{seed}: {Lead.Find(findings, VersionVerdict.For(findings)!, new(default)).Text}";
-        var cause = Regex.Match(headline, "The gap comes from (.*)").Groups[1];
+        var cause = Regex.Match(headline, "The difference comes from (.*)").Groups[1];
         if (!cause.Success)
         {
             return (headline, null);

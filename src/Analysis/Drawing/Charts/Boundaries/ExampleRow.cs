@@ -59,7 +59,7 @@ internal static class ExampleRow
         if (Example(ExampleKind.Outrun)?.Courses.FindAll(course => course.Recovers) is [var only])
         {
             var isByStreaming = only.Version.Rules is { CopiesLive: true } && only.Outcome.Rebuilds > 0;
-            findings.Add($"{(isByStreaming ? "a streamed copy" : only.Version.Label)} ends the tail chase");
+            findings.Add($"{(isByStreaming ? "extra bandwidth" : only.Version.Label)} ends the tail chase");
         }
 
         if (findings.Count > 0)

@@ -106,14 +106,15 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         ExperimentResult Under(Design design) => curves.OfChase[design][quoted];
         string Stranded(Design design) => stranded.Text(Under(design)[stranded]);
         var old = Under(Design.Of(ProtocolVersion.V15));
-        var shared = designs.Contains(OnSharedLink) ? $", or {Stranded(OnSharedLink)} if live writes share the copy's link" : "";
+        var shared = designs.Contains(OnSharedLink) ? $", or {Stranded(OnSharedLink)} on a shared link" : "";
         var widestFirst = looks.Zip(lines).OrderBy(one => one.First.Emphasis is null);
         return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
         {
             Name = Chase,
             Title = TitleOfChase(old, Under(Design.Of(study.Version)), Under(Recommended)),
             Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes. "
-                + $"By streaming during a copy, V2 recommended leaves {Stranded(Recommended)} unrecovered{shared}.",
+                + "Throttle only the backlog: V2 recommended lets live writes bypass the throttle, "
+                + $"and strands {Stranded(Recommended)}{shared}.",
             Origin = "Writes count until the replica recovers, or the trial ends",
         };
     }
@@ -149,12 +150,8 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
 
         var givesUp = own[Measure.NotRecovered] > _mostShare;
         findings.Add($"{study.Version.Label} {(givesUp ? "gives up" : "still recovers most replicas")}");
-        if (givesUp && recommended[Measure.NotRecovered] < _fewShare)
-        {
-            findings.Add("a streamed copy succeeds");
-        }
-
-        return $"When writes outrun the replay, {DisplayText.Listed(findings)}";
+        var cure = givesUp && recommended[Measure.NotRecovered] < _fewShare ? "; extra bandwidth cures it" : "";
+        return $"When writes outrun the replay, {DisplayText.Listed(findings)}{cure}";
     }
 
     /// <summary>The progress check affects few scenarios, so even a small mean saving of WAL counts.</summary>

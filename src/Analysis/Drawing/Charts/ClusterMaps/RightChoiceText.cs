@@ -83,7 +83,10 @@ internal sealed class RightChoiceText(RightChoice map)
                 (false, true) => ": it replays until the WAL device is full",
                 _ => "",
             };
-            return $"V2 recommended never chooses wrongly here{how}.";
+            return double.IsNaN(map.NeedlessShare) || slowsFirst
+                ? $"V2 recommended is right here by construction{how}."
+                : "V2 recommended is right here by construction; in the sweep itself, a replay would beat "
+                    + $"{NumberText.Percent(map.NeedlessShare)} of its rebuilds.";
         }
     }
 
@@ -120,7 +123,10 @@ internal sealed class RightChoiceText(RightChoice map)
             false when double.IsFinite(timerS) => $"for {NumberText.Duration(timerS)}",
             _ => "of WAL",
         };
-        return [$"{version.Label},", $"keeps {NumberText.Bytes(plane.KeptBytes)}", detail];
+        var kept = plane.IsOverVolumes && plane.Cluster.Specs[VolumeParameters.RetentionBytes] is RelativeSpec { Ratio: ConstantSpec ratio }
+            ? $"{NumberText.Plain(ratio.Value)} × volume"
+            : NumberText.Bytes(plane.KeptBytes);
+        return [$"{version.Label},", $"keeps {kept}", detail];
     }
 
     /// <summary>Whether both mistakes show, and the early rebuilds lie above the long replays.</summary>

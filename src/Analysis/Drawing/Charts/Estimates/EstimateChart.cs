@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
@@ -14,8 +15,8 @@ internal sealed class EstimateChart
     /// <summary>The space between two groups, and the thickness of a bar, in rows.</summary>
     private const double _groupGap = 0.4, _thickness = 0.72;
 
-    /// <summary>A row's height on a page, and at most, as multiples of its least height.</summary>
-    private const double _usualStretch = 1.3, _mostStretch = 3;
+    /// <summary>A row's height on a page, and how many times the height of its text it may take on a slide.</summary>
+    private const double _usualRowPx = 18, _mostStretch = 3;
 
     private const int _mostHeadingLines = 3, _mostNameLines = 2;
 
@@ -45,9 +46,10 @@ internal sealed class EstimateChart
 
         _headingPx = _labelGapPx + (_linePx * Enumerable.Range(0, _widthsPx.Length).Max(column => HeadingOf(column).Count));
         List<int> names = [.. _keys, .. table.Shown(ColumnRole.Remark)];
-        var leastRowPx = _linePx * table.Rows.Max(row => names.Max(column => LinesOf(row, column).Count));
+        int LineCount(EstimateRow row, int column) => LinesOf(row, column).Count + (row.Cells[column].Note is null ? 0 : 1);
+        var leastRowPx = _linePx * table.Rows.Max(row => names.Max(column => LineCount(row, column)));
         var fillingPx = ((heightPx / _blocks.Count) - _headingPx - _gapPx) / HeightInRows;
-        _rowPx = Math.Clamp(fillingPx ?? (_usualStretch * leastRowPx), leastRowPx, _mostStretch * leastRowPx);
+        _rowPx = Math.Max(leastRowPx, Math.Min(fillingPx ?? _usualRowPx, _mostStretch * leastRowPx));
     }
 
     public double HeightPx => _blocks.Count * BlockPx;
@@ -59,7 +61,9 @@ internal sealed class EstimateChart
     private double BlockPx => _headingPx + (HeightInRows * _rowPx) + _gapPx;
 
     public static string StyleRules(bool isDark) => VersionTheme.Rules(isDark) + $$"""
-        .ws .endless{fill:{{Palette.Hatch(isDark)}}}
+        .ws .neutral{fill:{{Palette.Hatch(isDark)}}}
+        .ws .better{fill:{{Palette.GreenLine(isDark)}}}
+        .ws .worse{fill:{{Palette.VermillionText(isDark)}}}
 
         """;
 
@@ -85,6 +89,9 @@ internal sealed class EstimateChart
 
     private static double WidthOf(string text) => DisplayText.WidthPx(text, Theme.DetailSizePx);
 
+    private static double LabelPx(EstimateCell cell) =>
+        cell.Baseline is null ? WidthOf(cell.Text) : Math.Max(DisplayText.WidthPx(cell.Text, _boldPx), WidthOf(cell.Baseline.Text));
+
     private bool HasBars(int column) => _table.Columns[column].Role == ColumnRole.Estimate;
 
     private double SizeOf(int column) => column == _keys[0] ? _boldPx : Theme.DetailSizePx;
@@ -101,9 +108,10 @@ internal sealed class EstimateChart
 
     private double LeastWidthOf(int column)
     {
-        double OfName(EstimateCell cell) => Math.Min(_widestNamePx, DisplayText.WidthPx(cell.Text, SizeOf(column)));
+        double OfName(EstimateCell cell) =>
+            Math.Max(WidthOf(cell.Note ?? ""), Math.Min(_widestNamePx, DisplayText.WidthPx(cell.Text, SizeOf(column))));
         static double OfBar(EstimateCell cell) =>
-            _labelGapPx + (cell.EndlessText is null ? _shortestBarPx + WidthOf(cell.Text) : WidthOf(cell.EndlessText));
+            _labelGapPx + (cell is { EndlessText: { } endless, Baseline: null } ? WidthOf(endless) : _shortestBarPx + LabelPx(cell));
         var cellsPx = _table.Rows.Max(row => HasBars(column) ? OfBar(row.Cells[column]) : OfName(row.Cells[column]));
         var wordPx = _table.Columns[column].Heading!.Split(' ').Max(word => DisplayText.WidthPx(word, _boldPx));
         return Math.Max(cellsPx, wordPx) + _gapPx;
@@ -150,8 +158,10 @@ internal sealed class EstimateChart
         for (var row = 0; row < _table.Rows.Count; row++)
         {
             var lines = Repeats(row, column) ? [] : LinesOf(_table.Rows[row], column);
-            y = box.Y + (_middles[row] * _rowPx) + _toBaselinePx - (_linePx * (lines.Count - 1) / 2);
+            string[] note = _table.Rows[row].Cells[column].Note is { } text ? [text] : [];
+            y = box.Y + (_middles[row] * _rowPx) + _toBaselinePx - (_linePx * (lines.Count + note.Length - 1) / 2);
             Figure.DrawLines(canvas, lines, column == _keys[0] ? "strong" : "detail", box.X, _linePx, ref y);
+            Figure.DrawLines(canvas, note, "note", box.X, _linePx, ref y);
         }
     }
 
@@ -159,7 +169,7 @@ internal sealed class EstimateChart
     {
         var finite = _table.Rows.Select(row => row.Cells[column]).Where(cell => double.IsFinite(cell.Value)).ToList();
         var largest = finite.Select(cell => cell.Value).Append(double.Epsilon).Max();
-        var longestPx = box.Width - _labelGapPx - finite.Select(cell => WidthOf(cell.Text)).Append(0).Max();
+        var longestPx = box.Width - _labelGapPx - _table.Rows.Max(row => LabelPx(row.Cells[column]));
         canvas.Line([new(box.X, box.Y), new(box.X, box.Bottom)], "frame");
         foreach (var (index, row) in _table.Rows.Index())
         {
@@ -167,9 +177,41 @@ internal sealed class EstimateChart
             var room = box with { Y = box.Y + ((_middles[index] - (_thickness / 2)) * _rowPx), Height = _thickness * _rowPx };
             var fill = VersionTheme.FillOf(row.Version is null ? 0 : VersionTheme.IndexOf(row.Version, _versions));
             canvas.BeginGroup("estimate", row.Version?.Name);
-            DrawBar(canvas, cell, room, longestPx * (cell.Value / largest), fill);
+            if (cell.Baseline is null)
+            {
+                DrawBar(canvas, cell, room, longestPx * (cell.Value / largest), fill);
+            }
+            else
+            {
+                DrawPair(canvas, cell, room with { Width = longestPx });
+            }
+
             canvas.EndGroup();
         }
+    }
+
+    /// <summary>The baseline lies above the value, and the larger of the two fills the room.</summary>
+    private void DrawPair(ICanvas canvas, EstimateCell cell, BoxPx room)
+    {
+        const double StubPx = 1.5, SeamPx = 1;
+        var largest = Math.Max(cell.Value, cell.Baseline!.Value);
+        var heightPx = (_rowPx / 2) - SeamPx;
+        void Draw(EstimateCell side, double topPx, Impact impact)
+        {
+            var lengthPx = side.Value == largest ? room.Width : Math.Max(StubPx, room.Width * side.Value / largest);
+            var bar = new BoxPx(room.X, topPx, lengthPx, heightPx);
+            var (fill, font) = impact switch
+            {
+                Impact.Better => ("better", "strong better"),
+                Impact.Worse => ("worse", "strong worse"),
+                _ => ("neutral", "detail"),
+            };
+            canvas.Rectangle(bar, fill);
+            canvas.Text(new(bar.Right + _labelGapPx, bar.Middle.Y + _toBaselinePx), side.Text, font);
+        }
+
+        Draw(cell.Baseline, room.Middle.Y - SeamPx - heightPx, Impact.Unclear);
+        Draw(cell, room.Middle.Y + SeamPx, cell.Impact);
     }
 
     private static void DrawBar(ICanvas canvas, EstimateCell cell, BoxPx room, double lengthPx, string fill)
@@ -177,7 +219,7 @@ internal sealed class EstimateChart
         var label = new PointPx(room.X + _labelGapPx, room.Middle.Y + _toBaselinePx);
         if (cell.EndlessText is not null)
         {
-            canvas.Rectangle(room, "endless");
+            canvas.Rectangle(room, "neutral");
         }
         else if (lengthPx > 0)
         {

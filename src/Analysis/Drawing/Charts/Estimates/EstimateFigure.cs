@@ -23,8 +23,9 @@ internal sealed class EstimateFigure : Figure
 
     private string Describe(EstimateRow row)
     {
+        static string TextOf(EstimateCell cell) => cell.Baseline is null ? cell.Text : $"{cell.Text} against {cell.Baseline.Text}";
         var keys = _table.Shown(ColumnRole.Key).Select(column => row.Cells[column].Text);
-        var estimates = _table.Shown(ColumnRole.Estimate).Select(column => $"{_table.Columns[column].Heading} {row.Cells[column].Text}");
+        var estimates = _table.Shown(ColumnRole.Estimate).Select(column => $"{_table.Columns[column].Heading} {TextOf(row.Cells[column])}");
         return $"{string.Join(", ", keys)}: {string.Join(", ", estimates)}";
     }
 }

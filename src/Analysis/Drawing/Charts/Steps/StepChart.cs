@@ -69,7 +69,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             var starred = failing == set.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
             var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
             var leftOut = strands ? " The mean time leaves out recoveries that never end." : "";
-            return $"{set.Config.Name}: {set.Name}{starred}.{leftOut}";
+            return $"{set.Config.Name}: {set.Name}{starred}.{leftOut} {TableCaveats.For(set.Config.Specs)}".TrimEnd();
         }
     }
 
@@ -86,7 +86,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     /// <summary>None if no step between the two versions clearly moves the measure.</summary>
     private IEnumerable<Finding> FindingOn(Measure measure, string noun)
     {
-        var steps = Table.Rows.Where(row => row.IsStep && row.Name is not (StepTable.Streaming or StepTable.Recommended));
+        var steps = Table.Rows.Where(row => row.IsStep).Take(Table.Plan.Steps.Count);
         var largest = steps.MaxBy(row => Math.Abs(Table.ClearChange(row, measure)))!;
         if (Table.ClearChange(largest, measure) == 0)
         {

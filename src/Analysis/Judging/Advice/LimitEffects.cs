@@ -1,0 +1,121 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+using static WalSweep.Sweep.Space.RecoveryParameters;
+using static WalSweep.Sweep.Space.VolumeParameters;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>Runs V2 against the fairest alternative to each limit that a study has reached. Every trial runs to its end.</summary>
+internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
+{
+    /// <summary>A mean of fewer scenarios would say little.</summary>
+    private const int _leastAffected = 10;
+
+    /// <summary>A trial gets at least this many events, and a limit's search this many for each scenario of the study.</summary>
+    private const long _eventsPerTrial = 50_000, _eventsPerScenario = 300;
+
+    /// <summary>This many attempts stand for no limit, which would use up all events.</summary>
+    private const int _manyAttempts = 100;
+
+    /// <summary>An endless retention would fill the device with WAL that nobody needs.</summary>
+    private static readonly Change _keepWhatIsNeeded =
+        Change.Tuning("", (RetentionBytes, new RelativeSpec(CheckpointWindow, new ConstantSpec(1)))) with
+        { Rules = [(Rule.Retention, Behaviour.V23)] };
+
+    /// <summary>That rule of retention starts every copy. This grant refuses those that cannot fit, as V2 does.</summary>
+    private static readonly Change _copyMustFit = new Move(MinWriteShare, 1).Change with { Rules = [(Rule.RebuildGrant, Behaviour.V23)] };
+
+    private readonly SpaceSpecs _specs = study.Config.Specs.For(study.Version);
+
+    /// <summary>All limits but one start from V2 itself, so they share its trials.</summary>
+    private readonly List<FinalCosts> _ofV2 = [];
+
+    private long _events;
+
+    public static List<LimitEffect> For(LimitStudy study, SavedTrials saved, CancellationToken stop)
+    {
+        var reached = study.Findings.Where(finding => finding.Advice != LimitAdvice.NotReached).Select(finding => finding.Limit).ToList();
+        var key = new SavedKey(Study.EffectsOfLimits, study.Config, study.Scenarios, study.Version)
+        { Options = [.. reached.Select(limit => limit.Name)] };
+        return saved.GetOrSimulate(key, () => reached.Select(new LimitEffects(study, stop).Compare).OfType<LimitEffect>().ToList());
+    }
+
+    /// <summary>The changes to V2 on both sides. Its retention usually ends before its device is full, so that row has none.</summary>
+    public static (Change[] With, Change[] Without) SidesOf(V2Limit limit) => limit switch
+    {
+        _ when limit == V2Limit.Retention => ([], [_keepWhatIsNeeded, _copyMustFit]),
+        _ when limit == V2Limit.FullDevice => ([_keepWhatIsNeeded], [limit.Setup with { Rules = limit.Lift.Rules }]),
+        _ when limit.Setting == RebuildAttempts => ([], [new Move(RebuildAttempts, _manyAttempts).Change]),
+        _ => ([], [limit.Lift]),
+    };
+
+    private LimitEffect? Compare(V2Limit limit)
+    {
+        var sides = SidesOf(limit);
+        var retriesForEver = limit.Setting == RebuildAttempts;
+        if (!CanRun(sides.With) || !CanRun(sides.Without) || (retriesForEver && _specs.Support(RebuildAttempts).Max >= _manyAttempts))
+        {
+            return null;
+        }
+
+        var runWith = ToTheEnd(sides.With, retriesForEver: false);
+        var runWithout = ToTheEnd(sides.Without, retriesForEver);
+        var baseline = sides.With.Length == 0 ? _ofV2 : [];
+        var changesRetention = limit == V2Limit.Retention || limit == V2Limit.FullDevice;
+        List<FinalCosts> with = [], without = [];
+        var lastEvent = _events + (_eventsPerScenario * study.Scenarios);
+        var scenario = 0;
+        for (; scenario < study.Scenarios && _events < lastEvent; scenario++)
+        {
+            if (scenario == baseline.Count)
+            {
+                baseline.Add(runWith(scenario));
+            }
+
+            // Lifting any other limit changes only the trials that met it.
+            var limited = baseline[scenario];
+            var free = changesRetention || limit.IsAmong(limited.CausesSeen) ? runWithout(scenario) : limited;
+            if (free.DiffersFrom(limited))
+            {
+                with.Add(limited);
+                without.Add(free);
+            }
+        }
+
+        return with.Count < _leastAffected ? null : LimitEffect.Of(limit, scenario, with, without);
+    }
+
+    /// <summary>A device that is a multiple of the retention would change with it, and the two sides would differ in hardware.</summary>
+    private bool CanRun(Change[] changes)
+    {
+        var movesDevice = Design.Of(ProtocolVersion.V2).With(changes).AsVariant().ChangesIn(_specs).Contains(WalCapacityBytes);
+        return !movesDevice && Extended(changes, lengths: 1).Suits(study.Config.Specs);
+    }
+
+    /// <summary>One length is five years. Two are the most that a config allows.</summary>
+    private Design Extended(Change[] changes, int lengths)
+    {
+        var events = Math.Clamp(_specs.Support(EventBudget).Max, _eventsPerTrial, EventBudget.Max / 2);
+        var design = Design.Of(study.Version).With(changes);
+        return design.With(new Move(Horizon, lengths * Horizon.Max / 2).Change, new Move(EventBudget, lengths * events).Change);
+    }
+
+    private Func<int, FinalCosts> ToTheEnd(Change[] changes, bool retriesForEver)
+    {
+        Change[] longer = retriesForEver ? [new Move(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
+        var trials = new VersionTrials(study.Config, Extended(changes, lengths: 1).AsVariant(), stop);
+        var twiceAsLong = new VersionTrials(study.Config, Extended(longer, lengths: 2).AsVariant(), stop);
+        return scenario =>
+        {
+            var trial = trials.Finish(scenario);
+            var costs = new FinalCosts(trial);
+            _events += trial.Outcome.Events;
+            if (!trial.IsSettled || (retriesForEver && trial.StrandedBy == Stranding.GivenUp))
+            {
+                costs.MarkEndless(new(twiceAsLong.Finish(scenario)));
+            }
+
+            return costs;
+        };
+    }
+}

@@ -1,0 +1,85 @@
+using System.Text.Json;
+using WalSweep.Tests.Sweep.Parquet;
+using WalSweep.Tests.Sweep.Running;
+using Xunit.Abstractions;
+
+namespace WalSweep.Tests.Analysis.Advice;
+
+/// <summary>DuckDB finds every number of limits.csv in the rows of a sweep that has the alternatives as variants.</summary>
+[Heavy]
+public sealed class LimitRecountTests(ITestOutputHelper output)
+{
+    private const string _variants = """
+        protocols=["v2",
+          { "name": "retention_bytes", "of": "v2", "rules": { "retention": "v2_3", "rebuild_grant": "v2_3" },
+            "parameters": { "retention_bytes": "4MiB", "min_write_share": 1 } },
+          { "name": "needed", "of": "v2", "rules": { "retention": "v2_3" }, "parameters": { "retention_bytes": "4MiB" } },
+          { "name": "full_device", "of": "v2", "rules": { "retention": "v1_5" },
+            "parameters": { "retention_bytes": "64TiB", "retention_time": "none" } },
+          { "name": "rebuild_grant", "of": "v2", "rules": { "rebuild_grant": "v1_5" } },
+          { "name": "rebuild_attempts", "of": "v2", "parameters": { "rebuild_attempts": 100 } },
+          { "name": "no_progress_rounds", "of": "v2", "parameters": { "no_progress_rounds": "none" } },
+          { "name": "max_rounds", "of": "v2", "parameters": { "max_rounds": "none" } },
+          { "name": "reservation_ttl", "of": "v2", "parameters": { "reservation_ttl": "none" } },
+          { "name": "reservation_bytes", "of": "v2", "parameters": { "reservation_bytes": "none" } },
+          { "name": "max_sessions", "of": "v2", "parameters": { "max_sessions": "none" } }]
+        """;
+
+    private const string _recount = """
+        with trials as (
+          select scenario, protocol, rebuilds, aborts, (ended != 'completed')::int as stranded, wal_peak_bytes as wal,
+            blocked_s + unavailable_s as stop, if(stranded = 0, coalesce(nullif(worst_recovery_s, 'nan'), 0), null) as slowest,
+            (protocol = 'rebuild_attempts' and ended = 'failed')::int as endless, transferred_bytes as sent
+          from 'variants/rows/*/*.parquet')
+        select "limit", count(*) as affected,
+          avg(a.stop) as without_writes_s_mean_with, avg(b.stop) as without_writes_s_mean_without,
+          avg(a.wal) as wal_peak_bytes_mean_with, avg(b.wal) as wal_peak_bytes_mean_without,
+          avg(a.sent) as transferred_bytes_mean_with, if(max(b.endless) = 0, avg(b.sent), null) as transferred_bytes_mean_without,
+          if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as slowest_s_mean_with,
+          if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as slowest_s_mean_without,
+          avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
+          avg(b.endless) as endless_traffic_share_without
+        from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios
+        join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'needed', 'v2')
+        where (a.stranded, a.rebuilds, a.aborts) != (b.stranded, b.rebuilds, b.aborts)
+          or greatest(a.stop, b.stop) > 1.15 * least(a.stop, b.stop) or greatest(a.sent, b.sent) > 1.15 * least(a.sent, b.sent)
+          or greatest(a.slowest, b.slowest) > 1.15 * least(a.slowest, b.slowest)
+        group by "limit" order by "limit"
+        """;
+
+    /// <summary>The sweep's horizon differs from that of the report, and from that of its experiments.</summary>
+    [NodeFact]
+    public void A_new_report_has_the_numbers_of_the_rows()
+    {
+        using var folder = new TemporaryFolder();
+        string[] sweep = ["run", "boundaries", "--count", "3000", "--set", "seed=77"];
+        TestCli.Expect(ExitCode.Done, [.. sweep, "--protocols", "v2", "--no-slides", "--out", folder["v2"]]);
+        AssertRecounts(folder, folder["v2/report/limits.csv"], sweep);
+    }
+
+    [NodeFact]
+    public void The_published_slide_has_the_numbers_of_the_rows()
+    {
+        using var folder = new TemporaryFolder();
+        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", "boundaries", "--count", "200k");
+    }
+
+    private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)
+    {
+        string[] settings = [_variants, "rows=all", "parameters.horizon=400d", "parameters.event_budget=1M"];
+        var options = settings.SelectMany(setting => new[] { "--set", setting });
+        TestCli.Expect(ExitCode.Done, [.. sweep, .. options, "--no-report", "--out", folder["variants"]]);
+        File.Copy(table, folder["limits.csv"]);
+        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize<string[]>([_recount, "from 'limits.csv' order by 1"]));
+        Node.Install(output);
+        var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder.Path, folder["queries.json"]);
+        Assert.True(exitCode == 0, text);
+
+        static string Rounded(string cell) => double.TryParse(cell, CultureInfo.InvariantCulture, out var number) ? $"{number:G7}" : cell;
+        var answers = JsonSerializer.Deserialize<string[][][]>(text)!;
+        string[] Cells(string[][] rows) =>
+            [.. rows[1..].SelectMany(row => answers[0][0].Select(name => $"{Rounded(row[Array.IndexOf(rows[0], name)])} {row[0]} {name}"))];
+        Assert.InRange(answers[1].Length - 1, 5, 9);
+        Assert.Equal(Cells(answers[0]), Cells(answers[1]));
+    }
+}
