@@ -17,6 +17,8 @@ internal static class SeparateRuns
             return null;
         }
 
+        // This refuses an invalid value.
+        terms.ForEach(term => ComparisonReader.Read(sweep, [term.ToString()]));
         string[] replaced = [CompareTerm.Option, "--out"];
         var typed = call.Tokens.Select(token => token.Value).ToList();
         var kept = typed.Where((word, at) => !replaced.Contains(word) && (at == 0 || !replaced.Contains(typed[at - 1])));
@@ -30,6 +32,7 @@ internal static class SeparateRuns
         }
 
         commands.Add(CommandText.Of(["diff", .. folders]));
-        return string.Concat(commands.Select(command => $"\n    {command}"));
+        var omission = terms.Exists(term => term.Values.Count > 2) ? "\nThese take only the first and the last value of each key." : "";
+        return string.Concat(commands.Select(command => $"\n    {command}")) + omission;
     }
 }

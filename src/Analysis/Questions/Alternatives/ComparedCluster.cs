@@ -13,7 +13,7 @@ internal static class ComparedCluster
     [
         VolumeParameters.Replicas, VolumeParameters.WriteRate, VolumeParameters.EntryBytes, VolumeParameters.CatchupRate,
         RecoveryParameters.RebuildRate, RecoveryParameters.VolumeBytes, VolumeParameters.WalCapacityBytes, VolumeParameters.RetentionBytes,
-        WeatherParameters.Outages, WeatherParameters.Outage,
+        VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl, WeatherParameters.Outages, WeatherParameters.Outage,
     ];
 
     public static string Describe(SweepConfig sweep, ComparisonQuestion question)

@@ -118,15 +118,16 @@ internal static class ComparisonNotes
             yield return $"{TableCaveats.LaterOutages}.";
         }
 
-        if (keys.Contains(VolumeParameters.BarrierTimeout.Key))
+        if (keys.Contains(VolumeParameters.BarrierTimeout.Key) && comparison.Sweep.Specs.Support(WeatherParameters.Outages).Max > 0)
         {
             yield return "Even the shortest outage breaks the connection, and is noticed only at the timeout. "
-                + $"For stalls that a longer timeout can ride out, set {WeatherParameters.SpikeProbability.Path}.";
+                + $"A longer timeout rides out only latency spikes ({WeatherParameters.SpikeProbability.Path}).";
         }
 
         if (comparison.Rows.Any(row => row.Result[ComparedMeasure.Rebuilt] > 0 && HasFreeStream(row)))
         {
-            yield return "Writes that are streamed during a copy get extra bandwidth. If you have none, set rebuild_tail=shared.";
+            yield return "Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. "
+                + $"To put them on the copy's link, use --set {RecoveryParameters.RebuildTail.Path}=shared";
         }
     }
 
@@ -168,7 +169,7 @@ internal static class ComparisonNotes
         static string InWords(SafetyFinding finding) => finding.Kept switch
         {
             Kept.Yes when VersionFlaw.CanLoseVolume(finding.Version) => AnswerTable.NotAlways.Text,
-            Kept.Yes when finding.LosesOnceItCopies => "only while it refuses every copy, as it does here",
+            Kept.Yes when finding.LosesOnceItCopies => "yes, but only because it can never rebuild here",
             Kept.UnlessDiskDies => $"yes, {AnswerTable.CellOf(finding.Kept).Text}",
             _ => AnswerTable.CellOf(finding.Kept).Text,
         };

@@ -18,6 +18,9 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     private const int _mostScenarios = 2_000;
     private const double _clearShare = 0.2, _clearFactor = 2, _clearTimeS = 10;
 
+    /// <summary>The ratio of two values' recovery times from which one clearly leads, and up to which it does not.</summary>
+    private const double _clearLead = 1.25, _noLead = 1.1;
+
     /// <summary>Streaming is tried if at least this share does not recover.</summary>
     private const double _leastStrandedShare = 0.01;
 
@@ -53,6 +56,18 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
             || _times.Any(time => AreFarApart(time.Of(one).Value, time.Of(other).Value));
     }
 
+    /// <summary>The versions in which a row changes clearly, or a default hides that one value recovers sooner than another.</summary>
+    private static List<ProtocolVersion> ChangedVersions(List<ComparedRow> lifted, List<ComparedRow> withDefaults)
+    {
+        static double MeanS(ComparedRow row) => ComparedMeasure.SlowestMean.Of(row).Value;
+        bool HidesLead(int row, int rival) => lifted[row].Version == lifted[rival].Version
+            && MeanS(lifted[rival]) >= Math.Max(_clearLead * MeanS(lifted[row]), MeanS(lifted[row]) + _clearTimeS)
+            && MeanS(withDefaults[rival]) <= _noLead * MeanS(withDefaults[row]);
+        var rows = Enumerable.Range(0, lifted.Count);
+        var changed = rows.Where(row => DifferClearly(lifted[row], withDefaults[row]) || rows.Any(rival => HidesLead(row, rival)));
+        return [.. changed.Select(row => lifted[row].Version).Distinct()];
+    }
+
     /// <summary>An endless size would mislead, so this asks for the real one.</summary>
     private static DefaultNotice OnSize(Lift size) =>
         new($"{size.Parameter.Key} has its default of {size.DefaultText}, which decides this table. Set it to {size.Words}.");
@@ -78,14 +93,15 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
             return [];
         }
 
-        var changed = Simulate(asGiven, lifts).Where((row, index) => DifferClearly(row, asGiven[index])).ToList();
+        var lifted = Simulate(asGiven, lifts);
+        var versions = ChangedVersions(lifted, asGiven);
+        lifted.RemoveAll(row => !versions.Contains(row.Version));
         List<Found> deciding = [];
         foreach (var lift in lifts.ToList())
         {
-            var withDefault = Simulate(changed, [.. lifts.Except([lift])]);
-            if (changed.Where((row, index) => DifferClearly(row, withDefault[index])).FirstOrDefault() is { } decided)
+            if (ChangedVersions(lifted, Simulate(lifted, [.. lifts.Except([lift])])) is [var first, ..])
             {
-                deciding.Add(new(lift, decided.Version));
+                deciding.Add(new(lift, first));
             }
             else
             {
@@ -110,7 +126,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         }
     }
 
-    /// <summary>A value that is tied to the default could leave its range.</summary>
+    /// <summary>Whether a key has its default, is not compared, and can be lifted without making a row invalid.</summary>
     private bool CanTry(Lift lift, List<ComparedRow> rows) => ConfigLock.IsDefault(sweep.Specs, lift.Parameter)
         && question.Keys.All(key => key.Parameter != lift.Parameter)
         && rows.TrueForAll(row => SpaceRules.Check(ConfigOf(row, [lift]).Specs.For(row.Version)).Count == 0);

@@ -30,13 +30,34 @@ public sealed class UnseenDefaultsTests
         Assert.Empty(Compare("catchup_rate=5k/s,9k/s", "weather.outage=3s").Defaults);
     }
 
+    /// <summary>No single row changes clearly, but the timer makes the second 16 GB of WAL look useless.</summary>
+    [Fact]
+    public void A_default_that_hides_the_gain_of_a_value_is_named()
+    {
+        string[] cluster =
+        [
+            "parameters.write_rate=5k/s", "parameters.catchup_rate=20k/s", "parameters.volume_bytes=500GiB", "protocols=['v2']",
+            "parameters.wal_capacity_bytes=100GiB", "weather.outage={'log_uniform': ['1s', '1h']}", "weather.correlated_probability=0",
+        ];
+        MessageAssert.Names(Assert.Single(Compare("retention_bytes=16GB,32GB", cluster).Defaults).Text, "V2 ends a replay");
+    }
+
+    [Theory]
+    [InlineData("1h", "none recover")]
+    [InlineData("{'choice': ['1s', '1h']}", "not all recover")]
+    public void A_missing_mean_says_whether_any_replica_recovers(string outage, string text)
+    {
+        string[] settings = [$"weather.outage={outage}", "weather.correlated_probability=0", "protocols=['v2']"];
+        Assert.Equal(text, ComparedMeasure.SlowestMean.CellOf(Compare("wal_capacity_bytes=99MiB,1GiB", settings).Rows[0]).EndlessText);
+    }
+
     [Fact]
     public void A_version_that_cannot_copy_is_offered_streaming_and_is_not_called_safe()
     {
         string[] cluster = ["parameters.wal_capacity_bytes=1GiB", "parameters.volume_bytes=1TiB", "parameters.write_rate=9k/s"];
         var comparison = Compare("rebuild_rate=10MB/s,20MB/s", [.. cluster, "protocols=['v2']"]);
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.rebuild_tail=streamed"]);
-        MessageAssert.Names(NotesOf(comparison), "safe? V2: only while it refuses every copy");
+        MessageAssert.Names(NotesOf(comparison), "safe? V2: yes, but only because it can never rebuild here");
     }
 
     [Fact]
