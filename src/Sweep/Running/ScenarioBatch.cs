@@ -19,6 +19,9 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     /// <summary>More than any number of <see cref="GroupOf"/>.</summary>
     private const int _possibleGroups = 1 << 11;
 
+    /// <summary>Takes the place of the scope in the groups of scenarios that lose a primary.</summary>
+    private const int _failoverGroups = (int)Scope.Full + 1;
+
     /// <summary>About as many as fit the two cache lines that every trial prefetches.</summary>
     private const int _faultsAlwaysFetched = 4;
 
@@ -57,13 +60,13 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         // Prefetches roughly where the scenario after the next one will go.
         Prefetch.Value(in _parameters[Math.Min(place + 2, _parameters.Length - 1)], ref _prefetched);
         Prefetch.Lines(in timeline[2 * _typicalFaults], _linesOfTypicalFaults);
-        int faults = source.DrawOver(
-            number, ref _values, ref _parameters[place], timeline, _varied.AsSpan(place * _variedCount, _variedCount), out _weather[place]);
+        var varied = _varied.AsSpan(place * _variedCount, _variedCount);
+        int faults = source.DrawOver(number, ref _values, ref _parameters[place], timeline, varied, out _weather[place], out var extent);
         var scenario = new Scenario(in _parameters[place], timeline[..faults]);
         var scope = Scopes.ForOutcomeOf(in scenario);
         _drawn[place] = new DrawnScenario(place, _faultCount, faults, scope, GroupOf(in scenario, scope, in _weather[place]));
         _faultCount += faults;
-        variants?.Keep(place, ref _parameters[place]);
+        variants?.Keep(place, ref _parameters[place], in extent);
         return _drawn[place];
     }
 
@@ -102,7 +105,7 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
 
     /// <summary>The scenario with the settings of the variant at this index. It is valid until the next call.</summary>
     public Scenario VariantScenarioOf(in DrawnScenario drawn, int protocolIndex) =>
-        variants!.Draw(_weather[drawn.Place].Ordinal - 1, drawn.Place, protocolIndex);
+        variants!.ScenarioOf(ScenarioOf(in drawn), in _weather[drawn.Place], drawn.Place, protocolIndex);
 
     /// <summary>
     /// Fetches what a trial will read and write. A batch is too large for the fast caches, and the processor cannot guess
@@ -159,6 +162,13 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         double bytesPerS = p.WriteRatePerS * p.EntryBytes;
         bool replayGains = p.CatchupRatePerS > p.WriteRatePerS;
         bool exceedsRetention = bytesPerS * weather.FirstOutageS > p.RetentionBytes;
+        if (weather.PrimaryLosses > 0)
+        {
+            // A failover's course depends on other things, above all on who must acknowledge and report.
+            return (ushort)((_failoverGroups << 9) | ((int)p.Durability << 7) | ((p.Replicas - 1) << 5) | Bit(weather.PrimaryIsolated, 4)
+                | Bit(weather.PrimaryLosses > 1, 3) | Bit(weather.Outages > 1, 2) | Bit(exceedsRetention, 1) | Bit(weather.Restarted, 0));
+        }
+
         bool copyFillsDevice = bytesPerS * p.VolumeBytes > p.WalCapacityBytes * p.RebuildRateBytesPerS;
         return (ushort)(((int)scope << 9) | Bit(weather.Outages > 1, 8) | Bit(replayGains, 7) | Bit(exceedsRetention, 6)
             | Bit(copyFillsDevice, 5) | Bit(weather.Burst, 4) | Bit(weather.Restarted, 3) | Bit(weather.AddressChanged, 2)

@@ -4,7 +4,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Sweep.Running;
 
 /// <summary>
-/// The part of a <see cref="ScenarioBatch"/> that variants need: it draws a scenario again with a variant's settings, and keeps each row's
+/// The part of a <see cref="ScenarioBatch"/> that variants need: it gives a scenario a variant's settings, and keeps each row's
 /// values of the parameters that variants change. Drawing allocates nothing.
 /// </summary>
 internal sealed class VariantDraws
@@ -12,11 +12,16 @@ internal sealed class VariantDraws
     private readonly EngineField[] _fields;
     private readonly double[] _values;
     private readonly Redraw?[] _byVersion;
+    private readonly VariantAdjustment?[] _adjustments;
+    private readonly WeatherExtent[] _extents;
+    private ScenarioParameters _adjusted;
 
     private VariantDraws(SweepConfig config, int capacity)
     {
         _fields = [.. config.OwnParameters.Select(parameter => parameter.Field!.Value)];
         _byVersion = [.. config.Protocols.Select(version => version.IsVariant ? new Redraw(config.CreateSource(version)) : null)];
+        _adjustments = [.. config.Protocols.Select(version => version is Variant own ? VariantAdjustment.Of(config.Specs, own) : null)];
+        _extents = new WeatherExtent[capacity];
         _values = new double[capacity * _byVersion.Length * _fields.Length];
     }
 
@@ -28,9 +33,10 @@ internal sealed class VariantDraws
     public ReadOnlySpan<double> ValuesOf(int place, int count) =>
         _values.AsSpan(place * _byVersion.Length * _fields.Length, count * _byVersion.Length * _fields.Length);
 
-    /// <summary>Gives all rows of a scenario the sweep's values. <see cref="Draw"/> replaces those of a variant.</summary>
-    public void Keep(int place, ref ScenarioParameters parameters)
+    /// <summary>Gives all rows of a scenario the sweep's values. <see cref="ScenarioOf"/> replaces those of a variant.</summary>
+    public void Keep(int place, ref ScenarioParameters parameters, in WeatherExtent extent)
     {
+        _extents[place] = extent;
         for (int version = 0; version < _byVersion.Length; version++)
         {
             Keep(place, version, ref parameters);
@@ -38,10 +44,18 @@ internal sealed class VariantDraws
     }
 
     /// <summary>A scenario as a variant meets it. It is valid until the next call.</summary>
-    public Scenario Draw(long number, int place, int version)
+    public Scenario ScenarioOf(Scenario ofSweep, scoped in WeatherSummary weather, int place, int version)
     {
+        if (_adjustments[version] is { } adjustment)
+        {
+            _adjusted = ofSweep.Parameters;
+            adjustment.Apply(ref _adjusted, in _extents[place]);
+            Keep(place, version, ref _adjusted);
+            return new(in _adjusted, ofSweep.Timeline);
+        }
+
         var redraw = _byVersion[version]!;
-        var scenario = redraw.Draw(number);
+        var scenario = redraw.Draw(weather.Ordinal - 1);
         Keep(place, version, ref redraw.Parameters);
         return scenario;
     }

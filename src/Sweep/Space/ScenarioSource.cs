@@ -34,7 +34,7 @@ public sealed class ScenarioSource
         _plan = new SamplePlan(specs, seed, mix);
         (Varied, VariedCount) = (specs.Varied, specs.VariedCount(durability));
         _variedSlots = [.. Varied.Select(definition => definition.Purpose)];
-        _autoRules = [.. ParameterSpace.All.Where(definition => specs[definition] is AutoSpec).Select(definition => definition.Auto!)];
+        _autoRules = AutoRulesOf(specs);
 
         var slots = _plan.Slots.ToHashSet();
         _assignments =
@@ -87,11 +87,19 @@ public sealed class ScenarioSource
 
     internal ref readonly ScenarioParameters ConstantParameters => ref _template;
 
+    internal static AutoRule[] AutoRulesOf(SpaceSpecs specs) =>
+        [.. ParameterSpace.All.Where(definition => specs[definition] is AutoSpec).Select(definition => definition.Auto!)];
+
     /// <summary>Like <see cref="Draw"/>, but sets only what varies. The constants must already be in place.</summary>
+    internal int DrawOver(long scenario, ref ParameterValues values, ref ScenarioParameters parameters, Span<Fault> timeline,
+        Span<double> varied, out WeatherSummary weather) =>
+        DrawOver(scenario, ref values, ref parameters, timeline, varied, out weather, out _);
+
+    /// <summary>Also gives what the "auto" values were computed from.</summary>
     [SkipLocalsInit]
     [MethodImpl(MethodImplOptions.NoInlining)]
     internal int DrawOver(long scenario, ref ParameterValues values, ref ScenarioParameters parameters, Span<Fault> timeline,
-        Span<double> varied, out WeatherSummary weather)
+        Span<double> varied, out WeatherSummary weather, out WeatherExtent extent)
     {
         _plan.Draw(scenario, ref values, out var draws);
         foreach (ref readonly var assignment in _assignments.AsSpan())
@@ -116,7 +124,7 @@ public sealed class ScenarioSource
         var layout = new WeatherTimeline(_plan, scenario, in draws, timeline);
         var burstFactor = values[WeatherParameters.BurstFactor];
         layout.LayOut(ref values, out weather);
-        var extent = new WeatherExtent(
+        extent = new WeatherExtent(
             weather.Burst ? Branchless.Max(1, burstFactor) : 1, weather.OutageTotalS + layout.PrimaryLossTotalS, layout.LastS);
         foreach (var rule in _autoRules)
         {
