@@ -154,13 +154,13 @@ internal sealed class HostColumns
     public Doubt Question() =>
         Question(_unclear.Where(column => _table.CountValues(column) > 1).ToArray() is [_, ..] some ? some : _unclear);
 
-    /// <summary>Names such as db-1 and db-2 are so likely to be hosts that the opposite is only a rival.</summary>
+    /// <summary>Names such as db-1, or an ID beside its name, are so likely to be hosts that the opposite is only a rival.</summary>
     public Doubt Question(IReadOnlyList<int> unclear)
     {
         var message = $"cannot tell whether column {string.Join(" or ", unclear.Select(_table.Quote))} names the host";
         var without = ColumnOffers.Hosts(_table, _hosts.Columns);
-        return unclear is [var only] && HasHostNames(only)
-            ? Doubt.Ask(_table.HeaderLine, message, [AlsoBy(only)]) with { Rivals = [without] }
+        return (unclear is [var only] && HasHostNames(only)) || AreIdAndName(unclear)
+            ? Doubt.Ask(_table.HeaderLine, message, unclear.Select(AlsoBy)) with { Rivals = [without] }
             : Doubt.Ask(_table.HeaderLine, message, [.. unclear.Select(AlsoBy), without]);
     }
 
@@ -172,6 +172,18 @@ internal sealed class HostColumns
     private static bool IsPlaceholder(ReadOnlySpan<char> cell) => cell.Trim("-*#=_~.?").IsEmpty || CellText.IsMissing(cell);
 
     private bool HasHostNames(int column) => _table.Has(column, 1, cell => cell.Split('-') is [{ Length: > 1 }, [>= '0' and <= '9', ..]]);
+
+    /// <summary>Two columns such as "box_id" and "box_name", whose values pair off and take turns.</summary>
+    private bool AreIdAndName(IReadOnlyList<int> columns)
+    {
+        if (columns is not [var one, var other] || !columns.Any(column => _table.WordsOf(column) is [.., "id"]))
+        {
+            return false;
+        }
+
+        var pairs = _table.SampleOf(one).Zip(_table.SampleOf(other)).Distinct().Count();
+        return columns.All(column => _table.CountValues(column) == pairs && _table.TakesTurns(column));
+    }
 
     private bool MayBeState(int column) => _table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames]);
 

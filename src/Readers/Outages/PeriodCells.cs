@@ -30,9 +30,14 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
         ? _areLocal && _zone is null ? Period.ClockChanges(outages) : []
         : _times is { IsDayFirst: null } && outages.Count <= LogReader.MostChecked ? TimeReader.AskForOrder(0).Alternatives.Skip(1) : [];
 
-    public void LookAt(LogRows row)
+    public void LookAt(LogRows row, bool isTotal)
     {
-        _times?.LookAt(row);
+        // A total can show how lengths are written, but a count in a column of times says nothing about those.
+        if (!isTotal)
+        {
+            _times?.LookAt(row);
+        }
+
         if (!columns.AreTimes)
         {
             _formats.LookAt(row[columns.Length], row.LineNumber);

@@ -85,8 +85,9 @@ internal sealed class PeriodReader
                 continue;
             }
 
-            _cells.LookAt(row);
-            if (!_selection.IsTotal(row) && _selection.WhyFiltered(row) is null)
+            var isTotal = _selection.IsTotal(row);
+            _cells.LookAt(row, isTotal);
+            if (!isTotal && _selection.WhyFiltered(row) is null)
             {
                 foreach (var state in _states)
                 {

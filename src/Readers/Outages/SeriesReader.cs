@@ -35,6 +35,8 @@ internal sealed class SeriesReader
         _needed = [.. used.Union(selection.Columns).Union(_hosts.Columns)];
     }
 
+    private bool HasOnlyFailures => !Array.Exists(_states, state => state.HasBothStates) && _states[0].DownValues.Length > 0;
+
     private string Name => _table.NameOf(_time.Column);
 
     /// <summary>Reads all rows. <paramref name="candidates"/> are the columns that may have the state.</summary>
@@ -73,7 +75,13 @@ internal sealed class SeriesReader
     {
         var tracks = _tracks.OfType<StateTrack>().ToList();
         var found = new TrackFindings(tracks.Select(track => track.LastTicks).DefaultIfEmpty().Max());
-        tracks.ForEach(track => track.FindOutages(found, gaps));
+        var step = gaps is null && !HasOnlyFailures ? 0 : StateTrack.StepOfLog(tracks, HasOnlyFailures);
+        if (HasOnlyFailures && (gaps is null || (step == 0 && gaps == ColumnChoice.AsUp)))
+        {
+            return AskForEnds(hasRegularChecks: step > 0);
+        }
+
+        tracks.ForEach(track => track.FindOutages(found, gaps, step));
         if (found.MixedAt is { } mixed)
         {
             return AskForHosts(mixed);
@@ -190,15 +198,22 @@ internal sealed class SeriesReader
             doubt = _states[0].CheckFilter();
         }
 
-        if (doubt is not null || Array.Exists(_states, state => state.HasBothStates) || _table.Choice.Gaps is not null)
+        if (doubt is not null || Array.Exists(_states, state => state.HasBothStates) || HasOnlyFailures || _table.Choice.Gaps is not null)
         {
             return doubt;
         }
 
-        var found = _states[0].DownValues is { Length: > 0 } down
-            ? $"every row is down ({down}), so no outage has an end; export the rows that are up too"
-            : $"no row is down, so there are no outages in it; column {_table.Quote(_states[0].Column)} has {_states[0].Values}";
+        var found = $"no row is down, so there are no outages in it; column {_table.Quote(_states[0].Column)} has {_states[0].Values}";
         return Doubt.Refuse(0, $"the rows are checks or events, and {found}", "");
+    }
+
+    /// <summary>A log of failed checks never has a row that is up. Its outages end where the checks pause.</summary>
+    private Doubt AskForEnds(bool hasRegularChecks)
+    {
+        var message = $"the rows are checks or events, and every row is down ({_states[0].DownValues}), so no outage has an end";
+        return hasRegularChecks
+            ? Doubt.Confirm(0, message, [Alternative.Gaps(ColumnChoice.AsUp, "as a list of only the failed checks")])
+            : Doubt.Refuse(0, $"{message}; export the rows that are up too", "");
     }
 
     private Doubt? FinishTimes()

@@ -45,11 +45,29 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
 
     public void Sort() => CollectionsMarshal.AsSpan(_rows).Sort(CollectionsMarshal.AsSpan(_lines));
 
-    /// <summary>The rows must be sorted. A gap in the checks keeps the last state, unless <paramref name="gaps"/> gives it one.</summary>
-    public void FindOutages(TrackFindings found, string? gaps)
+    /// <summary>
+    /// The usual time between the checks of a whole log; 0 if it has events. If only failed checks are listed, most pauses can be gaps.
+    /// </summary>
+    public static long StepOfLog(List<StateTrack> tracks, bool hasOnlyFailures)
+    {
+        var regular = tracks.Select(track => StepOf(CollectionsMarshal.AsSpan(track._rows))).Where(step => step > 0).Order().ToList();
+        if (regular.Count > 0)
+        {
+            return regular[regular.Count / 2];
+        }
+
+        return hasOnlyFailures ? ShortestRepeated(tracks.SelectMany(track => track.Pauses())) : 0;
+    }
+
+    /// <summary>
+    /// The rows must be sorted. A gap in the checks keeps the last state, unless <paramref name="gaps"/> gives it one. A host with too few
+    /// rows to show its own step has <paramref name="stepOfLog"/>.
+    /// </summary>
+    public void FindOutages(TrackFindings found, string? gaps, long stepOfLog)
     {
         var rows = CollectionsMarshal.AsSpan(_rows);
         var (step, countsFaults) = (StepOf(rows), hasNestedFaults && IsBalanced(rows));
+        step = step == 0 && stepOfLog > 0 ? Math.Max(stepOfLog, ShortestRepeated(Pauses())) : step;
         var (open, since, before, moments, mixedAt) = (0, (Ticks: 0L, Line: 0), rows[0] / 2, 0, (long?)null);
         for (var at = 0; at < rows.Length; moments++)
         {
@@ -150,6 +168,12 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         var median = steps.Count < _leastSteps || !hasRepeats ? 0 : steps.Order().ElementAt(steps.Count / 2);
         return steps.Count(step => Math.Abs(step - median) <= _stepTolerance * median) >= _leastRegularShare * steps.Count ? median : 0;
     }
+
+    /// <summary>The shortest pause if another is about as long, and otherwise 0.</summary>
+    private static long ShortestRepeated(IEnumerable<long> pauses) =>
+        pauses.Order().Take(2).ToList() is [var shortest, var next] && next - shortest <= _stepTolerance * shortest ? next : 0;
+
+    private IEnumerable<long> Pauses() => _rows.Zip(_rows.Skip(1), (from, to) => (to / 2) - (from / 2)).Where(pause => pause > 0);
 
     /// <summary>Counts the steps forwards and backwards, and returns those within an hour that repeats in some zone.</summary>
     private List<Turn> CountSteps()

@@ -1,0 +1,56 @@
+using static WalSweep.Tests.Readers.SizeFiles;
+
+namespace WalSweep.Tests.Readers;
+
+/// <summary>Logs with few rows for a host, two columns for it, or a count at the end. The longest outage is 5 min in each.</summary>
+public sealed class SparseLogTests
+{
+    private const double _bytes = 300e6;
+    private const int _dayS = 86_400;
+
+    [Theory]
+    [InlineData(0, 30, 4 * _dayS)]
+    [InlineData(0, 2 * _dayS, 9 * _dayS)]
+    public void A_gap_counts_as_up_even_for_a_host_with_few_rows(params int[] timesS)
+    {
+        var ofRareHost = string.Concat(timesS.Select(timeS => $"{At(timeS)},db2,down\n"));
+        AssertGives(_bytes, SizeOf(Table("time,host,state", 10, row => $"{At(30 * row)},db1,down") + ofRareHost, "--gaps", "up"));
+    }
+
+    [Fact]
+    public void A_log_of_only_failed_checks_is_offered_gaps_as_uptime()
+    {
+        int[] timesS = [0, 100, 200, _dayS, 3 * _dayS, (3 * _dayS) + 100, 8 * _dayS];
+        var log = Table("time,state", timesS.Length, row => $"{At(timesS[row])},down");
+        Assert.Equal(ExitCode.Usage, SizeOf(log).ExitCode);
+        MessageAssert.Names(SizeOf(log).Errors, "--gaps up");
+        AssertGives(_bytes, SizeOf(log, "--gaps", "up"));
+    }
+
+    [Fact]
+    public void Failures_at_irregular_times_give_no_size() =>
+        Assert.Equal(ExitCode.Usage, SizeOf(Table("time,state", 6, row => $"{At(999 * row * row)},down"), "--gaps", "up").ExitCode);
+
+    [Fact]
+    public void An_ID_beside_its_name_needs_no_question()
+    {
+        string[] shops = ["S7,East", "S9,West"];
+        static string StateOf(int row) => row is 3 or 5 or 7 ? "down" : "up";
+        var log = Table("time,shop_id,shop_name,state", 20, row => $"{At((row / 2 * 100) + (row % 2))},{shops[row % 2]},{StateOf(row)}");
+        AssertGives(_bytes, SizeOf(log));
+    }
+
+    [Theory]
+    [InlineData("Total,5,")]
+    [InlineData("Sum,,900")]
+    public void A_total_in_a_column_of_times_is_left_out(string footer) => AssertGives(
+        _bytes, SizeOf(Table("host,start,end", 5, row => $"db1,{At(row * _dayS)},{At((row * _dayS) + 300 - (60 * row))}") + footer));
+
+    private static Generated.Reply SizeOf(string log, params string[] options)
+    {
+        using var folder = new Sweep.Running.TemporaryFolder();
+        Directory.CreateDirectory(folder.Path);
+        File.WriteAllText(folder["log.csv"], log);
+        return Size("--write-rate 1MB/s", ["--outages", folder["log.csv"], .. options]);
+    }
+}
