@@ -41,7 +41,8 @@ public sealed class FailOnTests : IDisposable
     [Theory]
     [InlineData(_lostPrimary, _longLease, @"writes stopped, mean +1[\d.]+ s +3[\d.]* min")]
     [InlineData(_lostPrimary, "'of': 'v2', 'parameters': { 'lease_timeout': '1h' }", "failover +100 % +0 %")]
-    [InlineData(_outages, _slowReplay, @"slowest replica, mean +\d\.\d+ s +3\d\S* s\nslowest replica, p99 +\d\.\d+ s +4\d\S* s")]
+    [InlineData(
+        _outages, _slowReplay, @"slowest replica, mean +\d\.\d+ s +3\d\S* s\nslowest replica, p99 +about \d\.?\d? s +about 4\d s")]
     [InlineData(_outages, _littleWal, @"rebuilt +0 % +100 %\n(.*\n)*data sent, mean +\d+ MiB +\S+ GiB")]
     [InlineData(_outages, "'of': 'v2', 'parameters': { 'retention_bytes': '3GiB' }", "WAL, max +2 GiB +3 GiB")]
     public void The_totals_show_a_planted_change(string weather, string change, string lines)

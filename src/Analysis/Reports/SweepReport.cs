@@ -23,6 +23,9 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
 
     internal HeadStart Start { get; init; } = new();
 
+    /// <summary>What the counts cannot show about the folder that they come from.</summary>
+    internal IReadOnlyList<string> FolderWarnings { get; init; } = [];
+
     /// <summary>The table of totals: a row for each protocol.</summary>
     public ReportTable Totals() => SummarySection.Table(Summarize(), config.Durability.Modes, counts.Find<BoundaryCounts>()?.Failures);
 
@@ -56,6 +59,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var sections = ReportSections.Arrange(ReportSections.Build(findings), answer.OwnSection);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
+        var warnings = string.Join(' ', FolderWarnings.Concat(Warnings(findings, hasFailures)));
         var cautions = answer.Cautions;
         return new ReportPage(config.Title, note, Origin, [.. cautions, .. answer.Notes], config.Protocols, sections)
         {
@@ -65,7 +69,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             Recommendations = answer.Recommendations.ConvertAll(advice => advice.OnPage(findings.Commands)),
             Verdict = answer.Json(),
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
-            Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
+            Warning = warnings.Length > 0 ? warnings : null,
         };
     }
 

@@ -55,6 +55,16 @@ internal sealed record DiffGate(bool IsStrict, Marks FailOn)
         }
     }
 
+    /// <summary>A message if a total that rose is a reason to fail.</summary>
+    public IEnumerable<string> Failures(VersionPair versions, RisenTotal rise)
+    {
+        if (IsStrict || FailOn.HasFlag(rise.Mark))
+        {
+            yield return $"{OptionName}: under {versions.After.Label}, the total of {Spelling.Of(rise.Mark)} rose by "
+                + $"{NumberText.Counted(rise.After - rise.Before, "scenario")}.";
+        }
+    }
+
     /// <summary>A message for each reason to fail.</summary>
     public IEnumerable<string> Failures(PairedTrials pair)
     {

@@ -40,9 +40,11 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
         var listed = Marks.FiveMeasures | gate.FailOn;
         var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, write => CountAndList(write, listed), streams);
+        var rises = FindRises(compared: pairs[0].Scenarios);
+        streams.Give(rises?.SelectMany(rise => Describe(rise.Versions, rise.Total)) ?? []);
         streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(Summary));
         streams.Give(pairs.Where(pair => !pair.IsIdentical).SelectMany(Caveats));
-        streams.Give(Omissions(pairs[0].Scenarios));
+        streams.Give(Omissions(pairs[0].Scenarios, hasTotals: rises is not null));
         pairs.FindAll(pair => !pair.IsIdentical).ForEach(ShowKinds);
         if (!subject.IsOneSweep)
         {
@@ -58,6 +60,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
         var exitCode = CheckFinished();
         List<string> failures = [.. pairs.SelectMany(gate.Failures)];
+        failures.AddRange(rises?.SelectMany(rise => gate.Failures(rise.Versions, rise.Total)) ?? []);
         streams.Say(failures);
         return failures.Count > 0 ? ExitCode.Unequal : exitCode;
     }
@@ -108,6 +111,39 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         }
     }
 
+    /// <summary>The totals that rose. Null if the rows tell all, or if the two sides counted different scenarios.</summary>
+    private List<(VersionPair Versions, RisenTotal Total)>? FindRises(long compared)
+    {
+        static bool HasNoGaps(FolderAudit audit) => audit.Finished[^1].EndScenario == audit.FinishedScenarios;
+        static bool CoverSame(FolderAudit one, FolderAudit other) => one.FinishedScenarios == other.FinishedScenarios
+            && ((HasNoGaps(one) && HasNoGaps(other)) || one.Finished.Select(EndsOf).SequenceEqual(other.Finished.Select(EndsOf)));
+        static (long, long) EndsOf(PartReceipt part) => (part.EndScenario - part.Scenarios, part.EndScenario);
+        if (compared == _before.Audit.FinishedScenarios || !CoverSame(_before.Audit, _after.Audit))
+        {
+            return null;
+        }
+
+        var before = CountsOf(_before);
+        var after = subject.IsOneSweep ? before : CountsOf(_after);
+        IEnumerable<RisenTotal> RisesIn(VersionPair pair) =>
+            RisenTotal.Find(before.Counts, IndexOf(_before, pair.Before), after.Counts, IndexOf(_after, pair.After));
+
+        // A sweep that is still running may have grown meanwhile.
+        return before.Scenarios == after.Scenarios ? [.. subject.Versions.SelectMany(RisesIn, (pair, total) => (pair, total))] : null;
+    }
+
+    private IEnumerable<string> Describe(VersionPair versions, RisenTotal rise)
+    {
+        yield return $"{versions.Label}: {Spelling.Of(rise.Mark)} rose from {NumberText.Count(rise.Before)} to "
+            + $"{NumberText.Count(rise.After)} of all {NumberText.Counted(_after.Audit.FinishedScenarios, "scenario")}.";
+        if (rise.Example is { } scenario)
+        {
+            yield return $"Example: {subject.CommandFor(scenario, versions)}";
+        }
+    }
+
+    private static int IndexOf(StoredSweep sweep, ProtocolVersion version) => sweep.Config.Protocols.ToList().IndexOf(version);
+
     private List<PairedTrials> CountAndList(Action<ReadOnlySpan<byte>> write, Marks listed)
     {
         write(ChangedScenarioList.Header);
@@ -120,7 +156,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         return SweepPairs.Count(before, subject.IsOneSweep ? before : PartsOf(_after), subject.Versions, list, stop);
     }
 
-    private IEnumerable<string> Omissions(long compared)
+    private IEnumerable<string> Omissions(long compared, bool hasTotals)
     {
         var all = Math.Max(_before.Config.Count, _after.Config.Count);
         if (compared < all)
@@ -128,6 +164,9 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
             var where = subject.IsOneSweep ? "" : " in both sweeps";
             yield return $"Only {NumberText.Count(compared)} of {NumberText.Count(all)} scenarios were compared: "
                 + $"those whose rows are stored{where}.";
+            yield return hasTotals
+                ? "The totals of lost writes, returned writes and failed recoveries were compared too, in all finished scenarios."
+                : "No totals of the other scenarios were compared, because the two sides have not both counted them.";
         }
 
         if (subject.LeftOut.Count > 0)
@@ -171,18 +210,24 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
             return SayNothingIsFinished();
         }
 
-        var (before, after) = (CountsOf(_before), CountsOf(_after));
+        var (before, after) = (TotalsOf(_before), TotalsOf(_after));
         streams.Give([$"Not paired: {subject.WhyNotPaired}. So part of each difference may be due to chance.", .. Changes()]);
         subject.Versions.ForEach(pair => ShowTotals(pair, new(before(pair.Before), after(pair.After), pairs: null)));
         return CheckFinished();
     }
 
     /// <summary>The receipts count every scenario, even those without rows.</summary>
-    private Func<ProtocolVersion, SideTotals> CountsOf(StoredSweep sweep)
+    private ReceiptCounts CountsOf(StoredSweep sweep)
     {
         var counted = new ReceiptCounts(sweep.Config, sweep.Layout);
         counted.AuditAndAdd(visit => SweepTally.Audit(sweep.Layout, sweep.Config, visit, stop));
-        return version => SideTotals.Of(counted.Counts.TotalsOf(sweep.Config.Protocols.ToList().IndexOf(version)));
+        return counted;
+    }
+
+    private Func<ProtocolVersion, SideTotals> TotalsOf(StoredSweep sweep)
+    {
+        var counts = CountsOf(sweep).Counts;
+        return version => SideTotals.Of(counts.TotalsOf(IndexOf(sweep, version)));
     }
 
     private void ShowPairedTotals(PairedTrials pair)

@@ -18,6 +18,12 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
     private const int _mostThreadsForCells = 4;
 
+    private const string _mixedLink = "an earlier release stored results in this folder, and this one corrects its shared link. "
+        + "The report mixes both, so run the sweep again into a new folder.";
+
+    /// <summary>Release 11.</summary>
+    private static readonly Version _correctsLink = new(0, 33);
+
     /// <summary>The page is written last.</summary>
     public string Page => Files!.Paths[^1];
 
@@ -38,14 +44,11 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         var (sweep, counted) = StoredSweep.Count(layout, streams, stop, request.Map);
-        if (request.Report && HasUncorrectedLink(sweep, stop))
-        {
-            streams.Say("warning: an earlier release stored these results, and this one corrects its shared link. "
-                + "The report mixes both, so run the sweep again into a new folder.");
-        }
-
+        var isMixed = request.Report && HasUncorrectedLink(sweep, stop);
+        streams.Say(isMixed ? [$"warning: {_mixedLink}"] : []);
         var start = request.Start ?? (request.Report ? HeadStart.In(layout) : new());
-        var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts) { Stop = stop, Start = start };
+        var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts)
+        { Stop = stop, Start = start, FolderWarnings = isMixed ? [DisplayText.Capital(_mixedLink)] : [] };
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => start.Saved.Running);
 
         // Page and slides each take a fraction of a second of CPU time, so build them while the cells are written.
@@ -75,10 +78,15 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         return new WrittenReport(sweep, files, written is null ? null : report.Answer());
     }
 
-    /// <summary>Simulates the first part again, if a version shares its link. Unlike other corrections, that one moves totals.</summary>
+    /// <summary>Unlike other corrections, this one moves totals. A killed run leaves no record, so the first part is checked too.</summary>
     private static bool HasUncorrectedLink(StoredSweep sweep, CancellationToken stop)
     {
         var config = sweep.Config;
+        if (config.SharesLink && RunRecord.HasPartsFromBefore(sweep.Layout, _correctsLink))
+        {
+            return true;
+        }
+
         var canSimulate = config.ModelVersion == Simulation.ModelVersion && config.Protocols.All(version => version.IsBuiltIn);
         return canSimulate && config.SharesLink && sweep.Audit.Finished is [var first, ..]
             && PartSimulator.DigestOf(config, first.Range, sweep.Layout.Root, stop) != first.Sha256;

@@ -158,13 +158,33 @@ internal sealed class RunVerb : Verb
             var (runner, audit) = canStartOver ? start.OpenOrSetAside(streams) : start.Open();
             using var folder = runner.Folder;
             early ??= beginsEarly && !audit.IsComplete ? Begin(folder.Config) : null;
-            return Run(runner, audit, request with { SharesCores = early is not null }, streams, interruption.Token);
+            request = request with { SharesCores = early is not null };
+            return request.Duration is null || audit.IsComplete
+                ? Run(runner, audit, request, streams, interruption.Token)
+                : RunWhileDiskLasts(runner, audit, request, streams, interruption.Token);
         }
         finally
         {
             ending.Cancel();
             early?.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         }
+    }
+
+    private static int RunWhileDiskLasts(SweepRunner runner, FolderAudit audit, RunRequest request, Streams streams, CancellationToken stop)
+    {
+        var root = runner.Folder.Layout.Root;
+        var disk = new DiskGuard(SweepEstimate.OfSize(runner.Folder.Config, audit, runner.Options), () => SweepEstimate.FreeBytes(root));
+        streams.Say(disk.Warnings());
+        runner.EndsEarly = disk.MustStop;
+        int exitCode = Run(runner, audit, request, streams, stop);
+        if (!disk.HasStopped)
+        {
+            return exitCode;
+        }
+
+        streams.Say("The run stopped early, because the disk is nearly full. To go on, free some space and run it again.");
+        streams.Say(DiskGuard.Remedy);
+        return ExitCode.Incomplete;
     }
 
     private static int Run(SweepRunner runner, FolderAudit audit, RunRequest request, Streams streams, CancellationToken stop)

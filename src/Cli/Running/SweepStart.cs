@@ -84,7 +84,7 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
 
     private void RequireRoom(FolderAudit audit)
     {
-        // A run with a duration rarely comes near its count.
+        // A run with a duration rarely comes near its count, so DiskGuard watches it instead.
         if (options.Duration is null && SweepEstimate.FreeBytes(root) < SweepEstimate.AmpleBytes(config, audit))
         {
             SweepEstimate.OfSize(config, audit, options).RequireRoom(root);

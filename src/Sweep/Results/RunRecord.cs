@@ -65,18 +65,28 @@ public sealed record RunRecord
     /// <inheritdoc cref="LastProgramVersion"/>
     internal static string? FirstProgramVersion(ResultsLayout layout) => ProgramVersionOf(layout, isLast: false);
 
-    private static string? ProgramVersionOf(ResultsLayout layout, bool isLast) => StorageException.Guard(layout.RunsFolder, () =>
+    /// <summary>Whether a program below this version wrote parts. A build without Git has version 0.1, so our own never counts.</summary>
+    internal static bool HasPartsFromBefore(ResultsLayout layout, Version first) => RunsIn(layout).Select(Read).Any(run =>
+        run.HasParts && run.Version != HostFacts.ProgramVersion
+        && Version.TryParse(run.Version?.Split('+')[0], out var its) && its < first);
+
+    private static string? ProgramVersionOf(ResultsLayout layout, bool isLast) =>
+        RunsIn(layout) is [_, ..] runs ? Read(isLast ? runs[^1] : runs[0]).Version : null;
+
+    private static string[] RunsIn(ResultsLayout layout) => StorageException.Guard<string[]>(layout.RunsFolder, () =>
+        Directory.Exists(layout.RunsFolder) ? [.. PathText.FilesIn(layout.RunsFolder, FilePattern).Order(StringComparer.Ordinal)] : []);
+
+    private static (string? Version, bool HasParts) Read(string run) => StorageException.Guard(run, () =>
     {
-        string[] runs = Directory.Exists(layout.RunsFolder) ? [.. PathText.FilesIn(layout.RunsFolder, FilePattern)] : [];
-        string? run = isLast ? runs.Max(StringComparer.Ordinal) : runs.Min(StringComparer.Ordinal);
         try
         {
             // Parsed loosely, because other versions may write other members.
-            return run is null ? null : JsonNode.Parse(SharedFile.ReadAllBytes(run))?["host"]?["version"]?.GetValue<string>();
+            var record = JsonNode.Parse(SharedFile.ReadAllBytes(run));
+            return (record?["host"]?["version"]?.GetValue<string>(), record?["parts"]?.ToString() != "0");
         }
         catch (Exception damage) when (damage is JsonException or InvalidOperationException)
         {
-            return null;
+            return (null, false);
         }
     });
 

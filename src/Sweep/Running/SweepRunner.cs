@@ -34,6 +34,9 @@ public sealed class SweepRunner
     /// <summary>How the sweep runs.</summary>
     public RunOptions Options { get; }
 
+    /// <inheritdoc cref="Workers.EndsEarly"/>
+    internal Func<bool>? EndsEarly { get; set; }
+
     /// <summary>Finds the finished parts.</summary>
     /// <exception cref="OtherSweepException">A part has another model, schema or tally version.</exception>
     /// <exception cref="StorageException">The folder cannot be read.</exception>
@@ -58,6 +61,7 @@ public sealed class SweepRunner
         {
             LeastCount = Folder.FinishedCountBefore + 1,
             CutPart = cutPart,
+            EndsEarly = EndsEarly,
         };
         long missing = audit.MissingScenarios - reused;
         long done = audit.Whole.Sum(receipt => receipt.Scenarios) + reused;

@@ -48,6 +48,9 @@ internal sealed class Workers : IDisposable
     /// <summary>The receipt of the part that an earlier run cut short, to go on from.</summary>
     public PartReceipt? CutPart { get; init; }
 
+    /// <summary>With a duration: asked before each new part. If it says yes, the run ends as if its time were up.</summary>
+    public Func<bool>? EndsEarly { get; init; }
+
     public int ThreadCount => _writers.Length;
 
     /// <summary>Scenarios simulated so far.</summary>
@@ -128,7 +131,13 @@ internal sealed class Workers : IDisposable
 
     private SharedPart? Claim()
     {
-        if (!_missing.MoveNext() || (_isTimeUp && _missing.Current.FirstScenario >= LeastCount))
+        if (!_missing.MoveNext())
+        {
+            return null;
+        }
+
+        _isTimeUp = _isTimeUp || EndsEarly?.Invoke() == true;
+        if (_isTimeUp && _missing.Current.FirstScenario >= LeastCount)
         {
             return null;
         }

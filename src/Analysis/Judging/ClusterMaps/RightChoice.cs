@@ -59,13 +59,20 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
     /// <summary>The regions that occur.</summary>
     internal List<int> Kinds => [.. Panels.SelectMany(panel => panel.Outlines.Regions).Select(region => region.Kind).Distinct().Order()];
 
-    /// <summary>Null if the sweep lacks V2 or outages, or another model simulated it.</summary>
+    /// <summary>Null if the sweep lacks outages, or both V2 and a variant in its place, or another model simulated it.</summary>
     internal static RightChoice? Of(SweepConfig config, ProtocolVersion v2, List<Move> advice, SavedTrials saved, CancellationToken stop)
     {
         var hasOutages = config.Specs.Support(WeatherParameters.Outages).Max > 0;
-        if (v2.Base != ProtocolVersion.V2 || !hasOutages || config.ModelVersion != Simulation.ModelVersion)
+        if (!hasOutages || config.ModelVersion != Simulation.ModelVersion)
         {
             return null;
+        }
+
+        if (v2.Base != ProtocolVersion.V2)
+        {
+            return config.Shown.FirstOrDefault(version => version.IsVariant) is { } variant
+                ? new(v2, []) { Shortfall = $"There is no map, because {variant.Label} has other rules than V2. Add v2 for V2's map." }
+                : null;
         }
 
         // Limits hide each other, so the advised retention comes with the other advised limits. The map keeps the config's hardware,

@@ -29,8 +29,8 @@ internal sealed class ComparedTotals
         var columns = new TableColumns<ComparedMeasure>
         {
             { new ReportColumn("measure", "", IsNumber: false), measure => ReportCell.Of(measure.Heading) },
-            { "first", names.Before, measure => ReportCell.Of(measure.Format(before.ValueOf(measure))) },
-            { "second", names.After, measure => ReportCell.Of(measure.Format(after.ValueOf(measure))) },
+            { "first", names.Before, measure => ReportCell.Of(before.TextOf(measure)) },
+            { "second", names.After, measure => ReportCell.Of(after.TextOf(measure)) },
         };
         List<ComparedMeasure> shown = [.. ComparedMeasure.All.Where(measure => before.ValueOf(measure) + after.ValueOf(measure) > 0)];
         return columns.Of("measures", caption, shown);
@@ -98,6 +98,16 @@ internal sealed class ComparedTotals
         "wal_bytes_max" => _mostWalBytes,
         _ => throw new ArgumentOutOfRangeException(nameof(measure), measure.Name, "diff does not count this measure."),
     };
+
+    /// <summary>The p99 comes from a histogram, which knows only two digits. That of <c>--compare</c> is exact.</summary>
+    private string TextOf(ComparedMeasure measure)
+    {
+        var text = measure.Format(ValueOf(measure));
+        return measure == ComparedMeasure.SlowestTail && text.Split('\u00a0') is [var digits, var unit]
+            && double.TryParse(digits, CultureInfo.InvariantCulture, out var number) && number > 0
+            ? $"about {NumberText.Plain(NumberText.TwoDigits(number))}\u00a0{unit}"
+            : text;
+    }
 
     private double SlowestP99S()
     {

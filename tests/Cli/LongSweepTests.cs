@@ -1,0 +1,83 @@
+using System.Text.RegularExpressions;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Cli;
+
+/// <summary>What goes wrong only with the results of a night: sampled rows, a full disk, and an update in between.</summary>
+public sealed class LongSweepTests
+{
+    /// <summary>One outage in 100 needs a copy, and only scenario 0 has rows.</summary>
+    private const string _sampled = """
+        { "name": "night", "count": 1000, "rows": { "every": 1000 }, "protocols": ["v2"],
+          "weather": { "outage": { "choice": { "values": ["1s", "1h"], "weights": [99, 1] } } } }
+        """;
+
+    [Fact]
+    public void A_failure_without_a_row_fails_the_gate_and_has_an_example()
+    {
+        using var folder = new TemporaryFolder();
+        string[] run = ["run", ConfigFiles.Write(folder, _sampled), "--no-report", "--out"];
+        TestCli.Expect(ExitCode.Done, [.. run, folder["old"]]);
+        TestCli.Expect(ExitCode.Done, [.. run, folder["new"], "--set", "parameters.wal_capacity_bytes=99MiB"]);
+        TestCli.Expect(ExitCode.Unequal, "diff", folder["old"], folder["new"], "--fail-on", "not_recovered");
+        TestCli.Expect(ExitCode.Done, "diff", folder["old"], folder["new"], "--fail-on", "lost_writes");
+        TestCli.Expect(ExitCode.Done, "diff", folder["new"], folder["old"], "--strict");
+
+        var output = TestCli.Expect(ExitCode.Unequal, "diff", folder["old"], folder["new"], "--strict").Output;
+        var example = Regex.Match(output, @"not_recovered rose from 0 to \d+ .*\n.*--scenario (\d+)").Groups[1].Value;
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "diff", folder["old"], folder["new"], "--scenario", example).Output, "stalled");
+
+        TestCli.Expect(ExitCode.Done, [.. run, folder["old"], "--count", "2000"]);
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "diff", folder["old"], folder["new"], "--strict").Output, "No totals");
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_timed_run_warns_of_a_small_disk_and_stops_with_room_to_spare()
+    {
+        const long DiskBytes = 150 << 20, ReportBytes = 60 << 20;
+        using var folder = new TemporaryFolder();
+        var config = ConfigReader.Load(ShippedConfigs.PathOf("regions")).EndingAt(100_000_000);
+        var options = new RunOptions { Origin = folder.Path, Threads = 1, Duration = TimeSpan.FromMinutes(1) };
+        var (runner, audit) = new SweepStart(config, folder.Path, options, _ => { }).Open();
+        using var opened = runner.Folder;
+        long Free() => DiskBytes - new DirectoryInfo(folder.Path).GetFiles("*.parquet", SearchOption.AllDirectories).Sum(one => one.Length);
+        var estimate = SweepEstimate.OfSize(config, audit, options);
+        var guard = new DiskGuard(estimate, Free);
+        MessageAssert.Names(string.Concat(guard.Warnings()), "stops after about", "rows.every");
+        Assert.Empty(new DiskGuard(estimate, () => long.MaxValue).Warnings());
+
+        runner.EndsEarly = guard.MustStop;
+        RunVerb.Simulate(runner, audit, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
+        Assert.True(guard.HasStopped);
+        Assert.InRange(Free(), ReportBytes, 2 * ReportBytes);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_run_of_a_release_with_the_old_shared_link_gets_a_warning_on_the_page()
+    {
+        using var folder = new TemporaryFolder();
+        var config = ConfigFiles.Write(folder, _sampled);
+        TestCli.Expect(ExitCode.Done, "run", config, "--set", "parameters.rebuild_tail=shared", "--no-report", "--out", folder["out"]);
+        bool WarnsOf(string version, int parts)
+        {
+            var record = $$"""{ "parts": {{parts}}, "host": { "version": "{{version}}+abc" } }""";
+            File.WriteAllText(folder["out/runs/20270101T000000.000Z-other.json"], record);
+            TestCli.Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
+            return File.ReadAllText(folder["out/report/index.html"]).Contains("corrects its shared link", StringComparison.Ordinal);
+        }
+
+        Assert.Equal((true, false, false), (WarnsOf("0.32.1759", 1), WarnsOf("0.32.1759", 0), WarnsOf("0.33.1871", 1)));
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_variant_without_a_map_of_wrong_choices_is_told_why()
+    {
+        using var folder = new TemporaryFolder();
+        const string Versions = "protocols=['v1_5', {'name': 'own', 'of': 'v2', 'rules': {'turns': 'v2_3'}}]";
+        TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Write(folder, _sampled), "--set", Versions, "--no-slides", "--out", folder["out"]);
+        MessageAssert.Names(File.ReadAllText(folder["out/report/index.html"]), "There is no map, because own has other rules");
+    }
+}
