@@ -29,15 +29,16 @@ public sealed class PngPicturesTests : IDisposable
         [
             "slide-boundary-break-even.png",
             "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png", "slide-boundary-retention.png", "slide-cluster-map.png",
-            "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png", "slide-right-choice.png", "slide-steps.png",
+            "slide-limits.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png", "slide-right-choice.png",
+            "slide-steps.png",
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 9 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 10 PNG");
         string[] all =
         [
-            "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png", "right-choice.png",
-            .. slides, "steps.png", "v2-boundaries.png",
+            "cluster-map.png", "limits.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png",
+            "right-choice.png", .. slides, "steps.png", "v2-boundaries.png",
         ];
         Assert.Equal(all, Pictures);
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
@@ -46,15 +47,15 @@ public sealed class PngPicturesTests : IDisposable
         Expect(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
-        Assert.Equal(["cluster-map.png", "lost-writes.png", "right-choice.png", .. slides], Pictures);
+        Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png", .. slides], Pictures);
 
         // So are the slides, until the results change.
         Expect(ExitCode.Done, "report", "--no-slides", _folder["out"]);
-        Assert.Equal(["cluster-map.png", "lost-writes.png", "right-choice.png", .. slides], Pictures);
+        Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png", .. slides], Pictures);
         Assert.True(File.Exists(Deck));
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 301), "--no-slides", "--out", _folder["out"]);
         Assert.False(File.Exists(Deck));
-        Assert.Equal(["cluster-map.png", "lost-writes.png", "right-choice.png"], Pictures);
+        Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png"], Pictures);
     }
 
     [Theory]
@@ -91,13 +92,13 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 8 of 9 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 9 of 10 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "right-choice.png",
-                "slide-boundary-break-even.png",
+                "cluster-map.png", "limits.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",
+                "right-choice.png", "slide-boundary-break-even.png",
                 "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
-                "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png",
+                "slide-boundary-retention.png", "slide-cluster-map.png", "slide-limits.png", "slide-lost-writes.png", "slide-recovery.png",
                 "slide-right-choice.png", "slide-steps.png", "steps.png", "v2-boundaries.png",
             ],
             Pictures);

@@ -28,8 +28,9 @@ public sealed partial class TerminalWidthTests
             var (exitCode, output, _) = TestCli.RunAt(width, command);
             Assert.Equal(ExitCode.Done, exitCode);
 
-            // Sentences are left to the terminal to wrap.
-            Assert.DoesNotContain(output.Split('\n'), line => line.Length > width && line.Contains("  ", StringComparison.Ordinal));
+            // Sentences and commands are left to the terminal to wrap.
+            var lines = output.Split('\n').Where(line => !line.StartsWith("    walsweep ", StringComparison.Ordinal));
+            Assert.DoesNotContain(lines, line => line.Length > width && line.Contains("  ", StringComparison.Ordinal));
             var shown = Numbers(output);
             Assert.All(Numbers(TestCli.RunAt(Wide, command).Output), number => Assert.True(shown[number.Key] >= number.Value, number.Key));
         });

@@ -61,7 +61,8 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
         var warnings = string.Join(' ', FolderWarnings.Concat(Warnings(findings, hasFailures)));
         var cautions = answer.Cautions;
-        return new ReportPage(config.Title, note, Origin, [.. cautions, .. answer.Notes], config.Protocols, sections)
+        var notes = answer.Notes.Append(answer.SampleNote).OfType<string>();
+        return new ReportPage(config.Title, note, Origin, [.. cautions, .. notes], config.Protocols, sections)
         {
             Finding = answer.Sentences[0],
             Cautions = cautions,

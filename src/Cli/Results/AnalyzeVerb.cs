@@ -139,8 +139,12 @@ internal sealed class AnalyzeVerb : Verb
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
             var sections = ReportSections.ForTables(report, hasMap, wanted);
             var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables)
-                .Where(table => table.Name is not (LimitOverview.Name or RareSection.OverviewName));
-            return (sweep, [.. tables.OrderBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id)], isEqual);
+                .Where(table => table.Name != RareSection.OverviewName);
+
+            // Tables that later releases added come last, so that the others keep their positions.
+            var ordered = tables.OrderBy(table => table.Name == LimitOverview.Name)
+                .ThenBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id);
+            return (sweep, [.. ordered], isEqual);
         }
 
         private (StoredSweep Sweep, ReportTable Table) Map(string name, CancellationToken stop)

@@ -39,11 +39,12 @@ public sealed class EqualTermsTests
         var steps = chart.Table;
         (int Stranded, int Time) ChangeIn(StepRow row) =>
             (Math.Sign(steps.ClearChange(row, Measure.NotRecovered)), Math.Sign(steps.ClearChange(row, Measure.Mean)));
-        var (streaming, boundary) = (steps.Rows[^2], steps.Rows[^1]);
+        var (streaming, keeping, boundary) = (steps.Rows[^3], steps.Rows[^2], steps.Rows[^1]);
 
         // The saved replicas are slow ones. They raise the mean, which is no price.
         Assert.True(streaming[Measure.Mean] > steps.Above(streaming)[Measure.Mean]);
         Assert.Equal((-1, 0), ChangeIn(streaming));
+        Assert.Equal((0, -1), ChangeIn(keeping));
         Assert.Equal((0, -1), ChangeIn(boundary));
         MessageAssert.InOrder(sweep.Text, "streams writes during a copy; with that alone, V2 recovers in 100 %", FourChoices.Condition);
     }
@@ -54,7 +55,7 @@ public sealed class EqualTermsTests
     {
         using var sweep = new JudgedSweep("regions", "--count", "300", "--set", "parameters.rebuild_tail=streamed");
         var rows = sweep.Steps.Table.Rows;
-        Assert.Equal([StepPlan.Lineage, StepTable.Recommended], rows.TakeLast(2).Select(row => row.Name));
+        Assert.Equal([StepPlan.Lineage, StepTable.KeepWal, StepTable.Recommended], rows.TakeLast(3).Select(row => row.Name));
     }
 
     [Fact]

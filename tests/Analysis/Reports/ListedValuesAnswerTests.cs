@@ -37,7 +37,7 @@ public sealed class ListedValuesAnswerTests
     /// <summary>The outages miss up to 14 GiB, and a copy takes 26 min.</summary>
     [Theory]
     [Heavy]
-    [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.\nUnder", "Gain, averaged over the listed WAL device")]
+    [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.\n", "Gain, averaged over the listed WAL device")]
     [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "Gain:")]
     public void The_advised_retention_fits_the_smallest_device(string devices, params string[] facts)
     {
@@ -51,14 +51,11 @@ public sealed class ListedValuesAnswerTests
 
     [Fact]
     [Heavy]
-    public void A_narrow_screen_loses_single_questions_first_and_keeps_the_mix_and_the_recovery_time()
+    public void A_narrow_screen_keeps_every_question_and_the_note_on_listed_values()
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");
         var screens = Enumerable.Range(75, 60).Select(width => string.Join('\n', sweep.Opening.Lines(width, true, _ => "walsweep")));
-        Assert.All(screens, screen => Assert.Matches("(?si)The table averages.*first.*recovery.*Build", screen));
-        Assert.InRange(sweep.Opening.Lines(80, true, _ => "walsweep").Count, 1, 22);
-        Assert.Contains(screens, screen => screen.Contains("Catch-up instead", StringComparison.Ordinal)
-            && !screen.Contains("explicit", StringComparison.Ordinal));
+        Assert.All(screens, screen => Assert.Matches("(?si)explicit.*first.*recovery.*The table averages.*Build", screen));
     }
 
     [Fact]

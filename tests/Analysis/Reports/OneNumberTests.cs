@@ -72,10 +72,10 @@ public sealed class OneNumberTests : IDisposable
         var withMeans = pages.Append(terminal).Where(text => text.Contains("mean", StringComparison.OrdinalIgnoreCase));
         var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-5](\.\d)?s")).Select(time => time.Value).ToList();
 
-        // The terminal, and the slides of the answer, the steps and the choices.
-        Assert.Equal(4, times.Count);
+        // In the terminal, and on the slides of the answer, the steps and the choices.
+        Assert.Equal(7, times.Count);
         Assert.Single(times.Distinct());
-        AssertIn([terminal, pages[0]], "V2 recommended ran the first 20,000 scenarios.");
+        AssertIn([pages[0]], "V2 recommended ran the first 20,000 scenarios.");
     }
 
     /// <summary>In the first sweep, the advised retention needs other hardware. In the second, it is none of the listed ones.</summary>

@@ -75,7 +75,7 @@ public sealed class RecommendationTests
             "parameters": { "write_rate": "1k/s", "catchup_rate": "50k/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "4GiB" }
             """);
         MessageAssert.InOrder(answer.ToSet!.Action, "WAL device to 24 GiB and the retention to 16 GiB");
-        MessageAssert.InOrder(answer.ToBuild!.Action, "a full WAL device would force a copy");
+        MessageAssert.InOrder(answer.ToBuild!.Action, "must also copy once its WAL device is full");
     }
 
     /// <summary>A replica that is being rebuilt cannot take over. One that has caught up can, and lacks the latest writes.</summary>
@@ -136,15 +136,18 @@ public sealed class RecommendationTests
         }
     }
 
-    /// <summary>Two more lines name the slides and the page.</summary>
     [Theory]
     [Nightly]
     [MemberData(nameof(ShippedSweeps))]
-    public void A_shipped_sweep_answers_in_24_lines(string name)
+    public void A_shipped_sweep_answers_in_three_blocks(string name)
     {
         using var sweep = new JudgedSweep(name, "--count", "5000");
-        var lines = sweep.Opening.Lines(120, isTerminal: true, advice => advice.OnPage(sweep.Findings.Commands).Line);
-        Assert.True(lines.Count <= 22, string.Join('\n', lines));
+        var lines = sweep.Opening.Lines(160, isTerminal: false, _ => "walsweep run");
+        var blocks = string.Join('\n', lines).Split("\n\n");
+
+        Assert.Equal(sweep.Opening.Recommendations.Count > 0 ? 3 : 2, blocks.Length);
+        Assert.InRange(blocks[0].Replace('\n', ' ').Split(". ").Length, 1, 4);
+        Assert.Equal(sweep.Opening.Recommendations.Count, blocks[^1].Split('\n').Count(line => line == "    walsweep run"));
     }
 
     private static SweepAnswer AnswerOf(string members, int scenarios = 200) =>

@@ -37,7 +37,7 @@ internal sealed class LossFigure : Figure
     }
 
     public LossFigure(LossStory story, (string Name, double WidthPx) file, string title, string subtitle)
-        : base(file.Name, title, subtitle, file.WidthPx, mostTitleLines: 6, mostSubtitleLines: 6)
+        : base(file.Name, title, subtitle, file.WidthPx, mostTitleLines: 6, mostSubtitleLines: 9)
     {
         _phases = story.Phases();
         _columnPx = (InnerPx - _nodePx) / _phases.Count;

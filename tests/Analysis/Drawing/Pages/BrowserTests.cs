@@ -163,8 +163,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#cluster>details>summary");
         string[] figures =
         [
-            "regions", "right-choice", "steps", "boundary-examples", "lost-writes", "boundary-break-even", "boundary-retention-bytes",
-            "cluster-map",
+            "regions", "boundary-examples", "lost-writes", "steps", "limits", "boundary-retention-bytes", "boundary-break-even",
+            "right-choice", "cluster-map",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

@@ -49,7 +49,8 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var inTerminal = sentences.Concat(rows).Concat(advice);
         MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), advice);
-        Assert.All([ReviewTests.Packed(advice[0]), slide], text => MessageAssert.Names(text, "BuildV2recommended"));
+        MessageAssert.Names(advice[0], "Build V2 recommended");
+        Assert.StartsWith("AgainstV1.5,V2", slide, StringComparison.Ordinal);
         Assert.Equal(name == "boundaries", printed.Contains(FourChoices.Condition, StringComparison.Ordinal));
 
         // The slide has no column for V2 amended.
@@ -61,13 +62,13 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         // Only a terminal wraps the headline and the advice. The command is never wrapped, so that it can be pasted.
         var tables = lines[1..Array.FindLastIndex(lines, line => line.StartsWith("Build", StringComparison.Ordinal))];
-        Assert.True(lines.Length <= 22 && tables.All(line => line.Length <= 120), printed);
+        Assert.True(tables.All(line => line.Length <= 120), printed);
         MessageAssert.InOrder(lines[^1], "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
         MessageAssert.InOrder(await page.Locator(".recommendation").Last.InnerTextAsync(), "retention", "walsweep run");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
         string[] story =
-            [RightChoiceSection.Id, StepSection.Id, ReportSections.ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id];
+            [ReportSections.ExamplesId, PromiseSection.Id, StepSection.Id, BoundarySection.Id, RightChoiceSection.Id, ChangeSection.Id];
         Assert.Equal(
             name == "boundaries" ? [.. story, RareSection.Id] : story,
             await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));

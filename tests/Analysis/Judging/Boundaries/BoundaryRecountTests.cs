@@ -81,9 +81,9 @@ public sealed class BoundaryRecountTests(ITestOutputHelper output)
         string[] slides = ["retention", "replay-rate", "reservation-time", "wal-device"];
         Assert.All(slides, name => Assert.True(File.Exists(folder[$"main/report/slide-boundary-{name}.png"]), name));
 
-        // The boundaries follow the maps, the steps and the lost writes, as in the slides.
+        // The boundaries follow the examples, the lost writes and the steps, as in the slides.
         Assert.Contains(
-            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[5], StringComparison.Ordinal);
+            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[4], StringComparison.Ordinal);
 
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Ranges, FailureCauses }));
         Node.Install(output);

@@ -134,13 +134,13 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
 
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides and figures are saved there.</summary>
     [Theory]
-    [InlineData("regions", "", 32, "V2 rebuilds large volumes too soon, and replays small ones too long…never chooses wrongly…is full.")]
+    [InlineData("regions", "", 32, "V2 rebuilds large volumes too soon, and replays small ones too long…by construction…is full.")]
     [InlineData("regions", "", 0, "V2 rebuilds after outages that a replay would repair sooner…")]
     [InlineData("regions", "parameters.break_even_factor=0.1", 16, "…V2 recommended rebuilds too soon in …")]
     [InlineData("regions", "parameters.break_even_factor=10", 16, "…V2 recommended replays too long in …")]
     [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays after outages that a copy would repair sooner…")]
-    [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…never chooses wrongly here.")]
-    [InlineData("regions", "parameters.replicas=1", 0, "…never chooses wrongly here.")]
+    [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…right here by construction.")]
+    [InlineData("regions", "parameters.replicas=1", 0, "…right here by construction.")]
     [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 rebuilds large…Only V2 recommended also streams…")]
     [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 rebuilds large…")]
     [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]

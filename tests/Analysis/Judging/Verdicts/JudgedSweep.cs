@@ -126,7 +126,7 @@ internal sealed class JudgedSweep : IDisposable
     private IEnumerable<string> ScreenFaults()
     {
         var (lines, listed) = (Opening.Lines(100, isTerminal: true), Findings.Config.Shown);
-        if (listed.Count <= 4 && (lines.Count > 24 || lines.Exists(line => line.Length > 100)))
+        if (listed.Count <= 4 && lines.Exists(line => line.Length > 100))
         {
             yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";
         }

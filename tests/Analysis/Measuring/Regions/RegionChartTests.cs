@@ -57,7 +57,7 @@ public sealed class RegionChartTests
             .Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0);
         string[] expected =
             [_rule, $"{NumberText.Percent(right)} under V2", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
-        var slide = Slides.ReviewTests.PagesOf(File.ReadAllBytes(folder["report/review.pdf"]))[1];
+        var slide = Slides.ReviewTests.PagesOf(File.ReadAllBytes(folder["report/review.pdf"]))[4];
         MessageAssert.Names(slide, [.. expected.Select(Slides.ReviewTests.Packed)]);
         Assert.Equal(6, slide.Split(Slides.ReviewTests.Packed("% catch up")).Length - 1);
     }
