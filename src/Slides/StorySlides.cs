@@ -13,7 +13,7 @@ internal static class StorySlides
     /// <summary>The title says what the sweep found, and the caption what its table assumes. What to build comes later.</summary>
     internal static Slide? Answer(SweepReport report)
     {
-        const int MostSentences = 2;
+        const int UsualSentences = 2;
         var (findings, answer) = (report.Findings(), report.Answer());
         if (answer.Table is not { } table)
         {
@@ -21,14 +21,20 @@ internal static class StorySlides
         }
 
         var title = answer.Lead is null ? answer.Headline : GenerationTitle.Of(findings) ?? answer.Lead.Numbers;
-        string?[] parts = [title, answer.StoppedWrites, .. answer.TableNotes, answer.Lead?.Numbers, answer.Lead?.Explanation];
-        List<string> sentences = [.. parts.OfType<string>().Concat(answer.Warnings).Except([""])];
-        var caption = sentences.Skip(1).SelectMany(text => text.Split(". ")).Take(MostSentences).Select(text => $"{text.TrimEnd('.')}.");
+        static List<string> Sentences(IEnumerable<string?> texts) =>
+            [.. texts.OfType<string>().Except([""]).SelectMany(text => text.Split(". ")).Select(text => $"{text.TrimEnd('.')}.")];
+        var needed = Sentences([answer.StoppedWrites, .. AnswerWarnings.OnSafety(findings), .. answer.TableNotes]);
+        var further = Sentences([answer.Lead?.Numbers, answer.Lead?.Explanation, .. answer.Warnings]).Except(Sentences([title]));
+        var caption = needed.Union(further).Take(Math.Max(UsualSentences, needed.Count)).ToList();
 
         var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.OnSlide}";
         string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", answer.SampleNote, ControlPlaneShare.Assumption(findings)];
-        var shown = WithoutAmended(table, findings, [sentences[0], .. caption]);
-        return TableSlide.Of(sentences[0], string.Join(' ', origin.OfType<string>()), shown) with { Caption = string.Join(' ', caption) };
+        var shown = WithoutAmended(table, findings, [title, .. caption]);
+        return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), shown) with
+        {
+            Caption = string.Join(' ', caption),
+            CaptionLines = Math.Max(UsualSentences, caption.Count - 1),
+        };
     }
 
     internal static Slide? Steps(SweepReport report)

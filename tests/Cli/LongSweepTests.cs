@@ -28,7 +28,19 @@ public sealed class LongSweepTests
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "diff", folder["old"], folder["new"], "--scenario", example).Output, "stalled");
 
         TestCli.Expect(ExitCode.Done, [.. run, folder["old"], "--count", "2000"]);
-        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "diff", folder["old"], folder["new"], "--strict").Output, "No totals");
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "diff", folder["old"], folder["new"], "--strict").Output, "--count 2000");
+    }
+
+    [Theory]
+    [InlineData("lost_writes")]
+    [InlineData("returned_writes")]
+    public void A_total_that_rises_between_two_versions_fails_the_gate(string kind)
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, "run", "failover", "--count", "900", "--set", "rows.every=900", "--no-report", "--out", folder.Path);
+        var output = TestCli.Expect(ExitCode.Unequal, "diff", folder.Path, "v2", "v1", "--fail-on", kind).Output;
+        MessageAssert.Names(output, $"{kind} rose from");
+        TestCli.Expect(ExitCode.Done, "diff", folder.Path, "v1", "v2", "--fail-on", kind);
     }
 
     [Fact]
@@ -38,18 +50,21 @@ public sealed class LongSweepTests
         const long DiskBytes = 150 << 20, ReportBytes = 60 << 20;
         using var folder = new TemporaryFolder();
         var config = ConfigReader.Load(ShippedConfigs.PathOf("regions")).EndingAt(100_000_000);
-        var options = new RunOptions { Origin = folder.Path, Threads = 1, Duration = TimeSpan.FromMinutes(1) };
+        var options = new RunOptions
+        { Origin = folder.Path, Threads = 1, Duration = TimeSpan.FromMinutes(1), CreateTally = () => new SweepTally(config) };
         var (runner, audit) = new SweepStart(config, folder.Path, options, _ => { }).Open();
         using var opened = runner.Folder;
         long Free() => DiskBytes - new DirectoryInfo(folder.Path).GetFiles("*.parquet", SearchOption.AllDirectories).Sum(one => one.Length);
         var estimate = SweepEstimate.OfSize(config, audit, options);
-        var guard = new DiskGuard(estimate, Free);
-        MessageAssert.Names(string.Concat(guard.Warnings()), "stops after about", "rows.every");
-        Assert.Empty(new DiskGuard(estimate, () => long.MaxValue).Warnings());
+        Assert.Empty(new DiskGuard(estimate, 1, () => long.MaxValue).Warnings());
+        Assert.False(new DiskGuard(estimate with { Bytes = 9_000 }, 1, () => ReportBytes).MustStop());
 
-        runner.EndsEarly = guard.MustStop;
-        RunVerb.Simulate(runner, audit, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
-        Assert.True(guard.HasStopped);
+        using var errors = new StringWriter();
+        var streams = new Streams(TextWriter.Null, errors, false, false, 80, true);
+        var request = new RunVerb.RunRequest(1, false, new(Report: true, false, false, false), false, options.Duration);
+        Assert.Equal(ExitCode.Incomplete, RunVerb.RunWhileDiskLasts(runner, audit, request, Free, streams, default));
+        MessageAssert.InOrder(errors.ToString(), "stops after about", "rows.every=100", "nearly full");
+        Assert.True(File.Exists(folder["report/index.html"]));
         Assert.InRange(Free(), ReportBytes, 2 * ReportBytes);
     }
 
@@ -64,8 +79,9 @@ public sealed class LongSweepTests
         {
             var record = $$"""{ "parts": {{parts}}, "host": { "version": "{{version}}+abc" } }""";
             File.WriteAllText(folder["out/runs/20270101T000000.000Z-other.json"], record);
-            TestCli.Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
-            return File.ReadAllText(folder["out/report/index.html"]).Contains("corrects its shared link", StringComparison.Ordinal);
+            var errors = TestCli.Expect(ExitCode.Done, "report", folder["out"], "--no-slides").Errors;
+            string[] texts = [errors, File.ReadAllText(folder["out/report/index.html"])];
+            return Assert.Single(texts.Select(text => text.Contains("shared link differently", StringComparison.Ordinal)).Distinct());
         }
 
         Assert.Equal((true, false, false), (WarnsOf("0.32.1759", 1), WarnsOf("0.32.1759", 0), WarnsOf("0.33.1871", 1)));
@@ -76,8 +92,9 @@ public sealed class LongSweepTests
     public void A_variant_without_a_map_of_wrong_choices_is_told_why()
     {
         using var folder = new TemporaryFolder();
-        const string Versions = "protocols=['v1_5', {'name': 'own', 'of': 'v2', 'rules': {'turns': 'v2_3'}}]";
+        const string Versions = "protocols=[{'name': 'big', 'of': 'v1_5', 'parameters': {'retention_time': '1h'}}, "
+            + "{'name': 'own', 'of': 'v2', 'rules': {'turns': 'v2_3'}}]";
         TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Write(folder, _sampled), "--set", Versions, "--no-slides", "--out", folder["out"]);
-        MessageAssert.Names(File.ReadAllText(folder["out/report/index.html"]), "There is no map, because own has other rules");
+        MessageAssert.Names(File.ReadAllText(folder["out/report/index.html"]), "There is no map, because own changes V2");
     }
 }

@@ -9,6 +9,7 @@ public sealed class SparseLogTests
     private const int _dayS = 86_400;
 
     [Theory]
+    [InlineData(0, _dayS, 2 * _dayS)]
     [InlineData(0, 30, 4 * _dayS)]
     [InlineData(0, 2 * _dayS, 9 * _dayS)]
     public void A_gap_counts_as_up_even_for_a_host_with_few_rows(params int[] timesS)
@@ -32,6 +33,28 @@ public sealed class SparseLogTests
         Assert.Equal(ExitCode.Usage, SizeOf(Table("time,state", 6, row => $"{At(999 * row * row)},down"), "--gaps", "up").ExitCode);
 
     [Fact]
+    public void A_host_with_events_keeps_its_outage_beside_one_with_checks()
+    {
+        var events = $"{At(0)},db2,up\n{At(50)},db2,down\n{At(350)},db2,up\n";
+        AssertGives(_bytes, SizeOf(Table("time,host,state", 40, row => $"{At(10 * row)},db1,up") + events, "--gaps", "up"));
+    }
+
+    [Fact]
+    public void A_quick_retry_does_not_split_an_outage()
+    {
+        int[] timesS = [0, 3, 102, 201, _dayS, _dayS + 3, 5 * _dayS];
+        AssertGives(_bytes, SizeOf(Table("time,state", timesS.Length, row => $"{At(timesS[row])},down"), "--gaps", "up"));
+    }
+
+    [Fact]
+    public void Alerts_that_are_days_apart_are_not_taken_for_checks()
+    {
+        int[] days = [0, 1, 5, 6, 15, 27];
+        var log = Table("time,state", days.Length, row => $"{At(days[row] * _dayS)},down");
+        Assert.Equal(ExitCode.Usage, SizeOf(log, "--gaps", "up").ExitCode);
+    }
+
+    [Fact]
     public void An_ID_beside_its_name_needs_no_question()
     {
         string[] shops = ["S7,East", "S9,West"];
@@ -45,6 +68,10 @@ public sealed class SparseLogTests
     [InlineData("Sum,,900")]
     public void A_total_in_a_column_of_times_is_left_out(string footer) => AssertGives(
         _bytes, SizeOf(Table("host,start,end", 5, row => $"db1,{At(row * _dayS)},{At((row * _dayS) + 300 - (60 * row))}") + footer));
+
+    [Fact]
+    public void A_count_under_another_word_is_named_by_its_line() => MessageAssert.Names(
+        SizeOf(Table("host,start,end", 8, row => $"db1,{At(row * _dayS)},{At((row * _dayS) + 300)}") + "Rows,8,").Errors, "log.csv:10:");
 
     private static Generated.Reply SizeOf(string log, params string[] options)
     {

@@ -29,7 +29,7 @@ public sealed class ReviewTests
         MessageAssert.Names(pages[0], Packed("later outages"), Packed("leases survive"), Packed("alone, V2 recovers"));
         MessageAssert.Names(pages[2], Packed("no limit on lag"));
         MessageAssert.InOrder(pages[3], Packed("keep the missed WAL"), Packed("copy if that is faster"));
-        MessageAssert.Names(pages[5], Packed("no end"), Packed("raise to 128"), Packed("Unlike V2, both sides"));
+        MessageAssert.Names(pages[5], Packed("no end"), Packed("raise to 128"), Packed("without V2's retention"));
         MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);

@@ -42,7 +42,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, write => CountAndList(write, listed), streams);
         var rises = FindRises(compared: pairs[0].Scenarios);
         streams.Give(rises?.SelectMany(rise => Describe(rise.Versions, rise.Total)) ?? []);
-        streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(Summary));
+        streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(pair => Summary(pair, isSample: rises is [_, ..])));
         streams.Give(pairs.Where(pair => !pair.IsIdentical).SelectMany(Caveats));
         streams.Give(Omissions(pairs[0].Scenarios, hasTotals: rises is not null));
         pairs.FindAll(pair => !pair.IsIdentical).ForEach(ShowKinds);
@@ -84,9 +84,9 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
     private static StoredParts PartsOf(StoredSweep sweep) => new(sweep.Layout, sweep.Config, sweep.Audit.Finished);
 
-    private static string Summary(PairedTrials pair)
+    private static string Summary(PairedTrials pair, bool isSample)
     {
-        var scenarios = NumberText.Counted(pair.Scenarios, "scenario");
+        var scenarios = NumberText.Counted(pair.Scenarios, "scenario") + (isSample ? " with stored rows" : "");
         var neither = pair.Scenarios - pair.Worse - pair.Better;
         return pair.IsIdentical
             ? $"{pair.Versions.Label}: identical outcomes and recovery times in {scenarios}."
@@ -111,7 +111,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         }
     }
 
-    /// <summary>The totals that rose. Null if the rows tell all, or if the two sides counted different scenarios.</summary>
+    /// <summary>The totals that rose. Null if every scenario has rows, or if the two sides counted different scenarios.</summary>
     private List<(VersionPair Versions, RisenTotal Total)>? FindRises(long compared)
     {
         static bool HasNoGaps(FolderAudit audit) => audit.Finished[^1].EndScenario == audit.FinishedScenarios;
@@ -162,11 +162,17 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         if (compared < all)
         {
             var where = subject.IsOneSweep ? "" : " in both sweeps";
+            var mostFinished = Math.Max(_before.Audit.Finished[^1].EndScenario, _after.Audit.Finished[^1].EndScenario);
             yield return $"Only {NumberText.Count(compared)} of {NumberText.Count(all)} scenarios were compared: "
                 + $"those whose rows are stored{where}.";
-            yield return hasTotals
-                ? "The totals of lost writes, returned writes and failed recoveries were compared too, in all finished scenarios."
-                : "No totals of the other scenarios were compared, because the two sides have not both counted them.";
+            if (hasTotals)
+            {
+                yield return "The totals of lost writes, returned writes and failed recoveries were compared in all finished scenarios.";
+            }
+            else if (compared < Math.Min(_before.Audit.FinishedScenarios, _after.Audit.FinishedScenarios))
+            {
+                yield return $"No totals were compared. For that, finish both sweeps with --count {mostFinished}.";
+            }
         }
 
         if (subject.LeftOut.Count > 0)

@@ -18,7 +18,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
     private const int _mostThreadsForCells = 4;
 
-    private const string _mixedLink = "an earlier release stored results in this folder, and this one corrects its shared link. "
+    private const string _mixedLink = "an earlier release stored results here, and simulated the shared link differently. "
         + "The report mixes both, so run the sweep again into a new folder.";
 
     /// <summary>Release 11.</summary>

@@ -161,7 +161,7 @@ internal sealed class RunVerb : Verb
             request = request with { SharesCores = early is not null };
             return request.Duration is null || audit.IsComplete
                 ? Run(runner, audit, request, streams, interruption.Token)
-                : RunWhileDiskLasts(runner, audit, request, streams, interruption.Token);
+                : RunWhileDiskLasts(runner, audit, request, () => SweepEstimate.FreeBytes(root), streams, interruption.Token);
         }
         finally
         {
@@ -170,10 +170,11 @@ internal sealed class RunVerb : Verb
         }
     }
 
-    private static int RunWhileDiskLasts(SweepRunner runner, FolderAudit audit, RunRequest request, Streams streams, CancellationToken stop)
+    internal static int RunWhileDiskLasts(
+        SweepRunner runner, FolderAudit audit, RunRequest request, Func<long> freeBytes, Streams streams, CancellationToken stop)
     {
-        var root = runner.Folder.Layout.Root;
-        var disk = new DiskGuard(SweepEstimate.OfSize(runner.Folder.Config, audit, runner.Options), () => SweepEstimate.FreeBytes(root));
+        var config = runner.Folder.Config;
+        var disk = new DiskGuard(SweepEstimate.OfSize(config, audit, runner.Options), config.RowsEvery, freeBytes);
         streams.Say(disk.Warnings());
         runner.EndsEarly = disk.MustStop;
         int exitCode = Run(runner, audit, request, streams, stop);
@@ -182,8 +183,8 @@ internal sealed class RunVerb : Verb
             return exitCode;
         }
 
-        streams.Say("The run stopped early, because the disk is nearly full. To go on, free some space and run it again.");
-        streams.Say(DiskGuard.Remedy);
+        streams.Say("The run stopped early, because the disk is nearly full. To resume, free some space and run it again.");
+        streams.Say(disk.Remedy);
         return ExitCode.Incomplete;
     }
 
@@ -319,7 +320,7 @@ internal sealed class RunVerb : Verb
         }
     }
 
-    private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration)
+    internal readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration)
     {
         public bool SharesCores { get; init; }
 

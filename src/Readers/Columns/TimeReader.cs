@@ -19,6 +19,9 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
     private const int _months = 12;
     private const int _mostZones = 100;
 
+    /// <summary>If this share of a column has dates, a small number in it is the odd one out.</summary>
+    private const double _mostlyDates = 0.6;
+
     /// <summary>The Cloud Uptime Archive counts seconds from the start of each trace, and does not say so in its files.</summary>
     private static readonly string[] _uptimeArchive = ["start_time", "end_time", "status", "service"];
 
@@ -96,6 +99,12 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
         if (_smallNumber is not { } number || (known is null && _areSerialDays && _hasFractions))
         {
             return null;
+        }
+
+        if (table.Has(_columns[0].Column, _mostlyDates, cell => CellText.KindOf(cell) == CellKind.Time))
+        {
+            var message = $"expected a time as in the other rows, found {QuotedText.Of(number.Text)}";
+            return Doubt.Refuse(number.LineNumber, message, _numbers.Name);
         }
 
         if (known is null)

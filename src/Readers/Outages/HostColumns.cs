@@ -176,7 +176,7 @@ internal sealed class HostColumns
     /// <summary>Two columns such as "box_id" and "box_name", whose values pair off and take turns.</summary>
     private bool AreIdAndName(IReadOnlyList<int> columns)
     {
-        if (columns is not [var one, var other] || !columns.Any(column => _table.WordsOf(column) is [.., "id"]))
+        if (columns is not [var one, var other] || !columns.Any(column => _table.WordsOf(column) is [.., "id" or "code"]))
         {
             return false;
         }

@@ -32,7 +32,7 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
 
     public void LookAt(LogRows row, bool isTotal)
     {
-        // A total can show how lengths are written, but a count in a column of times says nothing about those.
+        // A total may have a count in a column of times, so it must not decide their format.
         if (!isTotal)
         {
             _times?.LookAt(row);

@@ -11,6 +11,9 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     /// <summary>A pause longer than this many steps is a gap in the checks.</summary>
     private const int _gapSteps = 3;
 
+    /// <summary>Among irregular rows, a longer pause is a gap even if it repeats, as when a host fails every night.</summary>
+    private const long _longestGuessedStep = TimeSpan.TicksPerHour;
+
     /// <summary>Twice the ticks, plus 1 if the host is down.</summary>
     private readonly List<long> _rows = [];
     private readonly List<int> _lines = [];
@@ -56,7 +59,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             return regular[regular.Count / 2];
         }
 
-        return hasOnlyFailures ? ShortestRepeated(tracks.SelectMany(track => track.Pauses())) : 0;
+        return hasOnlyFailures ? MostCommon(tracks.SelectMany(track => track.Pauses())) : 0;
     }
 
     /// <summary>
@@ -67,7 +70,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     {
         var rows = CollectionsMarshal.AsSpan(_rows);
         var (step, countsFaults) = (StepOf(rows), hasNestedFaults && IsBalanced(rows));
-        step = step == 0 && stepOfLog > 0 ? Math.Max(stepOfLog, ShortestRepeated(Pauses())) : step;
+        step = step == 0 && IsCheckedEvery(stepOfLog) ? Math.Max(stepOfLog, MostCommon(Pauses())) : step;
         var (open, since, before, moments, mixedAt) = (0, (Ticks: 0L, Line: 0), rows[0] / 2, 0, (long?)null);
         for (var at = 0; at < rows.Length; moments++)
         {
@@ -166,12 +169,25 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         }
 
         var median = steps.Count < _leastSteps || !hasRepeats ? 0 : steps.Order().ElementAt(steps.Count / 2);
-        return steps.Count(step => Math.Abs(step - median) <= _stepTolerance * median) >= _leastRegularShare * steps.Count ? median : 0;
+        return steps.Count(step => IsNear(step, median)) >= _leastRegularShare * steps.Count ? median : 0;
     }
 
-    /// <summary>The shortest pause if another is about as long, and otherwise 0.</summary>
-    private static long ShortestRepeated(IEnumerable<long> pauses) =>
-        pauses.Order().Take(2).ToList() is [var shortest, var next] && next - shortest <= _stepTolerance * shortest ? next : 0;
+    /// <summary>0 if no pause repeats. In a tie the longer one wins, because a step that is too short would split an outage.</summary>
+    private static long MostCommon(IEnumerable<long> pauses)
+    {
+        var judged = pauses.Where(pause => pause <= _longestGuessedStep).Take(_judgedSteps).ToList();
+        var counted = judged.Select(step => (Count: judged.Count(pause => IsNear(pause, step)), Step: step));
+        return counted.Where(one => one.Count > 1).DefaultIfEmpty().Max().Step;
+    }
+
+    private static bool IsNear(long pause, long step) => Math.Abs(pause - step) <= _stepTolerance * step;
+
+    /// <summary>A host that comes up again and never shows this step has events, whose pauses are no gaps.</summary>
+    private bool IsCheckedEvery(long step)
+    {
+        bool IsNextCheck(long from, long to) => from % 2 == to % 2 && IsNear((to / 2) - (from / 2), step);
+        return step > 0 && (_rows.TrueForAll(row => row % 2 == 1) || _rows.Zip(_rows.Skip(1), IsNextCheck).Contains(true));
+    }
 
     private IEnumerable<long> Pauses() => _rows.Zip(_rows.Skip(1), (from, to) => (to / 2) - (from / 2)).Where(pause => pause > 0);
 

@@ -65,7 +65,7 @@ public sealed record RunRecord
     /// <inheritdoc cref="LastProgramVersion"/>
     internal static string? FirstProgramVersion(ResultsLayout layout) => ProgramVersionOf(layout, isLast: false);
 
-    /// <summary>Whether a program below this version wrote parts. A build without Git has version 0.1, so our own never counts.</summary>
+    /// <summary>Whether a program below this version wrote parts. Ignores this build, whose version is 0.1 without Git.</summary>
     internal static bool HasPartsFromBefore(ResultsLayout layout, Version first) => RunsIn(layout).Select(Read).Any(run =>
         run.HasParts && run.Version != HostFacts.ProgramVersion
         && Version.TryParse(run.Version?.Split('+')[0], out var its) && its < first);

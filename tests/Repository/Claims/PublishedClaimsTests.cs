@@ -30,9 +30,14 @@ public sealed class PublishedClaimsTests
         ("Streaming alone recovers at least nine in ten of the replicas that V2 strands", mix => StreamingCures(mix.Held)),
         ("If both stream, V2 recommended recovers sooner than V2",
             mix => mix.Held.Run(ProtocolVersion.V2Recommended)[Measure.Mean] < mix.Held.Run(V2With(FourChoices.Stream))[Measure.Mean]),
+        ("Keeping the missed WAL saves most of that time", mix => KeepingSavesMost(mix.Held)),
+        ("Copying beyond the break-even gap needs less WAL than always replaying",
+            mix => mix.Held.Run(ProtocolVersion.V2Recommended)[Measure.WalKept] < mix.Held.Run(KeepingWal)[Measure.WalKept]),
         ("V2 recommended keeps all five promises, if its stream does not slow the copy",
             mix => mix.Held.Search(ProtocolVersion.V2Recommended).KeepsAll),
     ];
+
+    private static Variant KeepingWal => OpenChoices.KeepingWal(ProtocolVersion.V2Recommended);
 
     [Fact]
     public void The_published_deck_has_twelve_slides_and_opens_with_V2()
@@ -61,6 +66,13 @@ public sealed class PublishedClaimsTests
     {
         var stranded = mix.Run(ProtocolVersion.V2)[Measure.NotRecovered];
         return stranded > 0 ? mix.Run(V2With(FourChoices.Stream))[Measure.NotRecovered] <= stranded / 10 : null;
+    }
+
+    private static bool KeepingSavesMost(Mix mix)
+    {
+        var beforeS = mix.Run(V2With(FourChoices.Stream))[Measure.Mean];
+        double SavedS(ProtocolVersion version) => beforeS - mix.Run(version)[Measure.Mean];
+        return SavedS(KeepingWal) > SavedS(ProtocolVersion.V2Recommended) / 2;
     }
 
     /// <summary>What a step adds to a measure.</summary>

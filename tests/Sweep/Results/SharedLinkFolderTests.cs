@@ -64,7 +64,7 @@ public sealed class SharedLinkFolderTests
     [Heavy]
     public void A_report_warns_of_uncorrected_results_but_not_of_new_ones()
     {
-        const string Warning = "corrects its shared link";
+        const string Warning = "shared link differently";
         using var folder = new TemporaryFolder();
         using var fresh = new TemporaryFolder();
         StoredFolder.Copy(_byParameter, folder.Path);

@@ -70,8 +70,8 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
         if (v2.Base != ProtocolVersion.V2)
         {
-            return config.Shown.FirstOrDefault(version => version.IsVariant) is { } variant
-                ? new(v2, []) { Shortfall = $"There is no map, because {variant.Label} has other rules than V2. Add v2 for V2's map." }
+            return config.Shown.FirstOrDefault(version => version.IsVariant && version.Origin == ProtocolVersion.V2) is { } variant
+                ? new(v2, []) { Shortfall = $"There is no map, because {variant.Label} changes V2's rules. For a map, run v2 too." }
                 : null;
         }
 

@@ -12,7 +12,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 {
     internal const string Name = "limits";
 
-    internal const string Guide = "The upper bar is without the limit, and the lower with it: green is better, orange is worse.";
+    internal const string Guide = "The upper bar is with the limit (green: better, orange: worse), and the lower bar without it.";
 
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
@@ -24,23 +24,23 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         new(CostKind.WithoutWritesS, "without_writes_s_mean", "writes stop", "downtime", NumberText.CountedDuration),
         new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "WAL", NumberText.Bytes),
         new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", "traffic", NumberText.Bytes),
-        new(CostKind.RecoveryS, "slowest_s_mean", "recovery time", "recovery time", NumberText.CountedDuration),
+        new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", "recovery time", NumberText.CountedDuration),
         new(CostKind.NotRecovered, "not_recovered_share", "not recovered", "failed recoveries", NumberText.Percent),
     ];
 
     private readonly List<LimitEffect> _effects = [.. effects.OrderByDescending(ShareOf)];
 
-    /// <summary>What the limits save, the price that they have in common, and which save nothing.</summary>
+    /// <summary>What the limits save, the price that they have in common, and which only do harm.</summary>
     internal string Title
     {
         get
         {
             var saving = _effects.FindAll(effect => effect.Costs.Exists(cost => cost.Impact == Impact.Better));
-            var rest = _effects.Except(saving).ToList() switch
+            var rest = _effects.FindAll(effect => OnlyHarms(effect) && !IsBackstop(effect)) switch
             {
-                var idle when idle.Count == 0 || saving.Count == 0 => "",
-                [var only] => $"; the {NounOf(only)} saves nothing",
-                var idle => $"; {InWords(idle.Count)} save nothing here",
+                var harmful when harmful.Count == 0 || saving.Count == 0 => "",
+                [var only] => $"; the {NounOf(only)} only hurts",
+                var harmful => $"; {InWords(harmful.Count)} other limits only hurt",
             };
             return _effects.Count == 1 ? $"Where it applies,\u00a0{Savings(saving)}" : DisplayText.Capital(Savings(saving) + rest);
         }
@@ -64,17 +64,12 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             var cells = _effects.SelectMany(effect => effect.Costs).ToList();
             if (cells.Exists(cost => cost.Impact == Impact.Unclear && !IsLeftOut(cost)))
             {
-                yield return "Two grey bars mean that most scenarios show no such difference.";
+                yield return "If both are grey, the scenarios disagree.";
             }
 
             if (cells.Exists(IsLeftOut))
             {
                 yield return $"A dash means that over {NumberText.Percent(LimitEffect.MostStrandedShare)} do not recover.";
-            }
-
-            if (_effects.Exists(effect => effect.Limit == V2Limit.Retention && effect[CostKind.PeakWalBytes].Impact == Impact.Better))
-            {
-                yield return "In other scenarios, a retention keeps more WAL than is needed.";
             }
 
             if (TableCaveats.For(study.Config.Specs) is { } caveats)
@@ -84,12 +79,12 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 
             if (study.Moves.Exists(move => !_effects.Exists(effect => VerdictOn(effect).Move == move)))
             {
-                yield return $"The changes belong together: {LimitText.Instruction(study.Moves)}.";
+                yield return $"The verdicts assume that you {LimitText.Instruction(study.Moves)}.";
             }
 
             if (_effects.Exists(effect => effect.Limit == V2Limit.FullDevice))
             {
-                yield return $"*\u00a0Unlike {study.Version.Label}, both sides keep all WAL that a replica needs.";
+                yield return $"*\u00a0Both bars are without {study.Version.Label}'s retention limit.";
             }
         }
     }
@@ -110,7 +105,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind], cost.Format));
         }
 
-        columns.Add("verdict", "verdict", ColumnRole.Remark, effect => new(LimitText.Advice(VerdictOn(effect))));
+        columns.Add("verdict", "verdict", ColumnRole.Remark, VerdictCell);
         return columns.Of(_effects, _ => study.Version);
     }
 
@@ -147,8 +142,15 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 
     private static bool IsLeftOut(PairedCost cost) => double.IsNaN(cost.With.Mean) && !cost.With.IsEndless;
 
+    /// <summary>A lower mean is no gain if only a few scenarios make it, but the title must not deny it either.</summary>
+    private static bool OnlyHarms(LimitEffect effect) => effect.Costs.Exists(cost => cost.Impact == Impact.Worse)
+        && !effect.Costs.Exists(cost => cost.Impact == Impact.Better || (cost.Impact == Impact.Unclear && IsLower(cost)));
+
+    private static bool IsLower(PairedCost cost) => cost.With.Mean < cost.Without.Mean;
+
     private static string NounOf(LimitEffect effect) => effect.Limit switch
     {
+        var limit when limit == V2Limit.Retention => "cap on WAL",
         var limit when limit == V2Limit.Grant => "rule that a copy must fit",
         var limit when limit == V2Limit.FullDevice => "rule for a full device",
         var limit => limit.Label,
@@ -172,13 +174,20 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 
     private LimitFinding VerdictOn(LimitEffect effect) => verdicts.Find(verdict => verdict.Limit == effect.Limit)!;
 
+    /// <summary>The reservation time ends a replay that hangs, which most sweeps never draw.</summary>
+    private bool IsBackstop(LimitEffect effect) =>
+        effect.Limit.Setting == RecoveryParameters.ReservationTtl && VerdictOn(effect).Advice == LimitAdvice.Keep;
+
+    private EstimateCell VerdictCell(LimitEffect effect) =>
+        IsBackstop(effect) ? new("keep, in case") { Note = "a replay hangs" } : new(LimitText.Advice(VerdictOn(effect)));
+
     private string Savings(List<LimitEffect> saving)
     {
         var named = saving.Count > 0 ? saving : _effects;
         var owner = $"{study.Version.Label}'s";
         var (subject, s) = named is [var only] ? ($"{owner} {NounOf(only)}", "s") : ($"{InWords(named.Count)} of {owner} limits", "");
         var nouns = _costs.Where(cost => saving.Exists(effect => effect[cost.Kind].Impact == Impact.Better)).Select(cost => cost.Noun);
-        var gain = saving.Count == 0 ? $"save{s} nothing here" : $"cut{s} {DisplayText.Listed(nouns)}";
+        var gain = saving.Count == 0 ? $"bring{s} no clear gain" : $"cut{s} {DisplayText.Listed(nouns)}";
         gain = named.Count > 1 ? gain.Replace(" and ", " or ", StringComparison.Ordinal) : gain;
 
         // A title breaks after a comma if it can, which would tear the list apart.
@@ -190,6 +199,11 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             return $"{subject} {gain}, {but} strand{s} replicas";
         }
 
+        if (2 * named.Count(effect => effect[CostKind.NotRecovered].Impact == Impact.Worse) > named.Count)
+        {
+            return $"{subject} {gain}, {but} most strand replicas";
+        }
+
         return AllCost(CostKind.RecoveryS) ? $"{subject} {gain}, {but} slow{s} recovery" : $"{subject} {gain}";
     }
 
@@ -197,7 +211,13 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
     private EstimateCell LabelOf(V2Limit limit)
     {
         var spec = limit.Setting is null ? null : study.Config.Specs.For(study.Version)[limit.Setting];
-        var value = spec is ConstantSpec constant ? $": {LimitText.ValueOf(new(limit.Setting!, constant.Value))}" : "";
+        string Text(double number) => LimitText.ValueOf(new(limit.Setting!, number));
+        var value = spec switch
+        {
+            ConstantSpec constant => $": {Text(constant.Value)}",
+            ChoiceSpec choice => $": {Text(choice.Values.Min())}–{Text(choice.Values.Max())}",
+            _ => "",
+        };
         var alternative = limit switch
         {
             _ when limit == V2Limit.Retention => "keep what a replica needs",
@@ -207,7 +227,12 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             _ when limit.Setting == RecoveryParameters.RebuildAttempts => "retry for ever",
             _ => "no limit",
         };
-        var label = limit == V2Limit.FullDevice ? "Give up on a full device*" : DisplayText.Capital(limit.Label) + value;
+        var label = limit switch
+        {
+            _ when limit == V2Limit.FullDevice => "Give up on a full device*",
+            _ when limit == V2Limit.Grant => "A copy's WAL must fit",
+            _ => DisplayText.Capital(limit.Label) + value,
+        };
         return new(label) { Note = $"or {alternative}" };
     }
 

@@ -18,7 +18,6 @@ internal static class AnswerWarnings
         var cutInTest = FindCutOffInSafetyTest(findings);
         var cutOffWarning = WarnOfCutOffInSweep(cutInSweep);
         var isCutOffUrgent = !claim.IsCheckedAgainstCutOff || cutInSweep.Exists(version => version.Share >= CutOffTrials.ManyShare);
-        var lucky = findings.Versions.FindLast(version => IsLucky(findings, version));
         var testObstacle = findings.SafetyTest?.Obstacle;
         string?[] warnings =
         [
@@ -29,9 +28,17 @@ internal static class AnswerWarnings
             testObstacle is null ? null : $"Safety is not tested: {testObstacle}.",
             .. claim.OtherFlaws,
             isCutOffUrgent ? null : cutOffWarning,
-            lucky is null ? null : $"{lucky.Label} lost no write in this sample, but the report shows faults after which it does.",
+            WarnOfLuck(findings),
         ];
         return [.. warnings.OfType<string>()];
+    }
+
+    /// <summary>Without these, a slide's rows on safety would mislead.</summary>
+    internal static IEnumerable<string> OnSafety(SweepFindings findings)
+    {
+        var losesDisks = findings.Config.Specs.Support(WeatherParameters.DiskLossProbability).Max > 0;
+        string?[] warnings = [losesDisks ? "Disks can die in this sweep." : null, WarnOfBestEffort(findings), WarnOfLuck(findings)];
+        return warnings.OfType<string>();
     }
 
     /// <summary>The limits of the simulator that cut off enough trials to matter.</summary>
@@ -106,6 +113,10 @@ internal static class AnswerWarnings
         var check = findings.Safety.Check?.ResultOf(version);
         return check is not null && check.Keeps(Promise.Lost) == Kept.No && !check.BrokenInSample.ContainsKey(Promise.Lost);
     }
+
+    private static string? WarnOfLuck(SweepFindings findings) => findings.Versions.FindLast(one => IsLucky(findings, one)) is { } lucky
+        ? $"{lucky.Label} lost no write in this sample, but the report shows faults after which it does."
+        : null;
 
     private static string? WarnOfBestEffort(SweepFindings findings) => VersionMeasure.LeavesOutBestEffort(findings)
         ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."

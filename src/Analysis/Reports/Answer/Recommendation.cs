@@ -131,8 +131,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         {
             { FillsDeviceFirst: true } gap =>
                 $"Here it must also copy once its WAL device is full, at about {NumberText.Bytes(gap.Bytes)}.",
-            { Bytes: 0 } => "Here a copy typically wins after any outage.",
-            var gap => $"Here a copy typically wins from {NumberText.Bytes(gap.Bytes)} of missed WAL.",
+            { Bytes: 0 } => "Here a copy is usually faster after any outage.",
+            var gap => $"Here a copy is usually faster once a replica has missed {NumberText.Bytes(gap.Bytes)}.",
         };
 
     /// <summary>The table has the effect of a version that is in the sweep.</summary>

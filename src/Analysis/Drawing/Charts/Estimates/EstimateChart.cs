@@ -190,7 +190,7 @@ internal sealed class EstimateChart
         }
     }
 
-    /// <summary>The baseline lies above the value, and the larger of the two fills the room.</summary>
+    /// <summary>The value lies above its baseline, as a name does above its note, and the larger of the two fills the room.</summary>
     private void DrawPair(ICanvas canvas, EstimateCell cell, BoxPx room)
     {
         const double StubPx = 1.5, SeamPx = 1;
@@ -210,8 +210,8 @@ internal sealed class EstimateChart
             canvas.Text(new(bar.Right + _labelGapPx, bar.Middle.Y + _toBaselinePx), side.Text, font);
         }
 
-        Draw(cell.Baseline, room.Middle.Y - SeamPx - heightPx, Impact.Unclear);
-        Draw(cell, room.Middle.Y + SeamPx, cell.Impact);
+        Draw(cell, room.Middle.Y - SeamPx - heightPx, cell.Impact);
+        Draw(cell.Baseline, room.Middle.Y + SeamPx, Impact.Unclear);
     }
 
     private static void DrawBar(ICanvas canvas, EstimateCell cell, BoxPx room, double lengthPx, string fill)
