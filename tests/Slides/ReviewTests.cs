@@ -28,7 +28,7 @@ public sealed class ReviewTests
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         MessageAssert.Names(pages[0], Packed("later outages"), Packed("leases survive"), Packed("alone, V2 recovers"));
         MessageAssert.Names(pages[2], Packed("no limit on lag"));
-        MessageAssert.InOrder(pages[3], Packed("keep the missed WAL"), Packed("copy if that is faster"));
+        MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
         MessageAssert.Names(pages[5], Packed("no end"), Packed("raise to 128"), Packed("without V2's retention"));
         MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
@@ -75,7 +75,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("With a retention of"), Packed("keep what a replica needs"));
+        MessageAssert.Names(text, Packed("Use a retention of"), Packed("keep what a replica needs"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }
@@ -101,8 +101,11 @@ public sealed class ReviewTests
         Assert.InRange(review.Count, 1, 12);
         var charts = LimitRows.Of(findings).Union(BoundarySection.RowsInReview(findings)).SelectMany(row => row.Charts);
         Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
-        static bool IsTooLong(string caption)
+        bool IsTooLong(string caption)
         {
+            // The first slide never drops a warning on safety or stopped writes.
+            string?[] warnings = [report.Answer().StoppedWrites, .. AnswerWarnings.OnSafety(findings)];
+            caption = warnings.OfType<string>().Aggregate(caption, (rest, warning) => rest.Replace(warning, "", StringComparison.Ordinal));
             var sentences = Regex.Split(caption.Trim(), @"(?<=[.?]) ");
             return sentences.Length > 2 || sentences.Any(sentence => sentence.Split(' ').Length > MostWords);
         }

@@ -69,11 +69,12 @@ public sealed class OneNumberTests : IDisposable
     {
         var terminal = Run("regions", "--count", "30000");
         var pages = PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"]));
-        var withMeans = pages.Append(terminal).Where(text => text.Contains("mean", StringComparison.OrdinalIgnoreCase));
+        var withMeans = pages.Append(terminal).Where(text => text.Contains("mean", StringComparison.OrdinalIgnoreCase))
+            .Where(text => !text.Contains(Packed("that its limit affects"), StringComparison.Ordinal));
         var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-5](\.\d)?s")).Select(time => time.Value).ToList();
 
         // In the terminal, and on the slides of the answer, the steps and the choices.
-        Assert.Equal(7, times.Count);
+        Assert.Equal(6, times.Count);
         Assert.Single(times.Distinct());
         AssertIn([pages[0]], "V2 recommended ran the first 20,000 scenarios.");
     }

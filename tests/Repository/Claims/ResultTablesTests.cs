@@ -1,9 +1,10 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Rows;
 
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>The tables on streaming and on bitmaps in results/README.md are what their commands simulate.</summary>
+/// <summary>The tables in results/README.md are what their commands simulate.</summary>
 [Heavy]
 public sealed class ResultTablesTests
 {
@@ -62,6 +63,26 @@ public sealed class ResultTablesTests
 
         var rewritten = Run(_bitmaps.Replace("\"changed_fraction\": 1", "\"changed_fraction\": 0.25", StringComparison.Ordinal));
         AssertSays($"the bitmap takes {rewritten["bitmap"][Measure.Mean]:0} s");
+    }
+
+    [Fact]
+    public void The_commands_for_one_cluster_give_what_the_page_says()
+    {
+        const double MinuteS = 60, HourS = 3600, DayS = 86_400;
+        var stopsS = Compare(command: 1, "without_writes_s_mean");
+        AssertSays($"writes stop for | {stopsS[0] / MinuteS:0} min | {stopsS[1] / HourS:0} h |");
+        var recoveriesS = Compare(command: 2, "slowest_s_mean");
+        AssertSays($"recovers in | {recoveriesS[0] / DayS:0.0} d | {recoveriesS[1] / MinuteS:0} min |");
+        Assert.Equal([1, 0, 1, 0], Compare(command: 3, "not_recovered"));
+    }
+
+    private static List<double> Compare(int command, string column)
+    {
+        using var folder = new Sweep.Running.TemporaryFolder();
+        var line = Golden.Read(_page).Replace("\\\n", "", StringComparison.Ordinal).Split("walsweep run my-cluster")[command];
+        var options = line.Split('\n')[0].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        TestCli.Expect(ExitCode.Done, ["run", "my-cluster", .. options, "--no-slides", "--out", folder.Path]);
+        return [.. StoredRows.OfCsv(File.ReadAllText(folder["comparison/comparison.csv"])).Select(row => row.Number(column))];
     }
 
     private static void AssertSays(FormattableString text) =>

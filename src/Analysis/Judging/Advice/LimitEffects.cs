@@ -14,6 +14,9 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
     /// <summary>A trial gets at least this many events, and a limit's search this many for each scenario of the study.</summary>
     private const long _eventsPerTrial = 50_000, _eventsPerScenario = 300;
 
+    /// <summary>A replay that barely gains needs far more events, and can decide a mean. All such trials share the spare events.</summary>
+    private const long _eventsOfLongTrial = 1_000_000, _spareEventsPerScenario = 30;
+
     /// <summary>This many attempts stand for no limit, which would use up all events.</summary>
     private const int _manyAttempts = 100;
 
@@ -30,7 +33,7 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
     /// <summary>All limits but one start from V2 itself, so they share its trials.</summary>
     private readonly List<FinalCosts> _ofV2 = [];
 
-    private long _events;
+    private long _events, _spareEvents = _spareEventsPerScenario * study.Scenarios;
 
     public static List<LimitEffect> For(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
@@ -93,9 +96,9 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
     }
 
     /// <summary>One length is five years. Two are the most that a config allows.</summary>
-    private Design Extended(Change[] changes, int lengths)
+    private Design Extended(Change[] changes, int lengths, long leastEvents = _eventsPerTrial)
     {
-        var events = Math.Clamp(_specs.Support(EventBudget).Max, _eventsPerTrial, EventBudget.Max / 2);
+        var events = Math.Clamp(_specs.Support(EventBudget).Max, leastEvents, EventBudget.Max / 2);
         var design = Design.Of(study.Version).With(changes);
         return design.With(new Move(Horizon, lengths * Horizon.Max / 2).Change, new Move(EventBudget, lengths * events).Change);
     }
@@ -105,11 +108,20 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
         Change[] longer = retriesForEver ? [new Move(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
         var trials = new VersionTrials(study.Config, Extended(changes, lengths: 1).AsVariant(), stop);
         var twiceAsLong = new VersionTrials(study.Config, Extended(longer, lengths: 2).AsVariant(), stop);
+        VersionTrials? longTrials = null;
         return scenario =>
         {
             var trial = trials.Finish(scenario);
-            var costs = new FinalCosts(trial);
             _events += trial.Outcome.Events;
+            if (!trial.IsSettled && trial.Outcome.Events >= _eventsPerTrial && _spareEvents > 0)
+            {
+                longTrials ??= new(study.Config, Extended(changes, lengths: 1, _eventsOfLongTrial).AsVariant(), stop);
+                var longTrial = longTrials.Finish(scenario);
+                _spareEvents -= longTrial.Outcome.Events;
+                trial = longTrial.IsSettled ? longTrial : trial;
+            }
+
+            var costs = new FinalCosts(trial);
             if (!trial.IsSettled || (retriesForEver && trial.StrandedBy == Stranding.GivenUp))
             {
                 costs.MarkEndless(new(twiceAsLong.Finish(scenario)));

@@ -39,6 +39,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             var rest = _effects.FindAll(effect => OnlyHarms(effect) && !IsBackstop(effect)) switch
             {
                 var harmful when harmful.Count == 0 || saving.Count == 0 => "",
+                [var only] when VerdictOn(only).Advice == LimitAdvice.Raise => $"; the {NounOf(only)} is too low",
                 [var only] => $"; the {NounOf(only)} only hurts",
                 var harmful => $"; {InWords(harmful.Count)} other limits only hurt",
             };
@@ -178,8 +179,18 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
     private bool IsBackstop(LimitEffect effect) =>
         effect.Limit.Setting == RecoveryParameters.ReservationTtl && VerdictOn(effect).Advice == LimitAdvice.Keep;
 
-    private EstimateCell VerdictCell(LimitEffect effect) =>
-        IsBackstop(effect) ? new("keep, in case") { Note = "a replay hangs" } : new(LimitText.Advice(VerdictOn(effect)));
+    private EstimateCell VerdictCell(LimitEffect effect)
+    {
+        if (IsBackstop(effect))
+        {
+            return new("keep, in case") { Note = "a replay hangs" };
+        }
+
+        // A stop without an end can be too rare for its column.
+        var stops = effect[CostKind.WithoutWritesS];
+        var blocksWrites = VerdictOn(effect).Advice == LimitAdvice.TradeOff && stops.With.EndlessShare > stops.Without.EndlessShare;
+        return new(LimitText.Advice(VerdictOn(effect))) { Note = blocksWrites ? "can block writes" : null };
+    }
 
     private string Savings(List<LimitEffect> saving)
     {

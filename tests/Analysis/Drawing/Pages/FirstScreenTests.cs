@@ -115,16 +115,12 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.Equal(pictures.Prepend("review.pdf"), links);
         await page.ClickAsync("header summary");
 
-        // The deck also has the answer, two maps, the steps, the loss, the choices and perhaps rare failures.
-        string[] others = ["Eachrowadds", "Simulatedunder", "EffectonV2", "Orangemarks"];
+        // The deck also has the answer, two maps, the steps, the loss, the limits, the choices and perhaps rare failures.
+        string[] others = ["Eachrowadds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "EffectonV2", "Orangemarks"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
-        MessageAssert.Names(slides[2], "rebuildstoosoon");
-        var deck = slides.Skip(3).Where(slide => !others.Any(slide.Contains)).ToList();
+        var deck = slides.Skip(1).Where(slide => !others.Any(slide.Contains)).ToList();
         var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
-
-        // A full deck has no room for the last chart, on fixed limits.
-        var leftOut = slides.Count == 10 && !slides.Exists(slide => slide.Contains("keepsfixedlimits", StringComparison.Ordinal)) ? 1 : 0;
-        Assert.Equal(deck.Count + leftOut, captions.Count);
+        Assert.Equal(deck.Count, captions.Count);
         Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 

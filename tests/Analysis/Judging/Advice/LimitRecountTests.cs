@@ -18,6 +18,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
             "parameters": { "retention_bytes": "64TiB", "retention_time": "none" } },
           { "name": "rebuild_grant", "of": "v2", "rules": { "rebuild_grant": "v1_5" } },
           { "name": "rebuild_attempts", "of": "v2", "parameters": { "rebuild_attempts": 100 } },
+          { "name": "twice", "of": "v2", "parameters": { "rebuild_attempts": 200 } },
           { "name": "no_progress_rounds", "of": "v2", "parameters": { "no_progress_rounds": "none" } },
           { "name": "max_rounds", "of": "v2", "parameters": { "max_rounds": "none" } },
           { "name": "reservation_ttl", "of": "v2", "parameters": { "reservation_ttl": "none" } },
@@ -29,10 +30,13 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         with trials as (
           select scenario, protocol, rebuilds, aborts, (ended != 'completed')::int as stranded, wal_peak_bytes as wal,
             blocked_s + unavailable_s as stop, if(stranded = 0, coalesce(nullif(worst_recovery_s, 'nan'), 0), null) as slowest,
-            (protocol = 'rebuild_attempts' and ended = 'failed')::int as endless, transferred_bytes as sent
+            transferred_bytes as sent, stop > 399 * 86400 as stuck,
+            max(sent) filter (protocol = 'twice') over (partition by scenario) as sent_in_twice,
+            (protocol = 'rebuild_attempts' and ended = 'failed' and sent_in_twice > 1.15 * sent)::int as endless
           from 'variants/rows/*/*.parquet')
         select "limit", count(*) as affected,
-          avg(a.stop) as without_writes_s_mean_with, avg(b.stop) as without_writes_s_mean_without,
+          avg(a.stop) filter (not a.stuck) as without_writes_s_mean_with, avg(a.stuck::int) as endless_stop_share_with,
+          avg(b.stop) filter (not b.stuck) as without_writes_s_mean_without, avg(b.stuck::int) as endless_stop_share_without,
           avg(a.wal) as wal_peak_bytes_mean_with, avg(b.wal) as wal_peak_bytes_mean_without,
           avg(a.sent) as transferred_bytes_mean_with, if(max(b.endless) = 0, avg(b.sent), null) as transferred_bytes_mean_without,
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as slowest_s_mean_with,
