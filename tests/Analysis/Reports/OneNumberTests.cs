@@ -45,7 +45,7 @@ public sealed class OneNumberTests : IDisposable
         // The first scenarios: the table of choices repeats the steps.
         AssertIn(pageAndDeck, $"Not recovered {NumberText.Percent(Step("v2", "not_recovered"))} → 0 %");
         AssertIn(pageAndDeck, $"The first {first} scenarios. We assume");
-        var mean = Regex.Match(page, @"ifbothstream:meanrecoverytime[^→]*→([\d.]+min)").Groups[1].Value;
+        var mean = Regex.Match(page, @"Withstreaming:meanrecoverytime[^→]*→([\d.]+min)").Groups[1].Value;
         AssertIn(pageAndDeck, $"{NumberText.Percent(Step("v2_recommended", "caught_up"))} none {mean}");
         Assert.Equal(Step("v2_recommended", "recovery_s_mean") / 60, double.Parse(mean[..^3], CultureInfo.InvariantCulture), 0.01);
         if (count < WorkBudget.Scenarios)

@@ -46,7 +46,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
             if (MainRule == Rule.Promotion && Loser.Failovers.Any())
             {
                 var prevented = NumberText.Percent(PreventedShare);
-                return $"{loser} promotes a replica that lacks writes; {rival}'s promotion rule prevents {prevented} of its losses";
+                return $"{loser} promotes a replica that lacks writes; {rival}'s promotion rule prevents {prevented} of {loser}'s losses";
             }
 
             return $"{loser} loses acknowledged writes that {rival} keeps";

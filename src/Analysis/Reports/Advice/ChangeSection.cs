@@ -122,9 +122,9 @@ internal static class ChangeSection
             "Keep the WAL that a replica misses, and copy only if that is faster",
             gain is null
                 ? "No large gain in this sweep."
-                : $"Against untuned limits, if both stream: {LimitText.Changes(before, after, [gain])}. "
+                : $"Replaces the untuned limits. With streaming: {LimitText.Changes(before, after, [gain])}. "
                     + $"Keeping the WAL alone gives {gain.Text(choices.WithWalKept[gain])}.",
-            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" If both stream: {LimitText.Changes(before, after, prices)}.")}",
+            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" With streaming: {LimitText.Changes(before, after, prices)}.")}",
         ];
     }
 

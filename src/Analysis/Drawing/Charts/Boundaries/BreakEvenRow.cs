@@ -114,7 +114,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     private string Origin()
     {
         var leftOut = study.Scenarios - study.Compared;
-        var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} unrecovered";
+        var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} in which a design fails";
         return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. Both designs stream writes during a copy";
     }
 
