@@ -115,8 +115,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         }
 
         string[] count = comparison.Scenarios < comparison.Sweep.Count ? ["--count", $"{comparison.Scenarios}"] : [];
-        var words = question.Words.Count > 0 ? question.Words : comparison.Sweep.Compare.Select(term => $"{term}");
-        string[] changes = [.. notice.Options, .. words.SelectMany(word => new[] { CompareTerm.Option, word }), .. count];
+        string[] changes = [.. notice.Options, .. question.Terms.SelectMany(term => new[] { CompareTerm.Option, $"{term}" }), .. count];
         var folder = new SweepCommands(comparison.Sweep, Path.TrimEndingDirectorySeparator(layout.Root)).Beside("lifted", changes);
         return [$"{notice.Purpose}:", $"    {CommandText.Of(["run", layout.ConfigLockPath, .. changes, "--out", folder])}"];
     }

@@ -98,7 +98,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
     {
         var columns = new EstimateColumns<LimitEffect>
         {
-            { "limit", "limit", ColumnRole.Key, effect => LabelOf(effect.Limit) },
+            { "limit", $"{study.Version.Label}'s limit", ColumnRole.Key, effect => LabelOf(effect.Limit) },
             { "affects", "affects", ColumnRole.Key, effect => EstimateCell.Of(ShareOf(effect), NumberText.RarePercent) },
         };
         foreach (var cost in _costs)

@@ -8,6 +8,9 @@ internal sealed record ComparisonQuestion(string Title, IReadOnlyList<ComparedKe
     /// <summary>The values of <c>--compare</c>; empty if the config asks.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
+    /// <summary>What was asked, by the option or by the config.</summary>
+    public IReadOnlyList<CompareTerm> Terms { get; init; } = [];
+
     /// <summary>Every way to pick a value for each key. The last key changes fastest.</summary>
     public List<ComparedValue[]> Combinations()
     {

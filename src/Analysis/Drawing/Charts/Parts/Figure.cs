@@ -11,6 +11,7 @@ public abstract class Figure : IFigure
 {
     internal const double MarginPx = 16;
     internal const double NoteStepPx = 15;
+    private const int _mostNoteLines = 14;
     private const double _titleStepPx = 24;
     private const double _textStepPx = 17;
     private const double _gapPx = 10;
@@ -89,7 +90,7 @@ public abstract class Figure : IFigure
         IReadOnlyList<Action<ICanvas>> parts, double bottomPx, IReadOnlyList<IReadOnlyList<LegendItem>> legend, string note = "")
     {
         (_parts, _legendTopPx, _legend) = (parts, bottomPx, new Legend(legend, InnerPx));
-        _noteLines = DisplayText.Wrap(note, InnerPx, Theme.NoteSizePx, 8);
+        _noteLines = DisplayText.Wrap(note, InnerPx, Theme.NoteSizePx, _mostNoteLines);
         HeightPx = bottomPx + _legend.HeightPx + (_noteLines.Count * NoteStepPx) + MarginPx;
     }
 
