@@ -10,6 +10,7 @@ namespace WalSweep.Analysis.Charts;
 internal sealed class EstimateChart
 {
     private const double _linePx = 14, _gapPx = 12, _labelGapPx = 4, _toBaselinePx = 4.2, _widestNamePx = 190, _shortestBarPx = 34;
+    private const double _shortestPairPx = 22;
     private const double _boldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
 
     /// <summary>The space between two groups, and the thickness of a bar, in rows.</summary>
@@ -110,8 +111,12 @@ internal sealed class EstimateChart
     {
         double OfName(EstimateCell cell) =>
             Math.Max(WidthOf(cell.Note ?? ""), Math.Min(_widestNamePx, DisplayText.WidthPx(cell.Text, SizeOf(column))));
-        static double OfBar(EstimateCell cell) =>
-            _labelGapPx + (cell is { EndlessText: { } endless, Baseline: null } ? WidthOf(endless) : _shortestBarPx + LabelPx(cell));
+        static double OfBar(EstimateCell cell) => _labelGapPx + cell switch
+        {
+            { Baseline: not null } => _shortestPairPx + LabelPx(cell),
+            { EndlessText: { } endless } => WidthOf(endless),
+            _ => _shortestBarPx + LabelPx(cell),
+        };
         var cellsPx = _table.Rows.Max(row => HasBars(column) ? OfBar(row.Cells[column]) : OfName(row.Cells[column]));
         var wordPx = _table.Columns[column].Heading!.Split(' ').Max(word => DisplayText.WidthPx(word, _boldPx));
         return Math.Max(cellsPx, wordPx) + _gapPx;
