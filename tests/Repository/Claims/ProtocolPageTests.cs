@@ -12,7 +12,7 @@ public sealed class ProtocolPageTests
     [Fact]
     public void Each_checked_rule_has_a_switch_and_a_search_that_must_fail_without_it()
     {
-        var checkedRules = Numbers(Golden.Read(_page).Split("### Rules that Spin does not check")[0], @"(?m)^(\d+)\. ");
+        var checkedRules = Numbers(Golden.Read(_page).Split("### Sessions, copies and payloads")[0], @"(?m)^(\d+)\. ");
         Assert.Contains($"has rules 1 to {checkedRules.Length} ", Golden.Read(_page), StringComparison.Ordinal);
         Assert.Equal(checkedRules, Numbers(Golden.Read("spec/protocol.pml"), @"RULE\((\d+)\)").Distinct().Order());
         Assert.Equal(checkedRules, Numbers(Golden.Read("spec/check"), @"\[(\d+)\]='"));
@@ -35,6 +35,7 @@ public sealed class ProtocolPageTests
         var usual = Stopped("v2_recommended");
         var surviving = Stopped("v2_recommended", outage);
         var ending = Stopped("v2_recommended", leaseEnds);
+        Assert.Equal(ending, Stopped("v2", leaseEnds), tolerance: 0.02);
         MessageAssert.Names(
             Golden.Read("results/README.md"),
             $"its lease | {Percent(Stopped("v1_5"))} | {Percent(Stopped("v1_5", leaseEnds))} |",
