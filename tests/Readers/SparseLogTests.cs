@@ -36,7 +36,9 @@ public sealed class SparseLogTests
     public void A_host_with_events_keeps_its_outage_beside_one_with_checks()
     {
         var events = $"{At(0)},db2,up\n{At(50)},db2,down\n{At(350)},db2,up\n";
-        AssertGives(_bytes, SizeOf(Table("time,host,state", 40, row => $"{At(10 * row)},db1,up") + events, "--gaps", "up"));
+        var reply = SizeOf(Table("time,host,state", 40, row => $"{At(10 * row)},db1,up") + events, "--gaps", "up");
+        AssertGives(_bytes, reply);
+        MessageAssert.Names(reply.Output + reply.Errors, "1 host has no regular checks");
     }
 
     [Fact]
@@ -47,6 +49,20 @@ public sealed class SparseLogTests
     }
 
     [Fact]
+    public void Retries_in_every_check_do_not_split_an_outage()
+    {
+        var log = Table("time,state", 9, row => $"{At((row / 3 * 100) + (row % 3 * 2))},down");
+        AssertGives(_bytes, SizeOf(log, "--gaps", "up"));
+    }
+
+    [Fact]
+    public void Retries_that_back_off_give_no_size()
+    {
+        int[] timesS = [0, 10, 20, 30, 90, 210, 450, 930];
+        Assert.Equal(ExitCode.Usage, SizeOf(Table("time,state", timesS.Length, row => $"{At(timesS[row])},down"), "--gaps", "up").ExitCode);
+    }
+
+    [Fact]
     public void Alerts_that_are_days_apart_are_not_taken_for_checks()
     {
         int[] days = [0, 1, 5, 6, 15, 27];
@@ -54,12 +70,15 @@ public sealed class SparseLogTests
         Assert.Equal(ExitCode.Usage, SizeOf(log, "--gaps", "up").ExitCode);
     }
 
-    [Fact]
-    public void An_ID_beside_its_name_needs_no_question()
+    [Theory]
+    [InlineData("shop_id")]
+    [InlineData("shop_no")]
+    [InlineData("shop")]
+    public void An_ID_beside_its_name_needs_no_question(string id)
     {
         string[] shops = ["S7,East", "S9,West"];
         static string StateOf(int row) => row is 3 or 5 or 7 ? "down" : "up";
-        var log = Table("time,shop_id,shop_name,state", 20, row => $"{At((row / 2 * 100) + (row % 2))},{shops[row % 2]},{StateOf(row)}");
+        var log = Table($"time,{id},shop_name,state", 20, row => $"{At((row / 2 * 100) + (row % 2))},{shops[row % 2]},{StateOf(row)}");
         AssertGives(_bytes, SizeOf(log));
     }
 

@@ -176,7 +176,15 @@ internal sealed class HostColumns
     /// <summary>Two columns such as "box_id" and "box_name", whose values pair off and take turns.</summary>
     private bool AreIdAndName(IReadOnlyList<int> columns)
     {
-        if (columns is not [var one, var other] || !columns.Any(column => _table.WordsOf(column) is [.., "id" or "code"]))
+        if (columns is not [var one, var other])
+        {
+            return false;
+        }
+
+        var hasId = columns.Any(column => _table.WordsOf(column) is [.., "id" or "code"]);
+        var hasName = columns.Any(column => _table.WordsOf(column) is [_, .., "name"]);
+        var shareNoun = _table.WordsOf(one).Take(1).SequenceEqual(_table.WordsOf(other).Take(1));
+        if (!hasId && !(hasName && shareNoun))
         {
             return false;
         }

@@ -14,6 +14,8 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     /// <summary>Among irregular rows, a longer pause is a gap even if it repeats, as when a host fails every night.</summary>
     private const long _longestGuessedStep = TimeSpan.TicksPerHour;
 
+    private const long _longestRetryStep = 10 * TimeSpan.TicksPerSecond;
+
     /// <summary>Twice the ticks, plus 1 if the host is down.</summary>
     private readonly List<long> _rows = [];
     private readonly List<int> _lines = [];
@@ -59,7 +61,15 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             return regular[regular.Count / 2];
         }
 
-        return hasOnlyFailures ? MostCommon(tracks.SelectMany(track => track.Pauses())) : 0;
+        if (!hasOnlyFailures)
+        {
+            return 0;
+        }
+
+        // A pause of minutes that never repeats may be a retry's backoff, or the end of an outage.
+        var pauses = ShortOnes(tracks.SelectMany(track => track.Pauses()));
+        var guess = LongestRepeated(pauses);
+        return pauses.Exists(pause => pause > _gapSteps * guess) ? 0 : guess;
     }
 
     /// <summary>
@@ -70,7 +80,12 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     {
         var rows = CollectionsMarshal.AsSpan(_rows);
         var (step, countsFaults) = (StepOf(rows), hasNestedFaults && IsBalanced(rows));
-        step = step == 0 && IsCheckedEvery(stepOfLog) ? Math.Max(stepOfLog, MostCommon(Pauses())) : step;
+        if (step == 0 && IsCheckedEvery(stepOfLog))
+        {
+            step = Math.Max(stepOfLog, LongestRepeated(ShortOnes(Pauses())));
+        }
+
+        found.HostsWithEvents += step == 0 && stepOfLog > 0 && rows.Length > 1 ? 1 : 0;
         var (open, since, before, moments, mixedAt) = (0, (Ticks: 0L, Line: 0), rows[0] / 2, 0, (long?)null);
         for (var at = 0; at < rows.Length; moments++)
         {
@@ -159,8 +174,10 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     {
         var steps = new List<long>();
         var hasRepeats = false;
+        var isAlwaysDown = true;
         for (var at = 1; at < rows.Length && steps.Count < _judgedSteps; at++)
         {
+            isAlwaysDown &= rows[at] % 2 == 1;
             hasRepeats |= rows[at] % 2 == rows[at - 1] % 2;
             if (rows[at] / 2 > rows[at - 1] / 2)
             {
@@ -168,17 +185,30 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             }
         }
 
-        var median = steps.Count < _leastSteps || !hasRepeats ? 0 : steps.Order().ElementAt(steps.Count / 2);
-        return steps.Count(step => IsNear(step, median)) >= _leastRegularShare * steps.Count ? median : 0;
+        var usual = steps.Count < _leastSteps || !hasRepeats ? 0 : RegularAmong(steps);
+        if (!isAlwaysDown || usual is 0 or > _longestRetryStep)
+        {
+            return usual;
+        }
+
+        // Quick failures in groups at regular times are the retries of one check each.
+        var betweenGroups = ShortOnes(steps.Where(step => step > _gapSteps * usual));
+        return betweenGroups.Count > 1 ? Math.Max(usual, RegularAmong(betweenGroups)) : usual;
     }
 
-    /// <summary>0 if no pause repeats. In a tie the longer one wins, because a step that is too short would split an outage.</summary>
-    private static long MostCommon(IEnumerable<long> pauses)
+    /// <summary>The median pause, if most are near it; otherwise 0.</summary>
+    private static long RegularAmong(List<long> pauses)
     {
-        var judged = pauses.Where(pause => pause <= _longestGuessedStep).Take(_judgedSteps).ToList();
-        var counted = judged.Select(step => (Count: judged.Count(pause => IsNear(pause, step)), Step: step));
-        return counted.Where(one => one.Count > 1).DefaultIfEmpty().Max().Step;
+        var median = pauses.Order().ElementAt(pauses.Count / 2);
+        return pauses.Count(pause => IsNear(pause, median)) >= _leastRegularShare * pauses.Count ? median : 0;
     }
+
+    private static List<long> ShortOnes(IEnumerable<long> pauses) =>
+        [.. pauses.Where(pause => pause <= _longestGuessedStep).Take(_judgedSteps)];
+
+    /// <summary>0 if no pause repeats. The commonest may be that of quick retries, and as a step it would split an outage.</summary>
+    private static long LongestRepeated(List<long> pauses) =>
+        pauses.OrderDescending().FirstOrDefault(step => pauses.Count(pause => IsNear(pause, step)) > 1);
 
     private static bool IsNear(long pause, long step) => Math.Abs(pause - step) <= _stepTolerance * step;
 
@@ -186,7 +216,8 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     private bool IsCheckedEvery(long step)
     {
         bool IsNextCheck(long from, long to) => from % 2 == to % 2 && IsNear((to / 2) - (from / 2), step);
-        return step > 0 && (_rows.TrueForAll(row => row % 2 == 1) || _rows.Zip(_rows.Skip(1), IsNextCheck).Contains(true));
+        var isAlwaysDown = _rows.TrueForAll(row => row % 2 == 1);
+        return step > 0 && (isAlwaysDown || _rows.Zip(_rows.Skip(1), IsNextCheck).Contains(true));
     }
 
     private IEnumerable<long> Pauses() => _rows.Zip(_rows.Skip(1), (from, to) => (to / 2) - (from / 2)).Where(pause => pause > 0);

@@ -14,6 +14,9 @@ internal sealed class TrackFindings(long lastTicks)
     /// <summary>Whether a host had several faults at once.</summary>
     public bool HasOverlaps { get; set; }
 
+    /// <summary>In a log of checks, the hosts that list only their changes of state.</summary>
+    public int HostsWithEvents { get; set; }
+
     /// <summary>Whether the checks have a gap after a passed check, and after a failed one.</summary>
     public (bool WhileUp, bool WhileDown) HasGaps { get; private set; }
 
@@ -66,6 +69,12 @@ internal sealed class TrackFindings(long lastTicks)
             var rule = gaps is null ? "downtime only after a failed check" : $"{gaps}time";
             yield return $"{Counted(_gaps, "gap", "gaps")} in the checks, the longest from {times.Spell(_longestGap.From)} to "
                 + $"{times.Spell(_longestGap.To)}. A gap counts as {rule}.";
+        }
+
+        if (HostsWithEvents > 0)
+        {
+            yield return $"{Counted(HostsWithEvents, "host has", "hosts have")} no regular checks, so --gaps does not apply there. "
+                + "Each outage lasts until the next row that is up.";
         }
     }
 
