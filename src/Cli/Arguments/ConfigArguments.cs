@@ -98,10 +98,12 @@ internal sealed class ConfigArguments(Argument<string> path)
                 return Read(call, changes, stored);
             }
             catch (ConfigException refusal) when (Compare?.WordsIn(call) is [_, ..] words
-                && refusal.Errors.All(error => error.Message.EndsWith(CompareTerm.RunApart, StringComparison.Ordinal)))
+                && refusal.Errors.All(error => error.NeedsSeparateRuns))
             {
                 var commands = SeparateRuns.For(call, Read(call, stored), words);
-                throw new UsageException($"{CompareTerm.Option}: {refusal.Errors[0].Message}{(commands is null ? "" : ":")}{commands}");
+                const string Remedy = "To compare two setups, run each with --set, and then use diff";
+                var ending = commands is null ? "." : $":{commands}";
+                throw new UsageException($"{CompareTerm.Option}: {refusal.Errors[0].Message}\n{Remedy}{ending}");
             }
         }
 

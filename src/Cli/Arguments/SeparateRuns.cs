@@ -19,16 +19,21 @@ internal static class SeparateRuns
 
         // This refuses an invalid value.
         terms.ForEach(term => ComparisonReader.Read(sweep, [term.ToString()]));
+
+        // Of two keys, only the entry size needs separate runs. Each run can still compare the other key.
+        var other = terms.Count == CompareTerm.MostKeys ? terms.Find(term => term.Key != VolumeParameters.EntryBytes.Key) : null;
+        terms.RemoveAll(term => term == other);
         string[] replaced = [CompareTerm.Option, "--out"];
         var typed = call.Tokens.Select(token => token.Value).ToList();
         var kept = typed.Where((word, at) => !replaced.Contains(word) && (at == 0 || !replaced.Contains(typed[at - 1])));
+        var compared = other?.ToString() ?? CompareTerm.Protocol;
         List<string> commands = [], folders = [];
         foreach (var place in new Index[] { 0, ^1 })
         {
             string[] Setting(CompareTerm term) => ["--set", $"{ParameterSpace.Find(term.Key)?.Path ?? term.Key}={term.Values[place]}"];
             string[] settings = [.. terms.SelectMany(Setting)];
-            folders.Add(SweepArguments.FolderFor($"{sweep.Name}-{SweepCommands.TagOf(sweep, settings)}", given: null));
-            commands.Add(CommandText.Of([.. kept, .. settings, CompareTerm.Option, CompareTerm.Protocol, "--out", folders[^1]]));
+            folders.Add(SweepArguments.FolderFor($"{sweep.Name}-{SweepCommands.TagOf(sweep, [.. settings, compared])}", given: null));
+            commands.Add(CommandText.Of([.. kept, .. settings, CompareTerm.Option, compared, "--out", folders[^1]]));
         }
 
         commands.Add(CommandText.Of(["diff", .. folders]));

@@ -116,7 +116,9 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
 
         string[] count = comparison.Scenarios < comparison.Sweep.Count ? ["--count", $"{comparison.Scenarios}"] : [];
         string[] changes = [.. notice.Options, .. question.Terms.SelectMany(term => new[] { CompareTerm.Option, $"{term}" }), .. count];
-        var folder = new SweepCommands(comparison.Sweep, Path.TrimEndingDirectorySeparator(layout.Root)).Beside("lifted", changes);
+        var root = Path.TrimEndingDirectorySeparator(layout.Root);
+        var named = Path.GetFileName(root) is "." or ".." ? Path.GetFullPath(root) : root;
+        var folder = new SweepCommands(comparison.Sweep, named).Beside("lifted", changes);
         return [$"{notice.Purpose}:", $"    {CommandText.Of(["run", layout.ConfigLockPath, .. changes, "--out", folder])}"];
     }
 

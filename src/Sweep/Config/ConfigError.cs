@@ -13,6 +13,9 @@ public sealed record ConfigError(TextPlace Place, string Path, string Message)
     /// <summary>Whether it warns that part of a file of measurements was not read.</summary>
     internal bool IsUnreadData { get; init; }
 
+    /// <summary>Whether a comparison would avoid it by running each setup as a sweep of its own.</summary>
+    internal bool NeedsSeparateRuns { get; init; }
+
     /// <summary>file:line:column: path: message.</summary>
     public override string ToString() => Path.Length == 0 ? $"{Place}: {Message}" : $"{Place}: {Path}: {Message}";
 }
@@ -70,6 +73,10 @@ internal sealed class ErrorList
 
     /// <summary>Adds an error that is <see cref="ConfigError.IsUnknownName"/>.</summary>
     public void AddUnknown(TextPlace place, string path, string message) => Add(new(place, path, message) { IsUnknownName = true });
+
+    /// <summary>Adds an error that <see cref="ConfigError.NeedsSeparateRuns"/>.</summary>
+    public void AddNeedingSeparateRuns(LocatedValue value, string message) =>
+        Add(new ConfigError(value.Place, value.Path, message) { NeedsSeparateRuns = true });
 
     public void Add(ConfigError error)
     {

@@ -60,10 +60,10 @@ internal sealed class NumberReader(ErrorList errors)
     {
         if (double.IsNaN(EntryBytes))
         {
-            errors.Add(
+            errors.AddNeedingSeparateRuns(
                 value,
                 "bytes per second need a fixed entry_bytes, and here it varies; write entries per second such as \"5k/s\", or give "
-                    + $"entry_bytes one value; {CompareTerm.RunApart}");
+                    + "entry_bytes one value");
         }
 
         return !double.IsNaN(EntryBytes);
@@ -78,8 +78,9 @@ internal sealed class NumberReader(ErrorList errors)
         JsonKind.Text when value.Text == Units.None => "; \"none\" can only be the whole value or one of a choice, and only of a limit",
         JsonKind.Text when !Units.NeedsUnit(unit) && Units.TryParse(value.Text, unit, out _) => "; leave out the quotes",
         JsonKind.Text when unit is UnitKind.EntryRate or UnitKind.ByteRate && value.Text is [.. var number, 'b', '/', 's']
-            && !number.EndsWith('i') && Quantity.TryParse($"{number}bit/s", UnitKind.ByteRate, out _) =>
-            $"; did you mean {QuotedText.Of($"{number}bit/s")}? Bytes take a capital B",
+            && (!number.EndsWith('i') || number.Any(char.IsUpper))
+            && Quantity.TryParse($"{number.TrimEnd('i')}bit/s", UnitKind.ByteRate, out _) =>
+            $"; did you mean {QuotedText.Of($"{number.TrimEnd('i')}bit/s")}? Bytes take a capital B",
         JsonKind.Text when Units.WrittenAs(unit).Select(kind => Units.Nearest(value.Text, kind)).OfType<string>()
             .FirstOrDefault() is { } nearest =>
             $"; did you mean {QuotedText.Of(nearest)}?",

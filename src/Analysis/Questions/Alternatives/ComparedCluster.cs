@@ -13,7 +13,15 @@ internal static class ComparedCluster
     [
         VolumeParameters.Replicas, VolumeParameters.WriteRate, VolumeParameters.EntryBytes, VolumeParameters.CatchupRate,
         RecoveryParameters.RebuildRate, RecoveryParameters.VolumeBytes, VolumeParameters.WalCapacityBytes, VolumeParameters.RetentionBytes,
-        VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl, WeatherParameters.Outages, WeatherParameters.Outage,
+        VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl, WeatherParameters.Outages,
+    ];
+
+    /// <summary>These shape a fault, so they are named wherever it can happen.</summary>
+    private static readonly ParameterDefinition[] _ofFaults =
+    [
+        WeatherParameters.Outage, WeatherParameters.OutageGap, WeatherParameters.BurstFactor, WeatherParameters.BurstDelay,
+        WeatherParameters.BurstDuration, WeatherParameters.SpikeLatency, WeatherParameters.SpikeDuration, WeatherParameters.ControlOutage,
+        WeatherParameters.PrimaryLossDelay, WeatherParameters.PrimaryLoss, RecoveryParameters.LeaseTimeout,
     ];
 
     public static string Describe(SweepConfig sweep, ComparisonQuestion question)
@@ -31,15 +39,47 @@ internal static class ComparedCluster
             (modes.Count > 1 ? averaged : group).Add(string.Join(" or ", modes.Select(mode => Spelling.Of(mode))));
         }
 
-        var others = ParameterSpace.All.Where(parameter => !ConfigLock.IsDefault(specs, parameter));
-        foreach (var parameter in _alwaysNamed.Union(others).Where(parameter => !compared.Contains(parameter.Key)))
+        foreach (var parameter in Named(sweep, question).Where(parameter => !compared.Contains(parameter.Key)))
         {
+            var exempt = sweep.Protocols.Where(version => HasOwn(version, parameter)).Select(version => version.Label).ToList();
+            var exception = exempt.Count == 0 ? "" : $" (not for {DisplayText.Listed(exempt)})";
+            var text = $"{parameter.Key} {TextOf(specs[parameter], parameter.Unit, entryBytes)}{exception}";
             var group = ConfigLock.IsDefault(specs, parameter) ? defaults : given;
-            (Varies(specs[parameter]) ? averaged : group).Add($"{parameter.Key} {TextOf(specs[parameter], parameter.Unit, entryBytes)}");
+            (Varies(specs[parameter]) ? averaged : group).Add(text);
         }
 
         static string Sentence(string start, List<string> items) => items.Count == 0 ? "" : $"{start} {string.Join(", ", items)}. ";
         return $"{Sentence("Cluster:", given)}{Sentence("Defaults:", defaults)}{Sentence("Each row averages over", averaged)}".TrimEnd();
+    }
+
+    /// <summary>Whether a version ignores the sweep's value of a setting.</summary>
+    public static bool HasOwn(ProtocolVersion version, ParameterDefinition setting) =>
+        (version is Variant variant && variant.Settings.ContainsKey(setting))
+        || (setting == VolumeParameters.RetentionBytes && version.Rules is { ReservesToBreakEven: true })
+        || (setting == RecoveryParameters.RebuildTarget && version.Rules is { CopiesLive: true });
+
+    public static bool HasBestEffort(SweepConfig sweep, ComparisonQuestion question) =>
+        question.Combinations().Exists(values => ComparedValue.SetAll(sweep, values).Durability.Modes.Contains(Durability.BestEffort));
+
+    private static IEnumerable<ParameterDefinition> Named(SweepConfig sweep, ComparisonQuestion question)
+    {
+        var ofRows = question.Combinations().ConvertAll(values => ComparedValue.SetAll(sweep, values).Specs);
+        bool IsUsed(ParameterDefinition key) => ofRows.Exists(specs => FaultSwitches.WhyIdle(specs, key) is null);
+        var ofFaults = _ofFaults.Where(IsUsed).ToList();
+        var changesAddresses = ofRows.Exists(specs => specs.Support(WeatherParameters.AddressChangeProbability).Max > 0);
+        if (changesAddresses || ofFaults.Contains(WeatherParameters.PrimaryLoss))
+        {
+            // A failover and a new address both wait for the control plane's next turn.
+            ofFaults.Add(RecoveryParameters.ControlCycle);
+        }
+
+        if (HasBestEffort(sweep, question))
+        {
+            ofFaults.AddRange([VolumeParameters.Latency, VolumeParameters.Fsync]);
+        }
+
+        var changed = ParameterSpace.All.Where(parameter => !ConfigLock.IsDefault(sweep.Specs, parameter));
+        return _alwaysNamed.Union(ofFaults).Union(changed).Where(key => key.Section != ParameterSection.Weather || IsUsed(key));
     }
 
     private static bool Varies(ParameterSpec spec) =>

@@ -53,7 +53,7 @@ internal static class ComparisonColumns
     private static string ReasonOf(ComparedRow row) => row.Result.CommonestReason switch
     {
         null => "",
-        Cause.Recovered => "a later recovery",
+        Cause.Recovered => "a later recovery did not catch up",
         var cause => CauseWords.Briefly(cause.Value),
     };
 

@@ -12,6 +12,8 @@ namespace WalSweep.Analysis.Alternatives;
 /// <summary>The few sentences without which the table of a comparison would mislead. They give no advice, and name no winner.</summary>
 internal static class ComparisonNotes
 {
+    private const double _nearlyFullShare = 0.99;
+
     private static readonly string[] _keysOfCommitLatency =
         [ConfigKeys.Durability, VolumeParameters.Latency.Key, VolumeParameters.Fsync.Key];
 
@@ -31,6 +33,7 @@ internal static class ComparisonNotes
             .. OnSafety(comparison.Safety),
             .. OnCutOffTrials(comparison),
             .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison, key)),
+            .. OnMildFaults(comparison),
             .. OnAssumptions(comparison),
         ];
         return [.. notes.OfType<string>()];
@@ -70,8 +73,27 @@ internal static class ComparisonNotes
         bool IsIdle(ComparedKey key) =>
             comparison.Rows.GroupBy(row => $"{row.Version.Name} {ComparedValue.Describe(row.Values.Except(key.Values))}").All(AreEqual);
 
-        var idle = comparison.Question.Keys.Where(key => key.Values.Count > 1 && IsIdle(key));
-        return idle.Select(key => $"These values of {key.Name} change nothing in these scenarios{WhyIdle(comparison, key)}.");
+        foreach (var key in comparison.Question.Keys.Where(key => key.Values.Count > 1))
+        {
+            if (IsIdle(key))
+            {
+                var values = string.Join(", ", key.Values.Select(value => value.Text));
+                yield return $"These values of {key.Name} ({values}) change nothing in these scenarios{WhyIdle(comparison, key)}.";
+            }
+            else if (key.Parameter == VolumeParameters.RetentionBytes && comparison.Rows.Any(row => ExceedsDevice(comparison, row)))
+            {
+                yield return $"Some values of {key.Name} exceed {VolumeParameters.WalCapacityBytes.Key}, so the device caps them.";
+            }
+        }
+    }
+
+    private static SpaceSpecs SpecsOf(ValueComparison comparison, ComparedRow row) =>
+        ComparedValue.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
+
+    private static bool ExceedsDevice(ValueComparison comparison, ComparedRow row)
+    {
+        var specs = SpecsOf(comparison, row);
+        return specs.Support(VolumeParameters.RetentionBytes).Min > specs.Support(VolumeParameters.WalCapacityBytes).Max;
     }
 
     /// <summary>A clause with the cause, if it is certain and the same in every row.</summary>
@@ -79,11 +101,13 @@ internal static class ComparisonNotes
     {
         string? CauseIn(ComparedRow row)
         {
-            var specs = ComparedValue.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
+            var specs = SpecsOf(comparison, row);
             var device = VolumeParameters.WalCapacityBytes;
-            if (key.Parameter == VolumeParameters.RetentionBytes && specs.Support(key.Parameter).Min >= specs.Support(device).Max)
+            var deviceBytes = specs.Support(device).Max;
+            var fillsDevice = comparison.Rows.Any(one => ComparedMeasure.MostWal.Of(one).Value >= _nearlyFullShare * deviceBytes);
+            if (key.Parameter == VolumeParameters.RetentionBytes && specs.Support(key.Parameter).Min >= deviceBytes && fillsDevice)
             {
-                return $"{device.Key} caps them at {NumberText.Bytes(specs.Support(device).Max)}";
+                return $"{device.Key} caps them at {NumberText.Bytes(deviceBytes)}";
             }
 
             return key.Parameter is null ? null : FaultSwitches.WhyIdle(specs, key.Parameter);
@@ -92,12 +116,38 @@ internal static class ComparisonNotes
         return comparison.Rows.Select(CauseIn).Distinct().ToList() is [{ } cause] ? $", because {cause}" : "";
     }
 
+    /// <summary>Where the config's faults are too mild for this question, and a table of equal or harmless rows would mislead.</summary>
+    private static IEnumerable<string> OnMildFaults(ValueComparison comparison)
+    {
+        var keys = comparison.Question.Keys.Select(key => key.Parameter).ToList();
+        var ofRows = comparison.Rows.Select(row => SpecsOf(comparison, row)).ToList();
+        bool IsOff(ParameterDefinition fault) => ofRows.TrueForAll(specs => specs.Support(fault).Max == 0);
+        var (outages, correlated, losses) =
+            (WeatherParameters.Outages, WeatherParameters.CorrelatedProbability, WeatherParameters.PrimaryLosses);
+        if (keys.Contains(VolumeParameters.Replicas) && IsOff(correlated) && !IsOff(outages))
+        {
+            yield return $"Each outage hits only one replica. To let it hit all, run the sweep with --set {correlated.Path}=1";
+        }
+
+        if (keys.Contains(RecoveryParameters.LeaseTimeout) && IsOff(losses))
+        {
+            yield return $"To time a failover, run the sweep with --set {losses.Path}=1 --set {outages.Path}=0";
+        }
+
+        static bool ShipsBeforeAck(SpaceSpecs specs) =>
+            specs.Support(VolumeParameters.Latency).Min <= specs.Support(VolumeParameters.Fsync).Max;
+        if (ComparedCluster.HasBestEffort(comparison.Sweep, comparison.Question) && ofRows.Exists(ShipsBeforeAck))
+        {
+            yield return "Under best_effort, a crash alone loses no write if latency is at most fsync. So set your real values of both.";
+        }
+    }
+
     /// <summary>Where the model is simpler than a real cluster, in a way that can decide this question.</summary>
     private static IEnumerable<string> OnAssumptions(ValueComparison comparison)
     {
         var keys = comparison.Question.Keys.Select(key => key.Name).ToList();
-        SpaceSpecs SpecsOf(ComparedRow row) => ComparedValue.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
-        bool HasFreeStream(ComparedRow row) => (RebuildTail)SpecsOf(row).Support(RecoveryParameters.RebuildTail).Max switch
+        var ofRows = comparison.Rows.Select(row => SpecsOf(comparison, row)).ToList();
+        bool HasFreeStream(ComparedRow row) => (RebuildTail)SpecsOf(comparison, row).Support(RecoveryParameters.RebuildTail).Max switch
         {
             RebuildTail.Shared => false,
             RebuildTail.Streamed => true,
@@ -108,12 +158,12 @@ internal static class ComparisonNotes
             yield return "The table leaves out the latency of a commit. A commit that waits for a replica takes 2 × latency + fsync.";
         }
 
-        if (keys.Contains(RecoveryParameters.LeaseTimeout.Key) || comparison.Rows.Any(row => TableCaveats.LosesControlPlane(SpecsOf(row))))
+        if (keys.Contains(RecoveryParameters.LeaseTimeout.Key) || ofRows.Exists(TableCaveats.LosesControlPlane))
         {
-            yield return $"We assume that {TableCaveats.Leases}. If yours do not, a fenced primary stops once its lease ends.";
+            yield return $"We assume that {TableCaveats.Leases}. Otherwise V2's writes stop once the lease ends.";
         }
 
-        if (comparison.Rows.Any(row => TableCaveats.HasSeveralOutages(SpecsOf(row))))
+        if (ofRows.Exists(TableCaveats.HasSeveralOutages))
         {
             yield return $"{TableCaveats.LaterOutages}.";
         }
@@ -126,8 +176,11 @@ internal static class ComparisonNotes
 
         if (comparison.Rows.Any(row => row.Result[ComparedMeasure.Rebuilt] > 0 && HasFreeStream(row)))
         {
-            yield return "Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. "
-                + $"To put them on the copy's link, use --set {RecoveryParameters.RebuildTail.Path}=shared";
+            var tail = RecoveryParameters.RebuildTail;
+            var remedy = keys.Contains(tail.Key)
+                ? "The value \"shared\" puts them on the copy's link."
+                : $"To put them on the copy's link, run the sweep with --set {tail.Path}=shared";
+            yield return $"Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. {remedy}";
         }
     }
 
@@ -156,7 +209,7 @@ internal static class ComparisonNotes
         if (comparison.Rows.All(row => ComparedMeasure.LostWrites.Of(row).Value == 0))
         {
             var even = comparison.UsesSafetyTest ? ", even if the primary fails too" : "";
-            return $"This sample loses no write{even}, so we also searched for worse faults.";
+            return $"No scenario loses a write{even}. The next answer comes from a search for worse faults.";
         }
 
         var scenarios = NumberText.Counted(tested.Value, "scenario");
@@ -230,7 +283,7 @@ internal static class ComparisonNotes
 
         foreach (var version in comparison.Sweep.Protocols)
         {
-            if (HasOwn(version, compared))
+            if (ComparedCluster.HasOwn(version, compared))
             {
                 yield return $"{version.Label} has its own {key.Name}, so these values do not apply to it.";
             }
@@ -240,9 +293,4 @@ internal static class ComparisonNotes
             }
         }
     }
-
-    private static bool HasOwn(ProtocolVersion version, ParameterDefinition setting) =>
-        (version is Variant variant && variant.Settings.ContainsKey(setting))
-        || (setting == VolumeParameters.RetentionBytes && version.Rules is { ReservesToBreakEven: true })
-        || (setting == RecoveryParameters.RebuildTarget && version.Rules is { CopiesLive: true });
 }

@@ -31,7 +31,7 @@ internal static class ComparisonPage
         var main = Html.Of(
             "main",
             Html.Of("h1", title, ("dir", "auto")),
-            comparison.Defaults.Select(notice => Html.Of("p", string.Join(' ', notice.Lines), ("class", "warning"))),
+            comparison.Defaults.Select(notice => Html.Of("p", notice.OnPage, ("class", "warning"))),
             TableWriter.Write(comparison.Table.ToReport(ValueComparison.Name, ComparisonNotes.Origin(comparison))),
             ComparisonNotes.Of(comparison).Select(note => Html.Of("p", note)),
             comparison.Warnings.Select(warning => Html.Of("p", warning, ("class", "warning"))),

@@ -10,12 +10,15 @@ namespace WalSweep.Analysis.Alternatives;
 internal sealed record DefaultNotice(string Text, string Purpose = "", params string[] Options)
 {
     public string[] Lines => Options.Length == 0 ? [Text] : [Text, $"{Purpose}, add {string.Join(' ', Options)}"];
+
+    /// <summary>A page can also come from <c>report</c>, which takes no settings.</summary>
+    public string OnPage => Options.Length == 0 ? Text : $"{Text} {Purpose}, run the sweep with {string.Join(' ', Options)}";
 }
 
 /// <summary>Finds by experiment the defaults that decide a comparison, although the user has never seen them.</summary>
 internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
 {
-    private const int _mostScenarios = 2_000;
+    private const int _mostScenarios = 2_000, _mostHalvings = 12;
     private const double _clearShare = 0.2, _clearFactor = 2, _clearTimeS = 10;
 
     /// <summary>The ratio of two values' recovery times from which one clearly leads, and up to which it does not.</summary>
@@ -29,10 +32,22 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         [ComparedMeasure.WithoutWrites, ComparedMeasure.SlowestMean, ComparedMeasure.SlowestTail];
 
     private static readonly Lift _streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed, "");
-    private static readonly Lift[] _lifts =
+    private static readonly Lift _longLoss = new(WeatherParameters.PrimaryLoss, TimeSpan.SecondsPerHour, "");
+    private static readonly Lift[] _timers =
     [
         new(VolumeParameters.RetentionTime, double.PositiveInfinity, "drops WAL"),
         new(RecoveryParameters.ReservationTtl, double.PositiveInfinity, "ends a replay"),
+    ];
+
+    /// <summary>These rarely decide, so each is tried only in the rows that state it as their reason.</summary>
+    private static readonly (Cause Reason, Lift Lift)[] _budgets =
+    [
+        (Cause.BudgetSessions, new(RecoveryParameters.MaxSessions, double.PositiveInfinity, "catch-ups in a row")),
+        (Cause.BudgetRounds, new(RecoveryParameters.MaxRounds, double.PositiveInfinity, "rounds of replay")),
+    ];
+
+    private static readonly Lift[] _sizes =
+    [
         new(VolumeParameters.WalCapacityBytes, VolumeParameters.WalCapacityBytes.Max, "your device's size"),
         new(VolumeParameters.RetentionBytes, VolumeParameters.RetentionBytes.Max, "the WAL that you keep"),
     ];
@@ -43,8 +58,9 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
             question.Combinations().Select(values => new ComparedRow(version, values, ExperimentResult.Empty, null, default)));
         var asGiven = Simulate([.. rows], []);
         var deciding = FindDeciding(asGiven);
-        var timers = deciding.FindAll(found => found.Lift.Parameter.Unit == UnitKind.Duration);
-        return [.. deciding.Except(timers).Select(found => OnSize(found.Lift)), .. OnTimers(timers), .. OnStreaming(asGiven)];
+        var timers = deciding.FindAll(found => _timers.Contains(found.Lift));
+        var sizes = deciding.Except(timers).Select(found => OnSize(found.Lift));
+        return [.. sizes, .. OnTimers(timers, asGiven), .. OnBudgets(asGiven), .. OnLostPrimary(asGiven), .. OnStreaming(asGiven)];
     }
 
     /// <summary>A mean that is left out counts as no change.</summary>
@@ -72,13 +88,19 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     private static DefaultNotice OnSize(Lift size) =>
         new($"{size.Parameter.Key} has its default of {size.DefaultText}, which decides this table. Set it to {size.Words}.");
 
-    private static IEnumerable<DefaultNotice> OnTimers(List<Found> timers)
+    private IEnumerable<DefaultNotice> OnTimers(List<Found> timers, List<ComparedRow> rows)
     {
         var facts = string.Join(", and ", timers.Select(one => $"{one.Version.Label} {one.Lift.Words} after {one.Lift.DefaultText}"));
-        string[] options = [.. timers.SelectMany(timer => timer.Lift.Options)];
+
+        // Lifting only one version's timer would favour that version.
+        var origins = sweep.Protocols.Select(version => version.Origin).ToList();
+        var hasBothVersions = origins.Contains(ProtocolVersion.V15) && origins.Contains(ProtocolVersion.V2);
+        var lifted = hasBothVersions ? [.. _timers.Where(timer => CanTry(timer, rows))] : timers.ConvertAll(timer => timer.Lift);
+        string[] options = [.. lifted.SelectMany(timer => timer.Options)];
         return timers.Count switch
         {
             0 => [],
+            1 when lifted.Count > 1 => [new($"A default decides this table: {facts}.", "To lift both versions' timers", options)],
             1 => [new($"A default decides this table: {facts}.", "To lift it", options)],
             _ => [new($"Two defaults decide this table: {facts}.", "To lift them", options)],
         };
@@ -87,7 +109,10 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     /// <summary>Defaults hide each other, so all are lifted together. Then each is put back, and stays if that changes little.</summary>
     private List<Found> FindDeciding(List<ComparedRow> asGiven)
     {
-        List<Lift> lifts = [.. _lifts.Where(lift => CanTry(lift, asGiven))];
+        // A size to which another is tied cannot take its largest value.
+        Lift? LargestValid(Lift size) => Enumerable.Range(0, _mostHalvings)
+            .Select(halvings => size with { Value = Math.ScaleB(size.Value, -halvings) }).FirstOrDefault(lift => CanTry(lift, asGiven));
+        List<Lift> lifts = [.. _timers.Where(timer => CanTry(timer, asGiven)), .. _sizes.Select(LargestValid).OfType<Lift>()];
         if (lifts.Count == 0)
         {
             return [];
@@ -110,6 +135,33 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         }
 
         return deciding;
+    }
+
+    private IEnumerable<DefaultNotice> OnBudgets(List<ComparedRow> asGiven)
+    {
+        foreach (var (reason, lift) in _budgets)
+        {
+            var stating = asGiven.FindAll(row => row.Result.CommonestReason == reason);
+            if (Decides(lift, stating))
+            {
+                var text = $"By default, {stating[0].Version.Label} gives up after {lift.DefaultText} {lift.Words}.";
+                yield return new($"{text} That decides this table.", "To lift it", lift.Options);
+            }
+        }
+    }
+
+    private bool Decides(Lift lift, List<ComparedRow> rows) =>
+        CanTry(lift, rows) && Simulate(rows, [lift]).Zip(rows, DifferClearly).Contains(true);
+
+    /// <summary>People who let a primary fail usually mean that it stays away.</summary>
+    private IEnumerable<DefaultNotice> OnLostPrimary(List<ComparedRow> asGiven)
+    {
+        var failing = asGiven.FindAll(row => FaultSwitches.WhyIdle(ConfigOf(row, []).Specs, _longLoss.Parameter) is null);
+        if (Decides(_longLoss, failing))
+        {
+            var text = $"By default, a lost primary is back after {_longLoss.DefaultText}. That decides this table.";
+            yield return new(text, "To keep it away for an hour", _longLoss.Options);
+        }
     }
 
     private IEnumerable<DefaultNotice> OnStreaming(List<ComparedRow> asGiven)
@@ -145,7 +197,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         return [.. rows.Select((row, index) => new ComparedRow(row.Version, row.Values, results[index], null, default))];
     }
 
-    /// <summary><paramref name="Words"/> say what a timer does, or what a size should be.</summary>
+    /// <summary><paramref name="Words"/> say what a timer does, what a size should be, or what a budget counts.</summary>
     private sealed record Lift(ParameterDefinition Parameter, double Value, string Words)
     {
         public string DefaultText => SpecText.AsWritten(((ConstantSpec)Parameter.Default).Value, Parameter.Unit);

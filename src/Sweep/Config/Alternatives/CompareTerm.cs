@@ -11,9 +11,6 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
     /// <summary>The key that compares only the versions and variants.</summary>
     public const string Protocol = "protocol";
 
-    /// <summary>Ends the message for a comparison that does not fit one sweep.</summary>
-    public const string RunApart = "to compare two setups, run each with --set, and then use diff";
-
     public const int MostKeys = 2;
 
     public static IReadOnlyList<string> Keys { get; } = [Protocol, ConfigKeys.Durability, .. ParameterSpace.All.Select(one => one.Key)];
@@ -51,7 +48,7 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
         }
         else if (keyCount > MostKeys)
         {
-            errors.Add(given, FormattableString.Invariant($"expected one or two keys, found {keyCount}; {RunApart}"));
+            errors.AddNeedingSeparateRuns(given, FormattableString.Invariant($"expected one or two keys, found {keyCount}"));
         }
 
         return terms;

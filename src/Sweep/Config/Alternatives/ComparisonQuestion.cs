@@ -5,9 +5,6 @@ namespace WalSweep.Sweep.Config;
 /// <summary>What a user asks to compare. Without keys, it compares only the versions.</summary>
 internal sealed record ComparisonQuestion(string Title, IReadOnlyList<ComparedKey> Keys)
 {
-    /// <summary>The values of <c>--compare</c>; empty if the config asks.</summary>
-    public IReadOnlyList<string> Words { get; init; } = [];
-
     /// <summary>What was asked, by the option or by the config.</summary>
     public IReadOnlyList<CompareTerm> Terms { get; init; } = [];
 

@@ -38,7 +38,7 @@ internal sealed class ComparisonReader
         reader._errors.ThrowIfAny();
 
         var keepsTitle = sweep.Title != sweep.Name && (words.Count == 0 || IsAskedByConfig(sweep, keys));
-        var question = new ComparisonQuestion(keepsTitle ? sweep.Title : TitleFor(keys), keys) { Words = words, Terms = terms };
+        var question = new ComparisonQuestion(keepsTitle ? sweep.Title : TitleFor(keys), keys) { Terms = terms };
         var problem = words.Count > 0 ? FindSingleValue(keys) : null;
         problem ??= reader.FindTooManyRows(keys) ?? reader.FindInvalidCombination(question);
         return problem is null ? question : throw new ConfigException([new(terms[0].Place, "", problem)]);

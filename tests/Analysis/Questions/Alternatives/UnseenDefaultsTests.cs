@@ -30,6 +30,67 @@ public sealed class UnseenDefaultsTests
         Assert.Empty(Compare("catchup_rate=5k/s,9k/s", "weather.outage=3s").Defaults);
     }
 
+    [Fact]
+    public void One_timer_is_lifted_together_with_that_of_the_other_version()
+    {
+        var comparison = Compare("replicas=1,2", "weather.outage=6min", "parameters.retention_bytes=8GiB", "durability=best_effort");
+        Assert.Equal(
+            [
+                "A default decides this table: V1.5 drops WAL after 5\u00a0min.",
+                "To lift both versions' timers, add --set parameters.retention_time=none --set parameters.reservation_ttl=none",
+            ],
+            Assert.Single(comparison.Defaults).Lines);
+        MessageAssert.Names(ComparisonPage.Write(comparison, slideSvg: null), "run the sweep with --set parameters.retention_time=none");
+    }
+
+    [Fact]
+    public void A_default_is_named_although_another_size_is_tied_to_it()
+    {
+        var comparison = Compare("replicas=2,3", "parameters.wal_capacity_bytes={'of': 'retention_bytes', 'times': 256}");
+        Assert.Contains(comparison.Defaults, notice => notice.Text.StartsWith("retention_bytes has its default", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_budget_that_the_rows_state_as_their_reason_is_tried_too()
+    {
+        string[] flapping = ["weather.outages=16", "weather.outage=20s", "weather.outage_gap=2s", "weather.correlated_probability=0"];
+        var comparison = Compare("retention_bytes=4GiB,8GiB", [.. flapping, "protocols=['v2']"]);
+        Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_sessions=none"]);
+    }
+
+    [Theory]
+    [InlineData("replicas=2,3", "weather.correlated_probability=0", "weather.correlated_probability=0.5", "hits only one replica")]
+    [InlineData("lease_timeout=2s,9s", "weather.primary_losses=0", "weather.primary_losses=1", "To time a failover")]
+    [InlineData("durability=best_effort,sync_all", "parameters.latency=1ms", "parameters.latency=9ms", "latency is at most fsync")]
+    public void Faults_that_are_too_mild_for_the_question_get_a_note(string words, string mild, string severe, string note)
+    {
+        MessageAssert.Names(NotesOf(Compare(words, mild, "protocols=['v2']")), note);
+        Assert.DoesNotContain(note, NotesOf(Compare(words, severe, "protocols=['v2']")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_default_return_of_a_lost_primary_is_named()
+    {
+        var comparison = Compare("replicas=1,2", "weather.primary_losses=1", "protocols=['v2']");
+        Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "weather.primary_loss=1h"]);
+        MessageAssert.InOrder(NotesOf(comparison), "Defaults:", "primary_loss 1min", "control_cycle 10s");
+    }
+
+    [Fact]
+    public void The_cluster_has_only_the_faults_that_happen_and_says_who_ignores_a_value()
+    {
+        var notes = NotesOf(Compare("burst_probability=0,1", "weather.outages=0", "protocols=['v2', 'v2_recommended']"));
+        MessageAssert.Names(notes, "burst_delay 0s", "retention_bytes 64MiB (not for V2 recommended)");
+        Assert.DoesNotMatch("spike|primary_loss|outage 100ms", notes);
+    }
+
+    [Fact]
+    public void The_device_is_blamed_only_where_it_caps_the_retention()
+    {
+        MessageAssert.Names(NotesOf(Compare("retention_bytes=1GiB,30GiB", "protocols=['v2']")), "so the device caps them");
+        Assert.DoesNotContain("caps them", NotesOf(Compare("retention_bytes=17GiB,30GiB", "protocols=['v1']")), StringComparison.Ordinal);
+    }
+
     /// <summary>No single row changes clearly, but the timer makes the second 16 GB of WAL look useless.</summary>
     [Fact]
     public void A_default_that_hides_the_gain_of_a_value_is_named()
@@ -76,7 +137,8 @@ public sealed class UnseenDefaultsTests
     {
         var comparison = Compare(words, "protocols=['v2_recommended']");
         MessageAssert.Names(NotesOf(comparison), $"V2 recommended has its own {words.Split('=')[0]}");
-        Assert.Equal("any", Assert.Single(comparison.Table.Rows).Cells[1].Text);
+        var folded = Assert.Single(comparison.Table.Rows);
+        Assert.Equal(words.Split('=')[1].Replace(",", " or ", StringComparison.Ordinal), folded.Cells[1].Text);
         Assert.Equal(2, comparison.ForFile.Rows.Count);
     }
 
@@ -91,7 +153,7 @@ public sealed class UnseenDefaultsTests
     [InlineData("lease_timeout=2s,20s", "leases survive")]
     [InlineData("control_outage_probability=0,1", "leases survive")]
     [InlineData("barrier_timeout=1s,20s", "spike_probability")]
-    [InlineData("rebuild_tail=held,streamed", "rebuild_tail=shared")]
+    [InlineData("rebuild_tail=held,streamed", "\"shared\" puts them on the copy's link")]
     public void An_assumption_of_the_model_is_named_where_it_matters(string words, string assumption)
     {
         MessageAssert.Names(NotesOf(Compare(words, "protocols=['v2']")), assumption);
@@ -120,6 +182,7 @@ public sealed class UnseenDefaultsTests
     [Theory]
     [InlineData("max_rounds=8,1,000", "write 10,000 as 10000")]
     [InlineData("rebuild_rate=1Gb/s,2Gb/s", "did you mean \"1Gbit/s\"?")]
+    [InlineData("rebuild_rate=1Gib/s,2Gib/s", "did you mean \"1Gbit/s\"?")]
     public void Ambiguous_values_are_refused(string words, string hint) =>
         MessageAssert.Names(Assert.Throws<ConfigException>(() => Compare(words)).Message, hint);
 
@@ -145,6 +208,7 @@ public sealed class UnseenDefaultsTests
 
     [Theory]
     [InlineData("--compare entry_bytes=1KiB,8KiB --set parameters.write_rate=2MB/s")]
+    [InlineData("--compare entry_bytes=1KiB,8KiB --compare replicas=1,2 --set parameters.write_rate=2MB/s")]
     [InlineData("--compare replicas=2,3 --compare fsync=1ms,2ms --compare durability=sync_all,sync_quorum")]
     public void Setups_that_need_separate_runs_get_commands_that_work(string options)
     {
@@ -152,6 +216,7 @@ public sealed class UnseenDefaultsTests
         var refusal = TestCli.Expect(ExitCode.Usage, ["run", ConfigFiles.Write(folder, Cluster), .. options.Split(' ')]);
         var commands = CommandsIn(refusal.Errors);
         Assert.Equal(["run", "run", "diff"], commands.Select(words => words[0]));
+        Assert.Equal(options.Contains("replicas=1,2", StringComparison.Ordinal), commands[0].Contains("replicas=1,2"));
         string InFolder(string word) => word.StartsWith("results", StringComparison.Ordinal) ? folder[word] : word;
         Assert.All(commands, words => TestCli.Expect(ExitCode.Done, [.. words.Select(InFolder)]));
     }

@@ -33,7 +33,7 @@ public sealed class ValueComparisonTests
     {
         var comparison = Compare("durability", "protocols=['v2_recommended']", "weather.primary_losses=1", "weather.outages=0");
         MessageAssert.InOrder(
-            NotesOf(comparison), "loses no write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
+            NotesOf(comparison), "No scenario loses a write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
             "latency of a commit");
     }
 
@@ -63,7 +63,7 @@ public sealed class ValueComparisonTests
     public void A_key_that_the_scenarios_never_use_is_named()
     {
         var notes = NotesOf(Compare("lease_timeout=3s,30s latency=1ms,20ms", "protocols=['v2_recommended']"));
-        MessageAssert.InOrder(notes, "lease_timeout change nothing", "weather.primary_losses", "latency of a commit");
+        MessageAssert.InOrder(notes, "lease_timeout (3s, 30s) change nothing", "weather.primary_losses", "latency of a commit");
         Assert.DoesNotContain("latency change nothing", notes, StringComparison.Ordinal);
     }
 

@@ -15,7 +15,7 @@ public sealed class SettingStudyPictureTests
 
     [Fact]
     public void Replicas_that_never_recover_are_shown() =>
-        Assert.Contains("V1.5, any: not recovered 100\u00a0%",
+        Assert.Contains("V1.5, 1\u00a0s or 5\u00a0s: not recovered 100\u00a0%",
             Draw("v1_5", _probing, $"\"outage\": \"10s\", {_lost}").Description, StringComparison.Ordinal);
 
     [Fact]

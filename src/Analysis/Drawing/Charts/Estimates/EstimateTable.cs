@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Charts;
 /// </summary>
 internal sealed record EstimateTable(IReadOnlyList<EstimateColumn> Columns, IReadOnlyList<EstimateRow> Rows)
 {
-    public const string NothingMoves = "No measure differs between the rows.";
+    public const string NothingMoves = "No measure differs.";
 
     /// <summary>The indexes of the columns that people see.</summary>
     public List<int> Shown(ColumnRole role) =>
@@ -44,26 +44,33 @@ internal sealed record EstimateTable(IReadOnlyList<EstimateColumn> Columns, IRea
         {
             var run = Enumerable.Range(first, runLength);
             var folds = run.All(other => areEqual(first, other));
-            rows.AddRange(folds ? [Merged(Rows[first], Rows[first + runLength - 1])] : run.Select(row => Rows[row]));
+            rows.AddRange(folds ? [Merged([.. run.Select(row => Rows[row])])] : run.Select(row => Rows[row]));
         }
 
         return this with { Rows = rows };
     }
 
-    private EstimateRow Merged(EstimateRow first, EstimateRow last)
+    /// <summary>A folded row names its values, because it says nothing about any others.</summary>
+    private EstimateRow Merged(List<EstimateRow> run)
     {
         EstimateCell Merge(EstimateCell cell, int column)
         {
-            var other = last.Cells[column];
+            var other = run[^1].Cells[column];
             if (cell.Text == other.Text || cell.Text.Length == 0)
             {
                 return cell;
             }
 
-            return Columns[column].Role == ColumnRole.Key ? EstimateCell.Of("any") : new($"{cell.Text} – {other.Text}", other.Value);
+            if (Columns[column].Role != ColumnRole.Key)
+            {
+                return new($"{cell.Text} – {other.Text}", other.Value);
+            }
+
+            var values = run.Select(row => row.Cells[column].Text).Distinct().Count();
+            return EstimateCell.Of(values == 2 ? $"{cell.Text} or {other.Text}" : $"all {values} values");
         }
 
-        return first with { Cells = [.. first.Cells.Select(Merge)] };
+        return run[0] with { Cells = [.. run[0].Cells.Select(Merge)] };
     }
 }
 
