@@ -45,6 +45,23 @@ public sealed class LongSweepTests
 
     [Fact]
     [Heavy]
+    public void Tables_of_blocked_writes_say_that_leases_survive_if_the_control_plane_fails()
+    {
+        using var folder = new TemporaryFolder();
+        bool[] Mentions(string probability)
+        {
+            var sweep = folder[probability];
+            string[] settings = ["--set", $"weather.control_outage_probability={probability}", "--protocols", "v1_5,v2"];
+            TestCli.Expect(ExitCode.Done, ["run", ConfigFiles.Write(folder, _sampled), .. settings, "--no-report", "--out", sweep]);
+            var replies = new[] { TestCli.Run("analyze", sweep), TestCli.Run("diff", sweep, "v1_5", "v2") };
+            return [.. replies.Select(reply => (reply.Output + reply.Errors).Contains("leases survive", StringComparison.Ordinal))];
+        }
+
+        Assert.Equal([true, true, false, false], [.. Mentions("1"), .. Mentions("0")]);
+    }
+
+    [Fact]
+    [Heavy]
     public void A_timed_run_warns_of_a_small_disk_and_stops_with_room_to_spare()
     {
         const long DiskBytes = 150 << 20, ReportBytes = 60 << 20;
@@ -56,8 +73,11 @@ public sealed class LongSweepTests
         using var opened = runner.Folder;
         long Free() => DiskBytes - new DirectoryInfo(folder.Path).GetFiles("*.parquet", SearchOption.AllDirectories).Sum(one => one.Length);
         var estimate = SweepEstimate.OfSize(config, audit, options);
-        Assert.Empty(new DiskGuard(estimate, 1, () => long.MaxValue).Warnings());
-        Assert.False(new DiskGuard(estimate with { Bytes = 9_000 }, 1, () => ReportBytes).MustStop());
+        Assert.Empty(new DiskGuard(estimate, config, () => long.MaxValue).Warnings());
+        Assert.False(new DiskGuard(estimate with { Bytes = 9_000 }, config, () => ReportBytes).MustStop());
+        var fitting = new DiskGuard(estimate with { Bytes = 30 << 20, Parts = 2 }, config.EndingAt(100_000), () => ReportBytes);
+        Assert.Empty(fitting.Warnings());
+        Assert.False(fitting.MustStop());
 
         using var errors = new StringWriter();
         var streams = new Streams(TextWriter.Null, errors, false, false, 80, true);
@@ -80,7 +100,8 @@ public sealed class LongSweepTests
             var record = $$"""{ "parts": {{parts}}, "host": { "version": "{{version}}+abc" } }""";
             File.WriteAllText(folder["out/runs/20270101T000000.000Z-other.json"], record);
             var errors = TestCli.Expect(ExitCode.Done, "report", folder["out"], "--no-slides").Errors;
-            string[] texts = [errors, File.ReadAllText(folder["out/report/index.html"])];
+            string Read(string file) => File.ReadAllText(folder[$"out/report/{file}"]);
+            string[] texts = [errors, Read("index.html"), Read("verdict.json")];
             return Assert.Single(texts.Select(text => text.Contains("shared link differently", StringComparison.Ordinal)).Distinct());
         }
 
@@ -89,12 +110,28 @@ public sealed class LongSweepTests
 
     [Fact]
     [Heavy]
-    public void A_variant_without_a_map_of_wrong_choices_is_told_why()
+    public void A_merge_keeps_the_record_of_a_shard_with_the_old_shared_link()
     {
         using var folder = new TemporaryFolder();
-        const string Versions = "protocols=[{'name': 'big', 'of': 'v1_5', 'parameters': {'retention_time': '1h'}}, "
-            + "{'name': 'own', 'of': 'v2', 'rules': {'turns': 'v2_3'}}]";
-        TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Write(folder, _sampled), "--set", Versions, "--no-slides", "--out", folder["out"]);
-        MessageAssert.Names(File.ReadAllText(folder["out/report/index.html"]), "There is no map, because own changes V2");
+        string[] settings = ["--count", "70k", "--set", "rows=all", "--set", "parameters.rebuild_tail=shared"];
+        string[] run = ["run", ConfigFiles.Write(folder, _sampled), .. settings];
+        TestCli.Expect(ExitCode.Done, [.. run, "--shard", "0/2", "--out", folder["new"]]);
+        TestCli.Expect(ExitCode.Done, [.. run, "--shard", "1/2", "--out", folder["old"]]);
+        File.WriteAllText(folder["old/runs/20270101T000000.000Z-other.json"], """{ "parts": 1, "host": { "version": "0.32.1759" } }""");
+        TestCli.Expect(ExitCode.Done, "merge", folder["new"], folder["old"], "--no-report");
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "report", folder["new"], "--no-slides").Errors, "shared link differently");
+    }
+
+    [Theory]
+    [Heavy]
+    [InlineData("{'name': 'big', 'of': 'v1_5', 'parameters': {'retention_time': '1h'}}", "v2", "no map, because own changes V2")]
+    [InlineData("'v1_5'", "v2_recommended", "no map, because own changes V2")]
+    [InlineData("'v2'", "v2", "leaves out own")]
+    public void A_variant_without_a_map_of_wrong_choices_is_told_why(string other, string origin, string reason)
+    {
+        using var folder = new TemporaryFolder();
+        var versions = $"protocols=[{other}, {{'name': 'own', 'of': '{origin}', 'rules': {{'turns': 'v2_3'}}}}]";
+        TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Write(folder, _sampled), "--set", versions, "--no-slides", "--out", folder["out"]);
+        MessageAssert.Names(File.ReadAllText(folder["out/report/index.html"]), reason);
     }
 }

@@ -68,7 +68,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             Cautions = cautions,
             Numbers = answer.Table,
             Recommendations = answer.Recommendations.ConvertAll(advice => advice.OnPage(findings.Commands)),
-            Verdict = answer.Json(),
+            Verdict = answer.Json(FolderWarnings),
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Warning = warnings.Length > 0 ? warnings : null,
         };

@@ -53,6 +53,13 @@ public static class NumberText
 
     internal static string DurationOrNever(double seconds) => double.IsPositiveInfinity(seconds) ? Never : Duration(seconds);
 
+    /// <summary>For a time from a histogram, whose third digit can differ from that of the exact time.</summary>
+    internal static string RoughDuration(double seconds)
+    {
+        var (unitS, _) = UnitText.UnitFor(seconds, FormatOf(AxisUnit.Seconds).Units);
+        return Duration(unitS * TwoDigits(seconds / unitS));
+    }
+
     /// <summary>A number rounded to two significant digits.</summary>
     internal static double TwoDigits(double value) =>
         double.Parse(value.ToString("E1", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);

@@ -12,6 +12,9 @@ internal static class TableCaveats
 
     public static bool HasSeveralOutages(SpaceSpecs specs) => specs.Support(WeatherParameters.Outages).Max > 1;
 
+    /// <summary>The sentence for a table of blocked writes; none if the control plane never fails.</summary>
+    public static string[] OnLeases(SpaceSpecs specs) => LosesControlPlane(specs) ? [$"We assume that {Leases}."] : [];
+
     /// <summary>One sentence; null if neither caveat applies.</summary>
     public static string? For(SpaceSpecs specs) => (HasSeveralOutages(specs), LosesControlPlane(specs)) switch
     {

@@ -42,7 +42,8 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         var pairs = csvPath is null ? Count(list: null) : OutputFile.WriteInPieces(csvPath, write => CountAndList(write, listed), streams);
         var rises = FindRises(compared: pairs[0].Scenarios);
         streams.Give(rises?.SelectMany(rise => Describe(rise.Versions, rise.Total)) ?? []);
-        streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(pair => Summary(pair, isSample: rises is [_, ..])));
+        var isSample = pairs[0].Scenarios < Math.Min(_before.Audit.FinishedScenarios, _after.Audit.FinishedScenarios);
+        streams.Give(pairs.OrderBy(pair => pair.Worse == 0).Select(pair => Summary(pair, isSample)));
         streams.Give(pairs.Where(pair => !pair.IsIdentical).SelectMany(Caveats));
         streams.Give(Omissions(pairs[0].Scenarios, hasTotals: rises is not null));
         pairs.FindAll(pair => !pair.IsIdentical).ForEach(ShowKinds);
@@ -53,6 +54,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         }
 
         pairs.ForEach(ShowPairedTotals);
+        streams.Give(TableCaveats.OnLeases(_after.Config.Specs));
         if (csvPath is not null)
         {
             streams.Say(ListNotes(pairs, listed));
@@ -114,11 +116,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
     /// <summary>The totals that rose. Null if every scenario has rows, or if the two sides counted different scenarios.</summary>
     private List<(VersionPair Versions, RisenTotal Total)>? FindRises(long compared)
     {
-        static bool HasNoGaps(FolderAudit audit) => audit.Finished[^1].EndScenario == audit.FinishedScenarios;
-        static bool CoverSame(FolderAudit one, FolderAudit other) => one.FinishedScenarios == other.FinishedScenarios
-            && ((HasNoGaps(one) && HasNoGaps(other)) || one.Finished.Select(EndsOf).SequenceEqual(other.Finished.Select(EndsOf)));
-        static (long, long) EndsOf(PartReceipt part) => (part.EndScenario - part.Scenarios, part.EndScenario);
-        if (compared == _before.Audit.FinishedScenarios || !CoverSame(_before.Audit, _after.Audit))
+        if (compared == _before.Audit.FinishedScenarios || !CoverSameScenarios(_before.Audit, _after.Audit))
         {
             return null;
         }
@@ -130,6 +128,19 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
 
         // A sweep that is still running may have grown meanwhile.
         return before.Scenarios == after.Scenarios ? [.. subject.Versions.SelectMany(RisesIn, (pair, total) => (pair, total))] : null;
+    }
+
+    private static bool CoverSameScenarios(FolderAudit one, FolderAudit other)
+    {
+        static bool HasNoGaps(FolderAudit audit) => audit.Finished[^1].EndScenario == audit.FinishedScenarios;
+        static IEnumerable<(long, long)> PartsIn(FolderAudit audit) => audit.Finished.Select(part => (part.EndScenario, part.Scenarios));
+        if (one.FinishedScenarios != other.FinishedScenarios)
+        {
+            return false;
+        }
+
+        // Without gaps, the parts may have different lengths.
+        return (HasNoGaps(one) && HasNoGaps(other)) || PartsIn(one).SequenceEqual(PartsIn(other));
     }
 
     private IEnumerable<string> Describe(VersionPair versions, RisenTotal rise)
@@ -219,6 +230,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         var (before, after) = (TotalsOf(_before), TotalsOf(_after));
         streams.Give([$"Not paired: {subject.WhyNotPaired}. So part of each difference may be due to chance.", .. Changes()]);
         subject.Versions.ForEach(pair => ShowTotals(pair, new(before(pair.Before), after(pair.After), pairs: null)));
+        streams.Give(TableCaveats.OnLeases(_after.Config.Specs));
         return CheckFinished();
     }
 

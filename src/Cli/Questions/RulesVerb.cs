@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.RuleOrder;
+using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
@@ -53,6 +54,7 @@ internal sealed class RulesVerb : Verb
                 SweepArguments.OrAllProcessors(call.GetValue(threads)),
                 streams);
             streams.Give(call.GetValue(json) ? [RulesFiles.Json(answer)] : Lines(answer, call.GetValue(folder), streams));
+            streams.Say(call.GetValue(json) ? [] : TableCaveats.OnLeases(question.Config.Specs));
             Write(answer, call.GetValue(folder), streams);
             return ExitCode.Done;
         });

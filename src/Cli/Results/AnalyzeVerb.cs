@@ -3,6 +3,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
@@ -106,6 +107,7 @@ internal sealed class AnalyzeVerb : Verb
         {
             var (sweep, tables, isEqual) = Interruption.Run(stop => InParallel.Within(Threads, () => Tables(hasMap, wanted, stop)));
             Streams.Give(linesOf(tables));
+            Streams.Say(Format.IsForPrograms || hasMap ? [] : TableCaveats.OnLeases(sweep.Config.Specs));
             if (!isEqual)
             {
                 Streams.Say(

@@ -21,9 +21,6 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     private const string _mixedLink = "an earlier release stored results here, and simulated the shared link differently. "
         + "The report mixes both, so run the sweep again into a new folder.";
 
-    /// <summary>Release 11.</summary>
-    private static readonly Version _correctsLink = new(0, 33);
-
     /// <summary>The page is written last.</summary>
     public string Page => Files!.Paths[^1];
 
@@ -82,7 +79,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     private static bool HasUncorrectedLink(StoredSweep sweep, CancellationToken stop)
     {
         var config = sweep.Config;
-        if (config.SharesLink && RunRecord.HasPartsFromBefore(sweep.Layout, _correctsLink))
+        if (config.SharesLink && RunRecord.WithUncorrectedLink(sweep.Layout).Length > 0)
         {
             return true;
         }

@@ -39,6 +39,11 @@ internal static class PartMerger
         }
 
         var missing = there.Finished.Where(part => part.Scenarios > (present.GetValueOrDefault(part.Part)?.Scenarios ?? 0)).ToList();
+        if (missing.Count > 0 && folder.Config.SharesLink)
+        {
+            CopyRecordsOfUncorrectedRuns(other, folder.Layout);
+        }
+
         foreach (var parts in missing.GroupBy(receipt => ReceiptBundle.Of(receipt.Part)))
         {
             var whole = parts.Where(part => part.Range == there.Plan[part.Part]).ToList();
@@ -78,6 +83,16 @@ internal static class PartMerger
         if (changes.Count > 0)
         {
             throw new OtherSweepException(from, changes);
+        }
+    }
+
+    /// <summary>Without these records, no later report could warn that its parts mix two models of the shared link.</summary>
+    private static void CopyRecordsOfUncorrectedRuns(ResultsLayout from, ResultsLayout to)
+    {
+        foreach (var record in RunRecord.WithUncorrectedLink(from))
+        {
+            StorageException.Guard(to.RunsFolder, () => FolderFlush.Create(to.RunsFolder));
+            AtomicFile.WriteShared(Path.Combine(to.RunsFolder, Path.GetFileName(record)), Read(record));
         }
     }
 

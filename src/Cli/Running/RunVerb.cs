@@ -174,7 +174,7 @@ internal sealed class RunVerb : Verb
         SweepRunner runner, FolderAudit audit, RunRequest request, Func<long> freeBytes, Streams streams, CancellationToken stop)
     {
         var config = runner.Folder.Config;
-        var disk = new DiskGuard(SweepEstimate.OfSize(config, audit, runner.Options), config.RowsEvery, freeBytes);
+        var disk = new DiskGuard(SweepEstimate.OfSize(config, audit, runner.Options), config, freeBytes);
         streams.Say(disk.Warnings());
         runner.EndsEarly = disk.MustStop;
         int exitCode = Run(runner, audit, request, streams, stop);
@@ -185,7 +185,7 @@ internal sealed class RunVerb : Verb
 
         streams.Say("The run stopped early, because the disk is nearly full. To resume, free some space and run it again.");
         streams.Say(disk.Remedy);
-        return ExitCode.Incomplete;
+        return exitCode == ExitCode.Done ? ExitCode.Incomplete : exitCode;
     }
 
     private static int Run(SweepRunner runner, FolderAudit audit, RunRequest request, Streams streams, CancellationToken stop)

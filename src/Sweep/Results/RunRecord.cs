@@ -65,10 +65,16 @@ public sealed record RunRecord
     /// <inheritdoc cref="LastProgramVersion"/>
     internal static string? FirstProgramVersion(ResultsLayout layout) => ProgramVersionOf(layout, isLast: false);
 
-    /// <summary>Whether a program below this version wrote parts. Ignores this build, whose version is 0.1 without Git.</summary>
-    internal static bool HasPartsFromBefore(ResultsLayout layout, Version first) => RunsIn(layout).Select(Read).Any(run =>
-        run.HasParts && run.Version != HostFacts.ProgramVersion
-        && Version.TryParse(run.Version?.Split('+')[0], out var its) && its < first);
+    /// <summary>The records of the runs that wrote parts before Release 11 corrected the shared link.</summary>
+    internal static string[] WithUncorrectedLink(ResultsLayout layout) => Array.FindAll(RunsIn(layout), path =>
+    {
+        var release11 = new Version(0, 33);
+        var (version, hasParts) = Read(path);
+
+        // This very build has the correction, although its version is 0.1 without Git.
+        var isOther = version != HostFacts.ProgramVersion;
+        return hasParts && isOther && Version.TryParse(version?.Split('+')[0], out var number) && number < release11;
+    });
 
     private static string? ProgramVersionOf(ResultsLayout layout, bool isLast) =>
         RunsIn(layout) is [_, ..] runs ? Read(isLast ? runs[^1] : runs[0]).Version : null;

@@ -165,6 +165,7 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         if (weather.PrimaryLosses > 0)
         {
             // A failover's course depends on other things, above all on who must acknowledge and report.
+            // The three modes and the one to four replicas take two bits each.
             return (ushort)((_failoverGroups << 9) | ((int)p.Durability << 7) | ((p.Replicas - 1) << 5) | Bit(weather.PrimaryIsolated, 4)
                 | Bit(weather.PrimaryLosses > 1, 3) | Bit(weather.Outages > 1, 2) | Bit(exceedsRetention, 1) | Bit(weather.Restarted, 0));
         }

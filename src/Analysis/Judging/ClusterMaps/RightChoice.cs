@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -70,7 +71,8 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
         if (v2.Base != ProtocolVersion.V2)
         {
-            return config.Shown.FirstOrDefault(version => version.IsVariant && version.Origin == ProtocolVersion.V2) is { } variant
+            bool IsOfV2(ProtocolVersion one) => one.Origin == ProtocolVersion.V2 || one.Origin == ProtocolVersion.V2Recommended;
+            return config.Shown.FirstOrDefault(version => version.IsVariant && IsOfV2(version)) is { } variant
                 ? new(v2, []) { Shortfall = $"There is no map, because {variant.Label} changes V2's rules. For a map, run v2 too." }
                 : null;
         }
@@ -99,7 +101,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
         return new(v2, [.. planes.Select((plane, row) => new ChoiceMaps(plane, panels.ConvertAll(ofVersion => ofVersion[row])))])
         {
-            Shortfall = missing.Count > 0 ? "V1.5 is left out, because its trials take too many events." : null,
+            Shortfall = missing.Count > 0 ? "V1.5 is left out, because its trials take too many events." : OnOtherRules(config),
             IsAdvised = isAdvised,
             OmitsVariants = config.Shown.Any(version => version.IsVariant && version.Origin == ProtocolVersion.V2Recommended),
             LongestSweptOutageS = MapPlan.Range(config.Specs, WeatherParameters.Outage).Max,
@@ -110,6 +112,14 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
     internal ProtocolVersion VersionOf(ChoicePanel panel) =>
         panel.Version == ProtocolVersion.V2.Name ? V2 : Versions.First(version => version.Name == panel.Version);
+
+    /// <summary>Null unless the config has variants of its own that change V2's rules.</summary>
+    private static string? OnOtherRules(SweepConfig config)
+    {
+        var variants = config.Shown.Where(one => one.Origin == ProtocolVersion.V2 && one.Base != ProtocolVersion.V2);
+        var labels = variants.Where(one => one.Name != Variant.V2Amended.Name).Select(one => one.Label).ToList();
+        return labels.Count == 0 ? null : $"The map cannot draw changed rules, so it leaves out {DisplayText.Listed(labels)}.";
+    }
 
     /// <summary>By version and plane. A version that cannot afford both planes is left out.</summary>
     private static List<List<ChoicePanel>> Simulate(List<ChoicePlane> planes, List<ProtocolVersion> versions, CancellationToken stop)

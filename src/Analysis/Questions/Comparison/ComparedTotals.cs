@@ -102,11 +102,9 @@ internal sealed class ComparedTotals
     /// <summary>The p99 comes from a histogram, which knows only two digits. That of <c>--compare</c> is exact.</summary>
     private string TextOf(ComparedMeasure measure)
     {
-        var text = measure.Format(ValueOf(measure));
-        return measure == ComparedMeasure.SlowestTail && text.Split('\u00a0') is [var digits, var unit]
-            && double.TryParse(digits, CultureInfo.InvariantCulture, out var number) && number > 0
-            ? $"about {NumberText.Plain(NumberText.TwoDigits(number))}\u00a0{unit}"
-            : text;
+        var value = ValueOf(measure);
+        var isRough = measure == ComparedMeasure.SlowestTail && double.IsNormal(value);
+        return isRough ? $"about {NumberText.RoughDuration(value)}" : measure.Format(value);
     }
 
     private double SlowestP99S()

@@ -94,7 +94,11 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
         var difference = pairs is not null || !double.IsFinite(time + otherTime) ? ""
             : NumberText.WithInterval(
                 otherTime - time, UnpairedInterval(time, IntervalOf(first), otherTime, IntervalOf(second)), NumberText.DurationDifference);
-        return [name, NumberText.DurationOrNever(time), NumberText.DurationOrNever(otherTime), difference];
+
+        // This p99 is often also that of the slowest replica, which --compare knows exactly.
+        string Text(double timeS) =>
+            perMille == _p99 && double.IsNormal(timeS) ? NumberText.RoughDuration(timeS) : NumberText.DurationOrNever(timeS);
+        return [name, Text(time), Text(otherTime), difference];
     }
 
     /// <summary>The interval of a difference between independent samples, from the interval of each (Newcombe's method).</summary>

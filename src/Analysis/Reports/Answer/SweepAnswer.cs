@@ -122,8 +122,13 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
     {
         IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        int SentencesUpTo(int last) => Opening.Take(last + 1).Sum(text => text.Split(". ").Length);
-        var above = Opening.TakeWhile((_, at) => at == 0 || SentencesUpTo(at) <= _mostSentencesAboveTable).ToList();
+        List<string> above = [], below = [];
+        foreach (var text in Opening)
+        {
+            var sentences = above.Append(text).Sum(one => one.Split(". ").Length);
+            (above.Count == 0 || sentences <= _mostSentencesAboveTable ? above : below).Add(text);
+        }
+
         List<string> lines = [.. above.SelectMany(Wrap)];
         if (Table is not null)
         {
@@ -133,7 +138,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
         }
 
-        List<string> below = [.. Opening.Skip(above.Count), .. Present(Mixed?.Notice), .. TableNotes];
+        below.AddRange([.. Present(Mixed?.Notice), .. TableNotes]);
         lines.AddRange(below.SelectMany(Wrap));
         lines.AddRange(Recommendations.Count > 0 ? [""] : []);
         foreach (var recommendation in Recommendations)
@@ -150,7 +155,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     }
 
     /// <summary>The content of verdict.json.</summary>
-    internal JsonObject Json()
+    internal JsonObject Json(params IEnumerable<string> folderWarnings)
     {
         static JsonNode Plain(string text) => text.Replace('\u00a0', ' ');
         return new()
@@ -158,7 +163,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             ["format"] = 1,
             ["question"] = Plain(Question),
             ["answer"] = Plain(string.Join(' ', Sentences)),
-            ["remarks"] = new JsonArray([.. Warnings.Select(Plain)]),
+            ["remarks"] = new JsonArray([.. folderWarnings.Concat(Warnings).Select(Plain)]),
             ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
             ["verdict"] = SettingVerdict?.DeepClone() ?? VersionsJson?.DeepClone(),
             ["versions"] = SettingVerdict is null ? null : VersionsJson?.DeepClone(),
