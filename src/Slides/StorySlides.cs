@@ -23,7 +23,10 @@ internal static class StorySlides
         var title = answer.Lead is null ? answer.Headline : GenerationTitle.Of(findings) ?? answer.Lead.Numbers;
         static List<string> Sentences(IEnumerable<string?> texts) =>
             [.. texts.OfType<string>().Except([""]).SelectMany(text => text.Split(". ")).Select(text => $"{text.TrimEnd('.')}.")];
-        var needed = Sentences([answer.StoppedWrites, .. AnswerWarnings.OnSafety(findings), .. answer.TableNotes]);
+
+        // The lead's numbers cover one measure, and the headline may favour the other version.
+        var otherSide = title == answer.Lead?.Numbers && answer.Opening.Contains(answer.Headline) ? answer.Headline : null;
+        var needed = Sentences([otherSide, answer.StoppedWrites, .. AnswerWarnings.OnSafety(findings), .. answer.TableNotes]);
         var further = Sentences([answer.Lead?.Numbers, answer.Lead?.Explanation, .. answer.Warnings]).Except(Sentences([title]));
         var caption = needed.Union(further).Take(Math.Max(UsualSentences, needed.Count)).ToList();
 

@@ -92,6 +92,12 @@ public sealed class ReviewTests
         CheckBrevity(report);
     }
 
+    /// <summary>SeaweedFS's V1.5 loses these writes too, because no replica lags.</summary>
+    [Fact]
+    [Heavy]
+    public void A_loss_that_a_limit_on_lag_would_not_prevent_has_no_note_on_it() =>
+        Assert.DoesNotContain("limit on lag", ReportOf("my-cluster", 2000).Findings().Safety.Loss!.Setting, StringComparison.Ordinal);
+
     /// <summary>At most twelve slides, four lines or rows of bars in a chart, and two short sentences below it.</summary>
     private static void CheckBrevity(SweepReport report)
     {
@@ -114,7 +120,7 @@ public sealed class ReviewTests
         Assert.True(tooLong.Count == 0, string.Join('\n', tooLong));
     }
 
-    private static SweepReport ReportOf(string name, int count, params ConfigChange[] changes)
+    internal static SweepReport ReportOf(string name, int count, params ConfigChange[] changes)
     {
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}"), .. changes]);
         return new(config, count, new SimulatedFindings(config, count).Findings.Counts);

@@ -12,15 +12,28 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>If more do not recover, the recovery time of the others would mislead.</summary>
     internal const double MostStrandedShare = 0.1;
 
+    /// <summary>From this share on, hopeless copies decide the traffic, and the retention's two sides refuse different ones.</summary>
+    private const double _leastHopelessShare = 0.01;
+
+    /// <summary>The share of V2's own trials that fill the device, and rebuild or fail. Null in the row of any other limit.</summary>
+    public double? FullDeviceShare { get; init; }
+
     internal PairedCost this[CostKind kind] => Costs[(int)kind];
 
     internal static LimitEffect Of(V2Limit limit, int studied, List<FinalCosts> with, List<FinalCosts> without)
     {
         List<PairedCost> costs = [.. Enum.GetValues<CostKind>().Select(kind => PairedCost.Of(kind, with, without))];
         var stranded = costs[(int)CostKind.NotRecovered];
-        if (Math.Max(stranded.With.Mean, stranded.Without.Mean) > MostStrandedShare)
+        var strandedShare = Math.Max(stranded.With.Mean, stranded.Without.Mean);
+        if (strandedShare > MostStrandedShare)
         {
             costs[(int)CostKind.RecoveryS] = new(new(double.NaN, 0), new(double.NaN, 0), Impact.Unclear);
+        }
+
+        var sent = costs[(int)CostKind.SentBytes];
+        if (limit == V2Limit.Retention && strandedShare >= _leastHopelessShare && sent.Impact != Impact.Similar)
+        {
+            costs[(int)CostKind.SentBytes] = sent with { Impact = Impact.Unclear };
         }
 
         return new(limit, studied, with.Count, costs);
@@ -47,8 +60,11 @@ internal enum Impact
 }
 
 /// <summary>The costs of a trial that ran to its end. A cost that never stops growing is infinite.</summary>
-internal sealed class FinalCosts(FinishedTrial trial)
+internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
 {
+    /// <summary>A peak can miss the device's size by rounding.</summary>
+    private const double _fullShare = 0.999;
+
     /// <summary>Two costs differ if one exceeds the other by this factor.</summary>
     private const double _leastFactor = 1.15;
 
@@ -60,6 +76,10 @@ internal sealed class FinalCosts(FinishedTrial trial)
     ];
 
     public ulong CausesSeen { get; } = trial.CausesSeen;
+
+    /// <summary>A retention that exceeds the device keeps it full, even while every replica catches up.</summary>
+    public bool GivesUpAtFullDevice =>
+        this[CostKind.PeakWalBytes] >= _fullShare * deviceBytes && (_course.Rebuilds > 0 || !_course.Recovers);
 
     public double this[CostKind kind] => _costs[(int)kind];
 

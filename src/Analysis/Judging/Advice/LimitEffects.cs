@@ -5,7 +5,7 @@ using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Advice;
 
-/// <summary>Runs V2 against the fairest alternative to each limit that a study has reached. Every trial runs to its end.</summary>
+/// <summary>Runs V2 against the fairest alternative to each limit that it reaches. Every trial runs to its end.</summary>
 internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
 {
     /// <summary>A mean of fewer scenarios would say little.</summary>
@@ -30,17 +30,13 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
 
     private readonly SpaceSpecs _specs = study.Config.Specs.For(study.Version);
 
-    /// <summary>All limits but one start from V2 itself, so they share its trials.</summary>
-    private readonly List<FinalCosts> _ofV2 = [];
-
     private long _events, _spareEvents = _spareEventsPerScenario * study.Scenarios;
 
     public static List<LimitEffect> For(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
-        var reached = study.Findings.Where(finding => finding.Advice != LimitAdvice.NotReached).Select(finding => finding.Limit).ToList();
-        var key = new SavedKey(Study.EffectsOfLimits, study.Config, study.Scenarios, study.Version)
-        { Options = [.. reached.Select(limit => limit.Name)] };
-        return saved.GetOrSimulate(key, () => reached.Select(new LimitEffects(study, stop).Compare).OfType<LimitEffect>().ToList());
+        // The study's own trials end at the horizon, so they must not decide which limits get a row.
+        var key = new SavedKey(Study.EffectsOfLimits, study.Config, study.Scenarios, study.Version);
+        return study.Findings.Count == 0 ? [] : saved.GetOrSimulate(key, new LimitEffects(study, stop).CompareAll);
     }
 
     /// <summary>The changes to V2 on both sides. Its retention usually ends before its device is full, so that row has none.</summary>
@@ -52,7 +48,37 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
         _ => ([], [limit.Lift]),
     };
 
-    private LimitEffect? Compare(V2Limit limit)
+    private List<LimitEffect> CompareAll()
+    {
+        if (!CanRun([]))
+        {
+            return [];
+        }
+
+        var ofV2 = AffordableScenarios(study.Scenarios).Select(ToTheEnd([], retriesForEver: false)).ToList();
+        var reached = V2Limit.All.Where(limit => IsSet(limit) && ofV2.Count(trial => Meets(limit, trial)) >= _leastAffected);
+        return [.. reached.Select(limit => Compare(limit, ofV2)).OfType<LimitEffect>()];
+    }
+
+    /// <summary>V2 notes no cause when its device is full.</summary>
+    private static bool Meets(V2Limit limit, FinalCosts trial) =>
+        limit == V2Limit.FullDevice ? trial.GivesUpAtFullDevice : limit.IsAmong(trial.CausesSeen);
+
+    /// <summary>A number that is "auto" or "none" leaves nothing to lift.</summary>
+    private bool IsSet(V2Limit limit) =>
+        limit.Setting is null || (_specs[limit.Setting] is not AutoSpec && double.IsFinite(_specs.Support(limit.Setting).Min));
+
+    /// <summary>The first scenarios, until the trials that the caller runs on them have used up one search's events.</summary>
+    private IEnumerable<int> AffordableScenarios(int most)
+    {
+        var lastEvent = _events + (_eventsPerScenario * study.Scenarios);
+        for (var scenario = 0; scenario < most && _events < lastEvent; scenario++)
+        {
+            yield return scenario;
+        }
+    }
+
+    private LimitEffect? Compare(V2Limit limit, List<FinalCosts> ofV2)
     {
         var sides = SidesOf(limit);
         var retriesForEver = limit.Setting == RebuildAttempts;
@@ -61,22 +87,17 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
             return null;
         }
 
-        var runWith = ToTheEnd(sides.With, retriesForEver: false);
+        var runWith = sides.With.Length == 0 ? scenario => ofV2[scenario] : ToTheEnd(sides.With, retriesForEver: false);
         var runWithout = ToTheEnd(sides.Without, retriesForEver);
-        var baseline = sides.With.Length == 0 ? _ofV2 : [];
         var changesRetention = limit == V2Limit.Retention || limit == V2Limit.FullDevice;
         List<FinalCosts> with = [], without = [];
-        var lastEvent = _events + (_eventsPerScenario * study.Scenarios);
-        var scenario = 0;
-        for (; scenario < study.Scenarios && _events < lastEvent; scenario++)
+        var studied = 0;
+        foreach (var scenario in AffordableScenarios(ofV2.Count))
         {
-            if (scenario == baseline.Count)
-            {
-                baseline.Add(runWith(scenario));
-            }
+            studied++;
 
             // Lifting any other limit changes only the trials that met it.
-            var limited = baseline[scenario];
+            var limited = runWith(scenario);
             var free = changesRetention || limit.IsAmong(limited.CausesSeen) ? runWithout(scenario) : limited;
             if (free.DiffersFrom(limited))
             {
@@ -85,7 +106,14 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
             }
         }
 
-        return with.Count < _leastAffected ? null : LimitEffect.Of(limit, scenario, with, without);
+        if (with.Count < _leastAffected)
+        {
+            return null;
+        }
+
+        var effect = LimitEffect.Of(limit, studied, with, without);
+        var ownShare = (double)ofV2.Take(studied).Count(trial => trial.GivesUpAtFullDevice) / studied;
+        return limit == V2Limit.FullDevice ? effect with { FullDeviceShare = ownShare } : effect;
     }
 
     /// <summary>A device that is a multiple of the retention would change with it, and the two sides would differ in hardware.</summary>
@@ -121,10 +149,10 @@ internal sealed class LimitEffects(LimitStudy study, CancellationToken stop)
                 trial = longTrial.IsSettled ? longTrial : trial;
             }
 
-            var costs = new FinalCosts(trial);
+            var costs = new FinalCosts(trial, trials.Parameters.WalCapacityBytes);
             if (!trial.IsSettled || (retriesForEver && trial.StrandedBy == Stranding.GivenUp))
             {
-                costs.MarkEndless(new(twiceAsLong.Finish(scenario)));
+                costs.MarkEndless(new(twiceAsLong.Finish(scenario), trials.Parameters.WalCapacityBytes));
             }
 
             return costs;

@@ -106,11 +106,15 @@ internal static class LimitText
         return $"{Noun(measure)}: {string.Join(", ", points.Distinct().Select(Text))}";
     }
 
-    /// <summary>What a rule does in the scenarios that it decides.</summary>
-    public static string Evidence(LimitFinding finding)
+    /// <summary>
+    /// What a rule does in the scenarios that it decides. These trials end at the horizon. So if the chart of all limits has the rule,
+    /// this adds only what that chart lacks: safety.
+    /// </summary>
+    public static string Evidence(LimitFinding finding, bool isCharted)
     {
         var text = $"{Decides(finding)}.";
-        var changes = Changes(finding.With, finding.Without, finding.Buys.Concat(finding.Costs));
+        var measures = finding.Buys.Concat(finding.Costs).Where(measure => !isCharted || measure.Topic == Topic.Safety);
+        var changes = Changes(finding.With, finding.Without, measures);
         if (changes.Length > 0)
         {
             text += $" Removing it changes their results: {changes}.";

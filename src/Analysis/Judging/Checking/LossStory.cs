@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 
@@ -14,6 +15,9 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
 
     /// <summary>Where the <see cref="Counts"/> come from.</summary>
     public ScenarioSet? Scenarios { get; init; }
+
+    /// <summary>Whether the loser is V1.5, and the real one's limit on lag would prevent this loss.</summary>
+    private bool LacksLagLimit { get; init; }
 
     /// <summary>Says so if the faults are not the sweep's own, and then names the remedy.</summary>
     public string Caption => this switch
@@ -78,7 +82,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
                 ? $"A simplified scenario. Of the first {counts.Sorted} losses, {counts.Alike} are like it."
                 : "It is the shortest such sequence of faults.";
             var rate = NumberText.Rate(parameters.WriteRatePerS);
-            var lag = Loser.Version.Rules == ProtocolVersion.V15.Rules ? "Unlike SeaweedFS's, this V1.5 has no limit on lag. " : "";
+            var lag = LacksLagLimit ? "Unlike SeaweedFS's, this V1.5 has no limit on lag. " : "";
             return $"{lag}Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {typical}";
         }
     }
@@ -114,6 +118,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         SequenceStory SimulateUnder(ProtocolVersion version) => new(version, spaceOf(version), sequence.Timeline);
 
         var loser = SimulateUnder(sequence.Version);
+        var lacksLagLimit = sequence.Version == ProtocolVersion.V15 && SimulateUnder(Variant.V15AsBuilt).LostWrites == 0;
         var newestFirst = versions.Except([sequence.Version]).Reverse();
         SequenceStory? firstRival = null;
         foreach (var candidate in newestFirst.OrderBy(version => version != ProtocolVersion.V2))
@@ -121,13 +126,13 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
             var rival = SimulateUnder(candidate);
             if (rival.LostWrites == 0)
             {
-                return new(sequence, loser, rival);
+                return new(sequence, loser, rival) { LacksLagLimit = lacksLagLimit };
             }
 
             firstRival ??= rival;
         }
 
-        return new(sequence, loser, firstRival);
+        return new(sequence, loser, firstRival) { LacksLagLimit = lacksLagLimit };
     }
 
     /// <summary>The phases that both stories share. The last one stands for the end of the trial.</summary>

@@ -55,7 +55,7 @@ internal static class BoundarySection
         {
             Remarks = study is null
                 ? []
-                : [.. Remarks(study, rows), .. findings.Limits.Select(one => one.Stalls?.Text).OfType<string>()],
+                : [.. Remarks(study, rows, findings.LimitEffects), .. findings.Limits.Select(one => one.Stalls?.Text).OfType<string>()],
             OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
             Tables =
             [
@@ -102,13 +102,14 @@ internal static class BoundarySection
         .Where(found => BoundaryRow.KindOf(found.Limit) == verdict.Boundary.Kind).MinBy(found => found.Advice == LimitAdvice.NotReached);
 
     /// <summary>The evidence for the limits that have no chart, and what the advice rests on.</summary>
-    private static IEnumerable<string> Remarks(LimitStudy study, List<BoundaryRow> rows)
+    private static IEnumerable<string> Remarks(LimitStudy study, List<BoundaryRow> rows, List<LimitEffect> charted)
     {
         foreach (var found in study.Findings.Where(one => one.Advice != LimitAdvice.NotReached))
         {
             if (found.Curve is null || !rows.Exists(row => row.Name == found.Limit.Name))
             {
-                yield return $"{LimitText.Title(study, found)}. {(found.With.Scenarios == 0 ? "" : LimitText.Evidence(found))}";
+                var isCharted = charted.Exists(effect => effect.Limit == found.Limit);
+                yield return $"{LimitText.Title(study, found)}. {(found.With.Scenarios == 0 ? "" : LimitText.Evidence(found, isCharted))}";
             }
         }
 

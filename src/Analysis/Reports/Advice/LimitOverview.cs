@@ -12,40 +12,24 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 {
     internal const string Name = "limits";
 
-    internal const string Guide = "The upper bar is with the limit (green: better, orange: worse), and the lower bar without it.";
+    internal const string Guide =
+        "The upper bar is with the limit (green: better, orange: worse), and the lower one without it. Each pair has its own scale.";
 
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
 
-    private static readonly string[] _numbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-
     private static readonly Cost[] _costs =
     [
-        new(CostKind.WithoutWritesS, "without_writes_s_mean", "writes stop", "downtime", NumberText.CountedDuration),
-        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "WAL", NumberText.Bytes),
-        new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", "traffic", NumberText.Bytes),
-        new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", "recovery time", NumberText.CountedDuration),
-        new(CostKind.NotRecovered, "not_recovered_share", "not recovered", "failed recoveries", NumberText.Percent),
+        new(CostKind.WithoutWritesS, "without_writes_s_mean", "writes stop", NumberText.CountedDuration),
+        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", NumberText.Bytes),
+        new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", NumberText.Bytes),
+        new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", NumberText.CountedDuration),
+        new(CostKind.NotRecovered, "not_recovered_share", "not recovered", NumberText.Percent),
     ];
 
     private readonly List<LimitEffect> _effects = [.. effects.OrderByDescending(ShareOf)];
 
-    /// <summary>What the limits save, the price that they have in common, and which only do harm.</summary>
-    internal string Title
-    {
-        get
-        {
-            var saving = _effects.FindAll(effect => effect.Costs.Exists(cost => cost.Impact == Impact.Better));
-            var rest = _effects.FindAll(effect => OnlyHarms(effect) && !IsBackstop(effect)) switch
-            {
-                var harmful when harmful.Count == 0 || saving.Count == 0 => "",
-                [var only] when VerdictOn(only).Advice == LimitAdvice.Raise => $"; the {NounOf(only)} is too low",
-                [var only] => $"; the {NounOf(only)} only hurts",
-                var harmful => $"; {InWords(harmful.Count)} other limits only hurt",
-            };
-            return _effects.Count == 1 ? $"Where it applies,\u00a0{Savings(saving)}" : DisplayText.Capital(Savings(saving) + rest);
-        }
-    }
+    internal string Title => new LimitTitle(study.Version, _effects, VerdictOn).Text;
 
     internal string Origin
     {
@@ -65,7 +49,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             var cells = _effects.SelectMany(effect => effect.Costs).ToList();
             if (cells.Exists(cost => cost.Impact == Impact.Unclear && !IsLeftOut(cost)))
             {
-                yield return "If both are grey, the scenarios disagree.";
+                yield return "Two grey bars show no clear effect.";
             }
 
             if (cells.Exists(IsLeftOut))
@@ -83,9 +67,10 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
                 yield return $"The verdicts assume that you {LimitText.Instruction(study.Moves)}.";
             }
 
-            if (_effects.Exists(effect => effect.Limit == V2Limit.FullDevice))
+            if (_effects.Max(effect => effect.FullDeviceShare) is { } share)
             {
-                yield return $"*\u00a0Both bars are without {study.Version.Label}'s retention limit.";
+                yield return $"*\u00a0Both bars are without {study.Version.Label}'s retention limit. "
+                    + $"With it, {study.Version.Label} gives up at a full device in {NumberText.RarePercent(share)}.";
             }
         }
     }
@@ -103,7 +88,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         };
         foreach (var cost in _costs)
         {
-            columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind], cost.Format));
+            columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind], cost));
         }
 
         columns.Add("verdict", "verdict", ColumnRole.Remark, VerdictCell);
@@ -132,6 +117,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         Array.ForEach(_costs, cost => AddBoth(cost.Name, cost.Kind, side => side.IsEndless ? double.NaN : side.Mean));
         AddBoth("endless_stop_share", CostKind.WithoutWritesS, side => side.EndlessShare);
         AddBoth("endless_traffic_share", CostKind.SentBytes, side => side.EndlessShare);
+        columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
         columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitEffects.SidesOf(effect.Limit).With));
         columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitEffects.SidesOf(effect.Limit).Without));
         return columns.Of(_effects, _ => null).ToReport(Name, "What each limit does") with { IsFileOnly = true, IsFolded = true };
@@ -139,38 +125,29 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 
     private static double ShareOf(LimitEffect effect) => (double)effect.Affected / effect.Studied;
 
-    private static string InWords(int count) => count < _numbers.Length ? _numbers[count] : $"{count}";
-
     private static bool IsLeftOut(PairedCost cost) => double.IsNaN(cost.With.Mean) && !cost.With.IsEndless;
 
-    /// <summary>A lower mean is no gain if only a few scenarios make it, but the title must not deny it either.</summary>
-    private static bool OnlyHarms(LimitEffect effect) => effect.Costs.Exists(cost => cost.Impact == Impact.Worse)
-        && !effect.Costs.Exists(cost => cost.Impact == Impact.Better || (cost.Impact == Impact.Unclear && IsLower(cost)));
-
-    private static bool IsLower(PairedCost cost) => cost.With.Mean < cost.Without.Mean;
-
-    private static string NounOf(LimitEffect effect) => effect.Limit switch
-    {
-        var limit when limit == V2Limit.Retention => "cap on WAL",
-        var limit when limit == V2Limit.Grant => "rule that a copy must fit",
-        var limit when limit == V2Limit.FullDevice => "rule for a full device",
-        var limit => limit.Label,
-    };
-
-    private static EstimateCell CellOf(PairedCost cost, Func<double, string> format)
+    private static EstimateCell CellOf(PairedCost cost, Cost column)
     {
         EstimateCell Side(MeanCost side) => side switch
         {
             { EndlessShare: >= _mostlyEndless } => new("no end", double.PositiveInfinity),
             { IsEndless: true } => new($"no end in {NumberText.Percent(side.EndlessShare)}", double.PositiveInfinity),
-            _ => EstimateCell.Of(side.Mean, format),
+            _ => EstimateCell.Of(side.Mean, column.Format),
         };
-        if (IsLeftOut(cost) || cost.Impact == Impact.Similar)
+        if (IsLeftOut(cost))
         {
-            return new(IsLeftOut(cost) ? "–" : "similar");
+            return new("–");
         }
 
-        return Side(cost.With) with { Baseline = Side(cost.Without), Impact = cost.Impact };
+        var (limited, free) = (Side(cost.With), Side(cost.Without));
+        if (cost.Impact != Impact.Similar)
+        {
+            return limited with { Baseline = free, Impact = cost.Impact };
+        }
+
+        // "Similar" alone would not tell whether all replicas recover, or none.
+        return new(column.Kind == CostKind.NotRecovered && limited.Text == free.Text ? $"both {limited.Text}" : "similar");
     }
 
     private LimitFinding VerdictOn(LimitEffect effect) => verdicts.Find(verdict => verdict.Limit == effect.Limit)!;
@@ -183,39 +160,18 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
     {
         if (IsBackstop(effect))
         {
-            return new("keep, in case") { Note = "a replay hangs" };
+            return new("keep") { Note = "for hung replays" };
+        }
+
+        if (VerdictOn(effect).Advice == LimitAdvice.NotReached)
+        {
+            return new("no verdict");
         }
 
         // A stop without an end can be too rare for its column.
         var stops = effect[CostKind.WithoutWritesS];
         var blocksWrites = VerdictOn(effect).Advice == LimitAdvice.TradeOff && stops.With.EndlessShare > stops.Without.EndlessShare;
         return new(LimitText.Advice(VerdictOn(effect))) { Note = blocksWrites ? "can block writes" : null };
-    }
-
-    private string Savings(List<LimitEffect> saving)
-    {
-        var named = saving.Count > 0 ? saving : _effects;
-        var owner = $"{study.Version.Label}'s";
-        var (subject, s) = named is [var only] ? ($"{owner} {NounOf(only)}", "s") : ($"{InWords(named.Count)} of {owner} limits", "");
-        var nouns = _costs.Where(cost => saving.Exists(effect => effect[cost.Kind].Impact == Impact.Better)).Select(cost => cost.Noun);
-        var gain = saving.Count == 0 ? $"bring{s} no clear gain" : $"cut{s} {DisplayText.Listed(nouns)}";
-        gain = named.Count > 1 ? gain.Replace(" and ", " or ", StringComparison.Ordinal) : gain;
-
-        // A title breaks after a comma if it can, which would tear the list apart.
-        gain = gain.Replace(", ", ",\u00a0", StringComparison.Ordinal);
-        bool AllCost(CostKind kind) => named.TrueForAll(effect => effect[kind].Impact == Impact.Worse);
-        var but = saving.Count > 0 ? "but" : "and";
-        if (AllCost(CostKind.NotRecovered))
-        {
-            return $"{subject} {gain}, {but} strand{s} replicas";
-        }
-
-        if (2 * named.Count(effect => effect[CostKind.NotRecovered].Impact == Impact.Worse) > named.Count)
-        {
-            return $"{subject} {gain}, {but} most strand replicas";
-        }
-
-        return AllCost(CostKind.RecoveryS) ? $"{subject} {gain}, {but} slow{s} recovery" : $"{subject} {gain}";
     }
 
     /// <summary>A limit with its value, and below it the alternative.</summary>
@@ -226,7 +182,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         var value = spec switch
         {
             ConstantSpec constant => $": {Text(constant.Value)}",
-            ChoiceSpec choice => $": {Text(choice.Values.Min())}–{Text(choice.Values.Max())}",
+            DrawnSpec { Distribution: var drawn } when double.IsFinite(drawn.Max) => $": {Text(drawn.Min)}–{Text(drawn.Max)}",
             _ => "",
         };
         var alternative = limit switch
@@ -247,6 +203,6 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         return new(label) { Note = $"or {alternative}" };
     }
 
-    /// <summary>A column, with its name in the file and its noun in the title.</summary>
-    private sealed record Cost(CostKind Kind, string Name, string Heading, string Noun, Func<double, string> Format);
+    /// <summary>A column, with its name in the file.</summary>
+    private sealed record Cost(CostKind Kind, string Name, string Heading, Func<double, string> Format);
 }

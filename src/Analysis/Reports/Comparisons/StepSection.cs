@@ -27,8 +27,8 @@ internal static class StepSection
             Figures = [ReportFigure.Of(shape => new StepFigure(chart, FigureFrame.OnPage(StepFigure.FileName, shape)))],
             Guide =
             [
-                "The headline names a step as the cause if it makes at least half of the gap. It must also do so if it comes first, and "
-                    + "if it comes last. A timer cannot come last, because the later rules have none.",
+                "The headline names a step as the cause if it makes at least half of the difference. It must also do so if it comes "
+                    + "first, and if it comes last. A timer cannot come last, because the later rules have none.",
                 .. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}."),
             ],
             Tables = [Table(chart.Table, rows)],

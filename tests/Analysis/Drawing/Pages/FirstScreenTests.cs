@@ -116,7 +116,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await page.ClickAsync("header summary");
 
         // The deck also has the answer, two maps, the steps, the loss, the limits, the choices and perhaps rare failures.
-        string[] others = ["Eachrowadds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "EffectonV2", "Orangemarks"];
+        string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "EffectonV2", "Orangemarks"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
         var deck = slides.Skip(1).Where(slide => !others.Any(slide.Contains)).ToList();
         var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();

@@ -31,6 +31,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
           select scenario, protocol, rebuilds, aborts, (ended != 'completed')::int as stranded, wal_peak_bytes as wal,
             blocked_s + unavailable_s as stop, if(stranded = 0, coalesce(nullif(worst_recovery_s, 'nan'), 0), null) as slowest,
             transferred_bytes as sent, stop > 399 * 86400 as stuck,
+            wal >= 0.999 * wal_capacity_bytes and rebuilds + stranded > 0 as full_device,
             max(sent) filter (protocol = 'twice') over (partition by scenario) as sent_in_twice,
             (protocol = 'rebuild_attempts' and ended = 'failed' and sent_in_twice > 1.15 * sent)::int as endless
           from 'variants/rows/*/*.parquet')
@@ -42,7 +43,8 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as slowest_s_mean_with,
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as slowest_s_mean_without,
           avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
-          avg(b.endless) as endless_traffic_share_without
+          avg(b.endless) as endless_traffic_share_without,
+          if("limit" = 'full_device', (select avg(full_device::int) from trials where protocol = 'v2'), null) as full_device_share
         from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios
         join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'needed', 'v2')
         where (a.stranded, a.rebuilds, a.aborts) != (b.stranded, b.rebuilds, b.aborts)

@@ -176,7 +176,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         return new(new(axis), time, [_fixed with { Points = [.. retained] }, _scaled with { Points = [Dot(_own, _scaled.Label)] }])
         {
             Heading = "Against a fixed retention",
-            Labels = [LabelAtBreakEven(time, WalOf(_own), "break-even gap", side)],
+            Labels = [LabelAtBreakEven(time, WalOf(_own), _scaled.Label, side)],
             NamesCurves = false,
         };
     }

@@ -31,20 +31,31 @@ internal static class ExampleRow
 
         var numbers = DisplayText.Listed(examples.Select(example => $"{example.Scenario}"));
         var outages = DisplayText.Listed(examples.Select(example => NumberText.Duration(NumberText.TwoDigits(example.OutageS))));
-        var caption = "Each bar runs from the replica's return until it is in sync.";
-        if (examples.Exists(example => example.Kind == ExampleKind.NewAddress))
-        {
-            caption += " We let the control plane miss the restart, so V1.5 keeps retrying the old address.";
-        }
-
         var rows = examples.Max(example => example.Courses.Count);
         var scenarios = examples.Count == 1 ? "Typical scenario" : "Typical scenarios";
-        return new(Name, Title(examples, own), caption, [], examples.ConvertAll(example => Draw(example, rows)))
+        return new(Name, Title(examples, own), Caption(examples), [], examples.ConvertAll(example => Draw(example, rows)))
         {
-            Origin = $"{scenarios} {numbers}. The replica was away for {outages}. Long bars are cut off",
+            Origin = $"{scenarios} {numbers}. The replica was away for {outages}. Bars with → are cut off",
             Legend = _phases,
             PlotHeightPx = rows * _rowPx,
         };
+    }
+
+    private static string Caption(List<ProposalExample> examples)
+    {
+        const string Guide = "Each bar runs from the replica's return until it is in sync.";
+        List<string> setup = [];
+        if (examples.Exists(example => example.Kind == ExampleKind.NewAddress))
+        {
+            setup.Add("let the control plane miss the new address");
+        }
+
+        if (examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Find(StreamsBesideCopy) is { } streaming)
+        {
+            setup.Add($"give {streaming.Version.Label} extra bandwidth for the live writes during its copy");
+        }
+
+        return setup.Count == 0 ? Guide : $"{Guide} We {string.Join(", and ", setup)}.";
     }
 
     private static string Title(List<ProposalExample> examples, ProtocolVersion own)
@@ -58,8 +69,7 @@ internal static class ExampleRow
 
         if (Example(ExampleKind.Outrun)?.Courses.FindAll(course => course.Recovers) is [var only])
         {
-            var isByStreaming = only.Version.Rules is { CopiesLive: true } && only.Outcome.Rebuilds > 0;
-            findings.Add($"{(isByStreaming ? "extra bandwidth" : only.Version.Label)} ends the tail chase");
+            findings.Add($"{(StreamsBesideCopy(only) ? "extra bandwidth" : only.Version.Label)} ends the tail chase");
         }
 
         if (findings.Count > 0)
@@ -72,6 +82,9 @@ internal static class ExampleRow
             ? $"After a brief disconnect, V1.5 and {own.Label} both replay the WAL"
             : "How each version treats a replica that drops out";
     }
+
+    private static bool StreamsBesideCopy(Course course) =>
+        course is { Recovers: true, Version.Rules.CopiesLive: true, Outcome.Rebuilds: > 0 };
 
     private static bool IsStuckOnAddress(Course course) => course.Outcome is { Ended: Ending.Stalled, Reason: Cause.StaleAddress };
 
@@ -100,11 +113,11 @@ internal static class ExampleRow
                     select new Bar(row, segment.FromS, segment.ToS, _phases[(int)segment.Phase].Style)
                     { Thickness = 0.24, IsToScale = true }),
             ],
-            Labels = [.. example.Courses.Select((course, row) => LabelOf(course, rows - row))],
+            Labels = [.. example.Courses.Select((course, row) => LabelOf(course, rows - row, endS))],
         };
     }
 
-    private static ChartLabel LabelOf(Course course, int top)
+    private static ChartLabel LabelOf(Course course, int top, double shownS)
     {
         var result = course.Outcome switch
         {
@@ -116,6 +129,7 @@ internal static class ExampleRow
             _ => "does not finish",
         };
         var condition = course.IsNoticed ? ", if noticed" : "";
-        return new(0, top - 0.42, $"{course.Version.Label}{condition}: {result}", Anchor.Start);
+        var arrow = course.EndS > shownS || course.Outcome.Ended == Ending.Stalled ? " →" : "";
+        return new(0, top - 0.42, $"{course.Version.Label}{condition}: {result}{arrow}", Anchor.Start);
     }
 }

@@ -112,9 +112,9 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         {
             Name = Chase,
             Title = TitleOfChase(old, Under(Design.Of(study.Version)), Under(Recommended)),
-            Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes. "
-                + "Throttle only the backlog: V2 recommended lets live writes bypass the throttle, "
-                + $"and strands {Stranded(Recommended)}{shared}.",
+            Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes; "
+                + $"V2 recommended strands {Stranded(Recommended)}{shared}. "
+                + "Throttle only the backlog, as it does during a copy, and replays end too.",
             Origin = "Writes count until the replica recovers, or the trial ends",
         };
     }

@@ -83,10 +83,13 @@ internal sealed class RightChoiceText(RightChoice map)
                 (false, true) => ": it replays until the WAL device is full",
                 _ => "",
             };
-            return double.IsNaN(map.NeedlessShare) || slowsFirst
-                ? $"V2 recommended is right here by construction{how}."
-                : "V2 recommended is right here by construction; in the sweep itself, a replay would beat "
-                    + $"{NumberText.Percent(map.NeedlessShare)} of its rebuilds.";
+            if (double.IsNaN(map.NeedlessShare) || slowsFirst)
+            {
+                return $"V2 recommended is right here by construction{how}.";
+            }
+
+            var needless = map.NeedlessShare == 0 ? "none" : NumberText.Percent(map.NeedlessShare);
+            return $"V2 recommended is right here by construction; in the sweep itself, a replay would beat {needless} of its rebuilds.";
         }
     }
 

@@ -32,6 +32,9 @@ internal sealed class EstimateChart
 
     private readonly double _rowPx, _headingPx;
 
+    /// <summary>Rows with two bars would run into each other, so a line separates them.</summary>
+    private readonly bool _hasPairs;
+
     /// <summary>With a height, the rows stretch to fill it. The chart is taller if they need more.</summary>
     public EstimateChart(EstimateTable table, double widthPx, double? heightPx = null)
     {
@@ -40,9 +43,11 @@ internal sealed class EstimateChart
         _versions = [.. table.Rows.Select(row => row.Version).OfType<ProtocolVersion>().Distinct()];
         _widthsPx = [.. table.Columns.Select((column, index) => column.Heading is null ? 0 : LeastWidthOf(index))];
         PlaceColumns(widthPx + _gapPx);
+        _hasPairs = table.Rows.Any(row => row.Cells.Any(cell => cell.Baseline is not null));
+        var firstMiddle = _hasPairs ? (1 + _groupGap) / 2 : 0.5;
         for (var row = 0; row < table.Rows.Count; row++)
         {
-            _middles.Add(row == 0 ? 0.5 : _middles[^1] + 1 + (Repeats(row, _keys[0]) ? 0 : _groupGap));
+            _middles.Add(row == 0 ? firstMiddle : _middles[^1] + 1 + (Repeats(row, _keys[0]) ? 0 : _groupGap));
         }
 
         _headingPx = _labelGapPx + (_linePx * Enumerable.Range(0, _widthsPx.Length).Max(column => HeadingOf(column).Count));
@@ -77,6 +82,11 @@ internal sealed class EstimateChart
             {
                 DrawColumn(canvas, column, box with { Width = _widthsPx[column] - _gapPx });
                 box = box with { X = box.X + _widthsPx[column] };
+            }
+
+            if (_hasPairs)
+            {
+                DrawLinesAboveRows(canvas, box.Y, rightPx: box.X - _gapPx);
             }
 
             if (block.Count == 0)
@@ -149,6 +159,15 @@ internal sealed class EstimateChart
         }
     }
 
+    private void DrawLinesAboveRows(ICanvas canvas, double topPx, double rightPx)
+    {
+        foreach (var middle in _middles)
+        {
+            var y = topPx + ((middle - _middles[0]) * _rowPx);
+            canvas.Line([new(Figure.MarginPx, y), new(rightPx, y)], Theme.GridStyle);
+        }
+    }
+
     private void DrawColumn(ICanvas canvas, int column, BoxPx box)
     {
         var heading = HeadingOf(column);
@@ -175,7 +194,11 @@ internal sealed class EstimateChart
         var finite = _table.Rows.Select(row => row.Cells[column]).Where(cell => double.IsFinite(cell.Value)).ToList();
         var largest = finite.Select(cell => cell.Value).Append(double.Epsilon).Max();
         var longestPx = box.Width - _labelGapPx - _table.Rows.Max(row => LabelPx(row.Cells[column]));
-        canvas.Line([new(box.X, box.Y), new(box.X, box.Bottom)], "frame");
+        if (!_hasPairs)
+        {
+            canvas.Line([new(box.X, box.Y), new(box.X, box.Bottom)], "frame");
+        }
+
         foreach (var (index, row) in _table.Rows.Index())
         {
             var cell = row.Cells[column];
@@ -198,9 +221,9 @@ internal sealed class EstimateChart
     /// <summary>The value lies above its baseline, as a name does above its note, and the larger of the two fills the room.</summary>
     private void DrawPair(ICanvas canvas, EstimateCell cell, BoxPx room)
     {
-        const double StubPx = 1.5, SeamPx = 1;
+        const double StubPx = 1.5, SeamPx = 1, ThickestPx = 18;
         var largest = Math.Max(cell.Value, cell.Baseline!.Value);
-        var heightPx = (_rowPx / 2) - SeamPx;
+        var heightPx = Math.Min(ThickestPx, (_rowPx / 2) - SeamPx);
         void Draw(EstimateCell side, double topPx, Impact impact)
         {
             var lengthPx = side.Value == largest ? room.Width : Math.Max(StubPx, room.Width * side.Value / largest);

@@ -14,7 +14,7 @@ internal sealed record StepColumn(Measure Measure, string Heading, string Noun);
 /// <param name="Headline">The measure of the report's headline, which the chart must show too.</param>
 internal sealed record StepChart(StepTable Table, Measure? Headline)
 {
-    internal const string Guide = "Each row adds one change: green is better, orange is worse.";
+    internal const string Guide = "Each row builds on the one above: green is clearly better, orange worse.";
 
     /// <summary>A title prefers a step that changes a measure by this factor, or a share by this much.</summary>
     private const double _largeFactor = 1.5, _largeShare = 0.05;
