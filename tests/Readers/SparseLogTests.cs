@@ -12,6 +12,7 @@ public sealed class SparseLogTests
     [InlineData(0, _dayS, 2 * _dayS)]
     [InlineData(0, 30, 4 * _dayS)]
     [InlineData(0, 2 * _dayS, 9 * _dayS)]
+    [InlineData(0, 30, 1800, 1830, 3600, 3630)]
     public void A_gap_counts_as_up_even_for_a_host_with_few_rows(params int[] timesS)
     {
         var ofRareHost = string.Concat(timesS.Select(timeS => $"{At(timeS)},db2,down\n"));
@@ -54,6 +55,10 @@ public sealed class SparseLogTests
         var log = Table("time,state", 9, row => $"{At((row / 3 * 100) + (row % 3 * 2))},down");
         AssertGives(_bytes, SizeOf(log, "--gaps", "up"));
     }
+
+    [Fact]
+    public void Outages_at_regular_times_are_not_taken_for_retries() =>
+        AssertGives(_bytes, SizeOf(Table("time,state", 120, row => $"{At((row / 30 * 900) + (row % 30 * 10))},down"), "--gaps", "up"));
 
     [Fact]
     public void Retries_that_back_off_give_no_size()

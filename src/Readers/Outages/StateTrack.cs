@@ -15,6 +15,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     private const long _longestGuessedStep = TimeSpan.TicksPerHour;
 
     private const long _longestRetryStep = 10 * TimeSpan.TicksPerSecond;
+    private const int _mostRetries = 4;
 
     /// <summary>Twice the ticks, plus 1 if the host is down.</summary>
     private readonly List<long> _rows = [];
@@ -82,7 +83,9 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         var (step, countsFaults) = (StepOf(rows), hasNestedFaults && IsBalanced(rows));
         if (step == 0 && IsCheckedEvery(stepOfLog))
         {
-            step = Math.Max(stepOfLog, LongestRepeated(ShortOnes(Pauses())));
+            // A host that never shows the log's step may be checked less often.
+            var pauses = ShortOnes(Pauses());
+            step = pauses.Exists(pause => IsNear(pause, stepOfLog)) ? stepOfLog : Math.Max(stepOfLog, LongestRepeated(pauses));
         }
 
         found.HostsWithEvents += step == 0 && stepOfLog > 0 && rows.Length > 1 ? 1 : 0;
@@ -191,9 +194,11 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             return usual;
         }
 
-        // Quick failures in groups at regular times are the retries of one check each.
-        var betweenGroups = ShortOnes(steps.Where(step => step > _gapSteps * usual));
-        return betweenGroups.Count > 1 ? Math.Max(usual, RegularAmong(betweenGroups)) : usual;
+        // Small groups of quick failures at regular times are the retries of one check each.
+        var afterGroups = steps.FindAll(step => step > _gapSteps * usual);
+        var areSmall = steps.Count - afterGroups.Count <= _mostRetries * (afterGroups.Count + 1);
+        var betweenChecks = ShortOnes(afterGroups);
+        return areSmall && betweenChecks.Count > 1 ? Math.Max(usual, RegularAmong(betweenChecks)) : usual;
     }
 
     /// <summary>The median pause, if most are near it; otherwise 0.</summary>
