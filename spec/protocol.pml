@@ -181,7 +181,7 @@ inline lose_report(n) { in_failover && ANSWERS(n, epoch) -> answer(n, epoch); pr
 #define CAN_PROMOTE(n) (REPORTS >= (RULE(15) -> REPORTS_NEEDED : 1) && IS_BEST(n) && !node[n].is_barred)
 inline promote(n) {
     CAN_PROMOTE(n) ->
-    if :: RULE(19) -> node[A].has_lease = false; node[B].has_lease = false; node[C].has_lease = false :: else fi;
+    if :: RULE(19) && n != appointed -> for (i : A .. C) { node[i].has_lease = false } :: else fi;
     end_failover();
     appointed = n;
     appointed_epoch = epoch;
