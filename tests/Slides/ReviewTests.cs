@@ -92,6 +92,23 @@ public sealed class ReviewTests
         CheckBrevity(report);
     }
 
+    /// <summary>The version that catches up more often here takes a day longer.</summary>
+    [Fact]
+    [Heavy]
+    public void A_title_that_favours_the_slower_version_has_the_other_side_below_it()
+    {
+        const string Versions = """["v2", { "name": "patient", "of": "v2", "parameters": { "reservation_ttl": "none" } }]""";
+        (string Key, string Value)[] hungReplay =
+        [
+            ("protocols", Versions), ("durability", "sync_all"), ("parameters.catchup_rate", "0.01/s"), ("parameters.horizon", "30d"),
+            ("parameters.rebuild_tail", "streamed"), ("parameters.volume_bytes", "10GiB"), ("parameters.retention_bytes", "16GiB"),
+        ];
+        var changes = Array.ConvertAll(hungReplay, one => new ConfigChange("--set", one.Key, one.Value));
+        var slide = StorySlides.Answer(ReportOf("my-cluster", 300, changes))!;
+        MessageAssert.Names(slide.Title, "patient catches up");
+        MessageAssert.Names(slide.Caption, "sooner than patient");
+    }
+
     /// <summary>SeaweedFS's V1.5 loses these writes too, because no replica lags.</summary>
     [Fact]
     [Heavy]

@@ -12,7 +12,7 @@ internal sealed class DiskGuard(SweepEstimate missing, SweepConfig sweep, Func<l
     private const double _smallShare = 0.1;
 
     /// <summary>Several times what the report and the cells take. They grow with a sweep until every cell is filled.</summary>
-    private const double _leastReportBytes = 16 * Units.MiB, _reportBytesPerScenario = 160, _mostReportBytes = 64 * Units.MiB;
+    private const double _leastReportBytes = 12 * Units.MiB, _reportBytesPerScenario = 160, _mostReportBytes = 64 * Units.MiB;
 
     /// <summary>A thread can be writing one part while it begins the next.</summary>
     private const int _partsPerThread = 2;
@@ -45,7 +45,7 @@ internal sealed class DiskGuard(SweepEstimate missing, SweepConfig sweep, Func<l
         var fitting = NumberText.TwoDigits(Math.Floor(fittingShare * missing.Scenarios));
         var when = fitting > 0 ? $"after about {NumberText.Plain(fitting)} scenarios, unless its time ends first" : "at once";
         var warning = $"warning: the rows of the whole sweep would take about {NumberText.Bytes(missing.Bytes)}, and the disk has "
-            + $"{NumberText.Bytes(_freeAtStart)} free. To leave room for a report, the run stops {when}.";
+            + $"{NumberText.Bytes(_freeAtStart)} free. To leave {NumberText.Bytes(ReportBytes)} for a report, the run stops {when}.";
         return [warning, Remedy];
     }
 

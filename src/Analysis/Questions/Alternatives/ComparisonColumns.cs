@@ -53,7 +53,7 @@ internal static class ComparisonColumns
     private static string ReasonOf(ComparedRow row) => row.Result.CommonestReason switch
     {
         null => "",
-        Cause.Recovered => "a later recovery did not catch up",
+        Cause.Recovered => "a later recovery went wrong",
         var cause => CauseWords.Briefly(cause.Value),
     };
 

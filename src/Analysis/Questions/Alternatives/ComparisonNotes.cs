@@ -35,6 +35,7 @@ internal static class ComparisonNotes
             .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison, key)),
             .. OnMildFaults(comparison),
             .. OnAssumptions(comparison),
+            OnMissingVersion(comparison),
         ];
         return [.. notes.OfType<string>()];
     }
@@ -113,7 +114,8 @@ internal static class ComparisonNotes
             return key.Parameter is null ? null : FaultSwitches.WhyIdle(specs, key.Parameter);
         }
 
-        return comparison.Rows.Select(CauseIn).Distinct().ToList() is [{ } cause] ? $", because {cause}" : "";
+        var applying = comparison.Rows.Where(row => key.Parameter is null || !ComparedCluster.HasOwn(row.Version, key.Parameter));
+        return applying.Select(CauseIn).Distinct().ToList() is [{ } cause] ? $", because {cause}" : "";
     }
 
     /// <summary>Where the config's faults are too mild for this question, and a table of equal or harmless rows would mislead.</summary>
@@ -126,7 +128,7 @@ internal static class ComparisonNotes
             (WeatherParameters.Outages, WeatherParameters.CorrelatedProbability, WeatherParameters.PrimaryLosses);
         if (keys.Contains(VolumeParameters.Replicas) && IsOff(correlated) && !IsOff(outages))
         {
-            yield return $"Each outage hits only one replica. To let it hit all, run the sweep with --set {correlated.Path}=1";
+            yield return $"Each outage hits only one replica. To take all down together, run the sweep with --set {correlated.Path}=1";
         }
 
         if (keys.Contains(RecoveryParameters.LeaseTimeout) && IsOff(losses))
@@ -138,7 +140,7 @@ internal static class ComparisonNotes
             specs.Support(VolumeParameters.Latency).Min <= specs.Support(VolumeParameters.Fsync).Max;
         if (ComparedCluster.HasBestEffort(comparison.Sweep, comparison.Question) && ofRows.Exists(ShipsBeforeAck))
         {
-            yield return "Under best_effort, a crash alone loses no write if latency is at most fsync. So set your real values of both.";
+            yield return "If latency is at most fsync, best_effort loses writes only while a replica is behind. Set both to your values.";
         }
     }
 
@@ -160,7 +162,7 @@ internal static class ComparisonNotes
 
         if (keys.Contains(RecoveryParameters.LeaseTimeout.Key) || ofRows.Exists(TableCaveats.LosesControlPlane))
         {
-            yield return $"We assume that {TableCaveats.Leases}. Otherwise V2's writes stop once the lease ends.";
+            yield return $"We assume that {TableCaveats.Leases}. If yours do not, V2 stops writes when its lease ends.";
         }
 
         if (ofRows.Exists(TableCaveats.HasSeveralOutages))
@@ -182,6 +184,15 @@ internal static class ComparisonNotes
                 : $"To put them on the copy's link, run the sweep with --set {tail.Path}=shared";
             yield return $"Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. {remedy}";
         }
+    }
+
+    /// <summary>A config that lists no versions gets the three generations, so its user may not know that there is a fourth.</summary>
+    private static string? OnMissingVersion(ValueComparison comparison)
+    {
+        var (versions, recommended) = (comparison.Sweep.Protocols, ProtocolVersion.V2Recommended);
+        var names = string.Join(',', versions.Append(recommended).Select(version => version.Name));
+        var isMissing = comparison.Question.Keys.Count == 0 && versions.SequenceEqual(ProtocolVersion.Generations);
+        return isMissing ? $"To compare {recommended.Label} too, run the sweep with --protocols {names}" : null;
     }
 
     private static IEnumerable<string> OnMissingMeans(ValueComparison comparison)
@@ -209,7 +220,7 @@ internal static class ComparisonNotes
         if (comparison.Rows.All(row => ComparedMeasure.LostWrites.Of(row).Value == 0))
         {
             var even = comparison.UsesSafetyTest ? ", even if the primary fails too" : "";
-            return $"No scenario loses a write{even}. The next answer comes from a search for worse faults.";
+            return $"No scenario loses a write{even}, so we also searched for worse faults.";
         }
 
         var scenarios = NumberText.Counted(tested.Value, "scenario");

@@ -39,7 +39,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         new(RecoveryParameters.ReservationTtl, double.PositiveInfinity, "ends a replay"),
     ];
 
-    /// <summary>These rarely decide, so each is tried only in the rows that state it as their reason.</summary>
+    /// <summary>These rarely decide, so each is tried only in the rows that state it as their reason, or often fail.</summary>
     private static readonly (Cause Reason, Lift Lift)[] _budgets =
     [
         (Cause.BudgetSessions, new(RecoveryParameters.MaxSessions, double.PositiveInfinity, "catch-ups in a row")),
@@ -141,23 +141,26 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     {
         foreach (var (reason, lift) in _budgets)
         {
-            var stating = asGiven.FindAll(row => row.Result.CommonestReason == reason);
-            if (Decides(lift, stating))
+            // If the copy after an aborted replay fails, the row states the copy's reason. And a timer can hide a budget.
+            var suspects = asGiven.FindAll(row => row.Result.CommonestReason == reason || row.Result[Measure.NotRecovered] >= _clearShare);
+            List<Lift> timers = [.. _timers.Where(timer => CanTry(timer, suspects))];
+            if (CanTry(lift, suspects) && FirstChanged(Simulate(suspects, timers), [.. timers, lift]) is { } version)
             {
-                var text = $"By default, {stating[0].Version.Label} gives up after {lift.DefaultText} {lift.Words}.";
-                yield return new($"{text} That decides this table.", "To lift it", lift.Options);
+                var text = $"By default, {version.Label} gives up after {lift.DefaultText} {lift.Words}. That decides this table.";
+                yield return new(text, "To lift it", lift.Options);
             }
         }
     }
 
-    private bool Decides(Lift lift, List<ComparedRow> rows) =>
-        CanTry(lift, rows) && Simulate(rows, [lift]).Zip(rows, DifferClearly).Contains(true);
+    /// <summary>The first version in which the lifts clearly change a row; null if they change none.</summary>
+    private ProtocolVersion? FirstChanged(List<ComparedRow> rows, List<Lift> lifts) =>
+        Simulate(rows, lifts).Where((row, index) => DifferClearly(row, rows[index])).FirstOrDefault()?.Version;
 
     /// <summary>People who let a primary fail usually mean that it stays away.</summary>
     private IEnumerable<DefaultNotice> OnLostPrimary(List<ComparedRow> asGiven)
     {
         var failing = asGiven.FindAll(row => FaultSwitches.WhyIdle(ConfigOf(row, []).Specs, _longLoss.Parameter) is null);
-        if (Decides(_longLoss, failing))
+        if (CanTry(_longLoss, failing) && FirstChanged(failing, [_longLoss]) is not null)
         {
             var text = $"By default, a lost primary is back after {_longLoss.DefaultText}. That decides this table.";
             yield return new(text, "To keep it away for an hour", _longLoss.Options);

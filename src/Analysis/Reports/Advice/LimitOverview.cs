@@ -70,7 +70,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             if (_effects.Max(effect => effect.FullDeviceShare) is { } share)
             {
                 yield return $"*\u00a0Both bars are without {study.Version.Label}'s retention limit. "
-                    + $"With it, {study.Version.Label} gives up at a full device in {NumberText.RarePercent(share)}.";
+                    + $"With it, {study.Version.Label} gives up at a full device in {NumberText.RarePercent(share)} of scenarios.";
             }
         }
     }

@@ -58,6 +58,19 @@ public sealed class UnseenDefaultsTests
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_sessions=none"]);
     }
 
+    /// <summary>The replay needs over 32 rounds, and the row states only why the copy after it was refused.</summary>
+    [Fact]
+    public void A_budget_behind_a_failed_copy_is_named()
+    {
+        string[] cluster = ["parameters.catchup_rate=1.2k/s", "parameters.volume_bytes=4TiB", "parameters.retention_bytes=8GiB"];
+        var comparison = Compare("replicas=2,3", [.. cluster, "weather.outage=4min", "protocols=['v2']"]);
+        Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_rounds=none"]);
+    }
+
+    [Fact]
+    public void A_comparison_of_the_three_generations_says_how_to_add_V2_recommended() =>
+        MessageAssert.Names(NotesOf(Compare("protocol", "protocols=['v1', 'v1_5', 'v2']")), "--protocols v1,v1_5,v2,v2_recommended");
+
     [Theory]
     [InlineData("replicas=2,3", "weather.correlated_probability=0", "weather.correlated_probability=0.5", "hits only one replica")]
     [InlineData("lease_timeout=2s,9s", "weather.primary_losses=0", "weather.primary_losses=1", "To time a failover")]
@@ -88,7 +101,11 @@ public sealed class UnseenDefaultsTests
     public void The_device_is_blamed_only_where_it_caps_the_retention()
     {
         MessageAssert.Names(NotesOf(Compare("retention_bytes=1GiB,30GiB", "protocols=['v2']")), "so the device caps them");
-        Assert.DoesNotContain("caps them", NotesOf(Compare("retention_bytes=17GiB,30GiB", "protocols=['v1']")), StringComparison.Ordinal);
+        foreach (var version in new[] { "v1", "v2_recommended" })
+        {
+            var notes = NotesOf(Compare("retention_bytes=17GiB,30GiB", $"protocols=['{version}']", "weather.outage=2h"));
+            Assert.DoesNotContain("caps them", notes, StringComparison.Ordinal);
+        }
     }
 
     /// <summary>No single row changes clearly, but the timer makes the second 16 GB of WAL look useless.</summary>

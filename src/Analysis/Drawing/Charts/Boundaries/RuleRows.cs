@@ -114,8 +114,8 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
             Title = TitleOfChase(old, Under(Design.Of(study.Version)), Under(Recommended)),
             Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes; "
                 + $"V2 recommended strands {Stranded(Recommended)}{shared}. "
-                + "Throttle only the backlog, as it does during a copy, and replays end too.",
-            Origin = "Writes count until the replica recovers, or the trial ends",
+                + "Throttle only the backlog, and every replay can finish.",
+            Origin = "V2 recommended's live writes bypass a copy's throttle. Writes count until the replica recovers, or the trial ends",
         };
     }
 
