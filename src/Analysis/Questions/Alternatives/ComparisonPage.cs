@@ -12,6 +12,7 @@ internal static class ComparisonPage
 
     private const string _ownRules = """
         main .scroll{margin-bottom:1rem}
+        thead>tr>*{max-width:none}
         img{width:100%;margin-bottom:.75rem;border:1px solid var(--line)}
         figcaption a{margin-left:1rem}
         """;

@@ -198,6 +198,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         {
             _ when limit == V2Limit.FullDevice => "Give up on a full device*",
             _ when limit == V2Limit.Grant => "A copy's WAL must fit",
+            _ when limit.Setting == RecoveryParameters.RebuildAttempts => $"Rebuild attempts{value}",
             _ => DisplayText.Capital(limit.Label) + value,
         };
         return new(label) { Note = $"or {alternative}" };

@@ -18,6 +18,18 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     [BrowserFact]
     public Task The_regions_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("regions", 20_000, boundaries: 3);
 
+    [BrowserFact]
+    public async Task A_long_key_stays_within_its_column_in_a_comparison()
+    {
+        using var folder = new TemporaryFolder();
+        string[] question = ["--compare", "wal_capacity_bytes=99GiB,200GiB", "--compare", "replicas=1,2"];
+        TestCli.Expect(ExitCode.Done, ["run", "my-cluster", .. question, "--count", "100", "--no-slides", "--out", folder["out"]]);
+        await using var opened = await browser.OpenAsync(folder["out/comparison/index.html"]);
+        await opened.Page.SetViewportSizeAsync(1280, _screenPx);
+        const string Overflowing = "all => all.filter(one => one.scrollWidth > one.clientWidth).map(one => one.textContent)";
+        Assert.Empty(await opened.Page.Locator("thead th").EvaluateAllAsync<string[]>(Overflowing));
+    }
+
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
 
