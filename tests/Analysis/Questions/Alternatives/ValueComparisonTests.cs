@@ -33,7 +33,8 @@ public sealed class ValueComparisonTests
     {
         var comparison = Compare("durability", "protocols=['v2_recommended']", "weather.primary_losses=1", "weather.outages=0");
         MessageAssert.InOrder(
-            NotesOf(comparison), "No scenario loses a write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
+            NotesOf(comparison),
+            "No scenario loses a write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
             "latency of a commit");
     }
 
