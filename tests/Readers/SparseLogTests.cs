@@ -67,6 +67,47 @@ public sealed class SparseLogTests
         Assert.Equal(ExitCode.Usage, SizeOf(Table("time,state", timesS.Length, row => $"{At(timesS[row])},down"), "--gaps", "up").ExitCode);
     }
 
+    [Theory]
+    [InlineData(0, 1, 3, 7)]
+    [InlineData(0, 2, 4, 6)]
+    public void Later_failures_within_the_hour_do_not_turn_retries_into_checks(params int[] triesS)
+    {
+        int[] checks = [0, 1, 2, 3, 4, 11, 20, 33];
+        AssertGives(_bytes, SizeOf(FailuresAt(checks.SelectMany(check => triesS.Select(tryS => (60 * check) + tryS))), "--gaps", "up"));
+    }
+
+    [Theory]
+    [InlineData(12, 4, 15)]
+    [InlineData(12, 6, 2)]
+    [InlineData(2, 3, 2)]
+    public void Groups_that_may_be_outages_or_retries_give_no_size(int groups, int rows, int pauseS)
+    {
+        var log = Table("time,state", groups * rows, row => $"{At((row / rows * 300) + (row % rows * pauseS))},down");
+        var reply = SizeOf(log, "--gaps", "up");
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        MessageAssert.Names(reply.Errors, "export the rows that are up too");
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Short_outages_at_random_times_are_not_joined(int tries)
+    {
+        const int StepS = 60, MostChecks = 5;
+        for (var seed = 0; seed < 10; seed++)
+        {
+            var random = new Random(seed);
+            List<int> checks = [.. Enumerable.Range(0, MostChecks)];
+            for (var outage = 0; outage < 60; outage++)
+            {
+                checks.AddRange(Enumerable.Range(checks[^1] + random.Next(6, 400), random.Next(1, MostChecks)));
+            }
+
+            var timesS = checks.SelectMany(check => Enumerable.Range(0, tries).Select(retry => (check * StepS) + retry));
+            AssertGives(_bytes, SizeOf(FailuresAt(timesS), "--gaps", "up"));
+        }
+    }
+
     [Fact]
     public void Alerts_that_are_days_apart_are_not_taken_for_checks()
     {
@@ -96,6 +137,9 @@ public sealed class SparseLogTests
     [Fact]
     public void A_count_under_another_word_is_named_by_its_line() => MessageAssert.Names(
         SizeOf(Table("host,start,end", 8, row => $"db1,{At(row * _dayS)},{At((row * _dayS) + 300)}") + "Rows,8,").Errors, "log.csv:10:");
+
+    private static string FailuresAt(IEnumerable<int> timesS) =>
+        "time,state\n" + string.Concat(timesS.Select(timeS => $"{At(timeS)},down\n"));
 
     private static Generated.Reply SizeOf(string log, params string[] options)
     {

@@ -213,7 +213,7 @@ internal sealed class SeriesReader
         var message = $"the rows are checks or events, and every row is down ({_states[0].DownValues}), so no outage has an end";
         return hasRegularChecks
             ? Doubt.Confirm(0, message, [Alternative.Gaps(ColumnChoice.AsUp, "as a list of only the failed checks")])
-            : Doubt.Refuse(0, $"{message}; their times show no regular checks, so export the rows that are up too", "");
+            : Doubt.Refuse(0, $"{message}; their times do not show how often the checks run, so export the rows that are up too", "");
     }
 
     private Doubt? FinishTimes()

@@ -4,18 +4,6 @@ namespace WalSweep.Readers;
 internal sealed class StateTrack(int host, bool hasNestedFaults)
 {
     private const int _leastSteps = 3;
-    private const int _judgedSteps = 1000;
-    private const double _stepTolerance = 0.2;
-    private const double _leastRegularShare = 0.7;
-
-    /// <summary>A pause longer than this many steps is a gap in the checks.</summary>
-    private const int _gapSteps = 3;
-
-    /// <summary>Among irregular rows, a longer pause is a gap even if it repeats, as when a host fails every night.</summary>
-    private const long _longestGuessedStep = TimeSpan.TicksPerHour;
-
-    private const long _longestRetryStep = 10 * TimeSpan.TicksPerSecond;
-    private const int _mostRetries = 4;
 
     /// <summary>Twice the ticks, plus 1 if the host is down.</summary>
     private readonly List<long> _rows = [];
@@ -62,15 +50,8 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             return regular[regular.Count / 2];
         }
 
-        if (!hasOnlyFailures)
-        {
-            return 0;
-        }
-
-        // A pause of minutes that never repeats may be a retry's backoff, or the end of an outage.
-        var pauses = ShortOnes(tracks.SelectMany(track => track.Pauses()));
-        var guess = LongestRepeated(pauses);
-        return pauses.Exists(pause => pause > _gapSteps * guess) ? 0 : guess;
+        // The endless pause keeps the rows of two hosts apart.
+        return hasOnlyFailures ? CheckSteps.Guess(tracks.SelectMany(track => track.Pauses().Append(long.MaxValue))) : 0;
     }
 
     /// <summary>
@@ -84,8 +65,8 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         if (step == 0 && IsCheckedEvery(stepOfLog))
         {
             // A host that never shows the log's step may be checked less often.
-            var pauses = ShortOnes(Pauses());
-            step = pauses.Exists(pause => IsNear(pause, stepOfLog)) ? stepOfLog : Math.Max(stepOfLog, LongestRepeated(pauses));
+            var showsIt = Pauses().Any(pause => CheckSteps.IsNear(pause, stepOfLog));
+            step = showsIt ? stepOfLog : Math.Max(stepOfLog, CheckSteps.Guess(Pauses()));
         }
 
         found.HostsWithEvents += step == 0 && stepOfLog > 0 && rows.Length > 1 ? 1 : 0;
@@ -93,7 +74,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         for (var at = 0; at < rows.Length; moments++)
         {
             var (first, (ticks, downs, ups)) = (at, ReadMoment(rows, ref at));
-            if (step > 0 && ticks - before > _gapSteps * step)
+            if (step > 0 && ticks - before > CheckSteps.GapSteps * step)
             {
                 var missed = (before + step, _lines[first - 1]);
                 found.AddGap(before, ticks, wasDown: open > 0);
@@ -178,7 +159,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         var steps = new List<long>();
         var hasRepeats = false;
         var isAlwaysDown = true;
-        for (var at = 1; at < rows.Length && steps.Count < _judgedSteps; at++)
+        for (var at = 1; at < rows.Length && steps.Count < CheckSteps.JudgedPauses; at++)
         {
             isAlwaysDown &= rows[at] % 2 == 1;
             hasRepeats |= rows[at] % 2 == rows[at - 1] % 2;
@@ -188,39 +169,14 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             }
         }
 
-        var usual = steps.Count < _leastSteps || !hasRepeats ? 0 : RegularAmong(steps);
-        if (!isAlwaysDown || usual is 0 or > _longestRetryStep)
-        {
-            return usual;
-        }
-
-        // Small groups of quick failures at regular times are the retries of one check each.
-        var afterGroups = steps.FindAll(step => step > _gapSteps * usual);
-        var areSmall = steps.Count - afterGroups.Count <= _mostRetries * (afterGroups.Count + 1);
-        var betweenChecks = ShortOnes(afterGroups);
-        return areSmall && betweenChecks.Count > 1 ? Math.Max(usual, RegularAmong(betweenChecks)) : usual;
+        var usual = steps.Count < _leastSteps || !hasRepeats ? 0 : CheckSteps.Regular(steps);
+        return isAlwaysDown ? CheckSteps.BeyondRetries(steps, usual) : usual;
     }
-
-    /// <summary>The median pause, if most are near it; otherwise 0.</summary>
-    private static long RegularAmong(List<long> pauses)
-    {
-        var median = pauses.Order().ElementAt(pauses.Count / 2);
-        return pauses.Count(pause => IsNear(pause, median)) >= _leastRegularShare * pauses.Count ? median : 0;
-    }
-
-    private static List<long> ShortOnes(IEnumerable<long> pauses) =>
-        [.. pauses.Where(pause => pause <= _longestGuessedStep).Take(_judgedSteps)];
-
-    /// <summary>0 if no pause repeats. The commonest may be that of quick retries, and as a step it would split an outage.</summary>
-    private static long LongestRepeated(List<long> pauses) =>
-        pauses.OrderDescending().FirstOrDefault(step => pauses.Count(pause => IsNear(pause, step)) > 1);
-
-    private static bool IsNear(long pause, long step) => Math.Abs(pause - step) <= _stepTolerance * step;
 
     /// <summary>A host that comes up again and never shows this step has events, whose pauses are no gaps.</summary>
     private bool IsCheckedEvery(long step)
     {
-        bool IsNextCheck(long from, long to) => from % 2 == to % 2 && IsNear((to / 2) - (from / 2), step);
+        bool IsNextCheck(long from, long to) => from % 2 == to % 2 && CheckSteps.IsNear((to / 2) - (from / 2), step);
         var isAlwaysDown = _rows.TrueForAll(row => row % 2 == 1);
         return step > 0 && (isAlwaysDown || _rows.Zip(_rows.Skip(1), IsNextCheck).Contains(true));
     }
