@@ -104,19 +104,26 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         var columns = new EstimateColumns<LimitEffect>
         {
             { "limit", "limit", ColumnRole.Key, effect => EstimateCell.Of(effect.Limit.Name) },
-            { "scenarios", null, effect => EstimateCell.Count(effect.Studied) },
-            { "affected", null, effect => EstimateCell.Count(effect.Affected) },
-            { "advice", null, ColumnRole.Remark, effect => EstimateCell.Of(Spelling.Of(VerdictOn(effect).Advice)) },
+            { "scenarios", "scenarios", effect => EstimateCell.Count(effect.Studied) },
+            { "affected", "affected", effect => EstimateCell.Count(effect.Affected) },
+            { "advice", "advice", ColumnRole.Remark, effect => EstimateCell.Of(Spelling.Of(VerdictOn(effect).Advice)) },
         };
-        void AddBoth(string name, CostKind kind, Func<MeanCost, double> valueOf)
+        void AddMeans(Cost cost)
         {
-            columns.Add($"{name}_with", null, effect => new("", valueOf(effect[kind].With)));
-            columns.Add($"{name}_without", null, effect => new("", valueOf(effect[kind].Without)));
+            EstimateCell Mean(MeanCost side) => CellOf(side, cost) with { Value = side.IsEndless ? double.NaN : side.Mean };
+            columns.Add($"{cost.Name}_with", cost.Heading, effect => Mean(effect[cost.Kind].With));
+            columns.Add($"{cost.Name}_without", $"{cost.Heading} without it", effect => Mean(effect[cost.Kind].Without));
         }
 
-        Array.ForEach(_costs, cost => AddBoth(cost.Name, cost.Kind, side => side.IsEndless ? double.NaN : side.Mean));
-        AddBoth("endless_stop_share", CostKind.WithoutWritesS, side => side.EndlessShare);
-        AddBoth("endless_traffic_share", CostKind.SentBytes, side => side.EndlessShare);
+        void AddEndlessShares(string name, CostKind kind)
+        {
+            columns.Add($"{name}_with", null, effect => new("", effect[kind].With.EndlessShare));
+            columns.Add($"{name}_without", null, effect => new("", effect[kind].Without.EndlessShare));
+        }
+
+        Array.ForEach(_costs, AddMeans);
+        AddEndlessShares("endless_stop_share", CostKind.WithoutWritesS);
+        AddEndlessShares("endless_traffic_share", CostKind.SentBytes);
         columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
         columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitEffects.SidesOf(effect.Limit).With));
         columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitEffects.SidesOf(effect.Limit).Without));
@@ -127,20 +134,22 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 
     private static bool IsLeftOut(PairedCost cost) => double.IsNaN(cost.With.Mean) && !cost.With.IsEndless;
 
+    private static EstimateCell CellOf(MeanCost side, Cost column) => side switch
+    {
+        { EndlessShare: >= _mostlyEndless } => new("no end", double.PositiveInfinity),
+        { IsEndless: true } => new($"no end in {NumberText.Percent(side.EndlessShare)}", double.PositiveInfinity),
+        { Mean: double.NaN } => new("–"),
+        _ => EstimateCell.Of(side.Mean, column.Format),
+    };
+
     private static EstimateCell CellOf(PairedCost cost, Cost column)
     {
-        EstimateCell Side(MeanCost side) => side switch
-        {
-            { EndlessShare: >= _mostlyEndless } => new("no end", double.PositiveInfinity),
-            { IsEndless: true } => new($"no end in {NumberText.Percent(side.EndlessShare)}", double.PositiveInfinity),
-            _ => EstimateCell.Of(side.Mean, column.Format),
-        };
         if (IsLeftOut(cost))
         {
             return new("–");
         }
 
-        var (limited, free) = (Side(cost.With), Side(cost.Without));
+        var (limited, free) = (CellOf(cost.With, column), CellOf(cost.Without, column));
         if (cost.Impact != Impact.Similar)
         {
             return limited with { Baseline = free, Impact = cost.Impact };

@@ -26,6 +26,14 @@ public sealed class LimitOverviewTests
         Assert.Equal(["retention_bytes"], NumbersOf(OverviewOf("regions")).Select(row => row.Split(',')[0]));
 
     [Fact]
+    public void In_a_terminal_the_table_has_each_cost_with_and_without_the_limit()
+    {
+        var lines = TableText.Aligned(OverviewOf("regions").File()).ToList();
+        MessageAssert.Names(string.Join('\n', lines), "advice", "peak WAL without it");
+        Assert.Matches(@"^retention_bytes .*\sGiB\s+\S+\sGiB", lines[^1]);
+    }
+
+    [Fact]
     public void Neither_rows_nor_numbers_depend_on_the_horizon()
     {
         static List<string> Numbers(string horizon) => NumbersOf(OverviewOf("boundaries", new("--set", "parameters.horizon", horizon)));
