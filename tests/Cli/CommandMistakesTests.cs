@@ -103,6 +103,7 @@ public sealed class CommandMistakesTests
 
         Assert.Equal(ExitCode.Done, Run("run", folder["storm.json"], "--out", folder["first"], "--no-report").ExitCode);
         Assert.EndsWith($"\nDid you mean {folder["first"]}?\n", Run("status", folder["frst"]).Errors, StringComparison.Ordinal);
+        MessageAssert.Names(Run("diff", folder["frst"], "v1_5", "v2").Errors, $"Did you mean {folder["first"]}?");
         Assert.EndsWith($" it has no config.lock.json\nIt contains: {folder["first"]}\n", Run("report", folder.Path).Errors,
             StringComparison.Ordinal);
         Assert.Contains(" it is a file\n", Run("analyze", folder["storm.json"]).Errors, StringComparison.Ordinal);

@@ -18,6 +18,7 @@ public sealed class CompareOptionTests : IDisposable
 
     [Theory]
     [InlineData("catchup_rat=1k/s,2k/s", "did you mean \"catchup_rate\"")]
+    [InlineData("retention=1GiB,2GiB", "did you mean \"retention_bytes\" or \"retention_time\"? \"retention\" itself is a rule")]
     [InlineData("catchup_rate=50,100MB/s", "found 50 without a unit")]
     [InlineData("outage=1GiB,2GiB", "expected a duration")]
     [InlineData("outage=60s,1min", "60s and 1min are the same value")]

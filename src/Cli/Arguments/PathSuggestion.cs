@@ -25,10 +25,11 @@ internal static class PathSuggestion
         : null;
 
     /// <summary>Appends a suggested results folder to an error message.</summary>
-    public static string WithResults(string message, string path) =>
-        For(path, "results", folder => Directory.EnumerateDirectories(folder, "*", _readable).Where(IsResults)) is { } suggestion
-            ? $"{message}\n{suggestion}"
-            : message;
+    public static string WithResults(string message, string path) => ForResults(path) is { } hint ? $"{message}\n{hint}" : message;
+
+    /// <summary>Suggests a results folder; null if none is similar.</summary>
+    public static string? ForResults(string path) =>
+        For(path, "results", folder => Directory.EnumerateDirectories(folder, "*", _readable).Where(IsResults));
 
     /// <summary>
     /// Suggests a config, or how to resume if a results folder was given instead. Null if the config exists but is invalid.

@@ -39,7 +39,8 @@ internal sealed class DiffVerb : Verb
         var csv = CommandSyntax.OutputOption("--csv", "Also lists the changed scenarios in this file.");
         var strict = new Option<bool>(DiffGate.StrictName)
         {
-            Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover.",
+            Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover. "
+                + "With sampled rows, it also checks their totals.",
         };
         var failOn = DiffGate.FailOnOption();
         var full = new Option<bool>(_fullName) { Description = "With --scenario, prints every event and every column that differs." };
@@ -104,6 +105,12 @@ internal sealed class DiffVerb : Verb
         if (number is null && File.Exists(path) && !ScenarioReader.IsScenario(path))
         {
             throw new UsageException($"{source} is a config: run it and name its results folder, or choose one scenario with --scenario");
+        }
+
+        // A file name with an extension means a config or a script, which has its own suggestions.
+        if (!Path.Exists(path) && !Path.HasExtension(path) && PathSuggestion.ForResults(source) is { } suggestion)
+        {
+            throw new UsageException($"{source} does not exist.\n{suggestion}");
         }
 
         var subject = ReplayArguments.Find(source, number);

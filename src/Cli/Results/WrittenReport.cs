@@ -19,7 +19,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     private const int _mostThreadsForCells = 4;
 
     private const string _mixedLink = "an earlier release stored results here, and simulated the shared link differently. "
-        + "The report mixes both, so run the sweep again into a new folder.";
+        + "The report may mix both, so run the sweep again into a new folder.";
 
     /// <summary>The page is written last.</summary>
     public string Page => Files!.Paths[^1];

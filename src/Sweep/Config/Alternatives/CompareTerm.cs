@@ -99,7 +99,10 @@ internal sealed record CompareTerm(string Key, IReadOnlyList<string> Values, Tex
 
         if (Rule.All.Any(rule => rule.Name == Key))
         {
-            return $"; that is a rule, so give each choice a variant under \"{ConfigKeys.Protocols}\", and use the key {Protocol}";
+            var settings = ParameterSpace.All.Select(one => one.Key).Where(key => key.StartsWith($"{Key}_", StringComparison.Ordinal));
+            var guesses = string.Join(" or ", settings.Select(key => QuotedText.Of(key)));
+            var opening = guesses.Length > 0 ? $"did you mean {guesses}? {QuotedText.Of(Key)} itself" : "that";
+            return $"; {opening} is a rule, so give each choice a variant under \"{ConfigKeys.Protocols}\", and use the key {Protocol}";
         }
 
         return NearestKey.Find(Key, [Protocol, ConfigKeys.Durability]) is { } meant
