@@ -30,7 +30,7 @@ internal static class BestRecovery
             }
             else
             {
-                headOnArrival = head;
+                headOnArrival = first.HeadWhenReachable;
                 rateBefore = first.Admitted;
             }
 
