@@ -116,9 +116,9 @@ internal static class AnswerTable
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
         var kept = findings.Keeps(version, promise);
-        if (promise == Promise.Lost && kept == Kept.Yes && VersionFlaw.CanLoseVolume(version))
+        if (promise == Promise.Lost && kept == Kept.Yes && VersionFlaw.KnownLoss(version) is { } loss)
         {
-            return NotAlways with { Detail = $"{version.Label} {VersionFlaw.LosesVolume}." };
+            return NotAlways with { Detail = $"{version.Label} {loss}." };
         }
 
         var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);

@@ -12,7 +12,7 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
     /// <summary>A version that fails to recover in this share of the scenarios has a flaw, whatever its rivals do.</summary>
     internal const double LeastStrandedShare = 0.01;
 
-    internal const string LosesVolume = "can overwrite the last replica and lose the volume";
+    private const string _losesVolume = "can overwrite the last replica and lose the volume";
 
     /// <summary>The shares at which "some" becomes "many", and "many" becomes "most".</summary>
     private const double _shareOfMany = 0.2, _shareOfMost = 0.5;
@@ -40,17 +40,25 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
 
         if (CanLoseVolume(version))
         {
-            flaws.Add(new(LosesVolume, IsUrgent: true) { IsFromLongerSearch = true });
+            flaws.Add(new(_losesVolume, IsUrgent: true) { IsFromLongerSearch = true });
         }
 
         flaws.AddRange(BrokenPromises(findings, version, Kept.UnlessDiskDies, condition: " if a disk dies"));
         return flaws;
     }
 
+    /// <summary>A loss that a longer search finds, but the report's may miss. Null if none is known.</summary>
+    internal static string? KnownLoss(ProtocolVersion version) => version switch
+    {
+        _ when CanLoseVolume(version) => _losesVolume,
+        _ when version == ProtocolVersion.V2WithoutConvergenceBudget => "can lose writes if a disk dies during a rebuild in place",
+        _ => null,
+    };
+
     /// <summary>
     /// A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
     /// </summary>
-    internal static bool CanLoseVolume(ProtocolVersion version) => version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22;
+    private static bool CanLoseVolume(ProtocolVersion version) => version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22;
 
     /// <summary>A share above 0, in a word.</summary>
     internal static string HowMany(double share) => share switch
