@@ -20,12 +20,22 @@ public sealed class AblationSweepTests
         string quickstart = Golden.Read("configs/earlier/quickstart.release-5.json");
         string fewer = quickstart.Replace("\"count\": 200000", $"\"count\": {Count}", StringComparison.Ordinal);
         File.WriteAllText(folder["all.json"], Regex.Replace(fewer, "\"protocols\": .*", $"\"protocols\": [{Names}],"));
-        var (exitCode, table, _) = RunAt(200, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
+        var (exitCode, table, _) = RunAt(400, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
-        // Every version that the config lists has a line in the terminal and a column on the page, unless it is hidden.
+        // Every version that the config lists has a column in the terminal and on the page, unless it is hidden.
         var shown = ProtocolVersion.All.Except([ProtocolVersion.V21, ProtocolVersion.V22]).ToList();
-        Assert.All(shown, version => Assert.Contains($"\n{version.Label}  ", table, StringComparison.Ordinal));
+        var labels = Regex.Split(Regex.Match(table, "(?m)^Under sync_quorum +(.*)").Groups[1].Value, "  +");
+        Assert.Equal(shown.Select(version => version.Label), labels);
+
+        // The report's search misses this version's loss, which `check` finds.
+        var safety = Regex.Split(Regex.Match(table, @"(?m)^Are acknowledged writes safe\? +(.*)").Groups[1].Value, "  +");
+        Assert.NotEqual("yes", safety[shown.IndexOf(ProtocolVersion.V2WithoutConvergenceBudget)]);
+
+        // A narrow terminal needs several blocks, and still has each version once.
+        var narrow = RunAt(80, "run", "--no-slides", folder["all.json"], "--out", folder["out"]).Output;
+        var walCells = Regex.Matches(narrow, "(?m)^Peak WAL, mean.*").SelectMany(line => Regex.Matches(line.Value, "[MG]iB"));
+        Assert.Equal(shown.Count, walCells.Count());
         string headings = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)class=\"numbers\".*?</thead>").Value;
         Assert.Equal(
             shown.Select(version => version.Name),

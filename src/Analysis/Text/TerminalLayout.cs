@@ -11,6 +11,9 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
     /// <summary>Whether text wraps to a quarter of the terminal if all columns then fit side by side.</summary>
     internal bool PrefersOneBlock { get; init; }
 
+    /// <summary>Whether each block repeats the leading columns of text, even if fewer would tell the rows apart.</summary>
+    internal bool RepeatsText { get; init; } = true;
+
     internal static IEnumerable<string> List(IEnumerable<(string Name, string Text)> items, int width, bool isTerminal = false) =>
         new TerminalLayout([], [.. items.Select(item => (string[])[item.Name, item.Text])], [false, false]).Lines(width, isTerminal);
 
@@ -73,7 +76,7 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
         bool AreRowsAlike() => rows.DistinctBy(row => string.Join('\n', row[..keys])).Count() < rows.Count;
         int WidthWithNext() => Total([.. Enumerable.Range(0, keys + 1).Select(column => Width(column, 0, 0))]);
         while (keys < isNumber.Length - 1
-            && (AreRowsAlike() ? WidthWithNext() <= width : !isNumber[keys] && WidthWithNext() <= 2L * width / 3))
+            && (AreRowsAlike() ? WidthWithNext() <= width : RepeatsText && !isNumber[keys] && WidthWithNext() <= 2L * width / 3))
         {
             keys++;
         }

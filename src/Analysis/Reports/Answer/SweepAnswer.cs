@@ -134,7 +134,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         {
             var (headings, rows, _) = TableText.Shown(Table);
             headings[0] = Table.Columns[0].Heading!;
-            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true, RepeatsText = false };
             lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
         }
 
