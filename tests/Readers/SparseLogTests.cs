@@ -108,6 +108,65 @@ public sealed class SparseLogTests
         }
     }
 
+    [Theory]
+    [InlineData(10, 20, 1)]
+    [InlineData(10, 8, 5)]
+    [InlineData(60, 20, 1)]
+    public void Few_short_outages_get_the_right_size_or_rarely_none(int stepS, int outages, int hosts)
+    {
+        const int Logs = 40, MostRefused = 3, FewestChecks = 3, MostChecks = 5, MeanPauseS = 6 * 3600;
+        var refused = 0;
+        for (var seed = 0; seed < Logs; seed++)
+        {
+            var random = new Random(seed);
+            List<string> rows = [];
+            for (var host = 0; host < hosts; host++)
+            {
+                var startS = 0;
+                for (var outage = 0; outage < outages; outage++)
+                {
+                    var checks = outage == 0 ? MostChecks : random.Next(FewestChecks, MostChecks + 1);
+                    rows.AddRange(Enumerable.Range(0, checks).Select(check => $"{At(startS + (check * stepS))},db{host},down"));
+                    startS += (2 * MostChecks * stepS) - (int)(MeanPauseS * Math.Log(1 - random.NextDouble()));
+                }
+            }
+
+            var reply = SizeOf(Table("time,host,state", rows.Count, row => $"{rows[row]}"), "--gaps", "up");
+            if (reply.ExitCode == ExitCode.Usage)
+            {
+                refused++;
+            }
+            else
+            {
+                AssertGives(1e6 * MostChecks * stepS, reply);
+            }
+        }
+
+        Assert.InRange(refused, 0, MostRefused);
+    }
+
+    [Fact]
+    public void A_long_outage_of_one_host_shows_the_step_of_the_others()
+    {
+        var evenlySpaced = string.Concat(Enumerable.Range(0, 12).Select(row => $"{At((row / 4 * 600) + (row % 4 * 10))},db2,down\n"));
+        AssertGives(_bytes, SizeOf(Table("time,host,state", 30, row => $"{At(10 * row)},db1,down") + evenlySpaced, "--gaps", "up"));
+    }
+
+    [Fact]
+    public void A_short_outage_every_hour_is_not_taken_for_retries()
+    {
+        var reply = SizeOf(Table("time,state", 96, row => $"{At((row / 4 * 3600) + (row % 4 * 10))},down"), "--gaps", "up");
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        MessageAssert.Names(reply.Errors, "10 s apart");
+    }
+
+    [Fact]
+    public void The_answer_names_the_step_and_the_retries()
+    {
+        var reply = SizeOf(Table("time,state", 9, row => $"{At((row / 3 * 100) + (row % 3 * 2))},down"), "--gaps", "up");
+        MessageAssert.Names(reply.Output + reply.Errors, "about every 96 s", "2 s apart count as retries");
+    }
+
     [Fact]
     public void Alerts_that_are_days_apart_are_not_taken_for_checks()
     {

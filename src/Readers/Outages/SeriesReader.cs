@@ -75,13 +75,13 @@ internal sealed class SeriesReader
     {
         var tracks = _tracks.OfType<StateTrack>().ToList();
         var found = new TrackFindings(tracks.Select(track => track.LastTicks).DefaultIfEmpty().Max());
-        var step = gaps is null && !HasOnlyFailures ? 0 : StateTrack.StepOfLog(tracks, HasOnlyFailures);
-        if (HasOnlyFailures && (gaps is null || (step == 0 && gaps == ColumnChoice.AsUp)))
+        var log = gaps is null && !HasOnlyFailures ? default : StateTrack.StepOfLog(tracks, HasOnlyFailures);
+        if (HasOnlyFailures && (gaps is null || (log.Step == 0 && gaps == ColumnChoice.AsUp)))
         {
-            return AskForEnds(hasRegularChecks: step > 0);
+            return AskForEnds(log);
         }
 
-        tracks.ForEach(track => track.FindOutages(found, gaps, step));
+        tracks.ForEach(track => track.FindOutages(found, gaps, log));
         if (found.MixedAt is { } mixed)
         {
             return AskForHosts(mixed);
@@ -90,7 +90,7 @@ internal sealed class SeriesReader
         var outages = Period.Join(found.Outages, outage => outage.Host).OrderBy(outage => outage.StartTicks).ToList();
         string[] notes =
         [
-            Rule(), .. _remarks.AccountFor(_request, _rowCount - _remarks.LeftOut),
+            Rule(), .. DescribeStep(log), .. _remarks.AccountFor(_request, _rowCount - _remarks.LeftOut),
             .. Period.DescribeJoined(outages, "outages", _hosts.Names), .. found.Notes(_times, gaps), .. _remarks.Notes,
         ];
         var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(_times.Spell(outage.StartTicks), outage.LengthS));
@@ -126,6 +126,8 @@ internal sealed class SeriesReader
             _ => Doubt.Ask(table.HeaderLine, Message, best.Select(state => ColumnOffers.State(table, state.Column))),
         };
     }
+
+    private static string InSeconds(long ticks) => FormattableString.Invariant($"{Period.SecondsOf(ticks):0.###} s");
 
     private string Rule()
     {
@@ -208,12 +210,28 @@ internal sealed class SeriesReader
     }
 
     /// <summary>A log of failed checks never has a row that is up. Its outages end where the checks pause.</summary>
-    private Doubt AskForEnds(bool hasRegularChecks)
+    private Doubt AskForEnds(LogStep log)
     {
         var message = $"the rows are checks or events, and every row is down ({_states[0].DownValues}), so no outage has an end";
-        return hasRegularChecks
-            ? Doubt.Confirm(0, message, [Alternative.Gaps(ColumnChoice.AsUp, "as a list of only the failed checks")])
-            : Doubt.Refuse(0, $"{message}; their times do not show how often the checks run, so export the rows that are up too", "");
+        if (log.Step > 0)
+        {
+            return Doubt.Confirm(0, message, [Alternative.Gaps(ColumnChoice.AsUp, "as a list of only the failed checks")]);
+        }
+
+        var reason = log.UsualPause > 0
+            ? $"rows that are {InSeconds(log.UsualPause)} apart may be a short outage, or one check with its retries"
+            : "their times do not show how often the checks run";
+        return Doubt.Refuse(0, $"{message}; {reason}, so export the rows that are up too", "");
+    }
+
+    /// <summary>The step decides where an outage ends, so the user must see it.</summary>
+    private IEnumerable<string> DescribeStep(LogStep log)
+    {
+        if (HasOnlyFailures && log.Step > 0)
+        {
+            var retries = log.Step > log.UsualPause ? $" Rows that are {InSeconds(log.UsualPause)} apart count as retries." : "";
+            yield return $"The log has only failed checks, which seem to run about every {InSeconds(log.Step)}.{retries}";
+        }
     }
 
     private Doubt? FinishTimes()

@@ -39,37 +39,30 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
 
     public void Sort() => CollectionsMarshal.AsSpan(_rows).Sort(CollectionsMarshal.AsSpan(_lines));
 
-    /// <summary>
-    /// The usual time between the checks of a whole log; 0 if it has events. If only failed checks are listed, most pauses can be gaps.
-    /// </summary>
-    public static long StepOfLog(List<StateTrack> tracks, bool hasOnlyFailures)
+    /// <summary>The time between the checks of a whole log. If only failed checks are listed, most pauses can be gaps.</summary>
+    public static LogStep StepOfLog(List<StateTrack> tracks, bool hasOnlyFailures)
     {
-        var regular = tracks.Select(track => StepOf(CollectionsMarshal.AsSpan(track._rows))).Where(step => step > 0).Order().ToList();
-        if (regular.Count > 0)
+        var ofHosts = tracks.ConvertAll(track => UsualPauseOf(CollectionsMarshal.AsSpan(track._rows)));
+        var regular = ofHosts.Where(pause => pause > 0).Order().ToList();
+        var usual = regular.ElementAtOrDefault(regular.Count / 2);
+        if (!hasOnlyFailures)
         {
-            return regular[regular.Count / 2];
+            return new(usual, usual);
         }
 
-        // The endless pause keeps the rows of two hosts apart.
-        return hasOnlyFailures ? CheckSteps.Guess(tracks.SelectMany(track => track.Pauses().Append(long.MaxValue))) : 0;
+        usual = usual > 0 ? usual : CheckSteps.Commonest(tracks.SelectMany(track => track.Pauses()));
+
+        // Hosts that are checked alike are judged together, because a few outages of one host can look like a schedule.
+        var alike = tracks.Where((_, index) => ofHosts[index] == 0 || CheckSteps.IsNear(ofHosts[index], usual));
+        return new(usual, CheckSteps.OfFailedChecks([.. alike.Select(track => track.Pauses().ToList())], usual));
     }
 
-    /// <summary>
-    /// The rows must be sorted. A gap in the checks keeps the last state, unless <paramref name="gaps"/> gives it one. A host with too few
-    /// rows to show its own step has <paramref name="stepOfLog"/>.
-    /// </summary>
-    public void FindOutages(TrackFindings found, string? gaps, long stepOfLog)
+    /// <summary>The rows must be sorted. A gap in the checks keeps the last state, unless <paramref name="gaps"/> gives it one.</summary>
+    public void FindOutages(TrackFindings found, string? gaps, LogStep log)
     {
         var rows = CollectionsMarshal.AsSpan(_rows);
-        var (step, countsFaults) = (StepOf(rows), hasNestedFaults && IsBalanced(rows));
-        if (step == 0 && IsCheckedEvery(stepOfLog))
-        {
-            // A host that never shows the log's step may be checked less often.
-            var showsIt = Pauses().Any(pause => CheckSteps.IsNear(pause, stepOfLog));
-            step = showsIt ? stepOfLog : Math.Max(stepOfLog, CheckSteps.Guess(Pauses()));
-        }
-
-        found.HostsWithEvents += step == 0 && stepOfLog > 0 && rows.Length > 1 ? 1 : 0;
+        var (step, countsFaults) = (StepIn(log), hasNestedFaults && IsBalanced(rows));
+        found.HostsWithEvents += step == 0 && log.Step > 0 && rows.Length > 1 ? 1 : 0;
         var (open, since, before, moments, mixedAt) = (0, (Ticks: 0L, Line: 0), rows[0] / 2, 0, (long?)null);
         for (var at = 0; at < rows.Length; moments++)
         {
@@ -153,15 +146,13 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         return open == 0;
     }
 
-    /// <summary>The usual time between checks; 0 if the rows are events.</summary>
-    private static long StepOf(ReadOnlySpan<long> rows)
+    /// <summary>The usual time between rows; 0 if they are events, or too few.</summary>
+    private static long UsualPauseOf(ReadOnlySpan<long> rows)
     {
         var steps = new List<long>();
         var hasRepeats = false;
-        var isAlwaysDown = true;
         for (var at = 1; at < rows.Length && steps.Count < CheckSteps.JudgedPauses; at++)
         {
-            isAlwaysDown &= rows[at] % 2 == 1;
             hasRepeats |= rows[at] % 2 == rows[at - 1] % 2;
             if (rows[at] / 2 > rows[at - 1] / 2)
             {
@@ -169,16 +160,40 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             }
         }
 
-        var usual = steps.Count < _leastSteps || !hasRepeats ? 0 : CheckSteps.Regular(steps);
-        return isAlwaysDown ? CheckSteps.BeyondRetries(steps, usual) : usual;
+        return steps.Count < _leastSteps || !hasRepeats ? 0 : CheckSteps.Regular(steps);
+    }
+
+    /// <summary>The time between this host's checks; 0 if its rows are events. A host with too few rows has the log's step.</summary>
+    private long StepIn(LogStep log)
+    {
+        var usual = UsualPauseOf(CollectionsMarshal.AsSpan(_rows));
+        if (!_rows.TrueForAll(row => row % 2 == 1))
+        {
+            return usual == 0 && IsCheckedEvery(log.Step) ? log.Step : usual;
+        }
+
+        if (log.Step == 0)
+        {
+            return usual;
+        }
+
+        List<long> pauses = [.. Pauses()];
+        if (usual > 0)
+        {
+            var own = CheckSteps.IsNear(usual, log.UsualPause) ? 0 : CheckSteps.OfFailedChecks([pauses], usual);
+            return own > 0 ? own : log.Step;
+        }
+
+        // A host that never shows the log's step may be checked less often.
+        var showsIt = pauses.Exists(pause => CheckSteps.IsNear(pause, log.Step) || CheckSteps.IsNear(pause, log.UsualPause));
+        return showsIt ? log.Step : Math.Max(log.Step, CheckSteps.OfFailedChecks([pauses], CheckSteps.Commonest(pauses)));
     }
 
     /// <summary>A host that comes up again and never shows this step has events, whose pauses are no gaps.</summary>
     private bool IsCheckedEvery(long step)
     {
         bool IsNextCheck(long from, long to) => from % 2 == to % 2 && CheckSteps.IsNear((to / 2) - (from / 2), step);
-        var isAlwaysDown = _rows.TrueForAll(row => row % 2 == 1);
-        return step > 0 && (isAlwaysDown || _rows.Zip(_rows.Skip(1), IsNextCheck).Contains(true));
+        return step > 0 && _rows.Zip(_rows.Skip(1), IsNextCheck).Contains(true);
     }
 
     private IEnumerable<long> Pauses() => _rows.Zip(_rows.Skip(1), (from, to) => (to / 2) - (from / 2)).Where(pause => pause > 0);
