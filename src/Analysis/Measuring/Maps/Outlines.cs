@@ -56,9 +56,9 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
             }
         }
 
-        foreach (ref var odd in kinds)
+        for (var at = 0; at < xs.Length; at++)
         {
-            odd = odd == 0 ? -1 : int.TrailingZeroCount(odd);
+            kinds[at] = kinds[at] == 0 ? KindBetweenOutlines(new(xs[at], y)) : int.TrailingZeroCount(kinds[at]);
         }
     }
 
@@ -81,6 +81,14 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         // A corner tells whether the two sides of an edge are swapped.
         return ReferenceEquals(this, other)
             || (KindAt(Pixel, Pixel) == other.KindAt(Pixel, Pixel) && Covers(this, other) && Covers(other, this));
+    }
+
+    /// <summary>A band that is one cell wide can leave a thin gap between the outlines. A point in it joins the nearest region.</summary>
+    private int KindBetweenOutlines(PointPx point)
+    {
+        double DistanceTo(Outline region) => Polyline.PiecesOf([.. region.Points, region.Points[0]])
+            .Min(piece => Polyline.Distance((point, point), (piece.From, piece.To)));
+        return point is { X: > 0 and < 1, Y: > 0 and < 1 } ? Regions.MinBy(DistanceTo)!.Kind : -1;
     }
 
     /// <summary>One side of a cell. Walking along it in direction (Dx, Dy), the cell is on the left.</summary>

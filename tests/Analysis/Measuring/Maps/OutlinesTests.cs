@@ -4,6 +4,19 @@ namespace WalSweep.Tests.Analysis.Maps;
 public sealed class OutlinesTests
 {
     [Fact]
+    public void Every_point_beside_a_very_thin_band_has_a_kind()
+    {
+        const int Cells = 128, Points = 2000;
+        var outlines = Outlines.Trace(Cells, (x, y) => (Cells * (y - (1.05 * x))) switch { < 0 => 0, < 1.05 => 1, _ => 2 });
+        var random = new Random(1);
+        for (var point = 0; point < Points; point++)
+        {
+            var x = 0.1 + (0.8 * random.NextDouble());
+            Assert.InRange(outlines.KindAt(x, (1.05 * x) + (random.NextDouble() / Cells)), 0, 2);
+        }
+    }
+
+    [Fact]
     public void A_ring_is_true_to_a_cell_and_keeps_its_hole()
     {
         static double Radius(double x, double y) => double.Hypot(x - 0.5, y - 0.5);
