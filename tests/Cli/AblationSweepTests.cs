@@ -12,6 +12,23 @@ public sealed class AblationSweepTests
 
     private static string Names => string.Join(", ", ProtocolVersion.All.Select(version => $"\"{version.Name}\""));
 
+    /// <summary>Here the report's search finds V2's loss, but misses it without the budget. A full check finds both.</summary>
+    [Theory]
+    [Nightly]
+    [InlineData(""" "v1_5", "v2", "v2_no_convergence_budget" """)]
+    [InlineData(""" "v2", { "name": "mine", "of": "v2", "rules": { "convergence": "v1_5" } } """)]
+    public void V2_without_its_budget_is_not_called_safer_than_V2(string versions)
+    {
+        using var folder = new TemporaryFolder();
+        Directory.CreateDirectory(folder.Path);
+        string quickstart = Golden.Read("configs/earlier/quickstart.release-5.json");
+        File.WriteAllText(folder["two.json"], Regex.Replace(quickstart, "\"protocols\": .*", $"\"protocols\": [{versions}],"));
+        var (exitCode, answer, _) = RunAt(400, "run", "--no-slides", folder["two.json"], "--count", $"{Count}", "--out", folder["out"]);
+        Assert.Equal(ExitCode.Done, exitCode);
+        Assert.Matches(@"Are acknowledged writes safe\?.* unless a disk dies +not always", answer);
+        Assert.DoesNotMatch("(budget|mine) is safer", answer);
+    }
+
     [Fact]
     [Nightly]
     public void All_versions_can_run_in_one_sweep()

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -14,6 +15,9 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
 {
     /// <summary>Whether it keeps them only because it refuses every copy.</summary>
     public bool LosesOnceItCopies { get; private init; }
+
+    /// <summary>Whether a longer search than this one is known to find a loss.</summary>
+    public bool HasKnownLoss { get; private init; }
 
     public static List<SafetyFinding> SearchAll(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
     {
@@ -40,7 +44,11 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
             {
                 var found = searched.Versions.Where(result => result.Version == version).Select(result => result.Keeps(Promise.Lost));
                 var kept = WorstOf([.. found]);
-                findings.Add(new(version, values, kept) { LosesOnceItCopies = kept == Kept.Yes && LosesIfStreamed(config, version, stop) });
+                findings.Add(new(version, values, kept)
+                {
+                    LosesOnceItCopies = kept == Kept.Yes && LosesIfStreamed(config, version, stop),
+                    HasKnownLoss = VersionFlaw.KnownLoss(version, config.Specs) is not null,
+                });
             }
         }
 

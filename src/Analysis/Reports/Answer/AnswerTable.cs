@@ -116,7 +116,7 @@ internal static class AnswerTable
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
         var kept = findings.Keeps(version, promise);
-        if (promise == Promise.Lost && kept == Kept.Yes && VersionFlaw.KnownLoss(version) is { } loss)
+        if (promise == Promise.Lost && kept == Kept.Yes && VersionFlaw.KnownLoss(version, findings.Config.Specs) is { } loss)
         {
             return NotAlways with { Detail = $"{version.Label} {loss}." };
         }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -11,8 +12,6 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
 {
     /// <summary>A version that fails to recover in this share of the scenarios has a flaw, whatever its rivals do.</summary>
     internal const double LeastStrandedShare = 0.01;
-
-    private const string _losesVolume = "can overwrite the last replica and lose the volume";
 
     /// <summary>The shares at which "some" becomes "many", and "many" becomes "most".</summary>
     private const double _shareOfMany = 0.2, _shareOfMost = 0.5;
@@ -38,9 +37,10 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
             flaws.Add(new($"leaves {HowMany(strandedShare)} replicas unrecovered", IsUrgent: false) { IsStranding = true });
         }
 
-        if (CanLoseVolume(version))
+        var isMissed = CanLoseVolume(version) || findings.Keeps(version, Promise.Lost) == Kept.Yes;
+        if (isMissed && KnownLoss(version, findings.Config.Specs) is { } loss)
         {
-            flaws.Add(new(_losesVolume, IsUrgent: true) { IsFromLongerSearch = true });
+            flaws.Add(new(loss, IsUrgent: true) { IsFromLongerSearch = true });
         }
 
         flaws.AddRange(BrokenPromises(findings, version, Kept.UnlessDiskDies, condition: " if a disk dies"));
@@ -48,12 +48,17 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
     }
 
     /// <summary>A loss that a longer search finds, but the report's may miss. Null if none is known.</summary>
-    internal static string? KnownLoss(ProtocolVersion version) => version switch
+    internal static string? KnownLoss(ProtocolVersion version, SpaceSpecs specs)
     {
-        _ when CanLoseVolume(version) => _losesVolume,
-        _ when version == ProtocolVersion.V2WithoutConvergenceBudget => "can lose writes if a disk dies during a rebuild in place",
-        _ => null,
-    };
+        if (CanLoseVolume(version))
+        {
+            return "can overwrite the last replica and lose the volume";
+        }
+
+        var isV2WithoutBudget = version.Rules == ProtocolVersion.V2WithoutConvergenceBudget.Rules;
+        var rebuildsInPlace = specs.For(version).Support(RecoveryParameters.RebuildTarget).Min == (double)RebuildTarget.InPlace;
+        return isV2WithoutBudget && rebuildsInPlace ? "can lose writes if a disk dies during a rebuild in place" : null;
+    }
 
     /// <summary>
     /// A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.

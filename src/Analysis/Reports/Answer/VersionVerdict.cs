@@ -105,7 +105,16 @@ internal sealed class VersionVerdict
         bool IsDecidedForBoth(Promise promise) =>
             _findings.Keeps(version, promise) != Kept.Undecided && _findings.Keeps(rival, promise) != Kept.Undecided;
         List<Promise> decided = [.. Promises.In(Promises.OfSafety).Where(IsDecidedForBoth)];
-        return RiskOf(version, decided).CompareTo(RiskOf(rival, decided)) < 0;
+        var risk = RiskOf(version, decided);
+
+        // A version must not look safer just because the search missed its loss.
+        if (_findings.Keeps(version, Promise.Lost) == Kept.Yes && VersionFlaw.KnownLoss(version, _findings.Config.Specs) is not null)
+        {
+            risk.LosesWritesIfDiskDies = true;
+            risk.BrokenIfDiskDies++;
+        }
+
+        return risk.CompareTo(RiskOf(rival, decided)) < 0;
     }
 
     internal JsonObject Json(CancellationToken stop)
