@@ -85,7 +85,7 @@ public sealed class SparseLogTests
         var log = Table("time,state", groups * rows, row => $"{At((row / rows * 300) + (row % rows * pauseS))},down");
         var reply = SizeOf(log, "--gaps", "up");
         Assert.Equal(ExitCode.Usage, reply.ExitCode);
-        MessageAssert.Names(reply.Errors, "export the rows that are up too");
+        MessageAssert.Names(reply.Errors, "Export the rows that are up too");
     }
 
     [Theory]
@@ -112,7 +112,7 @@ public sealed class SparseLogTests
     [InlineData(10, 20, 1)]
     [InlineData(10, 8, 5)]
     [InlineData(60, 20, 1)]
-    public void Few_short_outages_get_the_right_size_or_rarely_none(int stepS, int outages, int hosts)
+    public void Short_outages_are_sized_correctly_and_rarely_refused(int stepS, int outages, int hosts)
     {
         const int Logs = 40, MostRefused = 3, FewestChecks = 3, MostChecks = 5, MeanPauseS = 6 * 3600;
         var refused = 0;
@@ -161,10 +161,39 @@ public sealed class SparseLogTests
     }
 
     [Fact]
+    public void A_varying_number_of_retries_does_not_split_an_outage()
+    {
+        int[] tries = [2, 4, 3, 2, 1];
+        var timesS = tries.SelectMany((count, check) => Enumerable.Range(0, count).Select(retry => (60 * check) + (5 * retry)));
+        AssertGives(_bytes, SizeOf(FailuresAt(timesS), "--gaps", "up"));
+    }
+
+    [Fact]
+    public void Restarts_of_equal_length_are_not_taken_for_retries()
+    {
+        int[] startsS = [0, 700, 9000, 30_000, 32_000, _dayS];
+        var timesS = startsS.SelectMany(startS => Enumerable.Range(0, 4).Select(check => startS + (10 * check)));
+        AssertGives(40e6, SizeOf(FailuresAt(timesS), "--gaps", "up"));
+    }
+
+    [Fact]
+    public void Three_unlike_outages_at_equal_intervals_give_no_size() =>
+        Assert.Equal(ExitCode.Usage, SizeOf(FailuresAt([0, 10, 20, 200, 210, 220, 230, 240, 400, 410]), "--gaps", "up").ExitCode);
+
+    [Fact]
+    public void A_host_that_is_checked_rarely_does_not_get_the_step_of_the_others()
+    {
+        int[] startsS = [0, 720, 1440];
+        var slow = startsS.SelectMany(startS => Enumerable.Range(0, 5).Select(check => $"{At(startS + (60 * check))},db3,down\n"));
+        var quick = Table("time,host,state", 24, row => $"{At(5 * (row / 2))},db{row % 2},down");
+        AssertGives(_bytes, SizeOf(quick + string.Concat(slow), "--gaps", "up"));
+    }
+
+    [Fact]
     public void The_answer_names_the_step_and_the_retries()
     {
         var reply = SizeOf(Table("time,state", 9, row => $"{At((row / 3 * 100) + (row % 3 * 2))},down"), "--gaps", "up");
-        MessageAssert.Names(reply.Output + reply.Errors, "about every 96 s", "2 s apart count as retries");
+        MessageAssert.Names(reply.Output + reply.Errors, "every 100 s", "2 s apart count as retries");
     }
 
     [Fact]

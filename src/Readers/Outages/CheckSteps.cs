@@ -19,8 +19,8 @@ internal static class CheckSteps
     /// <summary>Among irregular rows, a longer pause is a gap even if it repeats, as when a host fails every night.</summary>
     private const long _longestGuessedStep = TimeSpan.TicksPerHour;
 
-    /// <summary>Groups of rows that recur more slowly may as well be outages from a scheduled job.</summary>
-    private const long _longestRetriedStep = 15 * TimeSpan.TicksPerMinute;
+    /// <summary>Quicker rows may well be retries, and slower ones may be outages from a scheduled job.</summary>
+    private const long _shortestUsualStep = 4 * TimeSpan.TicksPerSecond, _longestUsualStep = 15 * TimeSpan.TicksPerMinute;
 
     private const long _longestRetryStep = 10 * TimeSpan.TicksPerSecond;
     private const int _mostUsualRetries = 4, _mostPossibleRetries = 9;
@@ -41,13 +41,15 @@ internal static class CheckSteps
     public static long Commonest(IEnumerable<long> pauses)
     {
         var judged = ShortOnes(pauses);
-        var commonest = judged.OrderDescending().DefaultIfEmpty().MaxBy(step => CountNear(judged, step));
-        return CountNear(judged, commonest) > 1 ? commonest : 0;
+        bool Repeats(long pause) => pause > _longestUsualStep
+            ? CountNear(judged, pause, _periodTolerance) >= _leastConvincingRepeats
+            : CountNear(judged, pause) > 1;
+        return judged.Where(Repeats).OrderDescending().DefaultIfEmpty().MaxBy(pause => CountNear(judged, pause));
     }
 
     /// <summary>
     /// Failed checks come in groups. If each group is an outage, the step is the pause within a group. If each is one check with its
-    /// retries, it is the pause between groups. If the rows allow both, there is no step, because the sizes would differ many times over.
+    /// retries, it is the time from one group to the next. If the rows allow both, there is no step: the sizes would differ too much.
     /// </summary>
     /// <param name="hosts">The pauses of each host.</param>
     /// <param name="within">The usual pause within a group.</param>
@@ -58,29 +60,31 @@ internal static class CheckSteps
             return 0;
         }
 
-        List<int> sizes = [.. hosts.SelectMany(pauses => GroupSizes(pauses, within))];
-        var retries = sizes.DefaultIfEmpty().Max() - 1;
-        var between = hosts.SelectMany(pauses => pauses).Where(pause => pause > GapSteps * within).ToList();
-        var candidates = ShortOnes(between);
+        List<Group> groups = [.. hosts.SelectMany(pauses => GroupsOf(pauses, within))];
+        var retries = groups.Select(group => group.Rows).DefaultIfEmpty().Max() - 1;
+        var intervals = groups.Select(group => group.UntilNext).OfType<long>().ToList();
+        var candidates = ShortOnes(intervals);
         if (candidates.Count == 0 || retries > _mostPossibleRetries)
         {
             return within;
         }
 
-        var isQuickEnoughForRetries = within <= _longestRetryStep && retries <= _mostUsualRetries;
+        // Outages differ in length, but failed checks usually have the same number of retries.
+        var areAlike = groups.Count(group => group.Rows == retries + 1) >= _most * groups.Count;
+        var mayBeRetries = within <= _longestRetryStep && retries <= _mostUsualRetries;
         var period = PeriodOf(candidates);
         var repeats = CountNear(candidates, period, _periodTolerance);
-        var hasSchedule = period > _longestRetriedStep ? repeats >= _leastConvincingRepeats : period > 0;
+        var hasSchedule = period > _longestUsualStep ? repeats >= _leastConvincingRepeats : period > 0;
         if (!hasSchedule)
         {
-            // Outages differ in length, but every failed check has as many retries. Retries that back off have mostly longer pauses.
-            var areAlike = sizes.Count(size => size == retries + 1) >= _most * sizes.Count;
+            // Retries that back off have mostly longer pauses.
             var backsOff = hosts.Sum(pauses => CountNear(pauses, within)) <= candidates.Count;
-            return (isQuickEnoughForRetries && areAlike) || backsOff ? 0 : within;
+            var lookLikeRetries = mayBeRetries && areAlike && within < _shortestUsualStep;
+            return backsOff || lookLikeRetries ? 0 : within;
         }
 
-        var isBeyondChance = repeats >= Math.Min(_leastConvincingRepeats, between.Count);
-        if (!isQuickEnoughForRetries || !isBeyondChance || period > _longestRetriedStep)
+        var isBeyondChance = repeats >= _leastConvincingRepeats || (repeats == intervals.Count && areAlike);
+        if (!mayBeRetries || !isBeyondChance || period > _longestUsualStep)
         {
             return 0;
         }
@@ -95,7 +99,7 @@ internal static class CheckSteps
     private static int CountNear(List<long> pauses, long step, double tolerance = _tolerance) =>
         pauses.Count(pause => IsNear(pause, step, tolerance));
 
-    /// <summary>Checks on a schedule are one period apart, or at least two. Returns the pause that repeats in this way, or 0.</summary>
+    /// <summary>Scheduled checks are one period apart, or two or more if some passed. Returns that period, or 0.</summary>
     private static long PeriodOf(List<long> pauses)
     {
         bool IsPeriod(long period)
@@ -108,23 +112,26 @@ internal static class CheckSteps
         return pauses.Where(IsPeriod).OrderDescending().DefaultIfEmpty().MaxBy(period => CountNear(pauses, period, _periodTolerance));
     }
 
-    /// <summary>The number of rows in each of a host's groups.</summary>
-    private static IEnumerable<int> GroupSizes(List<long> pauses, long within)
+    private static IEnumerable<Group> GroupsOf(List<long> pauses, long within)
     {
-        var rows = 1;
+        var (rows, length) = (1, 0L);
         foreach (var pause in pauses)
         {
+            length += pause;
             if (pause > GapSteps * within)
             {
-                yield return rows;
-                rows = 0;
+                yield return new(rows, length);
+                (rows, length) = (0, 0);
             }
 
             rows++;
         }
 
-        yield return rows;
+        yield return new(rows, UntilNext: null);
     }
+
+    /// <summary>One host's rows between two gaps, and the time from their start to the start of the next group.</summary>
+    private readonly record struct Group(int Rows, long? UntilNext);
 }
 
 /// <summary>How often a whole log's checks run.</summary>

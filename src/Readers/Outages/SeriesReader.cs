@@ -127,7 +127,12 @@ internal sealed class SeriesReader
         };
     }
 
-    private static string InSeconds(long ticks) => FormattableString.Invariant($"{Period.SecondsOf(ticks):0.###} s");
+    private static string Rounded(long ticks) => Period.SecondsOf(ticks) switch
+    {
+        < 1 and var seconds => FormattableString.Invariant($"{1000 * seconds:0} ms"),
+        < 120 and var seconds => FormattableString.Invariant($"{seconds:0} s"),
+        var seconds => FormattableString.Invariant($"{seconds / 60:0.#} min"),
+    };
 
     private string Rule()
     {
@@ -219,9 +224,9 @@ internal sealed class SeriesReader
         }
 
         var reason = log.UsualPause > 0
-            ? $"rows that are {InSeconds(log.UsualPause)} apart may be a short outage, or one check with its retries"
-            : "their times do not show how often the checks run";
-        return Doubt.Refuse(0, $"{message}; {reason}, so export the rows that are up too", "");
+            ? $"Rows that are {Rounded(log.UsualPause)} apart could be a short outage, or retries of one check"
+            : "Their times do not show how often the checks run";
+        return Doubt.Refuse(0, $"{message}. {reason}. Export the rows that are up too.", "");
     }
 
     /// <summary>The step decides where an outage ends, so the user must see it.</summary>
@@ -229,8 +234,8 @@ internal sealed class SeriesReader
     {
         if (HasOnlyFailures && log.Step > 0)
         {
-            var retries = log.Step > log.UsualPause ? $" Rows that are {InSeconds(log.UsualPause)} apart count as retries." : "";
-            yield return $"The log has only failed checks, which seem to run about every {InSeconds(log.Step)}.{retries}";
+            var retries = log.Step > log.UsualPause ? $" Rows that are {Rounded(log.UsualPause)} apart count as retries." : "";
+            yield return $"The log has only failed checks. Most seem to run every {Rounded(log.Step)}.{retries}";
         }
     }
 

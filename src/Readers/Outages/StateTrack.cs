@@ -180,8 +180,8 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         List<long> pauses = [.. Pauses()];
         if (usual > 0)
         {
-            var own = CheckSteps.IsNear(usual, log.UsualPause) ? 0 : CheckSteps.OfFailedChecks([pauses], usual);
-            return own > 0 ? own : log.Step;
+            var own = CheckSteps.IsNear(usual, log.UsualPause) ? log.Step : CheckSteps.OfFailedChecks([pauses], usual);
+            return own > 0 ? own : Math.Max(usual, log.Step);
         }
 
         // A host that never shows the log's step may be checked less often.
