@@ -66,7 +66,9 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
     private IEnumerable<string> Blocks(int width)
     {
         List<int> all = [.. Enumerable.Range(0, isNumber.Length)];
-        if (PrefersOneBlock && Total([.. all.Select(column => Width(column, 0, width / 4))]) <= width)
+        int TotalIfWrapped(int textLimit) => Total([.. all.Select(column => Width(column, 0, textLimit))]);
+        var fitsWithRoomToSpare = !RepeatsText && TotalIfWrapped(0) <= 3L * width / 4;
+        if (PrefersOneBlock && (TotalIfWrapped(width / 4) <= width || fitsWithRoomToSpare))
         {
             return Block(all, width);
         }
