@@ -17,6 +17,7 @@ public sealed class AblationSweepTests
     [Nightly]
     [InlineData(""" "v1_5", "v2", "v2_no_convergence_budget" """)]
     [InlineData(""" "v2", { "name": "mine", "of": "v2", "rules": { "convergence": "v1_5" } } """)]
+    [InlineData(""" "v2", { "name": "mine", "of": "v2_in_turn", "rules": { "convergence": "v1_5" } } """)]
     public void V2_without_its_budget_is_not_called_safer_than_V2(string versions)
     {
         using var folder = new TemporaryFolder();
