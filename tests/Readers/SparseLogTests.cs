@@ -112,6 +112,7 @@ public sealed class SparseLogTests
     [InlineData(10, 20, 1)]
     [InlineData(10, 8, 5)]
     [InlineData(60, 20, 1)]
+    [InlineData(300, 20, 20)]
     public void Short_outages_are_sized_correctly_and_rarely_refused(int stepS, int outages, int hosts)
     {
         const int Logs = 40, MostRefused = 3, FewestChecks = 3, MostChecks = 5, MeanPauseS = 6 * 3600;
@@ -166,6 +167,43 @@ public sealed class SparseLogTests
         int[] tries = [2, 4, 3, 2, 1];
         var timesS = tries.SelectMany((count, check) => Enumerable.Range(0, count).Select(retry => (60 * check) + (5 * retry)));
         AssertGives(_bytes, SizeOf(FailuresAt(timesS), "--gaps", "up"));
+    }
+
+    [Theory]
+    [InlineData(30, 3)]
+    [InlineData(30, 5)]
+    [InlineData(60, 9)]
+    public void Checks_that_start_late_give_the_right_size_or_none(int stepS, int mostDelayS)
+    {
+        const int Checks = 40;
+        for (var seed = 0; seed < 10; seed++)
+        {
+            var random = new Random(seed);
+            var startsS = Enumerable.Range(0, Checks).Select(check => (stepS * check) + random.Next(mostDelayS + 1));
+            var reply = SizeOf(FailuresAt(startsS.SelectMany(startS => new[] { startS, startS + 5, startS + 10 })), "--gaps", "up");
+            if (reply.ExitCode != ExitCode.Usage)
+            {
+                AssertGives(1e6 * Checks * stepS, reply);
+            }
+        }
+    }
+
+    [Fact]
+    public void Four_alike_groups_half_an_hour_apart_give_no_size()
+    {
+        var log = Table("time,state", 12, row => $"{At((row / 3 * 1800) + (row % 3 * 5))},down");
+        Assert.Equal(ExitCode.Usage, SizeOf(log, "--gaps", "up").ExitCode);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void Hosts_with_the_same_retries_keep_their_own_steps(int tries)
+    {
+        IEnumerable<string> Rows(string host, int checks, int stepS) =>
+            Enumerable.Range(0, checks * tries).Select(row => $"{At((row / tries * stepS) + (row % tries * 2))},{host},down");
+        List<string> rows = [.. Rows("db1", 20, 60), .. Rows("db2", 12, 300)];
+        AssertGives(1e6 * 12 * 300, SizeOf(Table("time,host,state", rows.Count, row => $"{rows[row]}"), "--gaps", "up"));
     }
 
     [Fact]

@@ -19,14 +19,20 @@ internal static class CheckSteps
     /// <summary>Among irregular rows, a longer pause is a gap even if it repeats, as when a host fails every night.</summary>
     private const long _longestGuessedStep = TimeSpan.TicksPerHour;
 
-    /// <summary>Quicker rows may well be retries, and slower ones may be outages from a scheduled job.</summary>
-    private const long _shortestUsualStep = 4 * TimeSpan.TicksPerSecond, _longestUsualStep = 15 * TimeSpan.TicksPerMinute;
+    /// <summary>Rows that are closer together than this are more likely retries than checks.</summary>
+    private const long _shortestUsualStep = 4 * TimeSpan.TicksPerSecond;
+
+    /// <summary>Rows that repeat more slowly than this may be outages from a scheduled job.</summary>
+    private const long _longestUsualStep = 15 * TimeSpan.TicksPerMinute;
 
     private const long _longestRetryStep = 10 * TimeSpan.TicksPerSecond;
     private const int _mostUsualRetries = 4, _mostPossibleRetries = 9;
 
     /// <summary>Two or three pauses between outages are sometimes equal by chance.</summary>
     private const int _leastConvincingRepeats = 4;
+
+    /// <summary>Pauses that are only roughly equal need more repeats to rule out chance.</summary>
+    private const int _leastRoughRepeats = 8;
 
     public static bool IsNear(long pause, long step, double tolerance = _tolerance) => Math.Abs(pause - step) <= tolerance * step;
 
@@ -72,18 +78,20 @@ internal static class CheckSteps
         // Outages differ in length, but failed checks usually have the same number of retries.
         var areAlike = groups.Count(group => group.Rows == retries + 1) >= _most * groups.Count;
         var mayBeRetries = within <= _longestRetryStep && retries <= _mostUsualRetries;
-        var period = PeriodOf(candidates);
+        var period = PeriodOf(intervals, _periodTolerance);
         var repeats = CountNear(candidates, period, _periodTolerance);
-        var hasSchedule = period > _longestUsualStep ? repeats >= _leastConvincingRepeats : period > 0;
+        var isBeyondChance = repeats >= _leastConvincingRepeats || (repeats == intervals.Count && areAlike);
+        var hasSchedule = period > _longestUsualStep ? isBeyondChance : period > 0;
         if (!hasSchedule)
         {
             // Retries that back off have mostly longer pauses.
             var backsOff = hosts.Sum(pauses => CountNear(pauses, within)) <= candidates.Count;
             var lookLikeRetries = mayBeRetries && areAlike && within < _shortestUsualStep;
-            return backsOff || lookLikeRetries ? 0 : within;
+            var roughRepeats = CountNear(candidates, PeriodOf(intervals, _tolerance));
+            var hasRoughSchedule = (within <= _longestRetryStep || areAlike) && roughRepeats >= _leastRoughRepeats;
+            return backsOff || lookLikeRetries || hasRoughSchedule ? 0 : within;
         }
 
-        var isBeyondChance = repeats >= _leastConvincingRepeats || (repeats == intervals.Count && areAlike);
         if (!mayBeRetries || !isBeyondChance || period > _longestUsualStep)
         {
             return 0;
@@ -100,16 +108,18 @@ internal static class CheckSteps
         pauses.Count(pause => IsNear(pause, step, tolerance));
 
     /// <summary>Scheduled checks are one period apart, or two or more if some passed. Returns that period, or 0.</summary>
-    private static long PeriodOf(List<long> pauses)
+    private static long PeriodOf(List<long> intervals, double tolerance)
     {
+        List<long> pauses = [.. intervals.Where(interval => interval <= 2 * _longestGuessedStep).Take(JudgedPauses)];
         bool IsPeriod(long period)
         {
-            var repeats = CountNear(pauses, period, _periodTolerance);
-            var belowTwoPeriods = pauses.Count(pause => pause < 2 * (1 - _periodTolerance) * period);
+            var repeats = CountNear(pauses, period, tolerance);
+            var belowTwoPeriods = pauses.Count(pause => pause < 2 * (1 - tolerance) * period);
             return repeats > 1 && repeats >= _most * belowTwoPeriods;
         }
 
-        return pauses.Where(IsPeriod).OrderDescending().DefaultIfEmpty().MaxBy(period => CountNear(pauses, period, _periodTolerance));
+        var periods = ShortOnes(pauses).Where(IsPeriod);
+        return periods.OrderDescending().DefaultIfEmpty().MaxBy(period => CountNear(pauses, period, tolerance));
     }
 
     private static IEnumerable<Group> GroupsOf(List<long> pauses, long within)

@@ -235,7 +235,7 @@ internal sealed class SeriesReader
         if (HasOnlyFailures && log.Step > 0)
         {
             var retries = log.Step > log.UsualPause ? $" Rows that are {Rounded(log.UsualPause)} apart count as retries." : "";
-            yield return $"The log has only failed checks. Most seem to run every {Rounded(log.Step)}.{retries}";
+            yield return $"The log has only failed checks. Checks seem to run every {Rounded(log.Step)}.{retries}";
         }
     }
 

@@ -178,6 +178,13 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         }
 
         List<long> pauses = [.. Pauses()];
+        var retriesLikeTheOthers = log.Step > log.UsualPause && pauses.Exists(pause => CheckSteps.IsNear(pause, log.UsualPause));
+        if (retriesLikeTheOthers)
+        {
+            // It may still be checked less often than they are.
+            return Math.Max(log.Step, CheckSteps.OfFailedChecks([pauses], log.UsualPause));
+        }
+
         if (usual > 0)
         {
             var own = CheckSteps.IsNear(usual, log.UsualPause) ? log.Step : CheckSteps.OfFailedChecks([pauses], usual);
