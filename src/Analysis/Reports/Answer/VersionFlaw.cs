@@ -55,7 +55,7 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
             return "can overwrite the last replica and lose the volume";
         }
 
-        // It also happens if replicas recover in turn.
+        // The loss also occurs if replicas recover in turn.
         var isV2WithoutBudget = version.Rules?.With(Rule.Turns, Behaviour.V2) == ProtocolVersion.V2WithoutConvergenceBudget.Rules;
         var rebuildsInPlace = specs.For(version).Support(RecoveryParameters.RebuildTarget).Min == (double)RebuildTarget.InPlace;
         return isV2WithoutBudget && rebuildsInPlace ? "can lose writes if a disk dies during a rebuild in place" : null;
