@@ -154,7 +154,8 @@ public sealed class SafetyTestTests : IDisposable
             ExitCode.Done, "run", "overnight", "--count", "60k", "--protocols", "v1,v1_5,v2,v2_2,v1_5_tuned",
             "--set", Device, "--set", Replay, "--set", "parameters.rate_estimate=1",
             "--out", _folder["out"], "--no-slides").Output;
-        MessageAssert.InOrder(output, "V2.2 is safer than V2", "tuned", "no later rebuild", "88 %");
+        MessageAssert.InOrder(output, "V2.2 leaves fewer replicas unrecovered", "lose the volume", "tuned", "no later rebuild", "88 %");
+        Assert.DoesNotContain("V2.2 is safer", output, StringComparison.Ordinal);
         void Check(string table, string column, double tolerance, params double[] percents) => Assert.All(
             StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"])).Zip(percents),
             pair => Assert.Equal(pair.Second, 100 * pair.First.Number(column) / pair.First.Number("trials"), pair.Second * tolerance));
