@@ -229,6 +229,9 @@ public struct ScenarioParameters
     /// <summary>Leaves out only the correction of the shared link.</summary>
     internal bool HasUncorrectedLink;
 
+    /// <summary>Leaves out the correction that the first primary keeps its base when it is replaced.</summary>
+    internal bool HasUncorrectedBase;
+
     // Used only inside a trial with a shared link (docs/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
     // CopyEstimate is the believed rate of a copy, as a multiple of the true one.
     internal bool SharesLink;

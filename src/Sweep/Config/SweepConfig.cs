@@ -132,7 +132,21 @@ public sealed class SweepConfig
     internal SweepConfig Uncorrected() => WithOnly(Corrections.None);
 
     /// <summary>The same sweep as earlier releases simulated it, latest first. A stored row is intact if one of them gives it.</summary>
-    internal SweepConfig[] AsInEarlierReleases() => SharesLink ? [WithOnly(Corrections.AllButSharedLink), Uncorrected()] : [Uncorrected()];
+    internal SweepConfig[] AsInEarlierReleases()
+    {
+        List<SweepConfig> earlier = [];
+        if (Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty))
+        {
+            earlier.Add(WithOnly(Corrections.AllButBase));
+        }
+
+        if (SharesLink)
+        {
+            earlier.Add(WithOnly(Corrections.AllButSharedLink));
+        }
+
+        return [.. earlier, Uncorrected()];
+    }
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
     internal bool SharesLink =>

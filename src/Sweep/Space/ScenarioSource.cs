@@ -45,6 +45,7 @@ public sealed class ScenarioSource
             Durability = durability.Modes[0],
             IsUncorrected = corrections == Corrections.None,
             HasUncorrectedLink = corrections == Corrections.AllButSharedLink,
+            HasUncorrectedBase = corrections != Corrections.All,
         };
         foreach (var definition in ParameterSpace.All)
         {

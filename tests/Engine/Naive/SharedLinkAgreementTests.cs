@@ -24,6 +24,10 @@ public sealed class SharedLinkAgreementTests(ITestOutputHelper output)
     [Fact]
     public void Two_changes_of_the_link_at_one_moment_do_not_end_a_replay() => RequireAgreement(795_529_376, count: 1);
 
+    /// <summary>It resumes empty, is replaced, and is promoted again.</summary>
+    [Fact]
+    public void A_first_primary_reserves_no_WAL_from_its_lost_disk() => RequireAgreement(328_696_771, count: 1);
+
     /// <summary>Returns what happened in the compared scenarios.</summary>
     private List<string> RequireAgreement(int first, int count)
     {

@@ -30,7 +30,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         ref var old = ref ReplicaAt(node);
         if (_s.Outcome.Promotions == 0)
         {
+            // It has a base only if it resumed with an empty disk.
+            var baseLsn = _s.Parameters.HasUncorrectedBase ? double.NegativeInfinity : old.BaseLsn;
             old.BeginReplaced();
+            old.BaseLsn = baseLsn;
         }
 
         old.Set(Hindrances.Replaced, on: true);
