@@ -108,7 +108,7 @@ internal sealed class VersionVerdict
         var risk = RiskOf(version, decided);
 
         // A version must not look safer just because the search missed its loss.
-        if (_findings.Keeps(version, Promise.Lost) == Kept.Yes && VersionFlaw.KnownLoss(version, _findings.Config.Specs) is not null)
+        if (_findings.Keeps(version, Promise.Lost) == Kept.Yes && HasKnownLoss(version))
         {
             risk.LosesWritesIfDiskDies = true;
             risk.BrokenIfDiskDies++;
@@ -166,8 +166,13 @@ internal sealed class VersionVerdict
     }
 
     /// <summary>A version that is shown to keep its writes also outranks one for which that is undecided.</summary>
-    private bool Outranks(ProtocolVersion version, ProtocolVersion rival) => IsSafer(version, rival)
-        || (_findings.Keeps(version, Promise.Lost) == Kept.Yes && _findings.Keeps(rival, Promise.Lost) == Kept.Undecided);
+    private bool Outranks(ProtocolVersion version, ProtocolVersion rival)
+    {
+        var keepsWrites = _findings.Keeps(version, Promise.Lost) == Kept.Yes && !HasKnownLoss(version);
+        return IsSafer(version, rival) || (keepsWrites && _findings.Keeps(rival, Promise.Lost) == Kept.Undecided);
+    }
+
+    private bool HasKnownLoss(ProtocolVersion version) => VersionFlaw.KnownLoss(version, _findings.Config.Specs) is not null;
 
     /// <summary>Every measure under one version and under its rival.</summary>
     private List<Contrast> Compare(Alternative alternative, Alternative rivalAlternative)
