@@ -169,23 +169,33 @@ public sealed class SparseLogTests
         AssertGives(_bytes, SizeOf(FailuresAt(timesS), "--gaps", "up"));
     }
 
+    /// <summary>A short delay must give a size. A longer one can hide the schedule, so the log may be refused.</summary>
     [Theory]
-    [InlineData(30, 3)]
-    [InlineData(30, 5)]
-    [InlineData(60, 9)]
-    public void Checks_that_start_late_give_the_right_size_or_none(int stepS, int mostDelayS)
+    [InlineData(60, 2, 10)]
+    [InlineData(30, 3, 0)]
+    [InlineData(30, 5, 0)]
+    [InlineData(60, 9, 0)]
+    public void Checks_that_start_late_give_the_right_size_or_ask_for_more_rows(int stepS, int mostDelayS, int leastSized)
     {
-        const int Checks = 40;
-        for (var seed = 0; seed < 10; seed++)
+        const int Checks = 40, Logs = 10;
+        var sized = 0;
+        for (var seed = 0; seed < Logs; seed++)
         {
             var random = new Random(seed);
             var startsS = Enumerable.Range(0, Checks).Select(check => (stepS * check) + random.Next(mostDelayS + 1));
             var reply = SizeOf(FailuresAt(startsS.SelectMany(startS => new[] { startS, startS + 5, startS + 10 })), "--gaps", "up");
-            if (reply.ExitCode != ExitCode.Usage)
+            if (reply.ExitCode == ExitCode.Usage)
+            {
+                MessageAssert.Names(reply.Errors, "Export the rows that are up too");
+            }
+            else
             {
                 AssertGives(1e6 * Checks * stepS, reply);
+                sized++;
             }
         }
+
+        Assert.InRange(sized, leastSized, Logs);
     }
 
     [Fact]

@@ -66,33 +66,21 @@ internal static class CheckSteps
             return 0;
         }
 
-        List<Group> groups = [.. hosts.SelectMany(pauses => GroupsOf(pauses, within))];
-        var retries = groups.Select(group => group.Rows).DefaultIfEmpty().Max() - 1;
-        var intervals = groups.Select(group => group.UntilNext).OfType<long>().ToList();
-        var candidates = ShortOnes(intervals);
-        if (candidates.Count == 0 || retries > _mostPossibleRetries)
+        var groups = new Groups(hosts, within);
+        if (groups.MustBeOutages)
         {
             return within;
         }
 
-        // Outages differ in length, but failed checks usually have the same number of retries.
-        var areAlike = groups.Count(group => group.Rows == retries + 1) >= _most * groups.Count;
-        var mayBeRetries = within <= _longestRetryStep && retries <= _mostUsualRetries;
-        var period = PeriodOf(intervals, _periodTolerance);
-        var repeats = CountNear(candidates, period, _periodTolerance);
-        var isBeyondChance = repeats >= _leastConvincingRepeats || (repeats == intervals.Count && areAlike);
+        var period = PeriodOf(groups.Intervals, _periodTolerance);
+        var isBeyondChance = groups.RepeatBeyondChance(period);
         var hasSchedule = period > _longestUsualStep ? isBeyondChance : period > 0;
         if (!hasSchedule)
         {
-            // Retries that back off have mostly longer pauses.
-            var backsOff = hosts.Sum(pauses => CountNear(pauses, within)) <= candidates.Count;
-            var lookLikeRetries = mayBeRetries && areAlike && within < _shortestUsualStep;
-            var roughRepeats = CountNear(candidates, PeriodOf(intervals, _tolerance));
-            var hasRoughSchedule = (within <= _longestRetryStep || areAlike) && roughRepeats >= _leastRoughRepeats;
-            return backsOff || lookLikeRetries || hasRoughSchedule ? 0 : within;
+            return groups.BackOff || groups.LookLikeRetries || groups.HaveRoughSchedule ? 0 : within;
         }
 
-        if (!mayBeRetries || !isBeyondChance || period > _longestUsualStep)
+        if (!groups.MayBeRetries || !isBeyondChance || period > _longestUsualStep)
         {
             return 0;
         }
@@ -142,6 +130,51 @@ internal static class CheckSteps
 
     /// <summary>One host's rows between two gaps, and the time from their start to the start of the next group.</summary>
     private readonly record struct Group(int Rows, long? UntilNext);
+
+    /// <summary>The signs that tell whether a log's groups of rows are outages, or checks with their retries.</summary>
+    private sealed class Groups
+    {
+        private readonly long _within;
+        private readonly int _mostRetries;
+        private readonly List<long> _shortIntervals;
+
+        /// <summary>Outages differ in length, but failed checks usually have the same number of retries.</summary>
+        private readonly bool _areAlike;
+
+        public Groups(List<List<long>> hosts, long within)
+        {
+            List<Group> groups = [.. hosts.SelectMany(pauses => GroupsOf(pauses, within))];
+            Intervals = [.. groups.Select(group => group.UntilNext).OfType<long>()];
+            _within = within;
+            _shortIntervals = ShortOnes(Intervals);
+            _mostRetries = groups.Select(group => group.Rows).DefaultIfEmpty().Max() - 1;
+            _areAlike = groups.Count(group => group.Rows == _mostRetries + 1) >= _most * groups.Count;
+            BackOff = hosts.Sum(pauses => CountNear(pauses, within)) <= _shortIntervals.Count;
+        }
+
+        /// <summary>The times from the start of each group to the start of the next.</summary>
+        public List<long> Intervals { get; }
+
+        /// <summary>Whether most pauses are longer than the usual one, as with retries that back off.</summary>
+        public bool BackOff { get; }
+
+        /// <summary>Whether the groups are too far apart to be checks, or one has too many rows to be retries.</summary>
+        public bool MustBeOutages => _shortIntervals.Count == 0 || _mostRetries > _mostPossibleRetries;
+
+        public bool MayBeRetries => _within <= _longestRetryStep && _mostRetries <= _mostUsualRetries;
+
+        public bool LookLikeRetries => MayBeRetries && _areAlike && _within < _shortestUsualStep;
+
+        /// <summary>Checks that start late keep their schedule only roughly.</summary>
+        public bool HaveRoughSchedule => (_within <= _longestRetryStep || _areAlike)
+            && CountNear(_shortIntervals, PeriodOf(Intervals, _tolerance)) >= _leastRoughRepeats;
+
+        public bool RepeatBeyondChance(long period)
+        {
+            var repeats = CountNear(_shortIntervals, period, _periodTolerance);
+            return repeats >= _leastConvincingRepeats || (repeats == Intervals.Count && _areAlike);
+        }
+    }
 }
 
 /// <summary>How often a whole log's checks run.</summary>

@@ -6,6 +6,9 @@ namespace WalSweep.Readers;
 /// </summary>
 internal sealed class SeriesReader
 {
+    /// <summary>A longer time is written in minutes.</summary>
+    private const double _longestInSeconds = 120;
+
     private readonly LogTable _table;
     private readonly LogRequest _request;
     private readonly TimeColumn _time;
@@ -130,7 +133,7 @@ internal sealed class SeriesReader
     private static string Rounded(long ticks) => Period.SecondsOf(ticks) switch
     {
         < 1 and var seconds => FormattableString.Invariant($"{1000 * seconds:0} ms"),
-        < 120 and var seconds => FormattableString.Invariant($"{seconds:0} s"),
+        < _longestInSeconds and var seconds => FormattableString.Invariant($"{seconds:0} s"),
         var seconds => FormattableString.Invariant($"{seconds / 60:0.#} min"),
     };
 
