@@ -135,19 +135,31 @@ public sealed class CorrectedTrialsTests : IDisposable
     [Fact]
     public void Rows_in_which_the_first_primary_forgot_its_base_are_intact()
     {
-        var config = Configs.Parse("""
-            { "name": "empty", "count": 200, "durability": "best_effort",
-              "protocols": [{ "name": "empty", "of": "v2_recommended",
-                "rules": { "epoch_on_restart": "even_empty", "promotion": "v1_5", "lagging": "v1", "recoverability": "v1" } }],
-              "parameters": { "replicas": 1, "write_rate": "1k/s", "plan_delay": "5min" },
-              "weather": { "outage": "5min", "primary_losses": 3, "primary_loss_delay": "290s", "primary_loss_gap": "10s",
-                "primary_loss": { "choice": ["1s", "1min"] }, "disk_loss_probability": 0.3 } }
-            """);
-        var old = new ResultsLayout(Run("old", config.AsInEarlierReleases()[0]));
+        var old = new ResultsLayout(Run("old", ResumingEmpty(settings: "").AsInEarlierReleases()[0]));
         Assert.Equal("0a045ec65927a4ef", ReceiptOf(old).Sha256[..16]);
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "verify", old.Root).Output, "corrects some of its trials");
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "replay", old.Root, "--scenario", "135").Output, "The stored row is intact");
     }
+
+    [Fact]
+    [Heavy]
+    public void The_report_does_not_blame_the_shared_link_for_a_forgotten_base()
+    {
+        var config = ResumingEmpty(""", "rebuild_tail": "shared" """);
+        var old = new ResultsLayout(Run("old", config.AsInEarlierReleases()[0]));
+        Assert.NotEqual(ReceiptOf(new(Run("new", config))).Sha256, ReceiptOf(old).Sha256);
+        var errors = TestCli.Expect(ExitCode.Done, "report", old.Root, "--no-slides").Errors;
+        Assert.DoesNotContain("shared link differently", errors, StringComparison.Ordinal);
+    }
+
+    private static SweepConfig ResumingEmpty(string settings) => Configs.Parse($$"""
+        { "name": "empty", "count": 200, "durability": "best_effort",
+          "protocols": [{ "name": "empty", "of": "v2_recommended",
+            "rules": { "epoch_on_restart": "even_empty", "promotion": "v1_5", "lagging": "v1", "recoverability": "v1" } }],
+          "parameters": { "replicas": 1, "write_rate": "1k/s", "plan_delay": "5min"{{settings}} },
+          "weather": { "outage": "5min", "primary_losses": 3, "primary_loss_delay": "290s", "primary_loss_gap": "10s",
+            "primary_loss": { "choice": ["1s", "1min"] }, "disk_loss_probability": 0.3 } }
+        """);
 
     private static PartReceipt ReceiptOf(ResultsLayout layout) => ReceiptFile.Read(layout, 0, withTally: true)!.Sum;
 

@@ -85,8 +85,13 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         var canSimulate = config.ModelVersion == Simulation.ModelVersion && config.Protocols.All(version => version.IsBuiltIn);
-        return canSimulate && config.SharesLink && sweep.Audit.Finished is [var first, ..]
-            && PartSimulator.DigestOf(config, first.Range, sweep.Layout.Root, stop) != first.Sha256;
+        if (!canSimulate || !config.SharesLink || sweep.Audit.Finished is not [var first, ..])
+        {
+            return false;
+        }
+
+        SweepConfig[] withCorrectedLink = [config, .. config.AsSinceLinkCorrection()];
+        return withCorrectedLink.All(one => PartSimulator.DigestOf(one, first.Range, sweep.Layout.Root, stop) != first.Sha256);
     }
 
     private static void Save(SavedTrials saved, ResultsLayout layout, Streams streams)

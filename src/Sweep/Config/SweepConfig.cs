@@ -134,12 +134,7 @@ public sealed class SweepConfig
     /// <summary>The same sweep as earlier releases simulated it, latest first. A stored row is intact if one of them gives it.</summary>
     internal SweepConfig[] AsInEarlierReleases()
     {
-        List<SweepConfig> earlier = [];
-        if (Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty))
-        {
-            earlier.Add(WithOnly(Corrections.AllButBase));
-        }
-
+        List<SweepConfig> earlier = [.. AsSinceLinkCorrection()];
         if (SharesLink)
         {
             earlier.Add(WithOnly(Corrections.AllButSharedLink));
@@ -147,6 +142,10 @@ public sealed class SweepConfig
 
         return [.. earlier, Uncorrected()];
     }
+
+    /// <summary>Those of <see cref="AsInEarlierReleases"/> that already have the correction of the shared link.</summary>
+    internal SweepConfig[] AsSinceLinkCorrection() =>
+        Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty) ? [WithOnly(Corrections.AllButBase)] : [];
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
     internal bool SharesLink =>
