@@ -6,6 +6,9 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
 {
     private const string _hanging = "  ";
 
+    /// <summary>A table has room to spare if it needs at most this share of the terminal with all its text wrapped.</summary>
+    private const double _roomyShare = 0.75;
+
     private string Gap { get; init; } = "   ";
 
     /// <summary>Whether text wraps to a quarter of the terminal if all columns then fit side by side.</summary>
@@ -67,7 +70,7 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
     {
         List<int> all = [.. Enumerable.Range(0, isNumber.Length)];
         int TotalIfWrapped(int textLimit) => Total([.. all.Select(column => Width(column, 0, textLimit))]);
-        var fitsWithRoomToSpare = !RepeatsText && TotalIfWrapped(0) <= 3L * width / 4;
+        var fitsWithRoomToSpare = !RepeatsText && TotalIfWrapped(0) <= _roomyShare * width;
         if (PrefersOneBlock && (TotalIfWrapped(width / 4) <= width || fitsWithRoomToSpare))
         {
             return Block(all, width);
