@@ -29,6 +29,12 @@ public sealed partial class OpeningTests
     public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string answer) =>
         Assert.Equal(answer, Answer(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
 
+    /// <summary>The search finds no flaw in either, but V2.2 is known to lose the volume.</summary>
+    [Fact]
+    public void A_faster_version_does_not_win_if_the_search_missed_its_loss() => Assert.StartsWith(
+        "Build V2 recommended: it is safer than V2.2",
+        Answer(["v2_2", "v2_recommended"], _ => [Taking(5), Taking(30)]), StringComparison.Ordinal);
+
     [Theory]
     [InlineData(9, "Build V1.5: it")]
     [InlineData(30, "V1.5")]

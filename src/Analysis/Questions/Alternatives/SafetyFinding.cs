@@ -16,8 +16,8 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
     /// <summary>Whether it keeps them only because it refuses every copy.</summary>
     public bool LosesOnceItCopies { get; private init; }
 
-    /// <summary>Whether a longer search than this one is known to find a loss.</summary>
-    public bool HasKnownLoss { get; private init; }
+    /// <summary>Whether the search found no loss, but a longer one is known to find one.</summary>
+    public bool HasMissedLoss { get; private init; }
 
     public static List<SafetyFinding> SearchAll(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
     {
@@ -47,7 +47,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
                 findings.Add(new(version, values, kept)
                 {
                     LosesOnceItCopies = kept == Kept.Yes && LosesIfStreamed(config, version, stop),
-                    HasKnownLoss = VersionFlaw.KnownLoss(version, config.Specs) is not null,
+                    HasMissedLoss = VersionFlaw.MissedLoss(version, kept, config.Specs) is not null,
                 });
             }
         }

@@ -115,14 +115,13 @@ internal static class AnswerTable
 
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
-        var kept = findings.Keeps(version, promise);
-        if (promise == Promise.Lost && kept == Kept.Yes && VersionFlaw.KnownLoss(version, findings.Config.Specs) is { } loss)
+        if (promise == Promise.Lost && findings.MissedLoss(version) is { } loss)
         {
             return NotAlways with { Detail = $"{version.Label} {loss}." };
         }
 
         var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);
-        return CellOf(kept) with { Detail = example is null ? null : CheckText.Finding(example) };
+        return CellOf(findings.Keeps(version, promise)) with { Detail = example is null ? null : CheckText.Finding(example) };
     }
 
     private static string MainFailure(CutOffTrials unrecovered) => unrecovered.Usual switch

@@ -16,6 +16,8 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
     /// <summary>The shares at which "some" becomes "many", and "many" becomes "most".</summary>
     private const double _shareOfMany = 0.2, _shareOfMost = 0.5;
 
+    private const string _losesVolume = "can overwrite the last replica and lose the volume";
+
     /// <summary>Whether the flaw is that the version leaves replicas unrecovered.</summary>
     internal bool IsStranding { get; private init; }
 
@@ -37,8 +39,9 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
             flaws.Add(new($"leaves {HowMany(strandedShare)} replicas unrecovered", IsUrgent: false) { IsStranding = true });
         }
 
-        var isMissed = CanLoseVolume(version) || findings.Keeps(version, Promise.Lost) == Kept.Yes;
-        if (isMissed && KnownLoss(version, findings.Config.Specs) is { } loss)
+        // Losing the whole volume is worth a warning even if the search found a smaller loss.
+        var loss = CanLoseVolume(version) ? _losesVolume : findings.MissedLoss(version);
+        if (loss is not null)
         {
             flaws.Add(new(loss, IsUrgent: true) { IsFromLongerSearch = true });
         }
@@ -47,12 +50,20 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
         return flaws;
     }
 
-    /// <summary>A loss that a longer search finds, but the report's may miss. Null if none is known.</summary>
-    internal static string? KnownLoss(ProtocolVersion version, SpaceSpecs specs)
+    /// <summary>The loss that a longer search finds, although a short one said that writes are safe. Null if there is none.</summary>
+    /// <param name="version">The version or variant.</param>
+    /// <param name="found">What the short search found.</param>
+    /// <param name="specs">The settings that it searched.</param>
+    internal static string? MissedLoss(ProtocolVersion version, Kept found, SpaceSpecs specs)
     {
+        if (found != Kept.Yes)
+        {
+            return null;
+        }
+
         if (CanLoseVolume(version))
         {
-            return "can overwrite the last replica and lose the volume";
+            return _losesVolume;
         }
 
         // The loss also occurs if replicas recover in turn.

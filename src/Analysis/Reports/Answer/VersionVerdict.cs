@@ -102,19 +102,9 @@ internal sealed class VersionVerdict
             return false;
         }
 
-        bool IsDecidedForBoth(Promise promise) =>
-            _findings.Keeps(version, promise) != Kept.Undecided && _findings.Keeps(rival, promise) != Kept.Undecided;
+        bool IsDecidedForBoth(Promise promise) => Keeps(version, promise) != Kept.Undecided && Keeps(rival, promise) != Kept.Undecided;
         List<Promise> decided = [.. Promises.In(Promises.OfSafety).Where(IsDecidedForBoth)];
-        var risk = RiskOf(version, decided);
-
-        // A version must not look safer just because the search missed its loss.
-        if (_findings.Keeps(version, Promise.Lost) == Kept.Yes && HasKnownLoss(version))
-        {
-            risk.LosesWritesIfDiskDies = true;
-            risk.BrokenIfDiskDies++;
-        }
-
-        return risk.CompareTo(RiskOf(rival, decided)) < 0;
+        return RiskOf(version, decided).CompareTo(RiskOf(rival, decided)) < 0;
     }
 
     internal JsonObject Json(CancellationToken stop)
@@ -144,8 +134,8 @@ internal sealed class VersionVerdict
     private (bool LosesWrites, int Broken, bool LosesWritesIfDiskDies, int BrokenIfDiskDies) RiskOf(
         ProtocolVersion version, List<Promise> promises)
     {
-        var broken = promises.FindAll(promise => _findings.Keeps(version, promise) == Kept.No);
-        var brokenIfDiskDies = promises.FindAll(promise => _findings.Keeps(version, promise) == Kept.UnlessDiskDies);
+        var broken = promises.FindAll(promise => Keeps(version, promise) == Kept.No);
+        var brokenIfDiskDies = promises.FindAll(promise => Keeps(version, promise) == Kept.UnlessDiskDies);
         return (broken.Contains(Promise.Lost), broken.Count, brokenIfDiskDies.Contains(Promise.Lost), brokenIfDiskDies.Count);
     }
 
@@ -168,11 +158,13 @@ internal sealed class VersionVerdict
     /// <summary>A version that is shown to keep its writes also outranks one for which that is undecided.</summary>
     private bool Outranks(ProtocolVersion version, ProtocolVersion rival)
     {
-        var keepsWrites = _findings.Keeps(version, Promise.Lost) == Kept.Yes && !HasKnownLoss(version);
-        return IsSafer(version, rival) || (keepsWrites && _findings.Keeps(rival, Promise.Lost) == Kept.Undecided);
+        var keepsWrites = Keeps(version, Promise.Lost) == Kept.Yes;
+        return IsSafer(version, rival) || (keepsWrites && Keeps(rival, Promise.Lost) == Kept.Undecided);
     }
 
-    private bool HasKnownLoss(ProtocolVersion version) => VersionFlaw.KnownLoss(version, _findings.Config.Specs) is not null;
+    /// <summary>A loss that the search missed ranks like one that needs a lost disk, so that missing it is no advantage.</summary>
+    private Kept Keeps(ProtocolVersion version, Promise promise) =>
+        promise == Promise.Lost && _findings.MissedLoss(version) is not null ? Kept.UnlessDiskDies : _findings.Keeps(version, promise);
 
     /// <summary>Every measure under one version and under its rival.</summary>
     private List<Contrast> Compare(Alternative alternative, Alternative rivalAlternative)

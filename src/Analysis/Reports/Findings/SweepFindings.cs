@@ -120,6 +120,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         return isHarmed ? Kept.No : Kept.Undecided;
     }
 
+    /// <summary>A known loss of writes that the report's search missed; null if there is none.</summary>
+    internal string? MissedLoss(ProtocolVersion version) => VersionFlaw.MissedLoss(version, Keeps(version, Promise.Lost), Config.Specs);
+
     /// <summary>The versions that the report shows, from the oldest to the newest.</summary>
     internal List<ProtocolVersion> Versions => [.. Config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
 
