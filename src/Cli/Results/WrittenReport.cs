@@ -90,7 +90,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
             return false;
         }
 
-        SweepConfig[] withCorrectedLink = [config, .. config.AsSinceLinkCorrection()];
+        SweepConfig[] withCorrectedLink = [config, .. config.EarlierReleasesWithCorrectedLink()];
         return withCorrectedLink.All(one => PartSimulator.DigestOf(one, first.Range, sweep.Layout.Root, stop) != first.Sha256);
     }
 

@@ -77,7 +77,7 @@ internal static class CheckSteps
         var hasSchedule = period > _longestUsualStep ? isBeyondChance : period > 0;
         if (!hasSchedule)
         {
-            return groups.BackOff || groups.LookLikeRetries || groups.HaveRoughSchedule ? 0 : within;
+            return groups.SeemToBackOff || groups.LookLikeRetries || groups.HaveRoughSchedule ? 0 : within;
         }
 
         if (!groups.MayBeRetries || !isBeyondChance || period > _longestUsualStep)
@@ -134,7 +134,7 @@ internal static class CheckSteps
     /// <summary>The signs that tell whether a log's groups of rows are outages, or checks with their retries.</summary>
     private sealed class Groups
     {
-        private readonly long _within;
+        private readonly long _usualPause;
         private readonly int _mostRetries;
         private readonly List<long> _shortIntervals;
 
@@ -145,28 +145,28 @@ internal static class CheckSteps
         {
             List<Group> groups = [.. hosts.SelectMany(pauses => GroupsOf(pauses, within))];
             Intervals = [.. groups.Select(group => group.UntilNext).OfType<long>()];
-            _within = within;
+            _usualPause = within;
             _shortIntervals = ShortOnes(Intervals);
             _mostRetries = groups.Select(group => group.Rows).DefaultIfEmpty().Max() - 1;
             _areAlike = groups.Count(group => group.Rows == _mostRetries + 1) >= _most * groups.Count;
-            BackOff = hosts.Sum(pauses => CountNear(pauses, within)) <= _shortIntervals.Count;
+            SeemToBackOff = hosts.Sum(pauses => CountNear(pauses, within)) <= _shortIntervals.Count;
         }
 
         /// <summary>The times from the start of each group to the start of the next.</summary>
         public List<long> Intervals { get; }
 
         /// <summary>Whether most pauses are longer than the usual one, as with retries that back off.</summary>
-        public bool BackOff { get; }
+        public bool SeemToBackOff { get; }
 
         /// <summary>Whether the groups are too far apart to be checks, or one has too many rows to be retries.</summary>
         public bool MustBeOutages => _shortIntervals.Count == 0 || _mostRetries > _mostPossibleRetries;
 
-        public bool MayBeRetries => _within <= _longestRetryStep && _mostRetries <= _mostUsualRetries;
+        public bool MayBeRetries => _usualPause <= _longestRetryStep && _mostRetries <= _mostUsualRetries;
 
-        public bool LookLikeRetries => MayBeRetries && _areAlike && _within < _shortestUsualStep;
+        public bool LookLikeRetries => MayBeRetries && _areAlike && _usualPause < _shortestUsualStep;
 
         /// <summary>Checks that start late keep their schedule only roughly.</summary>
-        public bool HaveRoughSchedule => (_within <= _longestRetryStep || _areAlike)
+        public bool HaveRoughSchedule => (_usualPause <= _longestRetryStep || _areAlike)
             && CountNear(_shortIntervals, PeriodOf(Intervals, _tolerance)) >= _leastRoughRepeats;
 
         public bool RepeatBeyondChance(long period)

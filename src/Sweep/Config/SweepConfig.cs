@@ -134,7 +134,7 @@ public sealed class SweepConfig
     /// <summary>The same sweep as earlier releases simulated it, latest first. A stored row is intact if one of them gives it.</summary>
     internal SweepConfig[] AsInEarlierReleases()
     {
-        List<SweepConfig> earlier = [.. AsSinceLinkCorrection()];
+        List<SweepConfig> earlier = [.. EarlierReleasesWithCorrectedLink()];
         if (SharesLink)
         {
             earlier.Add(WithOnly(Corrections.AllButSharedLink));
@@ -143,8 +143,8 @@ public sealed class SweepConfig
         return [.. earlier, Uncorrected()];
     }
 
-    /// <summary>Those of <see cref="AsInEarlierReleases"/> that already have the correction of the shared link.</summary>
-    internal SweepConfig[] AsSinceLinkCorrection() =>
+    /// <summary>The same sweep as Release 11 simulated it. Empty unless a version has <c>even_empty</c>: nothing else differs.</summary>
+    internal SweepConfig[] EarlierReleasesWithCorrectedLink() =>
         Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty) ? [WithOnly(Corrections.AllButBase)] : [];
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
