@@ -35,6 +35,19 @@ public sealed partial class OpeningTests
         "Build V2 recommended: it is safer than V2.2",
         Answer(["v2_2", "v2_recommended"], _ => [Taking(5), Taking(30)]), StringComparison.Ordinal);
 
+    /// <summary>Both have the same loss, and the search finds it in neither.</summary>
+    [Fact]
+    public void A_missed_loss_does_not_show_that_V2_needs_its_budget() => Assert.StartsWith(
+        "V2 recovers as well without its budget",
+        Answer(["v2", "v2_no_convergence_budget"], _ => [Taking(5), Taking(5)]), StringComparison.Ordinal);
+
+    /// <summary>The table says "unless a disk dies" for V2 and "not always" for V2.2, and those rank the same.</summary>
+    [Fact]
+    public void A_promise_that_the_table_lacks_is_named_if_it_makes_the_choice_safer() => MessageAssert.InOrder(
+        Answer(["v2", "v2_2"], _ => [Taking(30), Taking(5)],
+            ("v2", Promise.Lost, Kept.UnlessDiskDies), ("v2_2", Promise.TwoPrimaries, Kept.No)),
+        "V2 is safer than V2.2", $"V2.2 can {CheckText.Harm(Promise.TwoPrimaries)}");
+
     [Theory]
     [InlineData(9, "Build V1.5: it")]
     [InlineData(30, "V1.5")]

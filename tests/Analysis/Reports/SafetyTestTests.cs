@@ -135,6 +135,15 @@ public sealed class SafetyTestTests : IDisposable
         Run($"\"protocols\": [\"v2\", \"v2_no_lineage_promotion\"], \"weather\": {{ {_bothFail} }}").Output,
         "V2 needs promotion by lineage for safety");
 
+    [Theory]
+    [InlineData("in_place", true)]
+    [InlineData("beside", false)]
+    public void V2_2_is_said_to_lose_the_volume_only_if_it_rebuilds_in_place(string target, bool isSaid)
+    {
+        var (output, _) = Run($$""" "protocols": ["v2_2"], "parameters": { "rebuild_target": "{{target}}" }""");
+        Assert.Equal(isSaid, output.Contains("lose the volume", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void If_it_cannot_run_the_report_is_written_and_says_why()
     {

@@ -161,7 +161,7 @@ internal sealed record Claim(string Headline)
         Stance.AllLoseWrites => SayAllLoseWrites(findings, pair),
         Stance.NeitherIsSafe => SayNeitherIsSafe(findings, pair),
         Stance.Build => SayBuild(findings, pair),
-        _ => SayHowTheyCompare(findings, pair, opening: pair.Choice.Label),
+        _ => SayHowTheyCompare(pair, opening: pair.Choice.Label),
     };
 
     private static Claim SayAllLoseWrites(SweepFindings findings, HeadToHead pair)
@@ -203,18 +203,15 @@ internal sealed record Claim(string Headline)
             };
         }
 
-        return SayHowTheyCompare(findings, pair, opening: $"Build {pair.Choice.Label}: it") with { ToBuild = pair.Choice };
+        return SayHowTheyCompare(pair, opening: $"Build {pair.Choice.Label}: it") with { ToBuild = pair.Choice };
     }
 
-    private static Claim SayHowTheyCompare(SweepFindings findings, HeadToHead pair, string opening)
+    private static Claim SayHowTheyCompare(HeadToHead pair, string opening)
     {
         var worst = pair.FirstNameableFlaw;
         var claim = Compose(pair.Choice, $"{opening} {AdvantageInWords(pair)}", worst, pair.Flaws.Where(flaw => flaw != worst));
-
-        // The table has rows only for the promises about writes. If another promise makes the choice safer, a warning must name it.
-        if (pair.IsSafer && pair.KeepAlike(Promises.OfWrites))
+        if (pair.FindReasonBeyondTable() is { } reason)
         {
-            var reason = VersionFlaw.FindAll(findings, pair.Rival).Except(pair.Flaws).First(flaw => flaw.IsUrgent);
             return claim with { OtherFlaws = [$"{pair.Rival.Label} {reason.Words}.", .. claim.OtherFlaws] };
         }
 

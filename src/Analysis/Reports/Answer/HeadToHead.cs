@@ -77,14 +77,32 @@ internal sealed class HeadToHead
         return contrast.IsGain ? contrast.Measure.Less : contrast.Measure.More;
     }
 
-    /// <summary>Whether both have the same result for each of a set of <see cref="Promises"/>.</summary>
-    internal bool KeepAlike(int promises) =>
-        Promises.In(promises).All(promise => _findings.Keeps(Choice, promise) == _findings.Keeps(Rival, promise));
+    /// <summary>The rival's flaw that makes the choice safer. Null if it is not safer, or if the table shows why.</summary>
+    internal VersionFlaw? FindReasonBeyondTable()
+    {
+        if (!IsSafer)
+        {
+            return null;
+        }
+
+        // The table has rows only for the promises about writes.
+        bool KeepsBetter(Promise promise) =>
+            _findings.Keeps(Choice, promise) != Kept.Undecided && _findings.RankedAs(Choice, promise) < _findings.RankedAs(Rival, promise);
+        var flaws = VersionFlaw.FindAll(_findings, Rival).Except(Flaws).Where(flaw => flaw.IsUrgent);
+        if (!Promises.In(Promises.OfWrites).Any(KeepsBetter))
+        {
+            return flaws.FirstOrDefault(flaw => !flaw.IsFromLongerSearch);
+        }
+
+        // Of a missed loss, the table says only "not always".
+        return _findings.MissedLoss(Rival) is null ? null : flaws.FirstOrDefault(flaw => flaw.IsFromLongerSearch);
+    }
 
     /// <summary>Whether neither the search nor the sweep shows a difference in safety, and the search reached a result on losses.</summary>
     internal bool AreEquallySafe()
     {
-        var keepAlike = KeepAlike(Promises.OfSafety);
+        var keepAlike = Promises.In(Promises.OfSafety)
+            .All(promise => _findings.Keeps(Choice, promise) == _findings.Keeps(Rival, promise));
         var keepsWrites = _findings.Keeps(Choice, Promise.Lost);
         if (!keepAlike || keepsWrites == Kept.Undecided)
         {

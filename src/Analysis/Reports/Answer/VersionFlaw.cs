@@ -40,7 +40,7 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
         }
 
         // Losing the whole volume is worth a warning even if the search found a smaller loss.
-        var loss = CanLoseVolume(version) ? _losesVolume : findings.MissedLoss(version);
+        var loss = CanLoseVolume(version, findings.Config.Specs) ? _losesVolume : findings.MissedLoss(version);
         if (loss is not null)
         {
             flaws.Add(new(loss, IsUrgent: true) { IsFromLongerSearch = true });
@@ -61,21 +61,31 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
             return null;
         }
 
-        if (CanLoseVolume(version))
+        if (CanLoseVolume(version, specs))
         {
             return _losesVolume;
         }
 
-        // The loss also occurs if replicas recover in turn.
-        var isV2WithoutBudget = version.Rules?.With(Rule.Turns, Behaviour.V2) == ProtocolVersion.V2WithoutConvergenceBudget.Rules;
-        var rebuildsInPlace = specs.For(version).Support(RecoveryParameters.RebuildTarget).Min == (double)RebuildTarget.InPlace;
-        return isV2WithoutBudget && rebuildsInPlace ? "can lose writes if a disk dies during a rebuild in place" : null;
+        var isV2WithoutBudget = HasRulesOf(version, ProtocolVersion.V2WithoutConvergenceBudget);
+        return isV2WithoutBudget && RebuildsInPlace(version, specs) ? "can lose writes if a disk dies during a rebuild in place" : null;
     }
+
+    /// <summary>V2 loses writes in the same way with and without its budget for catching up.</summary>
+    internal static bool HasLossOfV2(ProtocolVersion version, SpaceSpecs specs) => RebuildsInPlace(version, specs)
+        && (HasRulesOf(version, ProtocolVersion.V2) || HasRulesOf(version, ProtocolVersion.V2WithoutConvergenceBudget));
+
+    /// <summary>Whether replicas recover in turn makes no difference to the loss.</summary>
+    private static bool HasRulesOf(ProtocolVersion version, ProtocolVersion other) =>
+        version.Rules?.With(Rule.Turns, Behaviour.V2) == other.Rules;
 
     /// <summary>
     /// A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
     /// </summary>
-    private static bool CanLoseVolume(ProtocolVersion version) => version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22;
+    private static bool CanLoseVolume(ProtocolVersion version, SpaceSpecs specs) =>
+        version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22 && RebuildsInPlace(version, specs);
+
+    private static bool RebuildsInPlace(ProtocolVersion version, SpaceSpecs specs) => version.Rules?.CopiesLive != true
+        && specs.For(version).Support(RecoveryParameters.RebuildTarget).Min == (double)RebuildTarget.InPlace;
 
     /// <summary>A share above 0, in a word.</summary>
     internal static string HowMany(double share) => share switch

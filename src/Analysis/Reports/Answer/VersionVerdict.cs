@@ -102,9 +102,16 @@ internal sealed class VersionVerdict
             return false;
         }
 
-        bool IsDecidedForBoth(Promise promise) => Keeps(version, promise) != Kept.Undecided && Keeps(rival, promise) != Kept.Undecided;
+        bool IsDecidedForBoth(Promise promise) =>
+            _findings.Keeps(version, promise) != Kept.Undecided && _findings.Keeps(rival, promise) != Kept.Undecided;
         List<Promise> decided = [.. Promises.In(Promises.OfSafety).Where(IsDecidedForBoth)];
-        return RiskOf(version, decided).CompareTo(RiskOf(rival, decided)) < 0;
+
+        // If the search missed the same loss in both, it makes neither safer.
+        var specs = _findings.Config.Specs;
+        var haveSameLoss = VersionFlaw.HasLossOfV2(version, specs) && VersionFlaw.HasLossOfV2(rival, specs);
+        var risk = RiskOf(decided, promise => _findings.RankedAs(version, promise));
+        var rivalRisk = RiskOf(decided, promise => haveSameLoss ? _findings.Keeps(rival, promise) : _findings.RankedAs(rival, promise));
+        return risk.CompareTo(rivalRisk) < 0;
     }
 
     internal JsonObject Json(CancellationToken stop)
@@ -131,11 +138,11 @@ internal sealed class VersionVerdict
     private ProtocolVersion VersionOf(Alternative alternative) => _versions.Find(version => version.Name == alternative.Name)!;
 
     /// <summary>Less is safer. Two risks are compared from left to right, and the first difference decides.</summary>
-    private (bool LosesWrites, int Broken, bool LosesWritesIfDiskDies, int BrokenIfDiskDies) RiskOf(
-        ProtocolVersion version, List<Promise> promises)
+    private static (bool LosesWrites, int Broken, bool LosesWritesIfDiskDies, int BrokenIfDiskDies) RiskOf(
+        List<Promise> promises, Func<Promise, Kept> keeps)
     {
-        var broken = promises.FindAll(promise => Keeps(version, promise) == Kept.No);
-        var brokenIfDiskDies = promises.FindAll(promise => Keeps(version, promise) == Kept.UnlessDiskDies);
+        var broken = promises.FindAll(promise => keeps(promise) == Kept.No);
+        var brokenIfDiskDies = promises.FindAll(promise => keeps(promise) == Kept.UnlessDiskDies);
         return (broken.Contains(Promise.Lost), broken.Count, brokenIfDiskDies.Contains(Promise.Lost), brokenIfDiskDies.Count);
     }
 
@@ -158,13 +165,9 @@ internal sealed class VersionVerdict
     /// <summary>A version that is shown to keep its writes also outranks one for which that is undecided.</summary>
     private bool Outranks(ProtocolVersion version, ProtocolVersion rival)
     {
-        var keepsWrites = Keeps(version, Promise.Lost) == Kept.Yes;
-        return IsSafer(version, rival) || (keepsWrites && Keeps(rival, Promise.Lost) == Kept.Undecided);
+        var keepsWrites = _findings.RankedAs(version, Promise.Lost) == Kept.Yes;
+        return IsSafer(version, rival) || (keepsWrites && _findings.RankedAs(rival, Promise.Lost) == Kept.Undecided);
     }
-
-    /// <summary>A loss that the search missed ranks like one that needs a lost disk, so that missing it is no advantage.</summary>
-    private Kept Keeps(ProtocolVersion version, Promise promise) =>
-        promise == Promise.Lost && _findings.MissedLoss(version) is not null ? Kept.UnlessDiskDies : _findings.Keeps(version, promise);
 
     /// <summary>Every measure under one version and under its rival.</summary>
     private List<Contrast> Compare(Alternative alternative, Alternative rivalAlternative)

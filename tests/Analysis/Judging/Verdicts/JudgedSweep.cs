@@ -182,7 +182,8 @@ internal sealed class JudgedSweep : IDisposable
         .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []])
         {
             LacksLease = version.Rules?[Rule.Fencing] < Behaviour.V2,
-            CanLoseVolume = version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22,
+            CanLoseVolume = version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22 && version.Rules?.CopiesLive != true
+                && Findings.Config.Specs.For(version).Support(RecoveryParameters.RebuildTarget).Min == (double)RebuildTarget.InPlace,
             Label = version.Label,
             CanLoseDisk = SweepTally.CanLoseDisk(Findings.SafetyTest?.Config ?? Findings.Config),
             Flaws = [.. Promises.In(Promises.OfSafety).Select(promise => (promise, Kept: Findings.Keeps(version, promise)))

@@ -112,7 +112,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             yield break;
         }
 
-        yield return (!Says("is safer") || rival.Flaws.Except(choice.Flaws).Any(), "the choice is not safer");
+        var isSafer = rival.Flaws.Except(choice.Flaws).Any() || (rival.CanLoseVolume && !choice.CanLoseVolume);
+        yield return (!Says("is safer") || isSafer, "the choice is not safer");
         foreach (var (measure, gain, price) in _words)
         {
             var shown = table.Columns.Select(column => column.Name.StartsWith(_later, StringComparison.Ordinal) ? _later : column.Name)
