@@ -70,11 +70,11 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
         return isV2WithoutBudget && RebuildsInPlace(version, specs) ? "can lose writes if a disk dies during a rebuild in place" : null;
     }
 
-    /// <summary>V2 loses writes in the same way with and without its budget for catching up.</summary>
+    /// <summary>Whether a version has V2's loss during a rebuild in place. The budget for catching up does not change it.</summary>
     internal static bool HasLossOfV2(ProtocolVersion version, SpaceSpecs specs) => RebuildsInPlace(version, specs)
         && (HasRulesOf(version, ProtocolVersion.V2) || HasRulesOf(version, ProtocolVersion.V2WithoutConvergenceBudget));
 
-    /// <summary>Whether replicas recover in turn makes no difference to the loss.</summary>
+    /// <summary>Whether the rules match, apart from <see cref="Rule.Turns"/>, which does not affect the loss.</summary>
     private static bool HasRulesOf(ProtocolVersion version, ProtocolVersion other) =>
         version.Rules?.With(Rule.Turns, Behaviour.V2) == other.Rules;
 

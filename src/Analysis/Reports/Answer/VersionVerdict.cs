@@ -106,7 +106,7 @@ internal sealed class VersionVerdict
             _findings.Keeps(version, promise) != Kept.Undecided && _findings.Keeps(rival, promise) != Kept.Undecided;
         List<Promise> decided = [.. Promises.In(Promises.OfSafety).Where(IsDecidedForBoth)];
 
-        // If the search missed the same loss in both, it makes neither safer.
+        // A missed loss does not count against the rival if this version has it too.
         var specs = _findings.Config.Specs;
         var haveSameLoss = VersionFlaw.HasLossOfV2(version, specs) && VersionFlaw.HasLossOfV2(rival, specs);
         var risk = RiskOf(decided, promise => _findings.RankedAs(version, promise));
