@@ -47,7 +47,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
                 findings.Add(new(version, values, kept)
                 {
                     LosesOnceItCopies = kept == Kept.Yes && LosesIfStreamed(config, version, stop),
-                    HasMissedLoss = VersionFlaw.MissedLoss(version, kept, config.Specs) is not null,
+                    HasMissedLoss = KnownLosses.Missed(version, kept, config.Specs) is not null,
                 });
             }
         }

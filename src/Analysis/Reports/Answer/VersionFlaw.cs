@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -15,8 +14,6 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
 
     /// <summary>The shares at which "some" becomes "many", and "many" becomes "most".</summary>
     private const double _shareOfMany = 0.2, _shareOfMost = 0.5;
-
-    private const string _losesVolume = "can overwrite the last replica and lose the volume";
 
     /// <summary>Whether the flaw is that the version leaves replicas unrecovered.</summary>
     internal bool IsStranding { get; private init; }
@@ -40,7 +37,7 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
         }
 
         // Losing the whole volume is worth a warning even if the search found a smaller loss.
-        var loss = CanLoseVolume(version, findings.Config.Specs) ? _losesVolume : findings.MissedLoss(version);
+        var loss = KnownLosses.OfVolume(version, findings.Config.Specs) ?? findings.MissedLoss(version);
         if (loss is not null)
         {
             flaws.Add(new(loss, IsUrgent: true) { IsFromLongerSearch = true });
@@ -49,43 +46,6 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
         flaws.AddRange(BrokenPromises(findings, version, Kept.UnlessDiskDies, condition: " if a disk dies"));
         return flaws;
     }
-
-    /// <summary>The loss that a longer search finds, although a short one said that writes are safe. Null if there is none.</summary>
-    /// <param name="version">The version or variant.</param>
-    /// <param name="found">What the short search found.</param>
-    /// <param name="specs">The settings that it searched.</param>
-    internal static string? MissedLoss(ProtocolVersion version, Kept found, SpaceSpecs specs)
-    {
-        if (found != Kept.Yes)
-        {
-            return null;
-        }
-
-        if (CanLoseVolume(version, specs))
-        {
-            return _losesVolume;
-        }
-
-        var isV2WithoutBudget = HasRulesOf(version, ProtocolVersion.V2WithoutConvergenceBudget);
-        return isV2WithoutBudget && RebuildsInPlace(version, specs) ? "can lose writes if a disk dies during a rebuild in place" : null;
-    }
-
-    /// <summary>Whether a version has V2's loss during a rebuild in place. The budget for catching up does not change it.</summary>
-    internal static bool HasLossOfV2(ProtocolVersion version, SpaceSpecs specs) => RebuildsInPlace(version, specs)
-        && (HasRulesOf(version, ProtocolVersion.V2) || HasRulesOf(version, ProtocolVersion.V2WithoutConvergenceBudget));
-
-    /// <summary>Whether the rules match, apart from <see cref="Rule.Turns"/>, which does not affect the loss.</summary>
-    private static bool HasRulesOf(ProtocolVersion version, ProtocolVersion other) =>
-        version.Rules?.With(Rule.Turns, Behaviour.V2) == other.Rules;
-
-    /// <summary>
-    /// A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
-    /// </summary>
-    private static bool CanLoseVolume(ProtocolVersion version, SpaceSpecs specs) =>
-        version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22 && RebuildsInPlace(version, specs);
-
-    private static bool RebuildsInPlace(ProtocolVersion version, SpaceSpecs specs) => version.Rules?.CopiesLive != true
-        && specs.For(version).Support(RecoveryParameters.RebuildTarget).Min == (double)RebuildTarget.InPlace;
 
     /// <summary>A share above 0, in a word.</summary>
     internal static string HowMany(double share) => share switch

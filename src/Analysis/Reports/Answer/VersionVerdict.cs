@@ -108,7 +108,7 @@ internal sealed class VersionVerdict
 
         // A missed loss does not count against the rival if this version has it too.
         var specs = _findings.Config.Specs;
-        var haveSameLoss = VersionFlaw.HasLossOfV2(version, specs) && VersionFlaw.HasLossOfV2(rival, specs);
+        var haveSameLoss = KnownLosses.HasLossOfV2(version, specs) && KnownLosses.HasLossOfV2(rival, specs);
         var risk = RiskOf(decided, promise => _findings.RankedAs(version, promise));
         var rivalRisk = RiskOf(decided, promise => haveSameLoss ? _findings.Keeps(rival, promise) : _findings.RankedAs(rival, promise));
         return risk.CompareTo(rivalRisk) < 0;

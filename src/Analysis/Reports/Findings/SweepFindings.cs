@@ -121,7 +121,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     }
 
     /// <summary>A known loss of writes that the report's search missed; null if there is none.</summary>
-    internal string? MissedLoss(ProtocolVersion version) => VersionFlaw.MissedLoss(version, Keeps(version, Promise.Lost), Config.Specs);
+    internal string? MissedLoss(ProtocolVersion version) => KnownLosses.Missed(version, Keeps(version, Promise.Lost), Config.Specs);
 
     /// <summary>As <see cref="Keeps"/>, but a missed loss ranks like one that needs a lost disk. So missing it is no advantage.</summary>
     internal Kept RankedAs(ProtocolVersion version, Promise promise) =>
