@@ -34,6 +34,8 @@ public sealed class DisplayTextTests
     [Fact]
     public void Wrapped_lines_fit_and_keep_all_words_or_end_in_an_ellipsis()
     {
+        // A line that fits exactly can measure 318.0000000000001 px instead of 318.
+        const double RoundingPx = 1e-9;
         Gen<string> words = Gen.Elements("a", "replica", "w·T", "夜夜夜", "🌒🌒", "extraordinarilylongwordthatneverends", "of");
         Check.One(
             Seeds.Fixed,
@@ -47,7 +49,7 @@ public sealed class DisplayTextTests
                     bool complete = joined == all
                         || (lines.Count == maxLines && joined.EndsWith('…') && all.StartsWith(joined[..^1], StringComparison.Ordinal));
                     return complete && lines.Count <= maxLines
-                        && lines.All(line => DisplayText.WidthPx(line, 12) <= widthPx && line.Length > 0);
+                        && lines.All(line => DisplayText.WidthPx(line, 12) <= widthPx + RoundingPx && line.Length > 0);
                 }));
     }
 }
