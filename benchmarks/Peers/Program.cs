@@ -31,7 +31,8 @@ for (var number = 0; number < EnginePasses.Scenarios; number++)
 }
 
 Console.WriteLine("| version | events | cimba | library call | in a sweep | SimSharp |\n|---|---:|---:|---:|---:|---:|");
-foreach (var version in ProtocolVersion.Generations.Append(Variant.V2Amended.Base))
+ProtocolVersion[] versions = [.. ProtocolVersion.Generations, Variant.V2Amended.Base, ProtocolVersion.V2Recommended];
+foreach (var version in versions)
 {
     var events = (int)Math.Round(RunOurs(version) / (double)EnginePasses.Scenarios);
     Func<double>[] peers =
