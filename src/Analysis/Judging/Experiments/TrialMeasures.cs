@@ -6,9 +6,6 @@ namespace WalSweep.Analysis.Experiments;
 /// <summary>What experiments measure besides <see cref="Measure.All"/>. No verdict weighs the measures declared here.</summary>
 internal static class TrialMeasures
 {
-    /// <summary>Faults often last exactly a minute, so a long stop starts at the next edge of the stored histograms.</summary>
-    public const double LongStopS = 60.5;
-
     private const double _longerStopS = 70;
 
     /// <summary>Counts lost writes as a sweep's rows do, so that a sweep of the steps gives the same number.</summary>
@@ -49,7 +46,7 @@ internal static class TrialMeasures
         Share("rebuilt_by_accident", "rebuilt by accident", trial => OneIf(trial.Fate == Fate.RebuiltByAccident));
 
     public static Measure LongStop { get; } =
-        Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(trial.WithoutWritesS >= LongStopS));
+        Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(FinishedTrial.StopsLong(in trial.Outcome)));
 
     /// <summary>Confirms a gap in <see cref="LongStop"/>, which may be only a few seconds on either side of the minute.</summary>
     public static Measure LongerStop { get; } =

@@ -26,6 +26,9 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     /// <summary>The most frequent end of the unrecovered trials; null if none was seen.</summary>
     internal Stranding? Usual { get; private init; }
 
+    /// <summary>The part that stops writes for long only after the horizon. An endless replay can take days to fill a device.</summary>
+    internal double StopsLater { get; private init; }
+
     internal double All => ByEvents + ByHorizon;
 
     /// <summary>The setting that cut off more.</summary>
@@ -47,6 +50,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     {
         var trials = new VersionTrials(source, version, stop);
         var (failures, byEvents, byHorizon, events) = (new List<Stranding>(), 0.0, 0.0, 0L);
+        var stopsLater = 0.0;
         var most = Math.Min(scenarios, WorkBudget.Scenarios);
         for (var index = 0; index < most && failures.Count < _mostFailures && events < WorkBudget.Events; index++)
         {
@@ -61,10 +65,12 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
             var (stranding, needsTime) = (FinishedTrial.StrandingOf(in trial), false);
             if (ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable)
             {
+                var hasStopped = FinishedTrial.StopsLong(in trial.Result);
                 trials.Drawn.Parameters.HorizonS = Math.Max(trials.Parameters.HorizonS, _liftedHorizonS);
                 ref readonly var longer = ref trials.RunDrawn().Result;
                 events += longer.Events;
                 needsTime = longer.Ended == Ending.Completed;
+                stopsLater += !hasStopped && FinishedTrial.StopsLong(in longer) ? 1 : 0;
             }
 
             failures.Add(needsTime ? Stranding.CutOff : stranding);
@@ -75,6 +81,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         return failures.Count == 0 ? default : new(byEvents / failures.Count, byHorizon / failures.Count)
         {
             Usual = failures.CountBy(one => one).MaxBy(same => same.Value).Key,
+            StopsLater = stopsLater / failures.Count,
         };
     }
 }

@@ -6,6 +6,9 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>What a study can see of a trial. The object is reused for the next trial, so do not keep it.</summary>
 internal sealed class FinishedTrial
 {
+    /// <summary>Faults often last exactly a minute, so a long stop starts at the next edge of the stored histograms.</summary>
+    public const double LongStopS = 60.5;
+
     private TrialRecord[] _records = [];
     private int _index;
 
@@ -65,6 +68,9 @@ internal sealed class FinishedTrial
         _index = index;
         return this;
     }
+
+    /// <summary>Whether a trial went without writes for over a minute.</summary>
+    public static bool StopsLong(in Outcome outcome) => outcome.UnavailableS + outcome.BlockedS >= LongStopS;
 
     /// <summary>See <see cref="HeldBackAtEnd"/>. A trial that ran out of events stopped at a random moment, so it gets 0.</summary>
     public static double HeldBackIn(in TrialState trial)

@@ -131,7 +131,7 @@ internal sealed class GrowingSample
         for (int trial = 0; trial < batch.TrialCount; trial++)
         {
             var withoutWritesS = batch.BlockedS[trial] + batch.UnavailableS[trial];
-            _longStops[trial % _longStops.Length] += withoutWritesS >= TrialMeasures.LongStopS ? 1 : 0;
+            _longStops[trial % _longStops.Length] += withoutWritesS >= FinishedTrial.LongStopS ? 1 : 0;
         }
     }
 

@@ -45,9 +45,10 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
     internal static Harm LongStops(SweepFindings findings)
     {
         // Stored counts have the time without a primary apart from blocked writes, so they cannot give the sum.
-        double Share(ProtocolVersion version) => findings.Summary.TellsSafety
+        double BeforeHorizon(ProtocolVersion version) => findings.Summary.TellsSafety
             ? findings.Sampled[version].AsSwept[TrialMeasures.LongStop]
             : BlockedLongShare(findings, version);
+        double Share(ProtocolVersion version) => BeforeHorizon(version) + findings.ShareStoppingLater(version);
 
         // Stops may differ by only a few seconds around the minute. The gap counts only if the longer stops do not contradict it.
         double Longer(ProtocolVersion version) => findings.Sampled[version].AsSwept[TrialMeasures.LongerStop];
@@ -104,7 +105,7 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
 
     private static double BlockedLongShare(SweepFindings findings, ProtocolVersion version)
     {
-        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= TrialMeasures.LongStopS);
+        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= FinishedTrial.LongStopS);
         return (double)longSlots.Sum(slot => slot.Count) / findings.Scenarios;
     }
 

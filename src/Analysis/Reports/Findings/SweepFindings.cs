@@ -107,6 +107,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The share of all scenarios that a limit of the simulator cut off under a version.</summary>
     internal double ShareCutOff(ProtocolVersion version) => CutOff[version].All * ShareUnrecovered(version);
 
+    /// <summary>The share of scenarios whose writes stop for over a minute only after the horizon.</summary>
+    internal double ShareStoppingLater(ProtocolVersion version) => CutOff[version].StopsLater * ShareUnrecovered(version);
+
     internal double ShareOutOfEvents(ProtocolVersion version) => CutOff[version].ByEvents * ShareUnrecovered(version);
 
     /// <summary>Whether enough of a version's trials were cut off to matter.</summary>
