@@ -50,9 +50,8 @@ internal static class StorySlides
         return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
 
-    internal static Slide? Limits(SweepReport report) => LimitOverview.Of(report.Findings()) is { } limits
-        ? EstimateSlide.Of(limits.Title, limits.Origin, limits.Table(), string.Join(' ', limits.Notes.Prepend(LimitOverview.Guide)))
-        : null;
+    internal static Slide? Limits(SweepReport report) =>
+        LimitOverview.Of(report.Findings()) is { } limits ? LimitsSlide.Of(limits.Summary) : null;
 
     internal static Slide? Settings(SweepReport report) => OutcomesBySetting.Of(report.Findings()) is { } outcomes
         ? EstimateSlide.Of(outcomes.Title, MapFigures.Subtitle(report.Findings()), outcomes.Table)

@@ -19,7 +19,7 @@ public sealed class ReviewTests
         MessageAssert.Fits(
             "Against V1.5,…V2 loses writes less often and catches up more often, but strands more replicas\n"
                 + "V1.5 fails on a stale address, and extra bandwidth ends…\nV1.5 promotes…\n…failover cuts…\n"
-                + "V2 catches up while…\nFive of V2's limits cut…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
+                + "V2 catches up while…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
                 + "V2 rebuilds large volumes too soon…\n"
                 + "Four choices that the proposal leaves open…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
@@ -29,7 +29,7 @@ public sealed class ReviewTests
         MessageAssert.Names(pages[0], Packed("later outages"), Packed("leases survive"), Packed("alone, V2 recovers"));
         MessageAssert.Names(pages[2], Packed("no limit on lag"));
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
-        MessageAssert.Names(pages[5], Packed("no end"), Packed("raise to 128"), Packed("without V2's retention"));
+        MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("Without a retention limit"));
         MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
@@ -75,7 +75,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("Use a retention of"), Packed("keep what a replica needs"));
+        MessageAssert.Names(text, Packed("Use a retention of"), Packed("what it saves there"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }

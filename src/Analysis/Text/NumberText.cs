@@ -54,11 +54,10 @@ public static class NumberText
     internal static string DurationOrNever(double seconds) => double.IsPositiveInfinity(seconds) ? Never : Duration(seconds);
 
     /// <summary>For a time from a histogram, whose third digit can differ from that of the exact time.</summary>
-    internal static string RoughDuration(double seconds)
-    {
-        var (unitS, _) = UnitText.UnitFor(seconds, FormatOf(AxisUnit.Seconds).Units);
-        return Duration(unitS * TwoDigits(seconds / unitS));
-    }
+    internal static string RoughDuration(double seconds) => Rough(seconds, AxisUnit.Seconds);
+
+    /// <summary>An amount of bytes with two significant digits.</summary>
+    internal static string RoughBytes(double bytes) => Rough(bytes, AxisUnit.Bytes);
 
     /// <summary>A number rounded to two significant digits.</summary>
     internal static double TwoDigits(double value) =>
@@ -185,6 +184,12 @@ public static class NumberText
 
     /// <summary>A p-value, or "&lt; 10⁻⁶".</summary>
     public static string Probability(double p) => p < 1e-6 ? "< 10⁻⁶" : p.ToString("0.######", CultureInfo.InvariantCulture);
+
+    private static string Rough(double value, AxisUnit unit)
+    {
+        var (size, _) = UnitText.UnitFor(value, FormatOf(unit).Units);
+        return Value(size * TwoDigits(value / size), unit);
+    }
 
     /// <summary>Rounds a small positive number. The format "0" is slow, so it only decides near a half.</summary>
     private static string Whole(double value)

@@ -79,22 +79,38 @@ public sealed class OneNumberTests : IDisposable
         AssertIn([pages[0]], "V2 recommended ran the first 20,000 scenarios.");
     }
 
-    /// <summary>In the first sweep, the advised retention needs other hardware. In the second, it is none of the listed ones.</summary>
-    [Theory]
+    /// <summary>The advised retention is none of the listed ones.</summary>
+    [Fact]
     [Heavy]
-    [InlineData("failover")]
-    [InlineData("regions")]
-    public void Every_output_advises_the_same_retention(string config)
+    public void Every_output_advises_the_same_retention()
     {
-        var terminal = Run(config, "--count", "2000", "--no-slides");
+        var terminal = Run("regions", "--count", "2000", "--no-slides");
         var retention = Table("v2-limits")[0];
-        var advised = JsonNode.Parse(File.ReadAllText(_folder["out/report/verdict.json"]))!["advised"]!.AsArray().GetValues<string>();
-        var page = Packed(WebUtility.HtmlDecode(File.ReadAllText(_folder["out/report/index.html"])));
 
         Assert.Equal("raise", retention["advice"]);
-        Assert.Equal(retention["changes"].Split(' ').Order(), advised.Order());
-        AssertIn([terminal, page], $"the retention to {NumberText.Bytes(retention.Number("value"))}");
+        Assert.Equal(retention["changes"].Split(' ').Order(), Advised().Order());
+        AssertIn([terminal, Page()], $"the retention to {NumberText.Bytes(retention.Number("value"))}");
     }
+
+    /// <summary>On the config's own hardware, more retention would not help.</summary>
+    [Fact]
+    [Heavy]
+    public void Every_output_gives_a_retention_that_needs_new_hardware_only_with_that_hardware()
+    {
+        var terminal = Run("failover", "--count", "2000", "--no-slides");
+        var limits = Table("v2-limits");
+        var device = limits.Single(limit => limit["limit"] == "rebuild_grant");
+
+        Assert.Equal(("keep", ""), (limits[0]["advice"], limits[0]["changes"]));
+        Assert.Equal(device["changes"].Split(' ').Order(), Advised().Order());
+        var retention = Advised().Single(change => change.StartsWith("retention_bytes=", StringComparison.Ordinal)).Split('=')[1];
+        AssertIn([terminal, Page()], $"the WAL device to {NumberText.Bytes(device.Number("value"))} and the retention to {retention}");
+    }
+
+    private List<string> Advised() =>
+        [.. JsonNode.Parse(File.ReadAllText(_folder["out/report/verdict.json"]))!["advised"]!.AsArray().GetValues<string>()];
+
+    private string Page() => Packed(WebUtility.HtmlDecode(File.ReadAllText(_folder["out/report/index.html"])));
 
     private static void AssertIn(string[] outputs, string text) =>
         Assert.All(outputs, output => Assert.Contains(Packed(text), output, StringComparison.Ordinal));

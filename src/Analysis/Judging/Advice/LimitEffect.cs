@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Advice;
 
 /// <summary>What one of V2's limits saves and costs, in the scenarios that it affects (docs/boundaries.md).</summary>
@@ -20,24 +18,35 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
 
     internal PairedCost this[CostKind kind] => Costs[(int)kind];
 
-    internal static LimitEffect Of(V2Limit limit, int studied, List<FinalCosts> with, List<FinalCosts> without)
+    internal double AffectedShare => (double)Affected / Studied;
+
+    /// <summary>Whether it may have an effect that the sample cannot show. Recovery times are left out too often to count.</summary>
+    internal bool IsInDoubt =>
+        Costs.Exists(cost => cost is { Impact: Impact.Unclear } or { Impact: Impact.NotComparable, Kind: not CostKind.RecoveryS });
+
+    internal static LimitEffect Of(V2Limit limit, LimitSums sums)
     {
-        List<PairedCost> costs = [.. Enum.GetValues<CostKind>().Select(kind => PairedCost.Of(kind, with, without))];
+        List<PairedCost> costs = [.. Enum.GetValues<CostKind>().Select(kind => PairedCost.Of(kind, sums.Costs[(int)kind]))];
         var stranded = costs[(int)CostKind.NotRecovered];
         var strandedShare = Math.Max(stranded.With.Mean, stranded.Without.Mean);
         if (strandedShare > MostStrandedShare)
         {
-            costs[(int)CostKind.RecoveryS] = new(new(double.NaN, 0), new(double.NaN, 0), Impact.Unclear);
+            costs[(int)CostKind.RecoveryS] = new(CostKind.RecoveryS, new(double.NaN, 0), new(double.NaN, 0), Impact.NotComparable);
         }
 
         var sent = costs[(int)CostKind.SentBytes];
         if (limit == V2Limit.Retention && strandedShare >= _leastHopelessShare && sent.Impact != Impact.Similar)
         {
-            costs[(int)CostKind.SentBytes] = sent with { Impact = Impact.Unclear };
+            costs[(int)CostKind.SentBytes] = sent with { Impact = Impact.NotComparable };
         }
 
-        return new(limit, studied, with.Count, costs);
+        double? fullDeviceShare = limit == V2Limit.FullDevice ? (double)sums.FullDevices / sums.Studied : null;
+        return new(limit, sums.Studied, sums.Affected, costs) { FullDeviceShare = fullDeviceShare };
     }
+
+    /// <summary>The largest saving or cost; null if none is clear. One that can be drawn comes first.</summary>
+    internal PairedCost? Largest(Impact impact) =>
+        Costs.Where(cost => cost.Impact == impact).OrderBy(cost => cost.IsUnsteady).ThenByDescending(cost => cost.Factor).FirstOrDefault();
 }
 
 internal enum CostKind
@@ -57,48 +66,9 @@ internal enum Impact
     Similar,
     Better,
     Worse,
-}
 
-/// <summary>The costs of a trial that ran to its end. A cost that never stops growing is infinite.</summary>
-internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
-{
-    /// <summary>A peak can miss the device's size by rounding.</summary>
-    private const double _fullShare = 0.999;
-
-    /// <summary>Two costs differ if one exceeds the other by this factor.</summary>
-    private const double _leastFactor = 1.15;
-
-    private readonly (bool Recovers, int Rebuilds, int Aborts) _course = DecidedScenarios.CourseOf(in trial.Outcome);
-    private readonly double[] _costs =
-    [
-        trial.WithoutWritesS, trial.Outcome.WalPeakBytes, trial.Outcome.TransferredBytes,
-        trial.StrandedBy is null ? trial.SlowestRecoveryS : double.NaN, trial.StrandedBy is null ? 0 : 1,
-    ];
-
-    public ulong CausesSeen { get; } = trial.CausesSeen;
-
-    /// <summary>A retention that exceeds the device keeps it full, even while every replica catches up.</summary>
-    public bool GivesUpAtFullDevice =>
-        this[CostKind.PeakWalBytes] >= _fullShare * deviceBytes && (_course.Rebuilds > 0 || !_course.Recovers);
-
-    public double this[CostKind kind] => _costs[(int)kind];
-
-    public static bool Exceeds(double cost, double other) => cost > _leastFactor * other;
-
-    public bool DiffersFrom(FinalCosts other)
-    {
-        bool Differs(CostKind kind) => Exceeds(this[kind], other[kind]) || Exceeds(other[kind], this[kind]);
-        return _course != other._course || Differs(CostKind.WithoutWritesS) || Differs(CostKind.SentBytes) || Differs(CostKind.RecoveryS);
-    }
-
-    /// <summary>A cost is endless if it is higher in a run of twice the length. The device bounds the WAL.</summary>
-    public void MarkEndless(FinalCosts twiceAsLong)
-    {
-        foreach (var kind in (CostKind[])[CostKind.WithoutWritesS, CostKind.SentBytes])
-        {
-            _costs[(int)kind] = Exceeds(twiceAsLong[kind], this[kind]) ? double.PositiveInfinity : this[kind];
-        }
-    }
+    /// <summary>The two means cover different scenarios or different copies.</summary>
+    NotComparable,
 }
 
 /// <summary>The mean of a cost where it ends, and the share of the scenarios in which it does not.</summary>
@@ -108,27 +78,47 @@ internal sealed record MeanCost(double Mean, double EndlessShare)
 
     internal bool IsEndless => EndlessShare >= _leastEndlessShare;
 
-    internal static MeanCost Of(List<double> costs)
-    {
-        var finite = costs.FindAll(double.IsFinite);
-        return new(finite.Sum() / finite.Count, (double)(costs.Count - finite.Count) / costs.Count);
-    }
+    internal static MeanCost Of(HalfSums sums, int scenarios) => new(sums.Mean, (double)(scenarios - sums.Count) / scenarios);
 }
 
 /// <summary>One cost with a limit and without it, on the same scenarios.</summary>
-internal sealed record PairedCost(MeanCost With, MeanCost Without, Impact Impact)
+internal sealed record PairedCost(CostKind Kind, MeanCost With, MeanCost Without, Impact Impact)
 {
     private const double _leastShareGap = 0.01, _leastTimeGapS = 1, _standardErrors = 2;
 
     /// <summary>A mean counts as better only if the scenarios that gain outnumber those that lose by this share of all.</summary>
     private const double _leastLead = 1.0 / 3;
 
-    internal static PairedCost Of(CostKind kind, List<FinalCosts> withLimit, List<FinalCosts> withoutLimit)
+    /// <summary>Whether a few scenarios decide one of the two means. No chart draws such a pair.</summary>
+    public bool IsUnsteady { get; init; }
+
+    /// <summary>
+    /// How many times worse the worse side is. For a share, this is the larger of two factors: that of the replicas that fail, and that of
+    /// those that recover.
+    /// </summary>
+    internal double Factor => Kind switch
     {
-        // Only a recovery time can be missing. It is compared where both sides have one.
-        var known = Enumerable.Range(0, withLimit.Count).Where(at => !double.IsNaN(withLimit[at][kind] + withoutLimit[at][kind])).ToList();
-        var with = MeanCost.Of(known.ConvertAll(at => withLimit[at][kind]));
-        var without = MeanCost.Of(known.ConvertAll(at => withoutLimit[at][kind]));
+        _ when With.IsEndless || Without.IsEndless => double.PositiveInfinity,
+        CostKind.NotRecovered => Math.Max(
+            FactorOf(With.Mean, Without.Mean, _leastShareGap), FactorOf(1 - With.Mean, 1 - Without.Mean, _leastShareGap)),
+        CostKind.WithoutWritesS or CostKind.RecoveryS => FactorOf(With.Mean, Without.Mean, _leastTimeGapS),
+        _ => FactorOf(With.Mean, Without.Mean, least: 1),
+    };
+
+    internal static PairedCost Of(CostKind kind, CostSums sums)
+    {
+        var with = MeanCost.Of(sums.With, sums.Count);
+        var without = MeanCost.Of(sums.Without, sums.Count);
+        var hasSteadyMeans = (with.IsEndless || sums.With.IsSteady) && (without.IsEndless || sums.Without.IsSteady);
+        var isUnsteady = kind != CostKind.NotRecovered && !hasSteadyMeans;
+        return new(kind, with, without, ImpactOf(kind, with, without, sums)) { IsUnsteady = isUnsteady };
+    }
+
+    private static double FactorOf(double one, double other, double least) =>
+        Math.Max(one, other) / Math.Max(least, Math.Min(one, other));
+
+    private static Impact ImpactOf(CostKind kind, MeanCost with, MeanCost without, CostSums sums)
+    {
         var isEndless = with.IsEndless || without.IsEndless;
         var saving = isEndless ? without.EndlessShare - with.EndlessShare : without.Mean - with.Mean;
         var isShare = isEndless || kind == CostKind.NotRecovered;
@@ -137,14 +127,12 @@ internal sealed record PairedCost(MeanCost With, MeanCost Without, Impact Impact
         var isSimilar = isShare ? Math.Abs(saving) < _leastShareGap : !meansDiffer || (isTime && Math.Abs(saving) < _leastTimeGapS);
         if (isSimilar)
         {
-            return new(with, without, isEndless ? Impact.Unclear : Impact.Similar);
+            return isEndless ? Impact.NotComparable : Impact.Similar;
         }
 
-        var gains = known.Count(at => FinalCosts.Exceeds(withoutLimit[at][kind], withLimit[at][kind]));
-        var losses = known.Count(at => FinalCosts.Exceeds(withLimit[at][kind], withoutLimit[at][kind]));
-        var lead = saving > 0 ? gains - losses : losses - gains;
-        var isClear = lead > _standardErrors * Math.Sqrt(gains + losses) && (isShare || lead >= _leastLead * known.Count);
+        var lead = saving > 0 ? sums.Gains - sums.Losses : sums.Losses - sums.Gains;
+        var isClear = lead > _standardErrors * Math.Sqrt(sums.Gains + sums.Losses) && (isShare || lead >= _leastLead * sums.Count);
         var direction = saving > 0 ? Impact.Better : Impact.Worse;
-        return new(with, without, isClear ? direction : Impact.Unclear);
+        return isClear ? direction : Impact.Unclear;
     }
 }

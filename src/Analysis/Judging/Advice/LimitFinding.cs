@@ -85,6 +85,9 @@ internal sealed record LimitFinding(
         }
     }
 
+    /// <summary>Whether a rule is worse than a trade-off: it buys nothing, or it costs safety.</summary>
+    internal bool DoesHarm => Advice == LimitAdvice.TradeOff && (Buys.Count == 0 || Costs is [{ Topic: Topic.Safety }, ..]);
+
     public static LimitFinding Judge(V2Limit limit, int studied, ExperimentResult with, ExperimentResult without)
     {
         bool IsWorse(ExperimentResult side, ExperimentResult otherSide, Measure measure)

@@ -54,8 +54,14 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>A finding for each limit. Empty unless the version has V2's rules.</summary>
     public List<LimitFinding> Findings { get; init; } = [];
 
-    /// <summary>The advice: one set of changes, which the terminal and every file give.</summary>
+    /// <summary>The advice: one set of changes. It may include new hardware, with the limits that suit that.</summary>
     public List<Move> Moves { get; init; } = [];
+
+    /// <summary>The best changes on the config's own hardware. The verdict on each limit comes from these.</summary>
+    public List<Move> OwnHardwareMoves { get; init; } = [];
+
+    /// <summary>Their results on the held-out scenarios. Null if there was no search.</summary>
+    public ExperimentResult? OnOwnHardware { get; init; }
 
     /// <summary>Null if there was no search.</summary>
     public Confirmation? Confirmed { get; init; }
@@ -124,8 +130,9 @@ internal sealed record LimitStudy(int Scenarios)
     public List<Move> MovesOf(LimitFinding finding)
     {
         // The rule that a copy must fit is moved by a larger device. If the advice has none, the cure may.
-        var takesCure = finding.Limit == V2Limit.Grant && Cure is not null && !Moves.Exists(move => move.Setting == WalCapacityBytes);
-        var moves = takesCure ? [.. Cure!.UnionBy(Moves, move => move.Setting)] : Moves;
+        var takesCure = Cure is not null && !Moves.Exists(move => move.Setting == WalCapacityBytes);
+        var withDevice = takesCure ? [.. Cure!.UnionBy(Moves, move => move.Setting)] : Moves;
+        var moves = finding.Limit == V2Limit.Grant ? withDevice : OwnHardwareMoves;
         var moveOfLimit = moves.Find(move => move.Setting == finding.Limit.MovedBy);
         return moveOfLimit is null ? [] : [moveOfLimit, .. moves.Except([moveOfLimit])];
     }
@@ -175,11 +182,11 @@ internal sealed record LimitStudy(int Scenarios)
         foreach (var limit in V2Limit.All)
         {
             saved.NoteProgress(Study.Limits, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
-            var advisedMove = limit == V2Limit.Grant ? null : study.Moves.Find(move => move.Setting == limit.MovedBy);
+            var advisedMove = study.OwnHardwareMoves.Find(move => move.Setting == limit.MovedBy);
             var finding = decided.Compare(limit) with { Move = advisedMove };
             if (limit.Setting is not null && settings.Contains(limit.Setting) && study.NeedsCurve(finding, decidedInCurves, lifts))
             {
-                finding = finding with { Curve = ValueCurve.Simulate(forCurves, limit, study.Moves) };
+                finding = finding with { Curve = ValueCurve.Simulate(forCurves, limit, study.OwnHardwareMoves) };
             }
 
             findings.Add(finding);
@@ -199,20 +206,22 @@ internal sealed record LimitStudy(int Scenarios)
         var confirming = trials.HeldOut();
         bool Pays(List<Move> changes) => LimitCost.IsWorthChanging(confirming.Simulate([]), confirming.Simulate(changes));
         double StrandedWith(List<Move> changes) => confirming.Simulate(changes)[Measure.NotRecovered];
-        var moves = Pays(proposed) ? proposed : [];
+        var ownMoves = Pays(proposed) ? proposed : [];
 
         // Hardware costs money, so it is advised only if the limits alone gain nothing, or leave many replicas stranded.
         var needsCure = StrandedWith(bestCase) > StrandingCure.AcceptedShare;
-        var cure = needsCure ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) : [];
-        var limitsSuffice = moves.Count > 0 && StrandedWith(moves) < _manyStrandedShare;
+        var cure = needsCure ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), ownMoves, bestCase) : [];
+        var limitsSuffice = ownMoves.Count > 0 && StrandedWith(ownMoves) < _manyStrandedShare;
         var withHardware = cure.Count > 0 && !limitsSuffice ? WithHardwareOf(cure, trials, settings) : [];
-        moves = Pays(withHardware) ? withHardware : moves;
+        var moves = Pays(withHardware) ? withHardware : ownMoves;
 
         var streamingHelps = needsCure && StrandingCure.Helps(StrandedWith([]), StrandedWith([FourChoices.Streaming]));
         ExperimentResult ResultOf(List<Move> changes) => confirming.ForEffects().Simulate(changes);
         return this with
         {
             Moves = moves,
+            OwnHardwareMoves = ownMoves,
+            OnOwnHardware = ResultOf(ownMoves).AsPoint(),
             Cure = needsCure ? cure : null,
             Confirmed = new(ResultOf([]).AsPoint(), ResultOf(moves).AsPoint(), confirming.Simulate(bestCase).AsPoint()),
             Effect = moves.Count > 0 ? ConfirmedEffect.Of(ResultOf([]), ResultOf(moves)) : null,
@@ -268,7 +277,7 @@ internal sealed record LimitStudy(int Scenarios)
     private bool NeedsCurve(LimitFinding finding, DecidedScenarios decided, List<Move> lifts)
     {
         var liftsExceptRetention = lifts.Where(lift => lift.Setting != RetentionBytes);
-        List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. Moves] : [.. Cure, .. lifts];
+        List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. OwnHardwareMoves] : [.. Cure, .. lifts];
         var isReached = finding.Move is not null || finding.With.Scenarios >= LeastDecided;
         return isReached || decided.Count(finding.Limit, uncovering) >= LeastDecided;
     }

@@ -87,7 +87,7 @@ internal static class LimitText
 
         return finding.Advice switch
         {
-            LimitAdvice.TradeOff when finding.Buys.Count == 0 || finding.Costs is [{ Topic: Topic.Safety }, ..] => "does harm",
+            LimitAdvice.TradeOff when finding.DoesHarm => "does harm",
             LimitAdvice.TradeOff => "trade-off",
             LimitAdvice.Keep => "keep",
             _ => "not reached",
@@ -244,7 +244,7 @@ internal static class LimitText
         var version = study.Version.Label;
 
         // The curve was simulated with the other changes made, so they share the credit.
-        var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
+        var others = study.OwnHardwareMoves.FindAll(move => move.Setting != curve.Setting);
         return (isChange, others.Count) switch
         {
             (true, 0) => $"Use {setting}: {version} then {effect}, {contrast}",

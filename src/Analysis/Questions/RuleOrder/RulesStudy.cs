@@ -130,13 +130,11 @@ internal sealed class RulesStudy
         var v2 = Design.Of(ProtocolVersion.V2);
         var study = LimitStudy.For(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
 
-        // The JSON names one value, which must not get the credit for new hardware.
-        List<Move> MovesOf(LimitFinding found) => study.AdvisesHardware && found.Limit != V2Limit.Grant ? [] : study.MovesOf(found);
         Effect? EffectOf(LimitFinding found) =>
-            MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
+            study.MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
         V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];
         var limits = study.Findings.Where(found => listed.Contains(found.Limit));
-        return [.. limits.Select(found => (found.Limit.MovedBy!, MovesOf(found).FirstOrDefault(), EffectOf(found)))];
+        return [.. limits.Select(found => (found.Limit.MovedBy!, study.MovesOf(found).FirstOrDefault(), EffectOf(found)))];
     }
 
     private DesignFlaws? FlawsOf(Route route) => route.NeedsAllDisks ? _flawsWithAllDisks : _flaws;

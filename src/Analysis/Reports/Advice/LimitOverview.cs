@@ -7,54 +7,40 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>All of V2's limits in one chart: what each saves and costs, and its verdict. The page and a slide both draw it.</summary>
+/// <summary>All of V2's limits in the page's chart: every cost with each limit and without it, and the verdicts.</summary>
 internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdicts, List<LimitEffect> effects)
 {
     internal const string Name = "limits";
 
-    internal const string Guide =
+    private const string _guide =
         "The upper bar is with the limit (green: better, orange: worse), and the lower one without it. Each pair has its own scale.";
 
-    /// <summary>From this share on, a cost simply has "no end".</summary>
-    private const double _mostlyEndless = 0.5;
+    private const string _notComparable = "not comparable";
 
-    private static readonly Cost[] _costs =
-    [
-        new(CostKind.WithoutWritesS, "without_writes_s_mean", "writes stop", NumberText.CountedDuration),
-        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", NumberText.Bytes),
-        new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", NumberText.Bytes),
-        new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", NumberText.CountedDuration),
-        new(CostKind.NotRecovered, "not_recovered_share", "not recovered", NumberText.Percent),
-    ];
+    private readonly List<LimitEffect> _effects = [.. effects.OrderByDescending(effect => effect.AffectedShare)];
 
-    private readonly List<LimitEffect> _effects = [.. effects.OrderByDescending(ShareOf)];
-
-    internal string Title => new LimitTitle(study.Version, _effects, VerdictOn).Text;
-
-    internal string Origin
-    {
-        get
-        {
-            var most = _effects.Max(effect => effect.Studied);
-            var upTo = _effects.Exists(effect => effect.Studied < most) ? "up to " : "";
-            return $"{study.Config.Name}: {upTo}{NumberText.Counted(most, "scenario")}. "
-                + "Each row shows means over those that its limit affects.";
-        }
-    }
+    /// <summary>The shorter form, for a slide.</summary>
+    internal LimitSummary Summary { get; } = new(study, verdicts, effects);
 
     internal IEnumerable<string> Notes
     {
         get
         {
-            var cells = _effects.SelectMany(effect => effect.Costs).ToList();
-            if (cells.Exists(cost => cost.Impact == Impact.Unclear && !IsLeftOut(cost)))
+            yield return $"{Summary.Sample} Each row shows means over those that its limit affects.";
+            var costs = _effects.SelectMany(effect => effect.Costs).ToList();
+            if (costs.Exists(cost => cost is { Impact: Impact.Unclear, IsUnsteady: false }))
             {
                 yield return "Two grey bars show no clear effect.";
             }
 
-            if (cells.Exists(IsLeftOut))
+            if (costs.Exists(cost => cost is { Impact: Impact.Unclear or Impact.Better or Impact.Worse, IsUnsteady: true }))
             {
-                yield return $"A dash means that over {NumberText.Percent(LimitEffect.MostStrandedShare)} do not recover.";
+                yield return "A mean has no bar if the two halves of the sample differ by over a quarter.";
+            }
+
+            foreach (var reason in costs.Where(cost => cost.Impact == Impact.NotComparable).Select(WhyNotComparable).Distinct())
+            {
+                yield return reason;
             }
 
             if (TableCaveats.For(study.Config.Specs) is { } caveats)
@@ -62,9 +48,14 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
                 yield return caveats;
             }
 
-            if (study.Moves.Exists(move => !_effects.Exists(effect => VerdictOn(effect).Move == move)))
+            if (study.OwnHardwareMoves.Exists(move => !_effects.Exists(effect => VerdictOn(effect).Move == move)))
             {
-                yield return $"The verdicts assume that you {LimitText.Instruction(study.Moves)}.";
+                yield return $"The verdicts assume that you {LimitText.Instruction(study.OwnHardwareMoves)}.";
+            }
+
+            if (Summary.HardwareNote is { } note)
+            {
+                yield return note;
             }
 
             if (_effects.Max(effect => effect.FullDeviceShare) is { } share)
@@ -83,20 +74,20 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
     {
         var columns = new EstimateColumns<LimitEffect>
         {
-            { "limit", $"{study.Version.Label}'s limit", ColumnRole.Key, effect => LabelOf(effect.Limit) },
-            { "affects", "affects", ColumnRole.Key, effect => EstimateCell.Of(ShareOf(effect), NumberText.RarePercent) },
+            { "limit", $"{study.Version.Label}'s limit", ColumnRole.Key, LabelOf },
+            { "affects", "affects", ColumnRole.Key, effect => EstimateCell.Of(effect.AffectedShare, NumberText.RarePercent) },
         };
-        foreach (var cost in _costs)
+        foreach (var cost in CostWords.All)
         {
-            columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind], cost));
+            columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind]));
         }
 
-        columns.Add("verdict", "verdict", ColumnRole.Remark, VerdictCell);
+        columns.Add("verdict", "verdict", ColumnRole.Remark, effect => new(LineOf(effect).Verdict) { Note = LineOf(effect).Reason });
         return columns.Of(_effects, _ => study.Version);
     }
 
     internal ReportFigure Figure() => ReportFigure.Of(shape =>
-        new EstimateFigure(Table(), FigureFrame.OnPage(Name, shape), Title, Guide, string.Join(' ', Notes.Prepend(Origin))));
+        new EstimateFigure(Table(), FigureFrame.OnPage(Name, shape), Summary.Title, _guide, string.Join(' ', Notes)));
 
     internal ReportTable File()
     {
@@ -108,9 +99,9 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             { "affected", "affected", effect => EstimateCell.Count(effect.Affected) },
             { "advice", "advice", ColumnRole.Remark, effect => EstimateCell.Of(Spelling.Of(VerdictOn(effect).Advice)) },
         };
-        void AddMeans(Cost cost)
+        void AddMeans(CostWords cost)
         {
-            EstimateCell Mean(MeanCost side) => CellOf(side, cost) with { Value = side.IsEndless ? double.NaN : side.Mean };
+            EstimateCell Mean(MeanCost side) => cost.CellOf(side) with { Value = side.IsEndless ? double.NaN : side.Mean };
             columns.Add($"{cost.Name}_with", cost.Heading, effect => Mean(effect[cost.Kind].With));
             columns.Add($"{cost.Name}_without", $"{cost.Heading} without it", effect => Mean(effect[cost.Kind].Without));
         }
@@ -121,98 +112,57 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             columns.Add($"{name}_without", null, effect => new("", effect[kind].Without.EndlessShare));
         }
 
-        Array.ForEach(_costs, AddMeans);
+        Array.ForEach(CostWords.All, AddMeans);
         AddEndlessShares("endless_stop_share", CostKind.WithoutWritesS);
         AddEndlessShares("endless_traffic_share", CostKind.SentBytes);
         columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
-        columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitEffects.SidesOf(effect.Limit).With));
-        columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitEffects.SidesOf(effect.Limit).Without));
+        columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit).With));
+        columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit).Without));
         return columns.Of(_effects, _ => null).ToReport(Name, "What each limit does") with { IsFileOnly = true, IsFolded = true };
     }
 
-    private static double ShareOf(LimitEffect effect) => (double)effect.Affected / effect.Studied;
-
-    private static bool IsLeftOut(PairedCost cost) => double.IsNaN(cost.With.Mean) && !cost.With.IsEndless;
-
-    private static EstimateCell CellOf(MeanCost side, Cost column) => side switch
+    private static string WhyNotComparable(PairedCost cost) => cost switch
     {
-        { EndlessShare: >= _mostlyEndless } => new("no end", double.PositiveInfinity),
-        { IsEndless: true } => new($"no end in {NumberText.Percent(side.EndlessShare)}", double.PositiveInfinity),
-        { Mean: double.NaN } => new("–"),
-        _ => EstimateCell.Of(side.Mean, column.Format),
+        _ when cost.With.IsEndless || cost.Without.IsEndless => $"A cost is {_notComparable} if it often has no end on both sides.",
+        { Kind: CostKind.RecoveryS } =>
+            $"Recovery times are {_notComparable} if over {NumberText.Percent(LimitEffect.MostStrandedShare)} do not recover.",
+        _ => $"The retention's traffic is {_notComparable}, because the two sides refuse different copies.",
     };
 
-    private static EstimateCell CellOf(PairedCost cost, Cost column)
+    private static EstimateCell CellOf(PairedCost cost)
     {
-        if (IsLeftOut(cost))
+        var words = CostWords.Of(cost);
+        var (limited, free) = (words.CellOf(cost.With), words.CellOf(cost.Without));
+        return cost switch
         {
-            return new("–");
-        }
+            { Impact: Impact.NotComparable } => new(_notComparable),
 
-        var (limited, free) = (CellOf(cost.With, column), CellOf(cost.Without, column));
-        if (cost.Impact != Impact.Similar)
-        {
-            return limited with { Baseline = free, Impact = cost.Impact };
-        }
-
-        // "Similar" alone would not tell whether all replicas recover, or none.
-        return new(column.Kind == CostKind.NotRecovered && limited.Text == free.Text ? $"both {limited.Text}" : "similar");
+            // "Similar" alone would not tell whether all replicas recover, or none.
+            { Impact: Impact.Similar, Kind: CostKind.NotRecovered } when limited.Text == free.Text => new($"both {limited.Text}"),
+            { Impact: Impact.Similar } => new("similar"),
+            { IsUnsteady: false } => limited with { Baseline = free, Impact = cost.Impact },
+            { Impact: Impact.Better } => new("less"),
+            { Impact: Impact.Worse } => new("more"),
+            _ => new("unclear"),
+        };
     }
 
     private LimitFinding VerdictOn(LimitEffect effect) => verdicts.Find(verdict => verdict.Limit == effect.Limit)!;
 
-    /// <summary>The reservation time ends a replay that hangs, which most sweeps never draw.</summary>
-    private bool IsBackstop(LimitEffect effect) =>
-        effect.Limit.Setting == RecoveryParameters.ReservationTtl && VerdictOn(effect).Advice == LimitAdvice.Keep;
-
-    private EstimateCell VerdictCell(LimitEffect effect)
-    {
-        if (IsBackstop(effect))
-        {
-            return new("keep") { Note = "for hung replays" };
-        }
-
-        if (VerdictOn(effect).Advice == LimitAdvice.NotReached)
-        {
-            return new("no verdict");
-        }
-
-        // A stop without an end can be too rare for its column.
-        var stops = effect[CostKind.WithoutWritesS];
-        var blocksWrites = VerdictOn(effect).Advice == LimitAdvice.TradeOff && stops.With.EndlessShare > stops.Without.EndlessShare;
-        return new(LimitText.Advice(VerdictOn(effect))) { Note = blocksWrites ? "can block writes" : null };
-    }
+    private LimitLine LineOf(LimitEffect effect) => new(study, VerdictOn(effect), effect);
 
     /// <summary>A limit with its value, and below it the alternative.</summary>
-    private EstimateCell LabelOf(V2Limit limit)
+    private EstimateCell LabelOf(LimitEffect effect)
     {
-        var spec = limit.Setting is null ? null : study.Config.Specs.For(study.Version)[limit.Setting];
-        string Text(double number) => LimitText.ValueOf(new(limit.Setting!, number));
-        var value = spec switch
+        var alternative = effect.Limit switch
         {
-            ConstantSpec constant => $": {Text(constant.Value)}",
-            DrawnSpec { Distribution: var drawn } when double.IsFinite(drawn.Max) => $": {Text(drawn.Min)}–{Text(drawn.Max)}",
-            _ => "",
-        };
-        var alternative = limit switch
-        {
-            _ when limit == V2Limit.Retention => "keep what a replica needs",
-            _ when limit == V2Limit.FullDevice => "block writes",
-            _ when limit == V2Limit.Progress => "chase the tail",
-            _ when limit == V2Limit.Grant => "start every copy",
-            _ when limit.Setting == RecoveryParameters.RebuildAttempts => "retry for ever",
+            var limit when limit == V2Limit.Retention => "keep what a replica needs",
+            var limit when limit == V2Limit.FullDevice => "block writes",
+            var limit when limit == V2Limit.Progress => "chase the tail",
+            var limit when limit == V2Limit.Grant => "start every copy",
+            var limit when limit.Setting == RecoveryParameters.RebuildAttempts => "retry for ever",
             _ => "no limit",
         };
-        var label = limit switch
-        {
-            _ when limit == V2Limit.FullDevice => "Give up on a full device*",
-            _ when limit == V2Limit.Grant => "A copy's WAL must fit",
-            _ when limit.Setting == RecoveryParameters.RebuildAttempts => $"Rebuild attempts{value}",
-            _ => DisplayText.Capital(limit.Label) + value,
-        };
-        return new(label) { Note = $"or {alternative}" };
+        return new(LineOf(effect).Label(withRange: true)) { Note = $"or {alternative}" };
     }
-
-    /// <summary>A column, with its name in the file.</summary>
-    private sealed record Cost(CostKind Kind, string Name, string Heading, Func<double, string> Format);
 }

@@ -49,7 +49,7 @@ internal static class LimitTable
         columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(Deciding(found) is { } measure ? NameOf(measure) : ""));
         columns.Add("confirmed_scenarios", null, found => Number(Deciding(found) is null ? null : study.Confirmed!.Now.Scenarios));
         columns.Add("confirmed_before", null, found => Confirmed(found, study.Confirmed!.Now));
-        columns.Add("confirmed_after", null, found => Confirmed(found, study.Confirmed!.Advised));
+        columns.Add("confirmed_after", null, found => Confirmed(found, study.OnOwnHardware!));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(CsvText.Prose(LimitText.Title(study, found))));
         Add(Measure.OfSafety.Except([Measure.Lost]));
         return columns.Of("v2-limits", "The verdict on each limit", limits) with { IsFolded = true };
@@ -89,7 +89,8 @@ internal static class LimitTable
     private static Measure DecidingMeasure(LimitStudy study, LimitFinding found)
     {
         var measure = found.Curve?.FlawOf(found.Curve.Worst) ?? found.Costs.FirstOrDefault(Measure.Mean);
-        return measure.IsRecoveryTime && study.Confirmed!.SavesReplicas ? Measure.NotRecovered : measure;
+        var savesReplicas = study.Confirmed!.Now.IsWorseThan(study.OnOwnHardware!, Measure.NotRecovered);
+        return measure.IsRecoveryTime && savesReplicas ? Measure.NotRecovered : measure;
     }
 
     private static string NameOf(Measure measure) =>

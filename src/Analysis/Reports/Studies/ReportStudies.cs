@@ -77,7 +77,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     }
 
     internal void EffectsOfLimits() =>
-        findings.LimitEffects = findings.LimitStudy is { } study ? LimitEffects.For(study, _saved, stop) : [];
+        findings.LimitEffects = findings.LimitStudy is { } study ? LimitEffects.For(study, findings.Scenarios, _saved, stop) : [];
 
     internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
 
@@ -160,7 +160,8 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
         var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
         var ofCharts = Math.Min(sweep.BoundaryCharts?.Count ?? 0, sweep.Count) * sweep.Protocols.Count;
-        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + ((ofSteps + ofSafetyTest) / threads);
+        var inParallel = ofSteps + ofSafetyTest + LimitEffects.TrialsFor(sweep.Count);
+        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + (inParallel / threads);
         return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 

@@ -32,14 +32,14 @@ internal static class ValueRow
         BoundaryChart Plot(Measure measure) => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points));
         var measures = MeasuresOf(curve);
         var plotted = measures.ConvertAll(Plot);
-        var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
+        var others = study.OwnHardwareMoves.FindAll(move => move.Setting != curve.Setting);
         var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
         plotted.AddRange(_alwaysInFile.Except(measures).Select(Plot));
         return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
-                + (others.Count == 0 ? "" : $", with the other {(study.AdvisesHardware ? "changes" : "limits")} as advised")
+                + (others.Count == 0 ? "" : ", with the other limits as advised")
                 + (curve.Own.Min < curve.Own.Max ? ". Dots: the config's range" : ""),
             Setup = string.Join(' ', others),
         };

@@ -1,0 +1,143 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+using static WalSweep.Sweep.Space.RecoveryParameters;
+using static WalSweep.Sweep.Space.VolumeParameters;
+
+namespace WalSweep.Analysis.Advice;
+
+/// <summary>Runs V2 against the fairest alternative to a limit, on one block of scenarios. Every trial runs to its end.</summary>
+internal sealed class LimitTrials(LimitStudy study, int start, int count, CancellationToken stop)
+{
+    /// <summary>A trial gets at least this many events, and a limit's search this many for each scenario of the block.</summary>
+    private const long _eventsPerTrial = 50_000, _eventsPerScenario = 300;
+
+    /// <summary>A replay that barely gains needs far more events, and can decide a mean. All such trials share the spare events.</summary>
+    private const long _eventsOfLongTrial = 1_000_000, _spareEventsPerScenario = 30;
+
+    /// <summary>This many attempts stand for no limit, which would use up all events.</summary>
+    private const int _manyAttempts = 100;
+
+    /// <summary>An endless retention would fill the device with WAL that nobody needs.</summary>
+    private static readonly Change _keepWhatIsNeeded =
+        Change.Tuning("", (RetentionBytes, new RelativeSpec(CheckpointWindow, new ConstantSpec(1)))) with
+        { Rules = [(Rule.Retention, Behaviour.V23)] };
+
+    /// <summary>That rule of retention starts every copy. This grant refuses those that cannot fit, as V2 does.</summary>
+    private static readonly Change _copyMustFit = new Move(MinWriteShare, 1).Change with { Rules = [(Rule.RebuildGrant, Behaviour.V23)] };
+
+    private readonly SpaceSpecs _specs = study.Config.Specs.For(study.Version);
+
+    private long _events, _spareEvents = _spareEventsPerScenario * count;
+
+    /// <summary>V2's own trials, from the start of the block. They are simulated on first use.</summary>
+    private List<FinalCosts> OfV2 =>
+        field ??= CanRun([]) ? [.. AffordableScenarios(count).Select(ToTheEnd([], retriesForEver: false))] : [];
+
+    /// <summary>The changes to V2 on both sides. Its retention usually ends before its device is full, so that row has none.</summary>
+    public static (Change[] With, Change[] Without) SidesOf(V2Limit limit) => limit switch
+    {
+        _ when limit == V2Limit.Retention => ([], [_keepWhatIsNeeded, _copyMustFit]),
+        _ when limit == V2Limit.FullDevice => ([_keepWhatIsNeeded], [limit.Setup with { Rules = limit.Lift.Rules }]),
+        _ when limit.Setting == RebuildAttempts => ([], [new Move(RebuildAttempts, _manyAttempts).Change]),
+        _ => ([], [limit.Lift]),
+    };
+
+    /// <summary>These two change the retention. Lifting any other limit changes only the trials that met it.</summary>
+    public static bool ChangesEveryTrial(V2Limit limit) => limit == V2Limit.Retention || limit == V2Limit.FullDevice;
+
+    /// <summary>Whether the config has this limit, and allows both sides of the comparison.</summary>
+    public bool CanCompare(V2Limit limit)
+    {
+        // A number that is "auto" or "none" leaves nothing to lift.
+        var setting = limit.Setting;
+        var isSet = setting is null || (_specs[setting] is not AutoSpec && double.IsFinite(_specs.Support(setting).Min));
+        var hasManyAttempts = setting == RebuildAttempts && _specs.Support(RebuildAttempts).Max >= _manyAttempts;
+        var sides = SidesOf(limit);
+        return isSet && !hasManyAttempts && CanRun(sides.With) && CanRun(sides.Without);
+    }
+
+    /// <summary>How many of V2's own trials meet a limit. V2 notes no cause when its device is full.</summary>
+    public int CountMeeting(V2Limit limit) =>
+        OfV2.Count(trial => limit == V2Limit.FullDevice ? trial.GivesUpAtFullDevice : limit.IsAmong(trial.CausesSeen));
+
+    public LimitSums Compare(V2Limit limit)
+    {
+        var sums = new LimitSums { Met = CountMeeting(limit) };
+        var changesEveryTrial = ChangesEveryTrial(limit);
+        if (sums.Met == 0 && !changesEveryTrial)
+        {
+            sums.Studied = OfV2.Count;
+            return sums;
+        }
+
+        var sides = SidesOf(limit);
+        var runWith = sides.With.Length == 0 ? scenario => OfV2[scenario - start] : ToTheEnd(sides.With, retriesForEver: false);
+        var runWithout = ToTheEnd(sides.Without, retriesForEver: limit.Setting == RebuildAttempts);
+        foreach (var scenario in AffordableScenarios(OfV2.Count))
+        {
+            sums.Studied++;
+            sums.FullDevices += OfV2[scenario - start].GivesUpAtFullDevice ? 1 : 0;
+            var limited = runWith(scenario);
+            var free = changesEveryTrial || limit.IsAmong(limited.CausesSeen) ? runWithout(scenario) : limited;
+            if (free.DiffersFrom(limited))
+            {
+                sums.Add(scenario, limited, free);
+            }
+        }
+
+        return sums;
+    }
+
+    /// <summary>The block's first scenarios, until the trials that the caller runs on them have used up one search's events.</summary>
+    private IEnumerable<int> AffordableScenarios(int most)
+    {
+        var lastEvent = _events + (_eventsPerScenario * count);
+        for (var scenario = start; scenario < start + most && _events < lastEvent; scenario++)
+        {
+            yield return scenario;
+        }
+    }
+
+    /// <summary>A device that is a multiple of the retention would change with it, and the two sides would differ in hardware.</summary>
+    private bool CanRun(Change[] changes)
+    {
+        var movesDevice = Design.Of(ProtocolVersion.V2).With(changes).AsVariant().ChangesIn(_specs).Contains(WalCapacityBytes);
+        return !movesDevice && Extended(changes, lengths: 1).Suits(study.Config.Specs);
+    }
+
+    /// <summary>One length is five years. Two are the most that a config allows.</summary>
+    private Design Extended(Change[] changes, int lengths, long leastEvents = _eventsPerTrial)
+    {
+        var events = Math.Clamp(_specs.Support(EventBudget).Max, leastEvents, EventBudget.Max / 2);
+        var design = Design.Of(study.Version).With(changes);
+        return design.With(new Move(Horizon, lengths * Horizon.Max / 2).Change, new Move(EventBudget, lengths * events).Change);
+    }
+
+    private Func<int, FinalCosts> ToTheEnd(Change[] changes, bool retriesForEver)
+    {
+        Change[] longer = retriesForEver ? [new Move(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
+        var trials = new VersionTrials(study.Config, Extended(changes, lengths: 1).AsVariant(), stop);
+        var twiceAsLong = new VersionTrials(study.Config, Extended(longer, lengths: 2).AsVariant(), stop);
+        VersionTrials? longTrials = null;
+        return scenario =>
+        {
+            var trial = trials.Finish(scenario);
+            _events += trial.Outcome.Events;
+            if (!trial.IsSettled && trial.Outcome.Events >= _eventsPerTrial && _spareEvents > 0)
+            {
+                longTrials ??= new(study.Config, Extended(changes, lengths: 1, _eventsOfLongTrial).AsVariant(), stop);
+                var longTrial = longTrials.Finish(scenario);
+                _spareEvents -= longTrial.Outcome.Events;
+                trial = longTrial.IsSettled ? longTrial : trial;
+            }
+
+            var costs = new FinalCosts(trial, trials.Parameters.WalCapacityBytes);
+            if (!trial.IsSettled || (retriesForEver && trial.StrandedBy == Stranding.GivenUp))
+            {
+                costs.MarkEndless(new(twiceAsLong.Finish(scenario), trials.Parameters.WalCapacityBytes));
+            }
+
+            return costs;
+        };
+    }
+}

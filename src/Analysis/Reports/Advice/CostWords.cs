@@ -1,0 +1,58 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>How the file, the page and the slide name one cost of a limit, and write its values.</summary>
+/// <param name="Kind">The cost.</param>
+/// <param name="Name">Its name in the file.</param>
+/// <param name="Heading">Its column on the page.</param>
+/// <param name="Noun">Its name on the slide.</param>
+/// <param name="Format">Writes a value for the page.</param>
+/// <param name="RoughFormat">Writes it with two digits, for the slide.</param>
+internal sealed record CostWords(
+    CostKind Kind, string Name, string Heading, string Noun, Func<double, string> Format, Func<double, string> RoughFormat)
+{
+    /// <summary>From this share on, a cost simply has "no end".</summary>
+    private const double _mostlyEndless = 0.5;
+
+    /// <summary>By <see cref="CostKind"/>.</summary>
+    public static CostWords[] All { get; } =
+    [
+        new(CostKind.WithoutWritesS, "without_writes_s_mean", "writes stop", "writes stop", NumberText.CountedDuration, RoughTime)
+        { Less = "shorter write stops", More = "longer write stops" },
+        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "WAL", NumberText.Bytes, NumberText.RoughBytes),
+        new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", "traffic", NumberText.Bytes, NumberText.RoughBytes),
+        new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", "recovery", NumberText.CountedDuration, RoughTime)
+        { Less = "faster recovery", More = "slower recovery" },
+        new(CostKind.NotRecovered, "not_recovered_share", "not recovered", "not recovered", NumberText.Percent, NumberText.Percent),
+    ];
+
+    /// <summary>The slide's words for a saving that it cannot put a number on.</summary>
+    public string Less { get; private init; } = $"less {Noun}";
+
+    public string More { get; private init; } = $"more {Noun}";
+
+    public static CostWords Of(PairedCost cost) => All[(int)cost.Kind];
+
+    /// <summary>The first of two values drops the unit that they share, as in "40 → 15 GiB".</summary>
+    public static string WithoutSharedUnit(string before, string after)
+    {
+        var (own, other) = (before.Split(UnitText.Space), after.Split(UnitText.Space));
+        var isShared = own.Length == 2 && other.Length == 2 && own[1] == other[1];
+        return isShared ? own[0] : before;
+    }
+
+    public EstimateCell CellOf(MeanCost side, bool isRough = false) => side switch
+    {
+        { EndlessShare: >= _mostlyEndless } => new("no end", double.PositiveInfinity),
+        { IsEndless: true } => new($"no end in {NumberText.Percent(side.EndlessShare)}", double.PositiveInfinity),
+        { Mean: double.NaN } => new("–"),
+        _ => EstimateCell.Of(side.Mean, isRough ? RoughFormat : Format),
+    };
+
+    /// <summary>Rounding can leave a time that is not quite 0.</summary>
+    private static string RoughTime(double seconds) => NumberText.RoughDuration(Math.Round(seconds, digits: 6));
+}

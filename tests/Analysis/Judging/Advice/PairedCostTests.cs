@@ -1,0 +1,52 @@
+namespace WalSweep.Tests.Analysis.Advice;
+
+/// <summary>Which of a limit's costs may be drawn, and which is the largest.</summary>
+public sealed class PairedCostTests
+{
+    private const int _scenarios = 100;
+
+    [Theory]
+    [InlineData(124, false)]
+    [InlineData(126, true)]
+    public void A_mean_is_unsteady_if_the_halves_of_the_sample_differ_by_over_a_quarter(double inOddScenarios, bool isUnsteady)
+    {
+        var cost = CostOf(CostKind.SentBytes, with: _ => 10, without: scenario => scenario % 2 == 0 ? 100 : inOddScenarios);
+        Assert.Equal((Impact.Better, isUnsteady), (cost.Impact, cost.IsUnsteady));
+    }
+
+    [Fact]
+    public void A_share_is_always_drawn() =>
+        Assert.False(CostOf(CostKind.NotRecovered, with: _ => 1, without: scenario => scenario == 0 ? 1 : 0).IsUnsteady);
+
+    [Fact]
+    public void A_cost_without_an_end_on_both_sides_is_not_comparable()
+    {
+        var cost = CostOf(CostKind.SentBytes, with: _ => double.PositiveInfinity, without: _ => double.PositiveInfinity);
+        Assert.Equal(Impact.NotComparable, cost.Impact);
+    }
+
+    [Fact]
+    public void The_largest_cost_grows_by_the_largest_factor_and_stranding_the_last_replicas_counts_as_large()
+    {
+        var twiceTheWal = CostOf(CostKind.PeakWalBytes, with: _ => 200, without: _ => 100);
+        var thriceTheTraffic = CostOf(CostKind.SentBytes, with: _ => 30, without: _ => 10);
+        var strandsTheRest = CostOf(CostKind.NotRecovered, with: _ => 1, without: scenario => scenario < 80 ? 1 : 0);
+        var unsteady = CostOf(CostKind.WithoutWritesS, with: scenario => scenario == 0 ? 1e6 : 100, without: _ => 1);
+        PairedCost? Largest(params List<PairedCost> costs) => new LimitEffect(V2Limit.Rounds, 1, 1, costs).Largest(Impact.Worse);
+        Assert.Same(thriceTheTraffic, Largest(twiceTheWal, thriceTheTraffic));
+        Assert.Same(strandsTheRest, Largest(thriceTheTraffic, strandsTheRest));
+        Assert.Same(twiceTheWal, Largest(unsteady, twiceTheWal));
+        Assert.Same(unsteady, Largest(unsteady));
+    }
+
+    private static PairedCost CostOf(CostKind kind, Func<int, double> with, Func<int, double> without)
+    {
+        var sums = new CostSums();
+        for (var scenario = 0; scenario < _scenarios; scenario++)
+        {
+            sums.Add(scenario, with(scenario), without(scenario));
+        }
+
+        return PairedCost.Of(kind, sums);
+    }
+}
