@@ -63,6 +63,31 @@ public sealed class PublishedResultsTests
         }
     }
 
+    [Fact]
+    public void The_front_pages_quote_the_published_shares_and_downtimes()
+    {
+        const double MinuteS = 60;
+        string Share(string version, Fate fate)
+        {
+            var row = Table("summary.csv").Single(one => one["protocol"] == version);
+            return NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"]));
+        }
+
+        double InSafetyTest(string version, string measure) =>
+            Number(Table("steps.csv").Single(row => row["protocol"] == version && row["measure"] == $"test_{measure}")["value"]);
+        void AssertSays(string page, FormattableString text) =>
+            MessageAssert.Names(Golden.Read(page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
+
+        AssertSays("README.md", $"V1.5 loses some in {NumberText.Percent(InSafetyTest("v1_5", "losses"))} of");
+        AssertSays("README.md", $"catches up in {Share("v2", Fate.CaughtUp)} of outages, against {Share("v1_5", Fate.CaughtUp)}");
+        AssertSays("README.md", $"{Share("v2", Fate.NotRecovered)} never recover, against {Share("v1_5", Fate.NotRecovered)}");
+
+        var (olderS, newerS) = (InSafetyTest("v1_5", "unavailable_s_mean"), InSafetyTest("v2", "unavailable_s_mean"));
+        AssertSays("results/README.md", $"a mean of {newerS / MinuteS:0} min, against V1.5's {olderS:0} s");
+        (olderS, newerS) = (InSafetyTest("v1_5", "without_writes_s_mean"), InSafetyTest("v2", "without_writes_s_mean"));
+        AssertSays("results/README.md", $"Writes stop for {newerS / MinuteS:0} min, against {olderS / MinuteS:0} min");
+    }
+
     /// <summary>Rows name only the first cause of the first recovery, so these shares need an observer.</summary>
     [Theory]
     [InlineData("v1_5")]
