@@ -14,7 +14,7 @@ public sealed class AnalyzeVerbTests
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 3000), "--out", folder["out"], "--no-report");
         var text = Expect(ExitCode.Done, "analyze", folder["out"]).Output;
-        Assert.Contains("\nOutcomes and recovery times by version\n", text, StringComparison.Ordinal);
+        Assert.StartsWith("Outcomes and recovery times by version\n", text, StringComparison.Ordinal);
 
         // The report saves its simulations, so the commands below need not repeat them.
         Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
@@ -37,6 +37,36 @@ public sealed class AnalyzeVerbTests
         var summary = json["summary"].Single(row => row.GetProperty("protocol").GetString() == "v2");
         Assert.Equal(3000, summary.GetProperty("trials").GetInt64());
         Assert.Equal(File.ReadAllText(Path.Combine(folder["out"], "report", "summary.csv")).TrimEnd('\n').Split('\n'), csv["summary"]);
+    }
+
+    [Fact]
+    public void People_get_the_outcomes_first_and_programs_keep_the_released_order()
+    {
+        using var folder = new TemporaryFolder();
+        Expect(ExitCode.Done, "run", Golden.PathOf("configs/regions.json"), "--count", "2k", "--out", folder["out"], "--no-slides");
+        string[] LinesOf(params string[] options) => Expect(ExitCode.Done, ["analyze", folder["out"], .. options]).Output.Split('\n');
+
+        Assert.Equal("Outcomes and recovery times by version", LinesOf()[0]);
+        Assert.StartsWith("summary ", LinesOf("--table")[0], StringComparison.Ordinal);
+
+        var titles = Array.FindAll(LinesOf("--format", "md"), line => line.StartsWith("## ", StringComparison.Ordinal));
+        Assert.Equal("## Outcomes and recovery times by version", titles[0]);
+        Assert.Equal(
+            [
+                "## Catch-up limit by outage: does it match the formula?",
+                "## Catch-up limit by backlog ÷ retention: does it match the formula?",
+                "## Where these results come from",
+            ],
+            titles[^3..]);
+
+        var names = Array.FindAll(LinesOf("--format", "csv"), line => line.StartsWith("# ", StringComparison.Ordinal));
+        Assert.Equal(
+            [
+                "# cluster-map", "# boundaries-outage-write-rate", "# boundary-rows-outage-write-rate", "# regions-cells",
+                "# regions-ratio", "# summary",
+            ],
+            names[..6]);
+        Assert.StartsWith("{\"table\":\"cluster-map\"", LinesOf("--format", "json")[0], StringComparison.Ordinal);
     }
 
     [Fact]

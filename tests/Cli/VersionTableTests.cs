@@ -50,13 +50,13 @@ public sealed class VersionTableTests
             acknowledged writes lost (sync_quorum)        1,200         0         0
             entries lost                              3,456,789         0         0
             discarded writes come back                       17         0         0
-            entries leaked                                   18         0         0
+            entries that come back                           18         0         0
             recovery, median                           6.87 min    412 ms         –
             """.ReplaceLineEndings("\n"),
             Write(isTerminal: false, noColour: false, summary: withLosses),
             StringComparison.Ordinal);
         Assert.Matches("\nacknowledged writes lost \\(sync_quorum\\) +0 +0 +0\n", Write(isTerminal: false, noColour: false, summary: safe));
-        Assert.Contains("entries leaked", Write(isTerminal: true, noColour: true, summary: withLosses), StringComparison.Ordinal);
+        Assert.Contains("entries that come back", Write(isTerminal: true, noColour: true, summary: withLosses), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -15,8 +15,16 @@ namespace WalSweep.Cli;
 /// <summary><c>analyze</c>: prints the tables of a sweep's report, from the counts that the sweep stored or from its rows.</summary>
 internal sealed class AnalyzeVerb : Verb
 {
-    /// <summary>The order of the tables. It does not follow the page, because programs may read the output by position.</summary>
-    private static readonly string[] _sections =
+    /// <summary>The outcomes come first, then their causes and costs, and the checks of the maps last.</summary>
+    private static readonly string[] _sectionsForPeople =
+    [
+        "summary", "causes", SafetySection.Id, SafetyTestSection.Id, DecidingSection.Id, BoundarySection.Id, "costs", RecoverySection.Id,
+        SettingSection.Id, "pairs", AblationSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, ClusterSection.Id,
+        RegionSection.Id, "plane", "reproduce",
+    ];
+
+    /// <summary>This order never changes, because programs may read the output by position.</summary>
+    private static readonly string[] _sectionsForPrograms =
     [
         "regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "knobs", "ablations", "reproduce",
         "v2-boundaries", SafetyTestSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, DecidingSection.Id,
@@ -140,13 +148,8 @@ internal sealed class AnalyzeVerb : Verb
 
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
             var sections = ReportSections.ForTables(report, hasMap, wanted);
-            var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables)
-                .Where(table => table.Name != RareSection.OverviewName);
-
-            // Tables that later releases added come last, so that the others keep their positions.
-            var ordered = tables.OrderBy(table => table.Name == DecidingSection.Id).ThenBy(table => table.Name == LimitOverview.Name)
-                .ThenBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id);
-            return (sweep, [.. ordered], isEqual);
+            var tables = Format.IsForPrograms ? InOrderForPrograms(sections) : InOrder(sections, _sectionsForPeople);
+            return (sweep, [.. tables], isEqual);
         }
 
         private (StoredSweep Sweep, ReportTable Table) Map(string name, CancellationToken stop)
@@ -185,6 +188,17 @@ internal sealed class AnalyzeVerb : Verb
         private TCounts Scan<TCounts>(FolderAudit audit, Func<RowScan, TCounts> count) => StorageException.Guard(
             Layout.Root, () => count(RowScan.Open([.. audit.Finished.Select(receipt => Layout.RowsPath(receipt.Part))])));
     }
+
+    private static IEnumerable<ReportTable> InOrder(List<ReportSection> sections, string[] ids) => sections
+        .OrderBy(section => Array.IndexOf(ids, section.Id))
+        .SelectMany(section => section.Tables)
+        .Where(table => table.Name != RareSection.OverviewName);
+
+    /// <summary>Tables that later releases added come last, so that the others keep their positions.</summary>
+    private static IEnumerable<ReportTable> InOrderForPrograms(List<ReportSection> sections) => InOrder(sections, _sectionsForPrograms)
+        .OrderBy(table => table.Name == DecidingSection.Id)
+        .ThenBy(table => table.Name == LimitOverview.Name)
+        .ThenBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id);
 
     private static ReportTable TableNamed(string name, ReportTable[] tables) => Array.Find(tables, table => table.Name == name)
         ?? throw new UsageException(NotOneOf("--table", tables.Select(table => table.Name), name));

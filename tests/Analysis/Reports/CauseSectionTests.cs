@@ -41,7 +41,7 @@ public sealed class CauseSectionTests
             new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/quickstart.json")), 400).Findings).Tables.Single();
         Assert.Equal(
             ["v1_5_explicit", "v1_5_hardened_explicit"],
-            table.Columns.Where(column => column.Heading == "by rule").Select(column => column.Name));
+            table.Columns.Where(column => column.Heading == "of which by a rule").Select(column => column.Name));
         Assert.Contains(table.Columns, column => column is { Name: "v2_explicit", Heading: null });
     }
 

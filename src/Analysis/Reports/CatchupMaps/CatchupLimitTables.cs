@@ -29,12 +29,12 @@ internal static class CatchupLimitTables
                     line => new($"{line.Map.X.Axis.Label} × {line.Map.Y.Axis.Label}", line.Map.Name)
                 },
                 { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
-                { "rows_with_band", "rows with data", line => TableCells.Count(line.Rows.Count(row => row.Boundary.HasBand)) },
-                { "rows_with_boundary", "rows with a boundary", line => TableCells.Count(line.Rows.Count(row => row.Boundary.IsOnMap)) },
-                { "median_half_width_cells", "half the interval, median", line => HalfWidth(line.Rows) },
-                { "cells_compared", "cells compared with the limits", line => TableCells.Count(line.Rows.Sum(row => row.ComparedCount)) },
-                { "cells_disagreeing", "of these different", line => TableCells.Count(line.Rows.Sum(row => row.Disagreeing.Count)) },
-            }.Of($"boundaries-{first.Name}", $"Where most stop catching up, over {first.X.Axis.Label}", lines,
+                { "rows_with_band", "map rows with data", line => TableCells.Count(line.Rows.Count(row => row.Boundary.HasBand)) },
+                { "rows_with_boundary", "rows with a limit", line => TableCells.Count(line.Rows.Count(row => row.Boundary.IsOnMap)) },
+                { "median_half_width_cells", "median error (±)", line => HalfWidth(line.Rows) },
+                { "cells_compared", "cells compared", line => TableCells.Count(line.Rows.Sum(row => row.ComparedCount)) },
+                { "cells_disagreeing", "cells that differ", line => TableCells.Count(line.Rows.Sum(row => row.Disagreeing.Count)) },
+            }.Of($"boundaries-{first.Name}", $"Catch-up limit by {first.X.Axis.Label}: does it match the formula?", lines,
                 line => line.Version.Name) with { IsFolded = true },
             new TableColumns<RowLine>
             {
@@ -43,14 +43,17 @@ internal static class CatchupLimitTables
                 { "y_from", "from", line => Number(line.Of.Map.Y.Axis.RangeOf(line.Row.Index).From) },
                 { "y_to", "to", line => Number(line.Of.Map.Y.Axis.RangeOf(line.Row.Index).To) },
                 { "trials", "trials", line => TableCells.Count(line.Row.Boundary.Trials) },
-                { "estimate", "estimate", line => At(line.Of, line.Row.Boundary.IsOnMap ? line.Row.Boundary.EstimateCells : double.NaN) },
-                { "band_low", "band from", line => At(line.Of, line.Row.Boundary.BandCells.Low) },
-                { "band_high", "band to", line => At(line.Of, line.Row.Boundary.BandCells.High) },
-                { "analytic_low", "analysis from", line => Number(line.Row.AnalyticLow) },
-                { "analytic_high", "analysis to", line => Number(line.Row.AnalyticHigh) },
+                {
+                    "estimate", "simulated limit",
+                    line => At(line.Of, line.Row.Boundary.IsOnMap ? line.Row.Boundary.EstimateCells : double.NaN)
+                },
+                { "band_low", "interval from", line => At(line.Of, line.Row.Boundary.BandCells.Low) },
+                { "band_high", "interval to", line => At(line.Of, line.Row.Boundary.BandCells.High) },
+                { "analytic_low", "formula from", line => Number(line.Row.AnalyticLow) },
+                { "analytic_high", "formula to", line => Number(line.Row.AnalyticHigh) },
                 { "cells_compared", "cells compared", line => TableCells.Count(line.Row.ComparedCount) },
-                { "cells_disagreeing", "disagreeing", line => TableCells.Count(line.Row.Disagreeing.Count) },
-            }.Of($"boundary-rows-{first.Name}", "Where catch-up ends in each row of the map, simulated and calculated",
+                { "cells_disagreeing", "cells that differ", line => TableCells.Count(line.Row.Disagreeing.Count) },
+            }.Of($"boundary-rows-{first.Name}", $"Catch-up limit by {first.X.Axis.Label}, for each row of the map",
                 lines.SelectMany(line => line.Rows.Select(row => new RowLine(line, row))),
                 line => line.Of.Version.Name) with { IsFileOnly = true, IsFolded = true },
         ];

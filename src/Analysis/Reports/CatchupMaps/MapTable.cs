@@ -24,12 +24,12 @@ public static class MapTable
             { $"to_{x.Column}", "to", cell => TableCells.To(x, cell.X) },
             { $"from_{y.Column}", $"{y.Label} from", cell => TableCells.From(y, cell.Y) },
             { $"to_{y.Column}", "to", cell => TableCells.To(y, cell.Y) },
-            { new ReportColumn("trials", "trials", BeginsGroup: true), cell => TableCells.Count(cell.Counts.Total) },
+            { new ReportColumn("trials", "scenarios", BeginsGroup: true), cell => TableCells.Count(cell.Counts.Total) },
             Fates.All.Select(outcome => (new ReportColumn(Fates.Column(outcome), Fates.Label(outcome)),
                 (Func<(int Version, int X, int Y, FateCounts Counts), ReportCell>)(cell => TableCells.Count(cell.Counts[outcome])))),
         };
         (int PerMille, string Name, string Heading)[] quantiles =
-            [(500, "median", "recovery, median"), (900, "p90", "90 %"), (990, "p99", "99 %")];
+            [(500, "median", "recovery, median"), (900, "p90", "recovery, p90"), (990, "p99", "recovery, p99")];
         foreach (var (perMille, name, _) in quantiles)
         {
             columns.Add($"recovery_s_{name}", null, cell =>

@@ -34,7 +34,7 @@ internal static class RegionTables
         }
 
         string[] columns = ["retention_bytes", "outage_s_from", "outage_s_to", "write_bytes_per_s_from", "write_bytes_per_s_to"];
-        return Table("regions-cells", "The cells of the first map", columns, rows, hasRanges ? ["retention_bytes_to"] : []);
+        return Table("regions-cells", "Outcomes by outage and write rate", columns, rows, hasRanges ? ["retention_bytes_to"] : []);
     }
 
     internal static ReportTable OfCliff(IEnumerable<CliffCurve> curves)

@@ -22,15 +22,16 @@ internal static class CauseSection
                 && Causes.Reasons.Any(cause => totals.CountOf(cause, isExplicit: false) > 0);
             columns.Add(new ReportColumn(version.Name, isShown ? version.Label : null, BeginsGroup: true, Version: version.Name),
                 cause => TableCells.Count(CountOf(totals, cause)));
-            columns.Add(new ReportColumn($"{version.Name}_explicit", isShown && isMixed ? "by rule" : null, Version: version.Name), cause =>
-                TableCells.Count(totals.CountOf(cause, isExplicit: true)));
+            var explicitHeading = isShown && isMixed ? "of which by a rule" : null;
+            columns.Add(new ReportColumn($"{version.Name}_explicit", explicitHeading, Version: version.Name),
+                cause => TableCells.Count(totals.CountOf(cause, isExplicit: true)));
         }
 
         bool Occurs(Cause cause) => findings.Config.Protocols.Any(version => CountOf(findings.TotalsOf(version), cause) > 0);
         var causes = Causes.Reasons.Where(Occurs);
         return new ReportSection("causes", "Why replicas rebuild or fail")
         {
-            Tables = [columns.Of("causes", "Scenarios by what decided their first recovery", causes)],
+            Tables = [columns.Of("causes", "What decided the first recovery (number of scenarios)", causes)],
         };
     }
 

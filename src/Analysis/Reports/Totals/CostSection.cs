@@ -16,7 +16,7 @@ internal static class CostSection
     {
         var columns = new TableColumns<Line>
         {
-            { new ReportColumn("quantity", "quantity", IsNumber: false), line => new(line.Number.Label, line.Number.Name) },
+            { new ReportColumn("quantity", "measure", IsNumber: false), line => new(line.Number.Label, line.Number.Name) },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "count", "scenarios in the mean", line => TableCells.Count(line.Counted.Count) },
         };
@@ -46,10 +46,11 @@ internal static class CostSection
                 line => line.All.QuantileInterval(perMille, line.Counted));
         }
 
-        columns.Add("max_or_never", "most", line => line.Cell(line.All.Quantile(1000, line.Counted)));
+        columns.Add("max_or_never", "maximum", line => line.Cell(line.All.Quantile(1000, line.Counted)));
+        const string Title = "Recovery times and costs by version (95 % intervals in brackets)";
         return new("costs", "Times and costs")
         {
-            Tables = [columns.Of("costs", "Means and quantiles by version", LinesOf(findings), line => line.Version.Name)],
+            Tables = [columns.Of("costs", Title, LinesOf(findings), line => line.Version.Name)],
         };
     }
 

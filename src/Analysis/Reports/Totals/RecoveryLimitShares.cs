@@ -20,13 +20,14 @@ internal static class RecoveryLimitShares
             { "with_limit", "sampled scenarios with one outage", _ => TableCells.Count(limit.WithLimit) },
             { "unrecoverable", null, line => TableCells.Count(line.Unrecoverable) },
             { "behind", null, line => TableCells.Count(line.Behind) },
-            { "behind_share", "clearly behind the recovery limit", line => TableCells.Percent((double)line.Behind / limit.WithLimit) },
+            { "behind_share", "clearly slower", line => TableCells.Percent((double)line.Behind / limit.WithLimit) },
             { "behind_share_low", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).Low) },
             { "behind_share_high", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).High) },
         };
         var lines = findings.Config.Protocols
             .Select((version, index) => new Line(version, limit.BehindOf(index), limit.UnrecoverableOf(index)));
-        yield return columns.Of("recovery-limit", "Versions against the recovery limit", lines, line => line.Version.Name);
+        const string Title = "How often recovery is slower than the hardware allows";
+        yield return columns.Of("recovery-limit", Title, lines, line => line.Version.Name);
     }
 
     private sealed record Line(ProtocolVersion Version, long Behind, long Unrecoverable);

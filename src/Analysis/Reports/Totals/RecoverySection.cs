@@ -48,7 +48,8 @@ internal static class RecoverySection
             { "share_of_all_low", null, line => TableCells.Percent(line.OfAll.Band.Low) },
             { "share_of_all_high", null, line => TableCells.Percent(line.OfAll.Band.High) },
         };
-        var table = columns.Of("recovery-ccdf", "The curves in numbers", curves.SelectMany(LinesOf), line => line.Version.Name);
+        const string Caption = "Share of recoveries that take longer than each time";
+        var table = columns.Of("recovery-ccdf", Caption, curves.SelectMany(LinesOf), line => line.Version.Name);
         var figure = ReportFigure.Of(shape => new RecoveryFigure(content, shape));
         return section with { Figures = [figure], Tables = [table with { IsFileOnly = true }] };
     }

@@ -34,7 +34,7 @@ internal static class SummarySection
             },
             { "lost_entries", Safety("entries lost"), line => TableCells.Count(line.LostEntries) },
             { "with_leaks", Safety("discarded writes come back"), line => TableCells.Count(line.LeakCount) },
-            { "leaked_entries", Safety("entries leaked"), line => TableCells.Count(line.LeakedEntries) },
+            { "leaked_entries", Safety("entries that come back"), line => TableCells.Count(line.LeakedEntries) },
             { new ReportColumn("recoveries", null), line => TableCells.Count(line.RecoveryCount) },
             { "recovery_s_median", null, line => TableCells.Time(line.RecoveryMedianS) },
             { "recovery_s_p99", null, line => TableCells.Time(line.RecoveryP99S) },
