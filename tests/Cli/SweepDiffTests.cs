@@ -63,7 +63,7 @@ public sealed class SweepDiffTests
         string printed = TestCli.RunAt(500, "diff", folder["before"], folder["after"]).Output.Split("\n\n")[^2]
             .Replace(folder.Path, "results", StringComparison.Ordinal);
         Assert.Equal(
-            Words(Golden.Read("docs/config.md").Split("walsweep diff results/before results/after\n\n```text\n")[1].Split("```")[0]),
+            Words(Golden.Read("docs/replay.md").Split("walsweep diff results/before results/after\n\n```text\n")[1].Split("```")[0]),
             Words(printed));
 
         // The folders have longer names here, so the columns are wider.
