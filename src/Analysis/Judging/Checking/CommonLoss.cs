@@ -6,13 +6,17 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 
-/// <summary>How typical a story is, and what prevents such losses.</summary>
-/// <param name="Losses">The scenarios in which the version loses writes.</param>
-/// <param name="Sorted">How many of them were sorted by the faults that they need.</param>
-/// <param name="Alike">How many of those need the same kinds of fault as the story.</param>
-/// <param name="RuleIndex">The rival's rule that alone prevents the most losses; −1 for none.</param>
-/// <param name="Prevented">How many fewer losses the same scenarios have with it.</param>
-internal sealed record LossCounts(int Losses, int Sorted, int Alike, int RuleIndex, int Prevented);
+/// <summary>How often a version loses writes, and what avoids those losses.</summary>
+/// <param name="Trials">The scenarios that count.</param>
+/// <param name="Losses">Those in which the version loses writes.</param>
+/// <param name="Avoided">How many of these lose none under the rival.</param>
+/// <param name="RuleIndex">The rival's rule that alone avoids most of them; −1 if none does.</param>
+/// <param name="LossesAsBuilt">The losses of V1.5 as SeaweedFS built it, in all the scenarios. Null unless the version is V1.5.</param>
+internal sealed record LossCounts(int Trials, int Losses, int Avoided, int RuleIndex, int? LossesAsBuilt)
+{
+    /// <summary>A rival or a rule avoids most of the losses if it avoids more than this share.</summary>
+    internal const double MostShare = 0.5;
+}
 
 /// <summary>Finds the commonest way in which a version loses writes, and makes one such scenario simple enough to draw.</summary>
 /// <param name="set">The scenarios in which losses are counted.</param>
@@ -65,8 +69,8 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
     {
         var trials = runner.Saved.Shared.First(set.Count, _config, loser, runner.Stop).Index();
         var lossy = trials.Where(trial => trial.Item.Outcome.LostEntries > 0 && modes.Contains(trial.Item.Durability));
-        List<long> losses = [.. lossy.Select(trial => trial.Index).Take(_mostSorted)];
-        var byPattern = losses.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
+        List<long> losses = [.. lossy.Select(trial => trial.Index)];
+        var byPattern = losses.Take(_mostSorted).GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
         var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
 
         // A dead disk in the picture would take the blame for a loss that a crash causes too.
@@ -79,20 +83,28 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
             return null;
         }
 
-        var story = SimulateStory(chosen, simplest.Steps);
-        var counts = new LossCounts(CountLosses(loser), losses.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
-        var bestRule = FindBestRule(story.Rival?.Version, losses);
-        if (bestRule is not null)
-        {
-            // A rule can also cause new losses, so all scenarios run again.
-            var lossesLeft = CountLosses(Design.Of(loser).With(bestRule).AsVariant());
-            counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = counts.Losses - lossesLeft };
-        }
-
-        return new(chosen, simplest.Steps, counts);
+        var rival = SimulateStory(chosen, simplest.Steps).Rival?.Version;
+        return new(chosen, simplest.Steps, Count(losses, rival));
     }
 
-    private int CountLosses(ProtocolVersion version) => (int)runner.Run(version, set).CountOf(TrialMeasures.Lost).Count;
+    private LossCounts Count(List<long> losses, ProtocolVersion? rival)
+    {
+        var trials = (int)runner.Run(loser, set).CountOf(TrialMeasures.Lost).Trials;
+        var avoided = rival is null ? 0 : CountAvoided(rival, losses);
+        var rule = FindMainRule(rival, [.. losses.Take(_mostSorted)]);
+        int? asBuilt = loser == ProtocolVersion.V15 ? CountLosses(Variant.V15AsBuilt) : null;
+        return new(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1, asBuilt);
+    }
+
+    private int CountLosses(ProtocolVersion version) =>
+        (int)runner.Run(new Experiment(version, set, [TrialMeasures.Lost])).CountOf(TrialMeasures.Lost).Count;
+
+    /// <summary>How many of some scenarios lose no write under a version.</summary>
+    private int CountAvoided(ProtocolVersion version, List<long> losses)
+    {
+        var trials = runner.Saved.Shared.ForSingleScenarios(_config, version, runner.Stop);
+        return losses.Count(scenario => trials.Finish(scenario).Outcome.LostEntries == 0);
+    }
 
     /// <summary>A scenario with all its faults as steps.</summary>
     private Counterexample AsCounterexample(long scenario)
@@ -118,29 +130,17 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
         return LossStory.Simulate(sequence, versions, SpaceUnder);
     }
 
-    /// <summary>The rival's rule that alone leaves the fewest of the losses. Null if the rival has no other rules.</summary>
-    private Change? FindBestRule(ProtocolVersion? rival, List<long> losses)
+    /// <summary>The rival's rule that alone avoids the most of the losses. Null unless that is over half of them.</summary>
+    private Rule? FindMainRule(ProtocolVersion? rival, List<long> losses)
     {
         if (rival?.Rules is not { } rivalRules || loser.Rules is not { } loserRules)
         {
             return null;
         }
 
-        int LossesLeft(Change rule)
-        {
-            var trials = new VersionTrials(_config, Design.Of(loser).With(rule).AsVariant(), runner.Stop);
-            var left = 0;
-            foreach (var scenario in losses)
-            {
-                var lostEntries = trials.Run(scenario).Result.LostEntries;
-                left += lostEntries > 0 ? 1 : 0;
-            }
-
-            return left;
-        }
-
-        var changes = rivalRules.DifferencesFrom(loserRules).Select(rule => Change.Of(rule, rivalRules[rule]));
-        return changes.MinBy(LossesLeft);
+        int AvoidedBy(Rule rule) => CountAvoided(Design.Of(loser).With(Change.Of(rule, rivalRules[rule])).AsVariant(), losses);
+        var best = rivalRules.DifferencesFrom(loserRules).MaxBy(AvoidedBy);
+        return best is not null && AvoidedBy(best) > LossCounts.MostShare * losses.Count ? best : null;
     }
 
     internal sealed record SavedLoss(long Scenario, Fault[] Steps, LossCounts Counts);

@@ -1,5 +1,7 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
@@ -7,10 +9,10 @@ namespace WalSweep.Analysis.Checking;
 /// <summary>A sequence in which a version loses acknowledged writes, and the same faults under a rival, if any.</summary>
 internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, SequenceStory? Rival)
 {
-    /// <summary>A rule is the main remedy if it alone prevents more than this share of the losses.</summary>
-    private const double _mainRuleShare = 0.5;
+    private static readonly Variant _v15WithLagLimit =
+        Design.Of(ProtocolVersion.V15).With(Change.Of(Rule.Promotion, Behaviour.LagLimit)).AsVariant();
 
-    /// <summary>How typical the loss is in a sample. Null if it is the shortest that a search found.</summary>
+    /// <summary>The losses in a sample. Null if the story is the shortest that a search found.</summary>
     public LossCounts? Counts { get; init; }
 
     /// <summary>Where the <see cref="Counts"/> come from.</summary>
@@ -19,18 +21,14 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     /// <summary>Whether the loser is V1.5, and the real one's limit on lag would prevent this loss.</summary>
     private bool LacksLagLimit { get; init; }
 
-    /// <summary>Says so if the faults are not the sweep's own, and then names the remedy.</summary>
-    public string Caption => this switch
-    {
-        { Counts: null } => "These faults come from a search for losses, not from the sweep's scenarios.",
-        { Scenarios.IsSafetyTest: true } =>
-            $"Here the primary fails during an outage, which never happens in the sweep itself. {Remedy}".TrimEnd(),
-        _ => Remedy,
-    };
+    /// <summary>How often the version loses writes, and what avoids that.</summary>
+    public string Caption => Counts is { } counts
+        ? $"{SayShares(counts)} {SayRemedy(counts)}".TrimEnd()
+        : "These faults come from a search for losses, not from the sweep's scenarios.";
 
     public IEnumerable<SequenceStory> Stories => Rival is null ? [Loser] : [Loser, Rival];
 
-    /// <summary>The claim of the picture.</summary>
+    /// <summary>A rival that keeps the writes in the picture may lose them in most other scenarios, so the title has that share.</summary>
     public string Title
     {
         get
@@ -42,34 +40,22 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
             }
 
             var rival = Rival.Version.Label;
-            if (Rival.LostWrites > 0)
+            var doBothLose = Rival.LostWrites > 0;
+            if (Counts is not { } counts)
             {
-                return $"{loser} and {rival} both lose acknowledged writes";
+                return doBothLose
+                    ? $"{loser} {Loser.Result()}, and {rival} loses {NumberText.Count(Rival.LostWrites)}"
+                    : $"{loser} {Loser.Result()} that {rival} keeps";
             }
 
-            if (MainRule == Rule.Promotion && Loser.Failovers.Any())
+            var remedy = $"{rival} avoids {ShareText(counts.Avoided, counts.Losses)} of {loser}'s losses";
+            if (doBothLose)
             {
-                var prevented = NumberText.Percent(PreventedShare);
-                return $"{loser} promotes a replica that lacks writes; {rival}'s promotion rule prevents {prevented} of {loser}'s losses";
+                return $"{loser} and {rival} both lose acknowledged writes; {remedy}";
             }
 
-            return $"{loser} loses acknowledged writes that {rival} keeps";
-        }
-    }
-
-    /// <summary>A sentence on the rule that prevents most losses in the sample; empty if there is none.</summary>
-    public string Remedy
-    {
-        get
-        {
-            if (MainRule is null || Counts is not { } counts)
-            {
-                return "";
-            }
-
-            var rule = MainRule.Name.Replace('_', ' ');
-            return $"In {Scenarios!.Name}, {Rival!.Version.Label}'s {rule} rule alone cuts {Loser.Version.Label}'s losses "
-                + $"from {NumberText.Count(counts.Losses)} to {NumberText.Count(counts.Losses - counts.Prevented)}.";
+            var promotesBadly = MainRule == Rule.Promotion && Loser.Failovers.Any();
+            return $"{loser} {(promotesBadly ? "promotes a replica that lacks writes" : "loses acknowledged writes")}; {remedy}";
         }
     }
 
@@ -78,19 +64,20 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         get
         {
             var parameters = Sequence.Space.Parameters;
-            var typical = Counts is { } counts
-                ? $"A simplified scenario. Of the first {counts.Sorted} losses, {counts.Alike} are like it."
-                : "It is the shortest such sequence of faults.";
-            var rate = NumberText.Rate(parameters.WriteRatePerS);
             var lag = LacksLagLimit ? "Unlike SeaweedFS's, this V1.5 has no limit on lag. " : "";
-            return $"{lag}Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {typical}";
+            var rate = NumberText.Rate(parameters.WriteRatePerS);
+            var source = Scenarios switch
+            {
+                null => "It is the shortest such sequence of faults.",
+                { IsSafetyTest: true } => "A simplified scenario. In the sweep itself, no primary fails.",
+                _ => "A simplified scenario.",
+            };
+            return $"{lag}Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {source}";
         }
     }
 
-    private double PreventedShare => Counts is { } counts ? (double)counts.Prevented / counts.Losses : 0;
-
-    /// <summary>The rival's rule that alone prevents most of the losses; null if none does.</summary>
-    private Rule? MainRule => PreventedShare > _mainRuleShare ? Rule.All[Counts!.RuleIndex] : null;
+    /// <summary>The rival's rule that alone avoids most of the losses; null if none does.</summary>
+    private Rule? MainRule => Counts is { RuleIndex: >= 0 } counts ? Rule.All[counts.RuleIndex] : null;
 
     /// <summary>The shortest loss of V1.5, or else of a variant of V1.5, or else of the newest version. Null if none has a loss.</summary>
     public static LossStory? FindShortest(CheckResult check)
@@ -118,7 +105,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         SequenceStory SimulateUnder(ProtocolVersion version) => new(version, spaceOf(version), sequence.Timeline);
 
         var loser = SimulateUnder(sequence.Version);
-        var lacksLagLimit = sequence.Version == ProtocolVersion.V15 && SimulateUnder(Variant.V15AsBuilt).LostWrites == 0;
+        var lacksLagLimit = sequence.Version == ProtocolVersion.V15 && SimulateUnder(_v15WithLagLimit).LostWrites == 0;
         var newestFirst = versions.Except([sequence.Version]).Reverse();
         SequenceStory? firstRival = null;
         foreach (var candidate in newestFirst.OrderBy(version => version != ProtocolVersion.V2))
@@ -167,5 +154,37 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         }
 
         return inOrder;
+    }
+
+    private static string ShareText(int avoided, int losses) => avoided switch
+    {
+        0 => "none",
+        _ when avoided == losses => "all",
+        _ when avoided > LossCounts.MostShare * losses => NumberText.Percent((double)avoided / losses),
+        _ => $"only {NumberText.Percent((double)avoided / losses)}",
+    };
+
+    private string SayShares(LossCounts counts)
+    {
+        string Share(int losses) => losses == 0 ? "none" : NumberText.RarePercent((double)losses / counts.Trials);
+        var condition = Scenarios!.IsSafetyTest ? $"If {SafetyTest.Fault}, " : "";
+        var scenarios = NumberText.Counted(counts.Trials, "scenario");
+        var asBuilt = counts.LossesAsBuilt is { } losses ? $", or {Share(losses)} as SeaweedFS built it" : "";
+        return $"{condition}{Loser.Version.Label} loses writes in {Share(counts.Losses)} of {scenarios}{asBuilt}.";
+    }
+
+    /// <summary>Empty without a rival.</summary>
+    private string SayRemedy(LossCounts counts)
+    {
+        if (Rival is null)
+        {
+            return "";
+        }
+
+        var avoided = counts.Avoided == counts.Losses
+            ? "all of these losses"
+            : $"{NumberText.Count(counts.Avoided)} of these {NumberText.Count(counts.Losses)} losses";
+        var byRule = MainRule is { } rule ? $", and its {rule.Name.Replace('_', ' ')} rule alone avoids most" : "";
+        return $"{Rival.Version.Label} avoids {avoided}{byRule}.";
     }
 }

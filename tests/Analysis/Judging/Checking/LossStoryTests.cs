@@ -19,7 +19,7 @@ public sealed class LossStoryTests
     public void The_picture_follows_the_writes_that_V1_5_loses_and_shows_V2_in_the_same_faults()
     {
         var story = LossStory.FindShortest(_overnight.Value)!;
-        Assert.Equal("V1.5 loses acknowledged writes that V2 keeps", story.Title);
+        Assert.Equal("V1.5 loses 86 acknowledged writes that V2 keeps", story.Title);
         Assert.Equal((3, "loses 86 acknowledged writes"), (story.Sequence.Steps.Length, story.Loser.Result()));
         var phases = story.Phases();
         Assert.Equal(
@@ -100,10 +100,13 @@ public sealed class LossStoryTests
     {
         var test = new ScenarioSet(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")), 20_000).WithFailingPrimary();
         var story = new CommonLoss(test, _v15, [_v1, _v15, _v2], new(default, new())).Find([Durability.SyncQuorum])!;
-        Assert.Equal("In the safety test's 20,000 scenarios, V2's promotion rule alone cuts V1.5's losses from 691 to 64.", story.Remedy);
+        Assert.Equal((691, 691), (story.Counts!.Losses, story.Counts.Avoided));
+        MessageAssert.InOrder(
+            story.Caption, "If the primary fails during an outage, V1.5 loses writes in 3.5 % of 20,000 scenarios",
+            "or 0.5 % as SeaweedFS built it", "V2 avoids all of these losses, and its promotion rule alone avoids most.");
         Assert.Equal([1, 2, 0], story.Sequence.Steps.Where(step => step.Kind is FaultKind.LinkDown or FaultKind.Crash)
             .Select(step => step.Node));
-        MessageAssert.Names(story.Caption, "never happens in the sweep itself");
+        MessageAssert.Names(story.Setting, "In the sweep itself, no primary fails", "no limit on lag");
         Assert.Equal((true, 0), (story.Loser.LostWrites > 0, story.Rival!.LostWrites));
         Assert.Equal("No replica is promoted, so writes wait for node 0.", story.Rival.Reason());
     }
@@ -117,7 +120,36 @@ public sealed class LossStoryTests
             """);
         var story = new CommonLoss(new(config, (int)config.Count), _v15, [_v15], new(default)).Find([Durability.BestEffort])!;
         Assert.Equal(FaultKind.Crash, story.Sequence.Steps[0].Kind);
-        Assert.Empty(story.Caption);
+        MessageAssert.Fits("V1.5 loses writes in … of 10 scenarios, or … as SeaweedFS built it.", story.Caption);
+    }
+
+    /// <summary>V2 keeps the pictured writes. But under best_effort, most crashes lose writes under any version.</summary>
+    [Fact]
+    public void The_title_says_how_many_of_the_losses_the_rival_avoids()
+    {
+        const int Scenarios = 400;
+        var config = Configs.Parse($$"""
+            {
+              "name": "wan", "count": {{Scenarios}}, "durability": "best_effort", "weather": { "outage": { "log_uniform": ["1s", "6h"] } },
+              "parameters": { "replicas": 1, "write_rate": "10MiB/s", "catchup_rate": "60MiB/s", "latency": "40ms" }
+            }
+            """);
+        var test = new ScenarioSet(config, Scenarios).WithFailingPrimary();
+        var story = new CommonLoss(test, _v15, [_v15, _v2], new(default, new())).Find([Durability.BestEffort])!;
+        List<int> LossesOf(ProtocolVersion version)
+        {
+            var trials = new VersionTrials(SafetyTest.ConfigOf(config), version, default);
+            return [.. Enumerable.Range(0, Scenarios).Where(scenario => trials.Run(scenario).Result.LostEntries > 0)];
+        }
+
+        var losses = LossesOf(_v15);
+        var avoided = losses.Except(LossesOf(_v2)).Count();
+        var asBuilt = NumberText.Percent((double)LossesOf(Variant.V15AsBuilt).Count / Scenarios);
+        MessageAssert.Names(story.Title, $"V2 avoids only {NumberText.Percent((double)avoided / losses.Count)} of V1.5's losses");
+        MessageAssert.Names(story.Caption, $"or {asBuilt} as SeaweedFS built it", $"V2 avoids {avoided} of these {losses.Count} losses.");
+
+        // SeaweedFS's V1.5 keeps the pictured writes because of its lease, not because of its limit on lag.
+        Assert.DoesNotContain("limit on lag", story.Setting, StringComparison.Ordinal);
     }
 
     [Fact]
