@@ -9,6 +9,9 @@ internal static class RareSection
 {
     internal const string Id = "rare", OverviewName = "rare-overview";
 
+    private const string _tooFewCopies =
+        "“Too few durable copies” means that, for a while, acknowledged writes were on fewer disks than promised.";
+
     private const string _inTest = " where the primary failed too";
 
     private const string _notCounted =
@@ -60,7 +63,7 @@ internal static class RareSection
         spared.RemoveAll(line => VariantText.IsAmended(line.Version));
         spared.RemoveAll(line => line is { Failure: RareFailure.NoRecovery, Version.CopiesLive: true });
         var rival = spared.Find(line => line.Version == ProtocolVersion.V2Recommended) ?? spared.LastOrDefault();
-        var finding = $"{WhatFailed(featured)} in {NumberText.Count(featured.Cases.Count)} of {NumberText.Count(featured.Scenarios)}";
+        var finding = $"{WhatFailed(featured)} in 1\u00a0of\u00a0every\u00a0{OneIn(featured)}";
         if (featured.IsInTest)
         {
             return $"{finding} scenarios{_inTest}.";
@@ -68,6 +71,9 @@ internal static class RareSection
 
         return rival is null ? $"{finding} scenarios." : $"{finding} scenarios, and {rival.Version.Label} in none.";
     }
+
+    /// <summary>How many scenarios there are for each failure. The title and the table both give this number.</summary>
+    private static string OneIn(FailureLine line) => NumberText.Count((long)NumberText.TwoDigits(1 / line.Share));
 
     private static string WhatFailed(FailureLine line) => $"{line.Version.Label} {WordsOf(line.Failure).Verb}";
 
@@ -78,7 +84,8 @@ internal static class RareSection
             yield break;
         }
 
-        yield return "Orange marks any failure.";
+        var hasTooFewCopies = rare.Lines.Exists(line => line is { Failure: RareFailure.TooFewCopies, Cases.Count: > 0 });
+        yield return hasTooFewCopies ? _tooFewCopies : "Orange marks any failure.";
         if (findings.Choices is { RareRetries: { Tried: > 0 } retries } choices)
         {
             var name = choices.Version.Label;
@@ -119,8 +126,7 @@ internal static class RareSection
             return ReportCell.Of(NumberText.Percent(line.Share)) with { IsBroken = true };
         }
 
-        var oneIn = NumberText.Count((long)NumberText.TwoDigits(1 / line.Share));
-        return new($"1\u00a0in\u00a0{oneIn}", "")
+        return new($"1\u00a0in\u00a0{OneIn(line)}", "")
         {
             IsBroken = true,
             Detail = $"{NumberText.Counted(line.Cases.Count, "scenario")}. In the worst, it {WorstOf(line)}.",
@@ -188,7 +194,7 @@ internal static class RareSection
     {
         RareFailure.LostWrites => ("Lost writes", "lost acknowledged writes"),
         RareFailure.ReturnedWrites => ("Discarded writes return", "brought discarded writes back"),
-        RareFailure.TooFewCopies => ("Too few copies", "had too few durable copies"),
+        RareFailure.TooFewCopies => ("Too few durable copies", "had too few durable copies"),
         RareFailure.NoPrimary => ("No primary at the end", "was left without a primary"),
         _ => ("No recovery", "left a replica unrecovered"),
     };
