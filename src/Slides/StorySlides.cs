@@ -10,42 +10,36 @@ namespace WalSweep.Slides;
 /// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
-    /// <summary>The title says what the sweep found, and the caption what its table assumes. What to build comes later.</summary>
+    /// <summary>The title says what the sweep found. What to build comes later.</summary>
     internal static Slide? Answer(SweepReport report)
     {
-        const int UsualSentences = 2;
+        const int UsualLines = 2;
         var (findings, answer) = (report.Findings(), report.Answer());
-        if (answer.Table is not { } table)
+        if (answer.Table is null)
         {
             return null;
         }
 
-        var worstGap = answer.Lead is { Harm: { } harm } lead ? harm.SayShares(lead.Subject, lead.Rival) : null;
-        var title = answer.Lead is null ? answer.Sentences[0] : GenerationTitle.Of(findings) ?? worstGap ?? answer.Sentences[0];
-        static List<string> Sentences(IEnumerable<string?> texts) =>
-            [.. texts.OfType<string>().Except([""]).SelectMany(text => text.Split(". ")).Select(text => $"{text.TrimEnd('.')}.")];
-
-        var needed = Sentences([answer.StoppedWrites, .. AnswerWarnings.OnSafety(findings), .. answer.TableNotes]);
-        var further = Sentences([.. answer.Sentences, .. answer.Warnings]).Except(Sentences([title]));
-        var caption = needed.Union(further).Take(Math.Max(UsualSentences, needed.Count)).ToList();
-
+        var words = new ShortAnswer(findings, answer);
+        var (title, caption) = (words.Title, words.Caption);
         var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.OnSlide}";
         string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", answer.SampleNote, ControlPlaneShare.Assumption(findings)];
-        var shown = WithoutAmended(table, findings, [title, .. caption]);
-        return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), shown) with
+        var table = WithoutAmended(new ShortTable(findings, answer).Build(title), findings, [title, .. caption]);
+        return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), table) with
         {
             Caption = string.Join(' ', caption),
-            CaptionLines = Math.Max(UsualSentences, caption.Count - 1),
+            CaptionLines = Math.Max(UsualLines, caption.Count - 1),
         };
     }
 
     internal static Slide? Steps(SweepReport report)
     {
-        if (report.Findings().Steps is not { } chart)
+        if (report.Findings().Steps is not { } full)
         {
             return null;
         }
 
+        var chart = full with { IsShort = true };
         var draw = Fitting(widthPx => new StepFigure(chart, new(StepFigure.FileName, widthPx, HeightPx: double.PositiveInfinity)));
         return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
@@ -64,14 +58,16 @@ internal static class StorySlides
 
     internal static Slide? Changes(SweepReport report)
     {
-        if (ChangeSection.Of(report.Findings()) is not { } section)
+        var findings = report.Findings();
+        if (findings.Choices is not { } choices)
         {
             return null;
         }
 
-        var result = ChangeSection.Outcome(report.Findings().Choices!);
-        var caption = $"{FourChoices.Condition} {result}";
-        return TableSlide.Of(section.Paragraphs[0], ChangeSection.Origin(report.Findings()), section.Tables[0]) with { Caption = caption };
+        var isRecommended = report.Answer().ToBuild is { IsOfFourChoices: true };
+        var title = isRecommended ? ChangeSection.Advice(choices) : ChangeSection.Subject;
+        var caption = choices.IsSound ? FourChoices.Condition : $"{FourChoices.Condition} {ChangeSection.Outcome(choices)}";
+        return TableSlide.Of(title, ChangeSection.ShortOrigin(findings), ChangeSection.ShortTable(findings)) with { Caption = caption };
     }
 
     internal static Slide? Rare(SweepReport report)

@@ -5,36 +5,45 @@ using Palette = WalSweep.Analysis.Charts.Palette;
 
 namespace WalSweep.Slides;
 
-/// <summary>A table of the page as a slide. It takes the largest type that fits.</summary>
+/// <summary>A table as a slide. It takes the largest type that fits, or a slightly smaller one in which no cell wraps.</summary>
 internal static class TableSlide
 {
-    private const float _largestPx = 36, _smallestPx = 14, _lineFactor = 1.25f, _paddingFactor = 0.3f;
+    private const float _largestPx = 40, _smallestUnwrappedPx = 30, _smallestPx = 14;
+    private const float _lineFactor = 1.25f, _paddingFactor = 0.3f, _mostAddedPaddingFactor = 0.8f;
     private const int _mostLines = 20;
 
     private static readonly SKColor _broken = SKColor.Parse(Palette.VermillionText(isDark: false));
+    private static readonly SKColor _gain = SKColor.Parse(Palette.GreenLine(isDark: false));
 
     internal static Slide Of(string title, string origin, ReportTable table) => new(title, origin, (canvas, box) =>
     {
-        var layout = new Layout(CellsOf(table), box.Width, _largestPx);
-        while (layout.SizePx > _smallestPx && !(layout.FitsWidth && layout.HeightPx <= box.Height))
-        {
-            layout = new(layout.Cells, box.Width, layout.SizePx - 1);
-        }
-
-        layout.Draw(canvas, box.Left, box.Top);
+        var cells = CellsOf(table);
+        var layouts = Enumerable.Sequence(_largestPx, _smallestPx, -1).Select(sizePx => new Layout(cells, box.Width, sizePx));
+        var fitting = layouts.Where(layout => layout.FitsWidth && layout.HeightPx <= box.Height);
+        var unwrapped = fitting.TakeWhile(layout => layout.SizePx >= _smallestUnwrappedPx).FirstOrDefault(layout => !layout.Wraps);
+        var chosen = unwrapped ?? fitting.FirstOrDefault() ?? new(cells, box.Width, _smallestPx);
+        chosen.Draw(canvas, box);
     });
 
     /// <summary>By line and column, with the headings first.</summary>
     private static Cell[][] CellsOf(ReportTable table)
     {
         var shown = table.ShownColumns();
-        Cell[] CellsIn(ReportRow row) => Array.ConvertAll(shown, column => new Cell(row.Cells[column].Text, row.Cells[column].IsBroken));
-        var headings = Array.ConvertAll(shown, column => new Cell(table.Columns[column].Heading!, IsBroken: false));
+        Cell[] CellsIn(ReportRow row) => Array.ConvertAll(shown, column => new Cell(row.Cells[column].Text, ColourOf(row.Cells[column])));
+        var headings = Array.ConvertAll(shown, column => new Cell(table.Columns[column].Heading!, Colour: null));
         Cell[][] upright = [headings, .. table.Rows.Select(CellsIn)];
         return table.IsTurned ? [.. headings.Select((_, column) => Array.ConvertAll(upright, line => line[column]))] : upright;
     }
 
-    private sealed record Cell(string Text, bool IsBroken);
+    private static SKColor? ColourOf(ReportCell cell) => cell switch
+    {
+        { IsBroken: true } => _broken,
+        { IsGain: true } => _gain,
+        _ => null,
+    };
+
+    /// <summary>A cell with a colour is also bold.</summary>
+    private sealed record Cell(string Text, SKColor? Colour);
 
     private sealed class Layout
     {
@@ -66,19 +75,25 @@ internal static class TableSlide
             ];
         }
 
-        internal Cell[][] Cells { get; }
-
         internal float SizePx { get; }
 
         internal bool FitsWidth { get; }
 
         internal float HeightPx => _lines.Sum(HeightOf) + (SizePx / 2);
 
-        internal void Draw(SKCanvas canvas, float left, float top)
+        internal bool Wraps => _lines.Any(line => line.Any(cell => cell.Count > 1));
+
+        private Cell[][] Cells { get; }
+
+        internal void Draw(SKCanvas canvas, SKRect box)
         {
+            // The rows share the height that is left.
+            var addedPx = Math.Clamp((box.Height - HeightPx) / _lines.Length, 0, _mostAddedPaddingFactor * SizePx);
+            var (left, top) = (box.Left, box.Top);
             using var paint = new SKPaint();
             foreach (var (at, line) in _lines.Index())
             {
+                top += addedPx / 2;
                 foreach (var (column, parts) in line.Index())
                 {
                     // Headings stand on their rule.
@@ -90,7 +105,7 @@ internal static class TableSlide
                     }
                 }
 
-                top += HeightOf(line);
+                top += HeightOf(line) + (addedPx / 2);
                 paint.Color = at == 0 ? SlideTheme.Ink : SlideTheme.GridLine;
                 canvas.DrawRect(left, top - 1, _widthsPx.Sum(), 2, paint);
             }
@@ -117,6 +132,6 @@ internal static class TableSlide
         private float HeightOf(List<string>[] line) => SizePx * ((_lineFactor * line.Max(cell => cell.Count)) + _paddingFactor);
 
         private SlideText FontOf(int line, int column) =>
-            new(SizePx, line == 0 || Cells[line][column].IsBroken, Cells[line][column].IsBroken ? _broken : SlideTheme.Text.Colour);
+            new(SizePx, line == 0 || Cells[line][column].Colour is not null, Cells[line][column].Colour ?? SlideTheme.Text.Colour);
     }
 }

@@ -17,17 +17,19 @@ public sealed class ReviewTests
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Against V1.5,…V2 loses writes less often and catches up more often, but strands more replicas\n"
-                + "V1.5 fails on a stale address, and extra bandwidth ends…\nV1.5 promotes…\n…failover cuts…\n"
+            "If the primary fails too, V1.5 loses writes in 3.5…of scenarios, and V2 in none.\n"
+                + "V1.5 fails on a stale address, and extra bandwidth ends…\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
+                + "Against V1.5, V2 cuts lost writes* from 3.5…to none, mostly through strict failover\n"
                 + "V2 catches up while…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
                 + "V2 rebuilds large volumes too soon…\n"
-                + "Four choices that the proposal leaves open…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
+                + "Build V2 recommended…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(pages[0], Packed("later outages"), Packed("leases survive"), Packed("alone, V2 recovers"));
-        MessageAssert.Names(pages[2], Packed("no limit on lag"));
+        MessageAssert.Names(pages[0], Packed("V2 recommended keeps the WAL"), Packed("where both recover"));
+        MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("or 0.5 % as SeaweedFS built it"));
+        MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("any version can do this"));
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
         MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("Without a retention limit"));
         MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
@@ -131,8 +133,9 @@ public sealed class ReviewTests
         bool IsTooLong(string caption)
         {
             // The first slide never drops a warning on safety or stopped writes.
-            string?[] warnings = [report.Answer().StoppedWrites, .. AnswerWarnings.OnSafety(findings)];
-            caption = warnings.OfType<string>().Aggregate(caption, (rest, warning) => rest.Replace(warning, "", StringComparison.Ordinal));
+            string?[] warnings = [report.Answer().StoppedWrites?.Split(". ")[0], .. AnswerWarnings.OnSafety(findings)];
+            caption = warnings.OfType<string>()
+                .Aggregate(caption, (rest, warning) => Regex.Replace(rest, $@"{Regex.Escape(warning)}\.?", ""));
             var sentences = Regex.Split(caption.Trim(), @"(?<=[.?]) ");
             return sentences.Length > 2 || sentences.Any(sentence => sentence.Split(' ').Length > MostWords);
         }

@@ -40,7 +40,8 @@ public sealed class OneNumberTests : IDisposable
         var tested = Of("safety-test", "v1_5");
         Assert.Equal(tested.Number("loss_share"), Step("v1_5", "test_losses"));
         AssertIn([terminal, .. pageAndDeck], $"lost if the primary fails too {Measure.Lost.Text(tested.Number("loss_share"))}");
-        AssertIn(pageAndDeck, $"test's {first} scenarios, V2's promotion rule alone cuts V1.5's losses from {tested["losses"]} to");
+        AssertIn(pageAndDeck, $"V1.5 loses writes in {Measure.Lost.Text(tested.Number("loss_share"))} of {first} scenarios");
+        AssertIn(pageAndDeck, $"V2 cuts lost writes* from {Measure.Lost.Text(tested.Number("loss_share"))} to none");
 
         // The first scenarios: the table of choices repeats the steps.
         AssertIn(pageAndDeck, $"Not recovered {NumberText.Percent(Step("v2", "not_recovered"))} → 0 %");
@@ -59,7 +60,7 @@ public sealed class OneNumberTests : IDisposable
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), shared).With([ProtocolVersion.V2Recommended]);
         var trials = new SimulatedFindings(config, Math.Min(count, WorkBudget.Scenarios)).Trials;
         var stranded = trials.Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
-        AssertIn(pageAndDeck, $"the copy's link: not recovered 0 % → {NumberText.Percent(stranded)}");
+        AssertIn([page], $"the copy's link: not recovered 0 % → {NumberText.Percent(stranded)}");
     }
 
     /// <summary>It takes about 34 s, and every other design over two minutes.</summary>
@@ -74,7 +75,7 @@ public sealed class OneNumberTests : IDisposable
         var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-5](\.\d)?s")).Select(time => time.Value).ToList();
 
         // In the terminal, and on the slides of the answer, the steps and the choices.
-        Assert.Equal(6, times.Count);
+        Assert.Equal(5, times.Count);
         Assert.Single(times.Distinct());
         AssertIn([pages[0]], "V2 recommended ran the first 20,000 scenarios.");
     }

@@ -17,7 +17,10 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
 
     public BothResults Results { get; init; } = new(ExperimentResult.Empty, ExperimentResult.Empty);
 
-    public double this[Measure measure] => measure == Measure.Mean ? Results.AsSwept.MeanRecoveryS : Results[measure];
+    public double this[Measure measure] => ValueIn(Results, measure);
+
+    public static double ValueIn(BothResults results, Measure measure) =>
+        measure == Measure.Mean ? results.AsSwept.MeanRecoveryS : results[measure];
 
     public static StepRow StartingAt(ProtocolVersion version) => new(version.Name, new(version.Label), version) { IsStep = false };
 }
@@ -43,15 +46,21 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
         return new(plan, scenarios, [.. InParallel.Map([.. before, StepRow.StartingAt(plan.From), .. steps, .. after], Run)]);
     }
 
+    /// <summary>The rows of the plan's steps. The last one is its newer version.</summary>
+    public List<StepRow> PlannedRows => [.. Rows.Where(row => row.IsStep).Take(Plan.Steps.Count)];
+
+    /// <summary>The row of the plan's older version.</summary>
+    public StepRow Start => Above(PlannedRows[0]);
+
     public StepRow Above(StepRow row) => Rows[Rows.IndexOf(row) - 1];
 
     /// <summary>A measure after a row's step, less the same before it. It is 0 unless the change is clear.</summary>
-    public double ClearChange(StepRow row, Measure measure) => row == Rows[0] ? 0 : ClearChange(Above(row), row, measure);
+    public double ClearChange(StepRow row, Measure measure) => row == Rows[0] ? 0 : ClearChange(Above(row).Results, row.Results, measure);
 
     /// <summary>A change is clear if a verdict would count it, or if it is a significant and wide gap in a share. Otherwise 0.</summary>
-    private static double ClearChange(StepRow before, StepRow after, Measure measure)
+    public static double ClearChange(BothResults before, BothResults after, Measure measure)
     {
-        var change = after[measure] - before[measure];
+        var change = StepRow.ValueIn(after, measure) - StepRow.ValueIn(before, measure);
         if (double.IsNaN(change))
         {
             return 0;
@@ -63,7 +72,7 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
             return 0;
         }
 
-        var contrast = after.Results.For(measure).Against(before.Results.For(measure), measure);
+        var contrast = after.For(measure).Against(before.For(measure), measure);
         var isShare = measure.Statistic is null;
         var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Clearly.InLead.WideGap;
         return isWideGap || contrast.Weight > Weight.None ? change : 0;

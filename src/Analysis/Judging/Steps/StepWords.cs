@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.Steps;
 
 /// <summary>A step in words.</summary>
 /// <param name="Label">Its row in the chart, such as "reserve WAL".</param>
-/// <param name="Action">The subject of a title, such as "reserving WAL".</param>
+/// <param name="Action">How a title names it, such as "reserving WAL".</param>
 /// <param name="Note">Small print below the label; may be empty.</param>
 internal sealed record StepWords(string Label, string Action = "", string Note = "")
 {
@@ -33,7 +33,7 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
 
     /// <summary>Streaming shares an axis with the rules for keeping WAL, which must not get the credit for it.</summary>
     private static StepWords ForStreaming(string owner, bool changesOtherRules) => changesOtherRules
-        ? new("stream during a copy", "streaming, with new WAL rules,", "and new WAL rules")
+        ? new("stream during a copy", "streaming and new WAL rules", "and new WAL rules")
         : new("stream during a copy", "streaming during a copy", $"as in {owner}");
 
     /// <summary>Whether a step takes all rules of its axis from V1.5's to V2's.</summary>

@@ -27,6 +27,7 @@ internal enum Study
     HoverTexts,
     MapOfChoices,
     DecidingSettings,
+    CommonMeans,
 }
 
 /// <summary>Everything that a saved result depends on. Of the sweep, only what decides its rows counts.</summary>

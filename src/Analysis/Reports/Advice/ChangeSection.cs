@@ -13,7 +13,24 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What V2's design leaves open, and what to choose. The page and a slide both show it.</summary>
 internal static class ChangeSection
 {
-    internal const string Id = "build";
+    internal const string Id = "build", Subject = "Four choices that the proposal leaves open.";
+
+    /// <summary>The slide's title, if the answer recommends the choices.</summary>
+    internal static string Advice(OpenChoices choices) =>
+        $"Build {choices.Recommended.Label}: {choices.Version.Label} with these four choices.";
+
+    internal static ReportTable ShortTable(SweepFindings findings)
+    {
+        static string WithUnbrokenArrows(string text) => text.Replace(" → ", "\u00a0→\u00a0", StringComparison.Ordinal);
+        return TableOf(["Choice", "Gain", "Price"], RowsOf(findings).Select(row => Array.ConvertAll(row.OnSlide, WithUnbrokenArrows)));
+    }
+
+    /// <summary>The slide's headings have no room for what its gains are averaged over.</summary>
+    internal static string ShortOrigin(SweepFindings findings)
+    {
+        var mixed = MixedChoices.Find(findings.Config, [findings.Choices!.Version]);
+        return mixed is null ? Origin(findings) : $"{Origin(findings)} Gains are averaged over {mixed.OnSlide}.";
+    }
 
     /// <summary>Where the numbers come from, and what they assume.</summary>
     internal static string Origin(SweepFindings findings)
@@ -32,7 +49,6 @@ internal static class ChangeSection
         }
 
         var recommended = choices.Recommended;
-        string[][] rows = [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
         string[] search = [.. recommended.IsVariant ? [] : new[] { "--protocols", recommended.Name }, "--random", "400k"];
         var versions = ProtocolList.InOrder([.. new[] { choices.WithNeeded, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
@@ -42,13 +58,8 @@ internal static class ChangeSection
         string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Price for {recommended.Label}"];
         return new(Id, "What does V2's design leave open?")
         {
-            Paragraphs = ["Four choices that the proposal leaves open."],
-            Tables =
-            [
-                new("changes", "The choices", [.. headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false))],
-                    [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
-                { IsOfPageOnly = true },
-            ],
+            Paragraphs = [Subject],
+            Tables = [TableOf(headings, RowsOf(findings).Select(row => row.OnPage))],
             Remarks = [FourChoices.Condition, Outcome(choices), Origin(findings)],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
@@ -67,70 +78,104 @@ internal static class ChangeSection
         return harms.Length > 0 ? $"{name} can still {harms}." : $"Our trials do not show that {name} survives every fault.";
     }
 
-    private static string[] Stream(OpenChoices choices)
+    private static Row[] RowsOf(SweepFindings findings)
+    {
+        var choices = findings.Choices!;
+        return [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
+    }
+
+    private static ReportTable TableOf(string[] headings, IEnumerable<string[]> rows)
+    {
+        var columns = headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false));
+        var cells = rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]));
+        return new("changes", "The choices", [.. columns], [.. cells]) { IsOfPageOnly = true };
+    }
+
+    private static Row Stream(OpenChoices choices)
     {
         var (own, shared) = choices.OfSharedLink;
         var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
         var stranded = Measure.NotRecovered;
         var cost = new[] { stranded, TrialMeasures.CountedMean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
         var price = cost is null ? "" : $" If it shares the copy's link: {LimitText.Changes(own, shared, [cost])}.";
-        return
-        [
-            "Stream new writes to the replica during a copy",
-            choices.OfStream is var (before, after) ? $"{onOwnLink}{Sentence(before, after, [stranded])}"
-                : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search."),
-            $"Bandwidth for the stream.{price}",
-        ];
+        var gain = choices.OfStream is { } effect
+            ? $"{onOwnLink}{Sentence(effect, [stranded])}"
+            : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search.");
+        return new(
+            OnPage: ["Stream new writes to the replica during a copy", gain, $"Bandwidth for the stream.{price}"],
+            OnSlide: ["Stream writes during a copy", gain, "Bandwidth."]);
     }
 
-    private static string[] Beside(OpenChoices choices) =>
-    [
-        "Keep the replica's old data during a copy (we assumed that V2 overwrites it)",
-        choices.Losses is { Tried: > 1 } many
+    private static Row Beside(OpenChoices choices)
+    {
+        var gain = choices.Losses is { Tried: > 1 } many
             ? $"Prevents {many.Removed} of {many.Tried} losses of writes after a disk died."
-            : IfNeeded(choices, FourChoices.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds."),
-        "Disk space for a second copy of the volume.",
-    ];
+            : IfNeeded(choices, FourChoices.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds.");
+        var shortGain = choices.Losses is { Tried: > 1 } ? gain : IfNeeded(choices, FourChoices.Beside, "Writes survive a dead disk.");
+        const string Choice = "Keep the replica's old data during a copy (we assumed that V2 overwrites it)";
+        return new(
+            OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
+            OnSlide: ["Keep the old data during a copy", shortGain, "Space for a second copy."]);
+    }
 
-    private static string[] Establish(OpenChoices choices, SweepFindings findings)
+    private static Row Establish(OpenChoices choices, SweepFindings findings)
     {
         var pause = TrialMeasures.ReadPause;
         var beforeS = choices.OfEstablishing.Before[pause];
         var afterS = choices.OfEstablishing.After[pause];
         var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTest.Fault}";
+        var change = $"{pause.Text(beforeS)} → {pause.Text(afterS)}";
         var price = afterS > beforeS
-            ? $"Reads wait longer {when}: median {pause.Text(beforeS)} → {pause.Text(afterS)}."
+            ? $"Reads wait longer {when}: median {change}."
             : $"Reads wait for the replicas. The median wait stays {pause.Text(afterS)} {when}.";
-        return
-        [
-            "Let a new primary serve only once replicas have recorded its takeover",
-            IfNeeded(choices, FourChoices.Establish, "If the new primary's disk dies at once, another node can still take over."),
-            double.IsNaN(afterS) ? "Not measured." : price,
-        ];
+        return new(
+            OnPage:
+            [
+                "Let a new primary serve only once replicas have recorded its takeover",
+                IfNeeded(choices, FourChoices.Establish, "If the new primary's disk dies at once, another node can still take over."),
+                double.IsNaN(afterS) ? "Not measured." : price,
+            ],
+            OnSlide:
+            [
+                "Let a new primary wait for its replicas",
+                IfNeeded(choices, FourChoices.Establish, "Failover survives a dead disk."),
+                afterS > beforeS ? $"Reads pause in a failover: {change}." : "Reads wait for the replicas.",
+            ]);
     }
 
     /// <summary>What the boundary adds to the other three choices.</summary>
-    private static string[] BreakEven(OpenChoices choices)
+    private static Row BreakEven(OpenChoices choices)
     {
+        const string NoGain = "No large gain in this sweep.";
         var (before, after) = choices.OfBreakEven;
         List<Measure> measures =
             [Measure.NotRecovered, TrialMeasures.CountedMean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
-        return
-        [
-            "Keep the WAL that a replica misses, and copy only if that is faster",
-            gain is null
-                ? "No large gain in this sweep."
-                : $"Replaces the untuned limits. With streaming: {LimitText.Changes(before, after, [gain])}. "
-                    + $"Keeping the WAL alone gives {gain.Text(choices.WithWalKept[gain])}.",
-            $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" With streaming: {LimitText.Changes(before, after, prices)}.")}",
-        ];
+        return new(
+            OnPage:
+            [
+                "Keep the WAL that a replica misses, and copy only if that is faster",
+                gain is null
+                    ? NoGain
+                    : $"Replaces the untuned limits. With streaming: {LimitText.Changes(before, after, [gain])}. "
+                        + $"Keeping the WAL alone gives {gain.Text(choices.WithWalKept[gain])}.",
+                $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" With streaming: {LimitText.Changes(before, after, prices)}.")}",
+            ],
+            OnSlide:
+            [
+                "Keep the missed WAL, and copy only if that is faster",
+                gain is null ? NoGain : Sentence(choices.OfBreakEven, [gain]),
+                prices.Count == 0 ? "Space for that WAL." : Sentence(choices.OfBreakEven, prices),
+            ]);
     }
 
     private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>
         choices.Needed.Contains(choice) ? effect : "None found in this sweep.";
 
-    private static string Sentence(ExperimentResult before, ExperimentResult after, List<Measure> measures) =>
-        $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
+    private static string Sentence(BeforeAndAfter effect, List<Measure> measures) =>
+        $"{DisplayText.Capital(LimitText.Changes(effect.Before, effect.After, measures))}.";
+
+    /// <summary>A choice, its gain and its price: in full, and in few words.</summary>
+    private sealed record Row(string[] OnPage, string[] OnSlide);
 }

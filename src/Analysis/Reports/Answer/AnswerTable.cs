@@ -13,6 +13,8 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal static class AnswerTable
 {
+    internal const string Name = "opening";
+
     /// <summary>For a promise that can be broken, if the report cannot tell whether that takes a dead disk.</summary>
     internal static ReportCell NotAlways => new("not always", "") { IsBroken = true };
 
@@ -26,7 +28,7 @@ internal static class AnswerTable
 
         var hasManyVariants = findings.Config.VariantOrder.Count > 0;
         var versions = hasManyVariants ? findings.Config.InListedOrder.Intersect(findings.Versions) : findings.Versions;
-        var table = columns.Of("opening", "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
+        var table = columns.Of(Name, "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
         table = recommended?.AddTo(table) ?? table;
         return hasManyVariants ? Shortened(table) : table with { IsTurned = true };
     }

@@ -25,6 +25,9 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
     /// <summary>Null unless the answer compares versions.</summary>
     internal Lead? Lead { get; private init; }
 
+    /// <summary>Null unless they differ much from the table's means.</summary>
+    internal CommonMeans? CommonMeans { get; private init; }
+
     /// <summary>The versions whose deciding settings the report looks for.</summary>
     internal List<ProtocolVersion> Subjects { get; private init; } = [];
 
@@ -209,9 +212,12 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
         // If the advice is to build it, the advice has the condition.
         var prefersStreaming = pair?.Stance == Stance.Prefer && pair.Choice.CopiesLive;
         var condition = prefersStreaming ? Recommendation.WarnOfLink(findings, pair!.Choice) : null;
+        var commonMeans = pair is null ? null : CommonMeans.Find(findings, lead, runner);
         return answer with
         {
             Lead = pair is null ? null : lead,
+            CommonMeans = commonMeans,
+            Notes = [.. answer.Notes, .. Present(commonMeans?.Sentence)],
             Subjects = pair is null ? [] : SubjectsOf(findings, lead),
             OtherWarnings = [.. answer.OtherWarnings, .. Present(condition)],
             Versions = verdict,

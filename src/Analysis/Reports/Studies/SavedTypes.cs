@@ -28,6 +28,7 @@ namespace WalSweep.Analysis.Reports;
     ])]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(bool[]))]
+[JsonSerializable(typeof(double[]))]
 [JsonSerializable(typeof(CutOffTrials))]
 [JsonSerializable(typeof(PointerTexts))]
 [JsonSerializable(typeof(List<byte[]>))]

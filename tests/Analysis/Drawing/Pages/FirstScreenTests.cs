@@ -67,12 +67,14 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
         MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
-        Assert.StartsWith("AgainstV1.5,V2", slide, StringComparison.Ordinal);
+        Assert.StartsWith("Iftheprimaryfailstoo,V1.5loseswritesin", slide, StringComparison.Ordinal);
         Assert.Equal(name == "boundaries", printed.Contains(FourChoices.Condition, StringComparison.Ordinal));
 
-        // The slide has no column for V2 amended.
+        // The slide has the main rows, and no column for V2 amended.
         var amended = Array.FindIndex(rows[0].Split('\t'), heading => heading.Contains("amended", StringComparison.Ordinal));
-        var onSlide = rows.Select(row => string.Concat(row.Split('\t').Where((_, column) => column != amended)));
+        string[] main = ["Under", "Are acknowledged", "· lost", "Does recovery", "Catch-up", "Writes blocked", "Mean time", "Peak WAL"];
+        var mainRows = main.Select(start => rows.Single(row => row.StartsWith(start, StringComparison.Ordinal)));
+        var onSlide = mainRows.Select(row => string.Concat(row.Split('\t').Where((_, column) => column != amended)));
         Assert.All(onSlide, row => MessageAssert.Has(ReviewTests.Packed(row), slide));
         Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", printed);
         var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
@@ -102,6 +104,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.All(links.Where(link => link[0] != '#'), link => Assert.True(File.Exists(folder[$"out/report/{link}"]), link));
 
         await CheckSlidesAsync(opened, folder["out/report"]);
+        await CheckNamesOnPhoneAsync(opened);
         await CheckSafetyOnPhoneAsync(opened);
 
         // The page has only the charts of the deck, even unfolded. Every boundary has a slide.
@@ -136,12 +139,35 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await page.ClickAsync("header summary");
 
         // The deck also has the answer, two maps, the steps, the loss, the limits, the choices and perhaps rare failures.
-        string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "EffectonV2", "Orangemarks"];
+        string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "GainPrice", "FailureV1"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
         var deck = slides.Skip(1).Where(slide => !others.Any(slide.Contains)).ToList();
         var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
         Assert.Equal(deck.Count, captions.Count);
         Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
+    }
+
+    /// <summary>No version's name breaks inside a word, and each stands above its numbers.</summary>
+    private static async Task CheckNamesOnPhoneAsync(OpenPage opened)
+    {
+        const int PhonePx = 360;
+        const string BrokenWords = """
+            all => all.flatMap(cell => [...cell.textContent.matchAll(/\S+/g)].filter(word => {
+              const range = new Range();
+              range.setStart(cell.firstChild, word.index);
+              range.setEnd(cell.firstChild, word.index + word[0].length);
+              return range.getClientRects().length > 1;
+            }).map(word => word[0]))
+            """;
+        const string RightEdges = "all => all.map(cell => Math.round(cell.getBoundingClientRect().right))";
+        await opened.Page.SetViewportSizeAsync(PhonePx, _screenPx);
+        var names = opened.Page.Locator(".opening .numbers thead th");
+        Assert.Empty(await names.EvaluateAllAsync<string[]>(BrokenWords));
+
+        var numbers = opened.Page.Locator(".opening .numbers tbody tr:last-child td");
+        var edgesPx = await names.EvaluateAllAsync<int[]>(RightEdges);
+        Assert.Equal(edgesPx, await numbers.EvaluateAllAsync<int[]>(RightEdges));
+        Assert.Equal(edgesPx.Order(), edgesPx);
     }
 
     /// <summary>Each failure is within the window, beside the name of its promise.</summary>

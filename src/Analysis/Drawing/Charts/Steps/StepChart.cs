@@ -7,7 +7,10 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A measure, with its heading in the chart and its noun in a title.</summary>
-internal sealed record StepColumn(Measure Measure, string Heading, string Noun);
+internal sealed record StepColumn(Measure Measure, string Heading, string Noun)
+{
+    internal bool HasFootnote => Heading.EndsWith('*');
+}
 
 /// <summary>The chart of the steps: its columns and its words. The page and the slides both draw it.</summary>
 /// <param name="Table">The results.</param>
@@ -16,11 +19,70 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
 {
     internal const string Guide = "Each row builds on the one above: green is clearly better, orange worse.";
 
-    /// <summary>A title prefers a step that changes a measure by this factor, or a share by this much.</summary>
+    /// <summary>A title prefers a measure that differs by this factor, or a share that differs by this much.</summary>
     private const double _largeFactor = 1.5, _largeShare = 0.05;
 
-    /// <summary>A title prefers the earlier ones.</summary>
+    /// <summary>A title credits a step that makes more than this share of the difference.</summary>
+    private const double _mainStepShare = 0.5;
+
+    /// <summary>For a slide: it has only the main measures, the steps that clearly move one, and the numbers of those moves.</summary>
+    internal bool IsShort { get; init; }
+
     internal List<StepColumn> Columns
+    {
+        get
+        {
+            var inTitle = MainFinding?.Column;
+            bool IsDetail(StepColumn column) => column.Measure == TrialMeasures.WritePause || column.Measure == TrialMeasures.NeverResumes;
+            return AllColumns.FindAll(column => !IsShort || !IsDetail(column) || column == inTitle);
+        }
+    }
+
+    internal List<StepRow> Rows
+    {
+        get
+        {
+            if (!IsShort)
+            {
+                return Table.Rows;
+            }
+
+            var columns = Columns;
+            bool MovesAny(StepRow row) => row.IsStep && columns.Exists(column => Table.ClearChange(row, column.Measure) != 0);
+            return Table.Rows.FindAll(row => IsVersion(row) || MovesAny(row));
+        }
+    }
+
+    /// <summary>The first clear difference between the two versions, and the step behind it. It quotes no design in between.</summary>
+    internal string Title => MainFinding is { } finding
+        ? Describe(finding)
+        : $"{Table.Plan.From.Label} and {Table.Plan.To.Label} do not clearly differ";
+
+    internal string Caption
+    {
+        get
+        {
+            var starred = Table.HasSafetyTest ? $"If {SafetyTest.Fault}" : "Only scenarios with a failover";
+            return Columns.Exists(column => column.HasFootnote) ? $"{Guide} *\u00a0{starred}." : Guide;
+        }
+    }
+
+    internal string Origin
+    {
+        get
+        {
+            var set = Table.Scenarios;
+            var failing = Table.Rows[0].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Trials;
+            var starred = failing == set.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
+            var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
+            var leftOut = strands ? " The mean time leaves out recoveries that never end." : "";
+            var skipped = Rows.Count(row => row.IsStep) < Table.Rows.Count(row => row.IsStep) ? ", major steps only" : "";
+            return $"{set.Config.Name}: {set.Name}{starred}{skipped}.{leftOut} {TableCaveats.For(set.Config.Specs)}".TrimEnd();
+        }
+    }
+
+    /// <summary>A title prefers the earlier ones.</summary>
+    private List<StepColumn> AllColumns
     {
         get
         {
@@ -44,63 +106,54 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         }
     }
 
-    /// <summary>For the first measure that a step clearly moves, the step that moves it most.</summary>
-    internal string Title
+    /// <summary>Null if the two versions clearly differ in no measure.</summary>
+    private Finding? MainFinding
     {
         get
         {
-            var plan = Table.Plan;
-            var findings = Columns.SelectMany(column => FindingOn(column.Measure, column.Noun)).OrderBy(finding => !finding.IsLarge);
-            return findings.FirstOrDefault() is { } first
-                ? DisplayText.Capital(first.Text)
-                : $"No step from {plan.From.Label} to {plan.To.Label} makes a clear difference";
-        }
-    }
-
-    internal string Caption =>
-        Table.HasSafetyTest ? $"{Guide} *\u00a0If {SafetyTest.Fault}." : $"{Guide} *\u00a0Only scenarios with a failover.";
-
-    internal string Origin
-    {
-        get
-        {
-            var set = Table.Scenarios;
-            var failing = Table.Rows[0].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Trials;
-            var starred = failing == set.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
-            var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
-            var leftOut = strands ? " The mean time leaves out recoveries that never end." : "";
-            return $"{set.Config.Name}: {set.Name}{starred}.{leftOut} {TableCaveats.For(set.Config.Specs)}".TrimEnd();
+            var (older, newer) = (Table.Start, Table.PlannedRows[^1]);
+            var differing = AllColumns.Where(column => StepTable.ClearChange(older.Results, newer.Results, column.Measure) != 0);
+            var findings = differing.Select(column => new Finding(column, older[column.Measure], newer[column.Measure]));
+            return findings.OrderBy(finding => !finding.IsLarge).FirstOrDefault();
         }
     }
 
     internal static string TextOf(Measure measure, double value) =>
         measure.Statistic is null && measure.Shown(value) == 0 ? "none" : measure.Text(value);
 
+    /// <summary>Whether somebody could run a row's design under a name of its own.</summary>
+    internal bool IsVersion(StepRow row) => row == Table.Start || row.Version == Table.Plan.To || row.Name == StepTable.Recommended;
+
     internal string LabelOf(StepRow row)
     {
-        var hasName = row.Version == Table.Plan.To || row.Name == StepTable.Recommended;
         var name = row.Version == ProtocolVersion.V2Recommended ? " =\u00a0V2\u00a0recommended" : $" = {row.Version.Label}";
-        return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(hasName ? name : "")}";
+        return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(IsVersion(row) ? name : "")}";
     }
 
-    /// <summary>None if no step between the two versions clearly moves the measure.</summary>
-    private IEnumerable<Finding> FindingOn(Measure measure, string noun)
+    private string Describe(Finding finding)
     {
-        var steps = Table.Rows.Where(row => row.IsStep).Take(Table.Plan.Steps.Count);
-        var largest = steps.MaxBy(row => Math.Abs(Table.ClearChange(row, measure)))!;
-        if (Table.ClearChange(largest, measure) == 0)
-        {
-            yield break;
-        }
-
-        var (before, after) = (Table.Above(largest)[measure], largest[measure]);
-        var (less, more) = (Math.Min(before, after), Math.Max(before, after));
-        var isLarge = more >= _largeFactor * less || (measure.Statistic is null && more - less >= _largeShare);
+        var (column, before, after) = finding;
+        var measure = column.Measure;
+        var star = column.HasFootnote ? "*" : "";
         var verb = measure.Shown(after) > measure.Shown(before) ? "raises" : "cuts";
-        var condition = Table.HasSafetyTest && measure.IsOfFailovers ? "if the primary fails too, " : "";
         var change = $"from {TextOf(measure, before)} to {TextOf(measure, after)}";
-        yield return new($"{condition}{largest.Words.Action} {verb} {noun} {change}", isLarge);
+
+        double ShareOf(StepRow step) => Table.ClearChange(step, measure) / (after - before);
+        var mainStep = Table.PlannedRows.MaxBy(ShareOf)!;
+        var cause = ShareOf(mainStep) > _mainStepShare ? $", mostly through {mainStep.Words.Action}" : "";
+        return $"Against {Table.Plan.From.Label}, {Table.Plan.To.Label} {verb} {column.Noun}{star} {change}{cause}";
     }
 
-    private sealed record Finding(string Text, bool IsLarge);
+    /// <summary>A measure under the older version, and under the newer.</summary>
+    private sealed record Finding(StepColumn Column, double Before, double After)
+    {
+        internal bool IsLarge
+        {
+            get
+            {
+                var (less, more) = (Math.Min(Before, After), Math.Max(Before, After));
+                return more >= _largeFactor * less || (Column.Measure.Statistic is null && more - less >= _largeShare);
+            }
+        }
+    }
 }

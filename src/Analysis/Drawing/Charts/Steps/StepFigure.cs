@@ -13,6 +13,7 @@ internal sealed class StepFigure : Figure
     private const int _narrowColumns = 3, _mostLabelLines = 4;
 
     private readonly StepChart _chart;
+    private readonly List<StepRow> _rows;
 
     /// <summary>A slide writes the words itself, so they are left out if the frame has a height.</summary>
     internal StepFigure(StepChart chart, FigureFrame frame)
@@ -21,13 +22,14 @@ internal sealed class StepFigure : Figure
             mostTitleLines: 8)
     {
         _chart = chart;
+        _rows = chart.Rows;
         var columns = chart.Columns;
         var (labelPx, perTable) = frame.IsNarrow ? (_narrowLabelPx, _narrowColumns) : (_labelPx, columns.Count);
         List<Action<ICanvas>> parts = [];
         var bottomPx = TopPx;
         foreach (var some in columns.Chunk(perTable))
         {
-            var rows = chart.Table.Rows.Select(row => new BarRow(LabelOf(row, labelPx), [.. some.Select(one => CellOf(row, one.Measure))]));
+            var rows = _rows.Select(row => new BarRow(LabelOf(row, labelPx), [.. some.Select(one => CellOf(row, one.Measure))]));
             var table = new BarTable([.. some.Select(column => column.Heading)], [.. rows])
             {
                 LabelPx = labelPx,
@@ -41,7 +43,7 @@ internal sealed class StepFigure : Figure
 
         string Values(StepRow row) =>
             string.Join(", ", columns.Select(column => $"{column.Heading} {StepChart.TextOf(column.Measure, row[column.Measure])}"));
-        Description = string.Join("; ", chart.Table.Rows.Select(row => $"{chart.LabelOf(row)}: {Values(row)}"));
+        Description = string.Join("; ", _rows.Select(row => $"{chart.LabelOf(row)}: {Values(row)}"));
         Show(parts, bottomPx, [], frame.HeightPx is null ? chart.Origin : "");
     }
 
@@ -66,19 +68,19 @@ internal sealed class StepFigure : Figure
 
     private BarCell CellOf(StepRow row, Measure measure)
     {
-        var rows = _chart.Table.Rows;
-        var longest = rows.Select(other => measure.Shown(other[measure])).Where(double.IsFinite).Append(0).Max();
+        var longest = _rows.Select(other => measure.Shown(other[measure])).Where(double.IsFinite).Append(0).Max();
         var (text, length) = (StepChart.TextOf(measure, row[measure]), measure.Shown(row[measure]) / longest);
-        if (row == rows[0])
+        if (row == _rows[0])
         {
             return new(text, "detail", length, "step-muted");
         }
 
+        var showsEveryNumber = !_chart.IsShort || _chart.IsVersion(row);
         return _chart.Table.ClearChange(row, measure) switch
         {
             < 0 => new(text, "strong step-helps", length, "step-helps"),
             > 0 => new(text, "strong step-costs", length, "step-costs"),
-            _ => new(text, "detail step-muted", length, "step-same"),
+            _ => new(showsEveryNumber ? text : "", "detail step-muted", length, "step-same"),
         };
     }
 }

@@ -1,0 +1,98 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The words of the first slide. Its table is the <see cref="ShortTable"/>.</summary>
+internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
+{
+    internal const string NoLimitReached = "This sweep reaches none of V2's limits.";
+
+    private const int _usualSentences = 2;
+
+    private const string _ifPrimaryFails = "If the primary fails too, ";
+
+    /// <summary>The first clear difference, with both numbers: in lost writes, recovered replicas, stopped writes or catch-ups.</summary>
+    internal string Title => answer.Lead is { } lead ? TitleOf(lead) : TitleWithoutRival();
+
+    /// <summary>Warnings and definitions always appear. Other sentences only fill the room that is left.</summary>
+    internal List<string> Caption
+    {
+        get
+        {
+            // The page has the advice on stopped writes, and the table has the lead's shares.
+            var onStops = SentencesIn([answer.StoppedWrites]);
+            var needed = SentencesIn([onStops.FirstOrDefault(), .. AnswerWarnings.OnSafety(findings), OnLimits, OnRecommended]);
+            var leftOut = SentencesIn([Title, .. onStops, .. answer.Lead?.Sentences(findings) ?? []]);
+            var colours = answer.Lead is { } lead ? $"Green is clearly better than {lead.Rival.Label}, and orange worse." : null;
+            var further = SentencesIn([.. answer.Sentences, .. answer.Warnings, colours]).Except(leftOut);
+            return [.. needed.Union(further).Take(Math.Max(_usualSentences, needed.Count))];
+        }
+    }
+
+    private string? OnLimits
+    {
+        get
+        {
+            var limits = findings.LimitStudy?.Findings ?? [];
+            var isAnyReached = findings.LimitEffects.Count > 0 || limits.Exists(limit => limit.Advice != LimitAdvice.NotReached);
+            return limits.Count > 0 && !isAnyReached ? NoLimitReached : null;
+        }
+    }
+
+    /// <summary>Null unless the table has that design.</summary>
+    private string? OnRecommended
+    {
+        get
+        {
+            var label = (findings.Choices?.Recommended ?? ProtocolVersion.V2Recommended).Label;
+            var isShown = answer.Table!.Rows.Any(row => row.Cells[0].Text == label);
+            return isShown ? $"{label} keeps the WAL that a replica misses, streams writes during a copy, and has two safety fixes." : null;
+        }
+    }
+
+    private static List<string> SentencesIn(IEnumerable<string?> texts) =>
+        [.. texts.OfType<string>().SelectMany(text => text.Split(". ")).Select(text => $"{text.TrimEnd('.')}.")];
+
+    private string TitleOf(Lead lead)
+    {
+        // A lead weighs only the sweep's own losses, but the slide also shows those of the safety test.
+        var inTest = VersionMeasure.Compare(findings, Measure.LostInTest, lead.Subject, lead.Rival);
+        if (inTest.Weight == Weight.None)
+        {
+            return (lead.Harm ?? Harm.Rebuilds(findings)).SayShares(lead.Subject, lead.Rival);
+        }
+
+        var (worse, better) = inTest.IsGain ? (lead.Rival, lead.Subject) : (lead.Subject, lead.Rival);
+        return $"{_ifPrimaryFails}{worse.Label} loses writes in {ShareOf(Measure.LostInTest, worse)} of scenarios, "
+            + $"and {better.Label} in {ShareOf(Measure.LostInTest, better)}.";
+    }
+
+    /// <summary>The page's headline about a single version has no number, so the slide gives the share behind it.</summary>
+    private string TitleWithoutRival()
+    {
+        var headline = answer.Sentences[0];
+        if (findings.Versions is not [var version] || headline != Headline.OfOneVersion(findings, version).Text)
+        {
+            return headline;
+        }
+
+        var lost = findings.Summary.TellsSafety ? Measure.Lost : Measure.LostInTest;
+        if (findings.Keeps(version, Promise.Lost) == Kept.No && VersionMeasure.Of(findings, lost, version).Value > 0)
+        {
+            return $"{(lost.IsOfSafetyTest ? _ifPrimaryFails : "")}{version.Label} loses writes in {ShareOf(lost, version)} of scenarios.";
+        }
+
+        var caughtUp = Measure.CaughtUp.Text(VersionMeasure.Of(findings, Measure.CaughtUp, version).Value);
+        var recovered = NumberText.Percent(1 - VersionMeasure.Of(findings, Measure.NotRecovered, version).Value);
+        return $"{version.Label} catches up in {caughtUp} of scenarios, and recovers its replicas in {recovered}.";
+    }
+
+    private string ShareOf(Measure loss, ProtocolVersion version)
+    {
+        var share = VersionMeasure.Of(findings, loss, version).Value;
+        return share == 0 ? "none" : loss.Text(share);
+    }
+}
