@@ -22,7 +22,9 @@ internal static class ChangeSection
     internal static ReportTable ShortTable(SweepFindings findings)
     {
         static string WithUnbrokenArrows(string text) => text.Replace(" → ", "\u00a0→\u00a0", StringComparison.Ordinal);
-        return TableOf(["Choice", "Gain", "Price"], RowsOf(findings).Select(row => Array.ConvertAll(row.OnSlide, WithUnbrokenArrows)));
+        var choices = findings.Choices!;
+        string[] headings = [choices.Recommended.Label, $"Gain over {choices.Version.Label}", "Price"];
+        return TableOf(headings, RowsOf(findings).Select(row => Array.ConvertAll(row.OnSlide, WithUnbrokenArrows)));
     }
 
     /// <summary>The slide's headings have no room for what its gains are averaged over.</summary>

@@ -139,7 +139,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await page.ClickAsync("header summary");
 
         // The deck also has the answer, two maps, the steps, the loss, the limits, the choices and perhaps rare failures.
-        string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "GainPrice", "FailureV1"];
+        string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "GainoverV2", "FailureV1"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
         var deck = slides.Skip(1).Where(slide => !others.Any(slide.Contains)).ToList();
         var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
@@ -147,12 +147,12 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 
-    /// <summary>No version's name breaks inside a word, and each stands above its numbers.</summary>
+    /// <summary>No name or number of the first table breaks inside a word, and each name stands above its numbers.</summary>
     private static async Task CheckNamesOnPhoneAsync(OpenPage opened)
     {
         const int PhonePx = 360;
         const string BrokenWords = """
-            all => all.flatMap(cell => [...cell.textContent.matchAll(/\S+/g)].filter(word => {
+            all => all.flatMap(cell => [...cell.textContent.matchAll(/[^ ]+/g)].filter(word => {
               const range = new Range();
               range.setStart(cell.firstChild, word.index);
               range.setEnd(cell.firstChild, word.index + word[0].length);
@@ -162,7 +162,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         const string RightEdges = "all => all.map(cell => Math.round(cell.getBoundingClientRect().right))";
         await opened.Page.SetViewportSizeAsync(PhonePx, _screenPx);
         var names = opened.Page.Locator(".opening .numbers thead th");
-        Assert.Empty(await names.EvaluateAllAsync<string[]>(BrokenWords));
+        Assert.Empty(await opened.Page.Locator(".opening .numbers .number").EvaluateAllAsync<string[]>(BrokenWords));
 
         var numbers = opened.Page.Locator(".opening .numbers tbody tr:last-child td");
         var edgesPx = await names.EvaluateAllAsync<int[]>(RightEdges);

@@ -63,7 +63,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         get
         {
             var starred = Table.HasSafetyTest ? $"If {SafetyTest.Fault}" : "Only scenarios with a failover";
-            return Columns.Exists(column => column.HasFootnote) ? $"{Guide} *\u00a0{starred}." : Guide;
+            return HasFootnote ? $"{Guide} *\u00a0{starred}." : Guide;
         }
     }
 
@@ -73,13 +73,15 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         {
             var set = Table.Scenarios;
             var failing = Table.Rows[0].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Trials;
-            var starred = failing == set.Count ? "" : $" (*\u00a0{NumberText.Count(failing)})";
+            var starred = failing == set.Count || !HasFootnote ? "" : $" (*\u00a0{NumberText.Count(failing)})";
             var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
-            var leftOut = strands ? " The mean time leaves out recoveries that never end." : "";
+            var leftOut = strands ? " Means leave out failed recoveries." : "";
             var skipped = Rows.Count(row => row.IsStep) < Table.Rows.Count(row => row.IsStep) ? ", major steps only" : "";
             return $"{set.Config.Name}: {set.Name}{starred}{skipped}.{leftOut} {TableCaveats.For(set.Config.Specs)}".TrimEnd();
         }
     }
+
+    private bool HasFootnote => Columns.Exists(column => column.HasFootnote);
 
     /// <summary>A title prefers the earlier ones.</summary>
     private List<StepColumn> AllColumns
