@@ -12,7 +12,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     private const long _eventsPerTrial = 50_000, _eventsPerScenario = 300;
 
     /// <summary>A replay that barely gains needs far more events, and can decide a mean. All such trials share the spare events.</summary>
-    private const long _eventsOfLongTrial = 1_000_000, _spareEventsPerScenario = 30;
+    private const long _eventsOfLongTrial = 1_000_000, _spareEventsPerScenario = 200;
 
     /// <summary>This many attempts stand for no limit, which would use up all events.</summary>
     private const int _manyAttempts = 100;

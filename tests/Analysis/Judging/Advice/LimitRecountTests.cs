@@ -33,13 +33,14 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
             transferred_bytes as sent, stop > 399 * 86400 as stuck,
             wal >= 0.999 * wal_capacity_bytes and rebuilds + stranded > 0 as full_device,
             max(sent) filter (protocol = 'twice') over (partition by scenario) as sent_in_twice,
-            (protocol = 'rebuild_attempts' and ended = 'failed' and sent_in_twice > 1.15 * sent)::int as endless
+            (ended = 'event_budget' or protocol = 'rebuild_attempts' and ended = 'failed' and sent_in_twice > 1.15 * sent)::int as endless
           from 'variants/rows/*/*.parquet')
         select "limit", count(*) as affected,
           avg(a.stop) filter (not a.stuck) as without_writes_s_mean_with, avg(a.stuck::int) as endless_stop_share_with,
           avg(b.stop) filter (not b.stuck) as without_writes_s_mean_without, avg(b.stuck::int) as endless_stop_share_without,
           avg(a.wal) as wal_peak_bytes_mean_with, avg(b.wal) as wal_peak_bytes_mean_without,
-          avg(a.sent) as transferred_bytes_mean_with, if(max(b.endless) = 0, avg(b.sent), null) as transferred_bytes_mean_without,
+          avg(a.sent) as transferred_bytes_mean_with,
+          if(avg(b.endless) < 0.01, avg(b.sent) filter (b.endless = 0), null) as transferred_bytes_mean_without,
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as slowest_s_mean_with,
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as slowest_s_mean_without,
           avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
@@ -64,10 +65,11 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
     }
 
     [NodeFact]
+    [Nightly]
     public void The_published_slide_has_the_numbers_of_the_rows()
     {
         using var folder = new TemporaryFolder();
-        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", "boundaries", "--count", "200k");
+        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", "boundaries", "--count", "2M");
     }
 
     private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)
