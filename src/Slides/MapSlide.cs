@@ -30,9 +30,9 @@ internal static class MapSlide
     }
 
     /// <summary>The page's first picture.</summary>
-    internal static Slide? OfSweep(SweepFindings findings) => Of(findings, RegionCharts.Of(findings)?.ForSlide());
+    internal static Slide? OfSweep(SweepFindings findings) => Of(RegionCharts.Of(findings)?.ForSlide());
 
-    internal static Slide? ByRetention(SweepFindings findings) => Of(findings, RegionCharts.Of(findings)?.ByRetention());
+    internal static Slide? ByRetention(SweepFindings findings) => Of(RegionCharts.Of(findings)?.ByRetention());
 
     internal static Slide? OfChoices(RightChoice? map)
     {
@@ -52,12 +52,12 @@ internal static class MapSlide
         };
     }
 
-    private static Slide? Of(SweepFindings findings, RegionChart? chart) => chart is null
+    private static Slide? Of(RegionChart? chart) => chart is null
         ? null
         : new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box))
         {
             Caption = chart.Text.Summary,
-            IsBlank = MapFigures.OnlyOutcome(findings) is not null,
+            IsBlank = chart.IsBlank,
         };
 
     private static void Draw(RegionChart chart, SKCanvas canvas, SKRect box)

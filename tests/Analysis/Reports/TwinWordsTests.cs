@@ -28,8 +28,8 @@ public sealed class TwinWordsTests
             return $"{text.Title}\n{text.Summary}";
         }
 
-        MessageAssert.InOrder(WordsWith(ProtocolVersion.V1), "A replica catches up while", "V1 always rebuilds.");
-        MessageAssert.InOrder(WordsWith(_twinOfV1), "A replica catches up while", "Twin always rebuilds.");
+        MessageAssert.InOrder(WordsWith(ProtocolVersion.V1), "fits the retention", "V1 always rebuilds.");
+        MessageAssert.InOrder(WordsWith(_twinOfV1), "fits the retention", "Twin always rebuilds.");
     }
 
     [Fact]

@@ -19,6 +19,9 @@ internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells, R
     /// <summary>Null unless the formula describes where this panel's catch-ups end.</summary>
     internal FormulaEdge? Edge { get; private init; }
 
+    /// <summary>Null unless the timer drops WAL that would have fitted.</summary>
+    internal WalTimer? Timer { get; private init; }
+
     /// <summary>Whether its axes are the outage and a write rate that is known in bytes.</summary>
     internal bool IsOverWriteBytes =>
         Cells.X.Column == WeatherParameters.Outage.Column && Cells.Y.Column == VolumeParameters.WriteRate.Column
@@ -35,14 +38,20 @@ internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells, R
         }
 
         var hasEdge = version.EndsAtFormula && Cells.X.Column == WeatherParameters.Outage.Column;
+        var timerDecides = trials.Exists(trial => trial.IsTimedOut && trial.MissedOverRetention <= 1);
+        var isFixed = trials.TrueForAll(trial => trial.TimerS == version.TimerS);
         return this with
         {
             Sampled = trials,
             KeptBytes = RegionSample.Median(trials.ConvertAll(trial => trial.KeptBytes)),
             Edge = hasEdge ? FormulaEdge.Of(trials, Cells.Y, version.TimerS) : null,
+            Timer = timerDecides ? new(version.TimerS, isFixed) : null,
         };
     }
 }
+
+/// <summary>The median <c>retention_time</c> of a panel, and whether all its trials have exactly that.</summary>
+internal sealed record WalTimer(double MedianS, bool IsFixed);
 
 /// <summary>Where the formula says that catch-up ends on a panel. Each function takes a value of the vertical axis.</summary>
 /// <param name="BytesPerSAt">The write rate.</param>
@@ -56,14 +65,11 @@ internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double
     /// <summary>The share that catches up must fall this much across the line.</summary>
     private const double _leastDrop = 0.4;
 
-    /// <summary>Whether all trials have exactly that timer.</summary>
-    internal bool HasOneTimer { get; private init; }
-
     private double WindowBytes { get; init; }
 
     /// <summary>
     /// Null if a term that is not on an axis varies too much for one line, or if catch-ups go on beyond the line. They do where V1.5's
-    /// retention exceeds the WAL device, because it then slows the writes.
+    /// retention exceeds the WAL device, because it then slows the writes. It is also null if the timer leaves no trial that fits.
     /// </summary>
     internal static FormulaEdge? Of(List<RegionTrial> trials, Axis y, double timerS)
     {
@@ -77,13 +83,12 @@ internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double
             value => isOverRetention ? Math.Clamp(value, leastBytes, mostBytes) : typicalBytes,
             timerS)
         {
-            HasOneTimer = trials.TrueForAll(trial => trial.TimerS == timerS),
             WindowBytes = RegionSample.Median(trials.ConvertAll(trial => trial.WindowBytes)),
         };
         var within = RegionTrial.Count(trials.Where(trial => trial.FormulaSaysCatchup));
         var beyond = RegionTrial.Count(trials.Where(trial => trial.MissedOverRetention > 1 && !trial.IsTimedOut));
         var goesOn = within.ShareOf(Fate.CaughtUp) - beyond.ShareOf(Fate.CaughtUp) < _leastDrop;
-        return goesOn || double.IsNaN(edge.OutageSAt(y.Max)) ? null : edge;
+        return goesOn || within.Total == 0 || double.IsNaN(edge.OutageSAt(y.Max)) ? null : edge;
     }
 
     /// <summary>The longest outage whose WAL fits.</summary>

@@ -68,17 +68,12 @@ internal readonly record struct FormulaTerms(
 /// <summary>One version's trials in a <see cref="RegionSample"/>.</summary>
 internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial> Trials)
 {
-    /// <summary>A title states the formula only if it is right this often.</summary>
-    private const double _leastRightShare = 0.9;
-
     /// <summary>A sweep tests the formula only if this share of it lies on each side of the line.</summary>
     private const double _leastSideShare = 0.01;
 
     private readonly ConcurrentDictionary<RetentionRange, List<RegionTrial>> _byRetention = [];
 
     internal FateCounts Outcomes { get; } = RegionTrial.Count(Trials);
-
-    internal double RightShare => ShareThat(trial => trial.FormulaIsRight);
 
     internal bool HasTimer => double.IsFinite(TimerS);
 
@@ -88,9 +83,6 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     /// <summary>Whether the formula is mostly right on each side of its line. Reserving WAL at once takes a version past it.</summary>
     internal bool EndsAtFormula { get; } = Version.Retention != RetentionRule.ReservationsFromBreak
         && IsMostlyRight(Trials, whereWalFits: true) && IsMostlyRight(Trials, whereWalFits: false);
-
-    /// <summary>If nearly all scenarios lie on one side of the line, a high score proves nothing. So each side must agree too.</summary>
-    internal bool FollowsFormula => EndsAtFormula && RightShare >= _leastRightShare;
 
     /// <summary>A variant with a retention of its own does not.</summary>
     internal static bool UsesSweptRetention(ProtocolVersion version) => RetainedWal.FollowsSetting(version)

@@ -1,17 +1,21 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>A chart that the page and a slide both draw. A slide writes the words itself.</summary>
 internal sealed record RegionChart(RegionText Text, Func<RegionText, FigureFrame, IFigure> LayOut)
 {
-    internal static RegionChart Of(RegionMap map, RegionText text) => new(text, (words, frame) => new RegionMapFigure(map, words, frame));
+    /// <summary>Whether it shows only one outcome.</summary>
+    internal bool IsBlank { get; init; }
+
+    internal static RegionChart Of(RegionMap map, RegionText text) =>
+        new(text, (words, frame) => new RegionMapFigure(map, words, frame)) { IsBlank = map.IsBlank };
 
     internal ReportFigure OnPage(string name) => ReportFigure.Of(shape => LayOut(Text, FigureFrame.OnPage(name, shape)));
 
@@ -101,7 +105,8 @@ internal sealed class RegionCharts
 
         panels = panels.ConvertAll(panel => FirstMap.ReadyToDraw(_findings, panel, _sample));
         var origin = RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, panels);
-        return RegionChart.Of(new(panels, HoverTexts), new(RegionText.TitleByRetention(panels[0], panels[^1]), "", origin));
+        var title = RegionText.TitleByRetention(panels[0], panels[^1]) ?? RegionText.CaughtUpTitle(panels[0].Version, OutcomesOf(panels));
+        return RegionChart.Of(new(panels, HoverTexts), new(title, "", origin));
     }
 
     internal IEnumerable<ReportTable> Tables()
@@ -116,6 +121,8 @@ internal sealed class RegionCharts
             yield return RegionTables.OfCliff(_byVersion.Concat(_byRetention));
         }
     }
+
+    private static FateCounts OutcomesOf(List<RegionPanel> panels) => FateCounts.Sum(panels.ConvertAll(panel => panel.Cells.All));
 
     private ProtocolSummary TotalsOf(ProtocolVersion version) => _findings.Summary.Protocols[_findings.IndexOf(version)];
 
@@ -138,23 +145,45 @@ internal sealed class RegionCharts
         }
 
         var words = RegionText.ForCliff(_findings.NameAndProgress, _sample, _map is null ? Summary(_drawn, mostSentences) : null);
-        return new(words, (text, frame) => new CliffFigure(byRetention, byVersion, text, frame));
+        var isBlank = RegionText.IsOneOutcome(byVersion.ConvertAll(curve => curve.Source.Outcomes));
+        return new(words, (text, frame) => new CliffFigure(byRetention, byVersion, text, frame)) { IsBlank = isBlank };
     }
 
     private RegionChart MapOf(FirstMap first, List<ProtocolVersion> versions, int mostSentences = int.MaxValue)
     {
         var map = first.Arrange(versions, HoverTexts);
-        var withLine = _sample?.Versions.FindAll(one => map.Panels.Exists(panel => panel.Version == one.Version && panel.Edge is not null));
-        var title = first.Counts is null
-            ? $"{_main.Label} catches up in {NumberText.Percent(TotalsOf(_main).ShareOf(Fate.CaughtUp))} of scenarios"
-            : OverviewMaps.CaughtUpTitle(_findings, first.Counts);
         var footer = first.Counts is null
             ? RegionText.FirstScenarios(_findings.NameAndProgress, _sample!)
             : RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, map.Panels.Preferring(first.Panels.Contains));
         var sampled = DisplayText.Listed(first.StandIns.Select(panel => panel.Version).Intersect(versions).Select(one => one.Label));
         footer += sampled.Length == 0 ? "" : $" Only the first {NumberText.Count(_sample!.Scenarios)} for {sampled}.";
-        var text = new RegionText(title, Summary(versions, mostSentences), footer);
-        return RegionChart.Of(map, withLine is [_, ..] ? text.WithFormula(_sample!, withLine) : text);
+        var own = first.DrawnOf(_main);
+        var hasLine = own.Exists(panel => panel.Edge is not null);
+        var formula = hasLine ? RegionText.FormulaTitle(_sample!.Main, [.. own.SelectMany(panel => panel.Sampled)]) : null;
+        if (formula is not null && first.Counts is not null && _sample!.Scenarios != _findings.Scenarios)
+        {
+            footer += $" The title's shares are from a sample of {NumberText.Count(_sample.Scenarios)}.";
+        }
+
+        var title = formula ?? TitleWithoutFormula(map.Panels, first.Counts);
+        return RegionChart.Of(map, new(title, Summary(versions, mostSentences), footer));
+    }
+
+    /// <summary>What stands out for the main version: stranded replicas, or else the gap to V1.5, the retention, or the axis.</summary>
+    private string TitleWithoutFormula(List<RegionPanel> drawn, MapCounts? counts)
+    {
+        var own = drawn.FindAll(panel => panel.Version == _main);
+        var outcomes = OutcomesOf(own);
+        var underV15 = OutcomesOf(drawn.FindAll(panel => panel.Version == ProtocolVersion.V15));
+        var title = RegionText.StrandedTitle(_main, outcomes)
+            ?? RegionText.TitleAgainstV15(_main, outcomes, underV15)
+            ?? RegionText.TitleByRetention(own[0], own[^1]);
+        if (title is not null)
+        {
+            return title;
+        }
+
+        return counts is null ? RegionText.CaughtUpTitle(_main, outcomes) : OverviewMaps.CaughtUpTitle(_findings, counts);
     }
 
     /// <summary>The detailed map's texts mix all retentions. They serve a panel that does so too, and has no examples of its own.</summary>

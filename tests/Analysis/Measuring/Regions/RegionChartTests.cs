@@ -14,7 +14,7 @@ public sealed class RegionChartTests
 {
     private const string _fiveRetentions = """ "retention_bytes": { "choice": ["64MiB", "256MiB", "1GiB", "2GiB", "4GiB"] } """;
     private const string _outages = """{ "log_uniform": ["5s", "1h"] }""";
-    private const string _rule = "catches up while outage × write rate fits the retention";
+    private const string _rule = "if outage × write rate fits the retention";
 
     [Theory]
     [InlineData("""{ "log_uniform": ["1min", "1h"] }""", 7.75)]
@@ -52,11 +52,14 @@ public sealed class RegionChartTests
         Assert.All(points, point => AssertCounts(point, rows[point["protocol"]].Where(row =>
             IsIn(point, "retention_bytes", row.Number("retention_bytes")) && IsIn(point, "ratio", Ratio(row)))));
 
-        var right = rows["v2"].Average(row => Ratio(row) <= 1 == (OutcomeOf(row) == "caught_up") ? 1.0 : 0);
-        var caughtUp = rows["v2"].Where(row => row.Number("retention_bytes") == 1 << 30)
-            .Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0);
+        static string CaughtUp(IEnumerable<Row> some) => NumberText.Percent(some.Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0));
+        double[] drawnBytes = [64 << 20, 1 << 30, 48L << 30];
+        var byFit = rows["v2"].Where(row => drawnBytes.Contains(row.Number("retention_bytes"))).ToLookup(row => Ratio(row) <= 1);
         string[] expected =
-            [_rule, $"{NumberText.Percent(right)} under V2", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
+        [
+            $"V2 catches up in {CaughtUp(byFit[true])} {_rule}, and in {CaughtUp(byFit[false])} if not",
+            $"V2, retention 1 GiB {CaughtUp(rows["v2"].Where(row => row.Number("retention_bytes") == 1 << 30))} catch up",
+        ];
         var slide = Slides.ReviewTests.PagesOf(File.ReadAllBytes(folder["report/review.pdf"]))[4];
         MessageAssert.Names(slide, [.. expected.Select(Slides.ReviewTests.Packed)]);
         Assert.Equal(6, slide.Split(Slides.ReviewTests.Packed("% catch up")).Length - 1);
@@ -67,7 +70,7 @@ public sealed class RegionChartTests
     {
         var figures = FiguresOf(_fiveRetentions);
         Assert.Equal(["regions", "regions-ratio"], figures.Select(figure => figure.Name));
-        Assert.Equal($"A replica {_rule}", figures[0].Title);
+        MessageAssert.Fits($"V2 catches up in … {_rule}, and in … if not", figures[0].Title);
         MessageAssert.InOrder(figures[0].Description, "V1.5, retention 64 MiB", "V1.5, retention 1 GiB", "V2, retention 4 GiB");
         MessageAssert.InOrder(TextOf(figures[0]), "V1 always rebuilds", "catches up", "rebuilds", "V1.5 drops WAL after 5 min");
 
@@ -93,7 +96,7 @@ public sealed class RegionChartTests
         var sample = RegionSample.Simulate(findings.Config, [ProtocolVersion.V2], ProtocolVersion.V2, new(), default);
         var panel = Assert.Single(FirstMap.Of(findings, sample, [ProtocolVersion.V2])!.Panels);
         Assert.Equal(256, panel.Edge!.OutageSAt(1024));
-        Assert.InRange(sample!.Main.RightShare, 0.97, 1);
+        Assert.InRange(FormulaScore.Of(sample!.Main.Trials).RightShare, 0.97, 1);
         MessageAssert.InOrder(PanelText.Heading(panel), "(keeps 1 GiB)");
     }
 
@@ -163,7 +166,60 @@ public sealed class RegionChartTests
 
     [Fact]
     public void A_title_about_V1_5_names_its_timer() =>
-        MessageAssert.InOrder(FiguresOf(_fiveRetentions, "\"v1_5\"")[0].Title, _rule, "until its timer ends");
+        MessageAssert.InOrder(FiguresOf(_fiveRetentions, "\"v1_5\"")[0].Title, _rule, "and its timer lasts");
+
+    /// <summary>Most outages exceed the retention, so the formula is right in over 90 % although the fastest writes strand all.</summary>
+    [Fact]
+    public void No_title_gives_the_formula_if_many_that_fit_do_not_catch_up()
+    {
+        var findings = FindingsOf(""" "catchup_rate": "5k/s", "retention_bytes": "256MiB" """, "\"v2\"", _outages);
+        var score = FormulaScore.Of(findings.RegionSample!.Main.Trials);
+        Assert.InRange(score.RightShare, 0.9, 1);
+        Assert.InRange(score.Fitting.ShareOf(Fate.CaughtUp), 0.5, 0.9);
+        var stranded = NumberText.Percent(findings.Summary.Protocols[0].ShareOf(Fate.NotRecovered));
+        var charts = RegionCharts.Of(findings)!;
+        Assert.All([charts.Map!, charts.Cliff!], chart => MessageAssert.Fits($"…and does not recover in {stranded}", chart.Text.Title));
+    }
+
+    [Theory]
+    [InlineData(90, 0, true)]
+    [InlineData(89, 0, false)]
+    [InlineData(100, 111, false)]
+    public void The_formula_holds_if_nine_in_ten_of_those_that_fit_catch_up_and_few_others(int of100Fitting, int of1000Others, bool holds)
+    {
+        static FateCounts Outcomes(int caughtUp, int all) => new(caughtUp, all - caughtUp, 0, 0);
+        Assert.Equal(holds, new FormulaScore(Outcomes(of100Fitting, 100), Outcomes(of1000Others, 1000)).Holds);
+    }
+
+    [Fact]
+    public void A_timer_that_lies_off_the_axis_is_named_and_its_version_gets_no_line()
+    {
+        const string Parameters = """ "retention_bytes": "8GiB", "volume_bytes": "1GiB" """;
+        var figure = FiguresOf(Parameters, """ "v1_5", "v2" """, """{ "log_uniform": ["10min", "3h"] }""")[0];
+        MessageAssert.InOrder(TextOf(figure), "Every outage outlasts V1.5's 5 min timer", "V1.5 drops WAL after 5 min");
+        Assert.DoesNotContain("formula is right", TextOf(figure), StringComparison.Ordinal);
+        Assert.Equal(1 + 1, ShapesOf(figure)["formula-line"].Count());
+    }
+
+    /// <summary>V2's reservation ends the long replays, so the formula does not hold for it either.</summary>
+    [Fact]
+    public void Without_the_formula_the_title_has_a_wide_gap_to_V1_5()
+    {
+        const string Parameters = """ "retention_bytes": "1TiB", "wal_capacity_bytes": "2TiB", "volume_bytes": "1GiB" """;
+        var figure = FiguresOf(Parameters, """ "v1_5", "v2" """, """{ "log_uniform": ["10min", "3h"] }""")[0];
+        MessageAssert.InOrder(figure.Title, "V2 catches up in", "of these scenarios, and V1.5 in 0 %");
+    }
+
+    /// <summary>Writes wait for the only replica, so it misses nothing. V1 still rebuilds, but it has no panel.</summary>
+    [Theory]
+    [InlineData(_outages, true)]
+    [InlineData("\"1min\"", true)]
+    [InlineData(_outages, false)]
+    public void A_picture_in_one_colour_is_blank(string outage, bool writesWait)
+    {
+        var parameters = $""" "replicas": {(writesWait ? 1 : 2)}, "retention_time": "none", "catchup_rate": "1M/s" """;
+        Assert.Equal(writesWait, MapSlide.OfSweep(FindingsOf(parameters, """ "v1", "v1_5", "v2" """, outage))!.IsBlank);
+    }
 
     private static bool IsIn(Row cell, string range, double value) =>
         value >= cell.Number($"{range}_from") && (cell[$"{range}_to"] == "inf" || value <= cell.Number($"{range}_to"));

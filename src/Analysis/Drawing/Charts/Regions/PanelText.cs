@@ -17,6 +17,15 @@ internal static class PanelText
         return from == to ? to : $"{start}–{to}";
     }
 
+    internal static string Of(WalTimer timer) => $"{NumberText.Duration(timer.MedianS)} timer";
+
+    /// <summary>The panel must have a timer.</summary>
+    internal static string OnTimer(RegionPanel panel)
+    {
+        var median = panel.Timer!.IsFixed ? "" : "a median of ";
+        return $"{panel.Version.Label} drops WAL after {median}{NumberText.Duration(panel.Timer.MedianS)}";
+    }
+
     /// <summary>It also says what is really kept, if the checkpoint window or the WAL device overrules the retention.</summary>
     internal static string Heading(RegionPanel panel, bool isShort = false)
     {

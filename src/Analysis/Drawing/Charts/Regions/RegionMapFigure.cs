@@ -13,6 +13,9 @@ internal sealed record RegionMap(List<RegionPanel> Panels, Func<RegionPanel, Cel
 
     /// <summary>Above 1, the first rows each show one version at this many retentions.</summary>
     internal int RetentionsInRow { get; init; } = 1;
+
+    /// <summary>Whether all panels have the same single colour.</summary>
+    internal bool IsBlank => RegionText.IsOneOutcome(Panels.ConvertAll(panel => panel.Cells.Inside));
 }
 
 /// <summary>Draws a <see cref="RegionMap"/>, with the formula's line on each panel that has one.</summary>
@@ -88,17 +91,17 @@ internal sealed class RegionMapFigure : Figure
     private static List<MapLine> FormulaLine(PlotArea area, FormulaEdge? edge) =>
         edge is null ? [] : Clipped(area, edge.OutageSAt, _formula);
 
-    private static List<MapLine> TimerLine(PlotArea area, FormulaEdge? edge) =>
-        edge is null ? [] : Clipped(area, edge.TimedOutageSAt, _timer);
+    private static List<MapLine> TimerLine(PlotArea area, RegionPanel panel) =>
+        panel is { Edge: { } edge, Timer: not null } ? Clipped(area, edge.TimedOutageSAt, _timer) : [];
 
     /// <summary>The name goes to the right of the line's foot, if there is room.</summary>
-    private static void NameTimer(MapLabels labels, MapLine line, FormulaEdge edge, BoxPx box)
+    private static void NameTimer(MapLabels labels, MapLine line, WalTimer timer, BoxPx box)
     {
         const double GapPx = 5, AbovePx = 12.5;
-        var name = new MapLabel($"{NumberText.Duration(edge.TimerS)} timer", default, new(1, 0), RegionPicture.Rebuilt, IsOfEdge: true);
+        var name = new MapLabel(PanelText.Of(timer), default, new(1, 0), RegionPicture.Rebuilt, IsOfEdge: true);
         var foot = line.Points[0];
         name = name with { Middle = new(foot.X + GapPx + (name.WidthPx / 2), foot.Y - AbovePx) };
-        var isExact = edge.HasOneTimer && foot.X == line.Points[^1].X;
+        var isExact = timer.IsFixed && foot.X == line.Points[^1].X;
         labels.Add(isExact && name.Middle.X < box.Right && labels.IsFree([name]) ? [name] : null);
     }
 
@@ -128,12 +131,12 @@ internal sealed class RegionMapFigure : Figure
     private MapPicture PictureIn(PlotArea area, RegionPanel panel)
     {
         var picture = new RegionPicture(panel.Cells, area.Box, _map.Subject);
-        var timers = TimerLine(area, panel.Edge);
+        var timers = TimerLine(area, panel);
         List<MapLine> lines = [.. FormulaLine(area, panel.Edge), .. timers];
         var labels = new MapLabels(area.Box);
         lines.ForEach(line => labels.Avoid(line.Points));
         picture.NameRegions(labels);
-        timers.ForEach(line => NameTimer(labels, line, panel.Edge!, area.Box));
+        timers.ForEach(line => NameTimer(labels, line, panel.Timer!, area.Box));
         return new()
         {
             Cells = (x, y) => picture.KindAt(x, y) is { } kind ? _looks[kind] : null,
@@ -177,10 +180,12 @@ internal sealed class RegionMapFigure : Figure
             yield return LineItem("outage × write rate = retention", _formula);
         }
 
-        foreach (var panel in _map.Panels.Where(panel => TimerLine(area, panel.Edge).Count > 0).DistinctBy(panel => panel.Edge!.TimerS))
+        // A timer that lies off the axis has no line, but it still decides the colours.
+        foreach (var sameTimer in _map.Panels.Where(panel => panel.Timer is not null).GroupBy(panel => panel.Timer!.MedianS))
         {
-            var median = panel.Edge!.HasOneTimer ? "" : "a median of ";
-            yield return LineItem($"{panel.Version.Label} drops WAL after {median}{NumberText.Duration(panel.Edge.TimerS)}", _timer);
+            var text = PanelText.OnTimer(sameTimer.First());
+            var hasLine = sameTimer.Any(panel => TimerLine(area, panel).Count > 0);
+            yield return hasLine ? LineItem(text, _timer) : LegendItem.Note(text);
         }
     }
 }

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -11,46 +12,80 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     /// <summary>Smaller shares are not worth a sentence.</summary>
     internal const double NotableShare = 0.005;
 
+    /// <summary>A title is about the stranded replicas, or the gap between two versions, from this share on.</summary>
+    private const double _strikingShare = 0.1;
+
     private const int _mostNamed = 3;
 
     /// <summary>For a figure whose slide writes the words itself.</summary>
     internal static RegionText None { get; } = new("", "", "");
 
-    /// <summary>Scores the formula for the versions whose panels have its line. It becomes the title if it holds.</summary>
-    internal RegionText WithFormula(RegionSample sample, List<VersionRegions> withLine)
+    /// <summary>Whether each of a picture's parts has the same outcome in nearly all of its scenarios.</summary>
+    internal static bool IsOneOutcome(List<FateCounts> parts)
     {
-        var main = sample.Main;
-        var subject = sample.Versions.TrueForAll(IsNoException) && !main.HasTimer ? "A replica" : main.Version.Label;
-        var rule = $"{subject} catches up while outage × write rate fits the retention{(main.HasTimer ? ", until its timer ends" : "")}";
-        var scores = withLine.OrderBy(version => version != main).Take(_mostNamed)
-            .Select(version => $"{NumberText.Percent(version.RightShare)} under {version.Version.Label}");
-        var score = $"In a sample, the formula is right in {DisplayText.Listed(scores)}.";
-        return new(withLine.Contains(main) && main.FollowsFormula ? rule : Title, Summary, $"{Footer} {score}");
+        bool IsEverywhere(Func<FateCounts, long> countOf) => parts.TrueForAll(part => countOf(part) >= (1 - NotableShare) * part.Total);
+        return IsEverywhere(part => part.CaughtUp) || IsEverywhere(part => part.Rebuilt) || IsEverywhere(part => part.NotRecovered);
     }
+
+    /// <summary>A title about one version; null unless the formula holds in those of its trials that the picture shows.</summary>
+    internal static string? FormulaTitle(VersionRegions version, List<RegionTrial> shown)
+    {
+        var score = FormulaScore.Of(shown);
+        if (!version.EndsAtFormula || !score.Holds)
+        {
+            return null;
+        }
+
+        var timer = version.HasTimer ? " and its timer lasts" : "";
+        return $"{version.Version.Label} catches up in {CaughtUp(score.Fitting)} if outage × write rate fits the retention{timer}, "
+            + $"and in {CaughtUp(score.Others)} if not";
+    }
+
+    /// <summary>Null unless many replicas do not recover.</summary>
+    internal static string? StrandedTitle(ProtocolVersion version, FateCounts outcomes)
+    {
+        var stranded = outcomes.ShareOf(Fate.NotRecovered);
+        return stranded >= _strikingShare
+            ? $"{CaughtUpTitle(version, outcomes)}, and does not recover in {NumberText.Percent(stranded)}"
+            : null;
+    }
+
+    /// <summary>Null unless V1.5 has scenarios, and the two shares that catch up are far apart.</summary>
+    internal static string? TitleAgainstV15(ProtocolVersion version, FateCounts outcomes, FateCounts underV15)
+    {
+        var gap = Math.Abs(outcomes.ShareOf(Fate.CaughtUp) - underV15.ShareOf(Fate.CaughtUp));
+        return gap >= _strikingShare ? $"{CaughtUpTitle(version, outcomes)}, and V1.5 in {CaughtUp(underV15)}" : null;
+    }
+
+    internal static string CaughtUpTitle(ProtocolVersion version, FateCounts outcomes) =>
+        $"{version.Label} catches up in {CaughtUp(outcomes)} of these scenarios";
 
     /// <summary>The cliff needs a <paramref name="summary"/> only where it replaces the map.</summary>
     internal static RegionText ForCliff(string sweep, RegionSample sample, string? summary)
     {
         var main = sample.Main;
-        var title = main.FollowsFormula && !main.HasTimer
-            ? $"{main.Version.Label} catches up until the missed WAL exceeds the retention"
-            : "How often replicas catch up, by missed WAL ÷ retention";
-        var timer = main.HasTimer ? ", and the outage is shorter than the timer" : "";
-        var score = $"{NumberText.Percent(main.RightShare)} of the outcomes under {main.Version.Label}";
-        var footer = $"{FirstScenarios(sweep, sample)} \"Catch up if the ratio is at most 1{timer}\" predicts {score}.";
-        return new(title, summary ?? string.Concat(StoppedWrites(sample)), footer);
+        var title = FormulaTitle(main, main.Trials)
+            ?? StrandedTitle(main.Version, main.Outcomes)
+            ?? CaughtUpTitle(main.Version, main.Outcomes);
+        return new(title, summary ?? string.Concat(StoppedWrites(sample)), FirstScenarios(sweep, sample));
     }
 
-    internal static string TitleByRetention(RegionPanel least, RegionPanel most)
+    /// <summary>Null if both panels have the same share, as a version's only panel has.</summary>
+    internal static string? TitleByRetention(RegionPanel least, RegionPanel most)
     {
-        static string Share(RegionPanel panel) => NumberText.Percent(panel.Cells.All.ShareOf(Fate.CaughtUp));
-        return $"{least.Version.Label} catches up in {Share(least)} with a retention of {PanelText.Of(least.Retention!)}, "
-            + $"and in {Share(most)} with {PanelText.Of(most.Retention!)}";
+        var (withLeast, withMost) = (CaughtUp(least.Cells.All), CaughtUp(most.Cells.All));
+        return withLeast == withMost
+            ? null
+            : $"{least.Version.Label} catches up in {withLeast} with a retention of {PanelText.Of(least.Retention!)}, "
+                + $"and in {withMost} with {PanelText.Of(most.Retention!)}";
     }
 
     /// <summary>Sentences, the most important first. The shares are those of the whole sweep, so that they equal the tables'.</summary>
     internal static List<string> Summarise(RegionSample? sample, List<ProtocolSummary> drawn, List<ProtocolSummary> notDrawn) =>
-        [.. WithoutOutage(sample), .. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(notDrawn)];
+    [
+        .. WithoutOutage(sample), .. TimedOut(sample, drawn), .. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample),
+        .. NotDrawn(notDrawn),
+    ];
 
     /// <summary>The footer of panels that come from the stored counts.</summary>
     internal static string AllScenarios(string sweep, long scenarios, List<RegionPanel> panels)
@@ -72,8 +107,20 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
             : $"{sweep}: a sample, the {NumberText.Count(shown)} of the first {all} that have an outage.";
     }
 
-    private static bool IsNoException(VersionRegions version) =>
-        version.Version.Retention == RetentionRule.CheckpointOnly || version.FollowsFormula;
+    private static string CaughtUp(FateCounts outcomes) => NumberText.Percent(outcomes.ShareOf(Fate.CaughtUp));
+
+    /// <summary>Such a timer lies off the axis, so the map cannot show why the version rebuilds.</summary>
+    private static IEnumerable<string> TimedOut(RegionSample? sample, List<ProtocolSummary> drawn)
+    {
+        foreach (var version in sample?.Versions ?? [])
+        {
+            var isDrawn = drawn.Exists(one => one.Protocol == version.Version);
+            if (isDrawn && version.HasTimer && version.Trials.TrueForAll(trial => trial.OutageS >= trial.TimerS))
+            {
+                yield return $"Every outage outlasts {version.Version.Label}'s {NumberText.Duration(version.TimerS)} timer.";
+            }
+        }
+    }
 
     private static IEnumerable<string> WithoutOutage(RegionSample? sample) => sample?.Main.Trials.Count < sample?.Scenarios
         ? ["Scenarios without an outage are not drawn, and count as caught up if nothing else fails."]
@@ -88,7 +135,7 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         var shares = drawn.Where(version => version.ShareOf(Fate.NotRecovered) >= NotableShare)
             .OrderByDescending(version => version.Fates.NotRecovered).Take(_mostNamed).ToList()
             .ConvertAll(version => $"{NumberText.Percent(version.ShareOf(Fate.NotRecovered))} under {version.Protocol.Label}");
-        return shares.Count == 0 ? [] : [$"Not recovered: {DisplayText.Listed(shares)}."];
+        return shares.Count == 0 ? [] : [$"Not recovered overall: {DisplayText.Listed(shares)}."];
     }
 
     private static IEnumerable<string> StoppedWrites(RegionSample? sample)
@@ -96,7 +143,7 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         var share = sample?.Main.ShareThat(trial => trial.WritesStopped) ?? 0;
         return share < NotableShare
             ? []
-            : [$"Writes are blocked during {NumberText.Percent(share)} of outages, so even a long outage can end in a catch-up."];
+            : [$"Writes are blocked during {NumberText.Percent(share)} of outages, so those miss little WAL."];
     }
 
     private static IEnumerable<string> NotDrawn(List<ProtocolSummary> versions)
