@@ -39,12 +39,24 @@ internal sealed record BreakEvenStudy(
 
     public TriedBoundary At(double factor) => Factors.Find(point => point.At == factor)!;
 
-    /// <summary>Simulates all of the config's scenarios, with the settings of the version that a report studies.</summary>
-    public static BreakEvenStudy For(SweepConfig config, ProtocolVersion studied, SavedTrials saved, CancellationToken stop)
+    /// <summary>
+    /// Simulates all of the config's scenarios, with the settings of the version that a report studies. Every design also gets the advised
+    /// limits, so that a retention does not lose through another limit. The hardware stays the config's.
+    /// </summary>
+    public static BreakEvenStudy For(
+        SweepConfig config, ProtocolVersion studied, List<Move> advice, SavedTrials saved, CancellationToken stop)
     {
         var recommended = Design.Of(studied) with { Rules = ProtocolV2Recommended.List };
-        var key = new SavedKey(Study.BreakEvenGap, config, config.Count, recommended.AsVariant());
-        return saved.GetOrSimulate(key, () => Simulate(config, recommended, stop));
+        var advised = recommended.With(LimitsIn(advice).Select(move => move.Change));
+        var key = new SavedKey(Study.BreakEvenGap, config, config.Count, advised.AsVariant());
+        return saved.GetOrSimulate(key, () => Simulate(config, advised, stop));
+    }
+
+    /// <summary>The advice without its hardware, and without the retention, which this study varies.</summary>
+    public static List<Move> LimitsIn(List<Move> advice)
+    {
+        var settings = V2Limit.All.Except([V2Limit.Retention, V2Limit.Grant]).Select(limit => limit.MovedBy);
+        return advice.FindAll(move => settings.Contains(move.Setting));
     }
 
     /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>

@@ -20,7 +20,7 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, RatioCurves? Curv
     public static LimitEvidence? Simulate(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
         var (config, version) = (study.Config, study.Version);
-        BreakEvenStudy BreakEven() => BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, saved, stop);
+        BreakEvenStudy BreakEven() => BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, study.Moves, saved, stop);
         if (study.Findings.Count == 0)
         {
             return config.Protocols.Contains(ProtocolVersion.V2Recommended) ? new(BreakEven(), Curves: null, Forced: null, []) : null;

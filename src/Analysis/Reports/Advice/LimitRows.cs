@@ -49,11 +49,16 @@ internal static class LimitRows
     private static List<BoundaryRow> OfExperiments(LimitStudy study, LimitEvidence evidence)
     {
         var choice = evidence.Forced is null ? null : ChoiceRow.Of(evidence.Forced, study.Version, study.Config.Protocols);
+        var breakEven = new BreakEvenRow(evidence.BreakEven)
+        {
+            FillsDeviceFirst = BreakEvenStudy.FillsDeviceFirst(study),
+            Limits = BreakEvenStudy.LimitsIn(study.Moves),
+        };
         BoundaryRow?[] rows =
         [
             ExampleRow.Of(evidence.Examples, study.Version),
             choice is null ? null : choice with { Origin = DisplayText.Capital(LimitEvidence.ForcedIn(study).Name) },
-            new BreakEvenRow(evidence.BreakEven) { FillsDeviceFirst = BreakEvenStudy.FillsDeviceFirst(study) }.Build(),
+            breakEven.Build(),
             .. from found in study.Findings
                where found.Curve is { } curve
                    && (curve.Flaws.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)

@@ -13,7 +13,7 @@ public sealed class BreakEvenTests
     {
         var row = RowOf(StudyOf("\"10000MiB\""));
         MessageAssert.Fits("A retention of 10 GiB ties with the break-even gap…", Plain(row.Title));
-        MessageAssert.InOrder(Plain(row.Text), FourChoices.Formula, "gap is 10 GiB");
+        MessageAssert.InOrder(Plain(row.Text), FourChoices.Formula, ": 10 GiB.");
     }
 
     /// <summary>The live writes leave 90 MiB/s for the copy, so it takes 100 s again.</summary>
@@ -59,15 +59,45 @@ public sealed class BreakEvenTests
     [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, but keeps 4 times the WAL")]
     [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]
     [InlineData(20, 5, 50, "A retention of 4 GiB leaves 0 scenarios unrecovered here, and the break-even gap 50")]
-    public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
+    public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title) =>
+        MessageAssert.Fits(title, Plain(RowWith(excessS, errorS, stranded, excessOfHigherGapS: 50).Title));
+
+    [Theory]
+    [InlineData(20, "Even the best fixed retention takes 20 % longer than V2 recommended")]
+    [InlineData(1, "A retention of 4 GiB ties with V2 recommended, but keeps 4 times the WAL")]
+    public void A_gap_that_changes_nothing_gets_no_credit(double excessS, string title)
+    {
+        var row = RowWith(excessS, errorS: 0.5, stranded: 0, excessOfHigherGapS: 0);
+        Assert.Equal((title, "A higher threshold changes nothing"), (Plain(row.Title), row.Charts[0].Heading));
+        MessageAssert.Fits("1.67 min, against … with 4 GiB", Plain(row.Charts[1].Heading));
+    }
+
+    /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>
+    [Fact]
+    public void The_fixed_retention_gets_the_advised_limits_but_no_other_hardware()
+    {
+        var config = Configs.With("""
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB" },
+            "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
+            """).EndingAt(40);
+        BreakEvenStudy With(params List<Move> advice) => BreakEvenStudy.For(config, ProtocolVersion.V2, advice, new(), default);
+        static double Ratio(BreakEvenStudy study) => study.Retentions.Min(one => one.SlowestS.Value) / study.AtBreakEven.SlowestS.Value;
+        var (plain, advised) = (With(), With(Move.Lifting(RecoveryParameters.NoProgressRounds), new(VolumeParameters.CatchupRate, 1e6)));
+        Assert.InRange(Ratio(plain), 2, 100);
+        Assert.InRange(Ratio(advised), 0.97, 1.03);
+        Assert.Equal(plain.AtBreakEven.SlowestS, advised.AtBreakEven.SlowestS);
+    }
+
+    private static BoundaryRow RowWith(double excessS, double errorS, int stranded, double excessOfHigherGapS)
     {
         Measured Around(double value) => new(value, new(value - errorS, value + errorS));
         TriedBoundary Point(double at, double longerS, double peakBytes) =>
             new(at, Around(100 + longerS), Around(longerS), Around(peakBytes), Stranded: 0);
-        List<TriedBoundary> factors = [Point(0.5, 50, _gib), Point(1, 0, _gib) with { Stranded = stranded }, Point(2, 50, _gib)];
+        List<TriedBoundary> factors =
+            [Point(0.5, 50, _gib), Point(1, 0, _gib) with { Stranded = stranded }, Point(2, excessOfHigherGapS, _gib)];
         List<TriedBoundary> retentions = [Point(_gib, 90, _gib), Point(4 * _gib, excessS, 4 * _gib)];
         var study = new BreakEvenStudy(1000, 1000 - stranded, factors, retentions, _gib, IsOneGap: false, _gib);
-        MessageAssert.Fits(title, Plain(RowOf(study).Title));
+        return RowOf(study);
     }
 
     private static string Plain(string text) => text.Replace('\u00a0', ' ');
@@ -75,7 +105,7 @@ public sealed class BreakEvenTests
     private static BoundaryRow RowOf(BreakEvenStudy study) => new BreakEvenRow(study).Build()!;
 
     private static BreakEvenStudy StudyOf(string volume, string outage = """{ "log_uniform": ["10s", "3h"] }""") =>
-        BreakEvenStudy.For(ConfigOf(volume, outage).EndingAt(300), ProtocolVersion.V2, new(), default);
+        BreakEvenStudy.For(ConfigOf(volume, outage).EndingAt(300), ProtocolVersion.V2, [], new(), default);
 
     private static SweepConfig ConfigOf(string volume, string outage) =>
         Configs.With($$"""

@@ -120,8 +120,9 @@ public sealed class ChartPointTests
     private static void CheckBreakEven(List<Row> points)
     {
         const string Fixed = "rebuild_tail=streamed rebuild_target=beside promotion=established max_rounds=none reservation_ttl=none";
-        static string DesignOf(Row point) =>
-            point["line"] == "retention_bytes" ? $"{Fixed} retention_bytes={point["x"]}B" : $"{_choices} break_even_factor={point["x"]}";
+        static string DesignOf(Row point) => point["line"] == "retention_bytes"
+            ? $"{point["changes"]} {Fixed} retention_bytes={point["x"]}B"
+            : $"{point["changes"]} {_choices} break_even_factor={point["x"]}";
         var rows = Run(points.Select(DesignOf), _count / 5);
         var recovered = Enumerable.Range(0, _count / 5).Where(at => rows.Values.All(all => all[at]["ended"] == "completed"));
         var compared = recovered.Take((int)points[0].Number("scenarios")).ToList();

@@ -33,7 +33,13 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     internal bool FillsDeviceFirst { get; init; }
 
+    /// <summary>The advised limits that all designs have.</summary>
+    internal List<Move> Limits { get; init; } = [];
+
     private IEnumerable<TriedBoundary> All => study.Factors.Concat(study.Retentions);
+
+    /// <summary>Whether copying at the gap does anything. If not, V2 recommended gains only by the WAL that it keeps.</summary>
+    private bool GapMatters => !IsTie(study.Factors[^1]);
 
     /// <summary>Null if too few scenarios recover, or if every retention is as good for them.</summary>
     internal BoundaryRow? Build()
@@ -50,7 +56,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
             Numbers("worst_recovery_s_mean", _slowest, AxisUnit.Seconds, point => point.SlowestS),
             Numbers("wal_peak_bytes_mean", _peak, AxisUnit.Bytes, point => point.PeakBytes),
         ];
-        return new(Name, Title(), Caption(), plotted, [OverFactors(time), OverWal(time)]) { Origin = Origin() };
+        return new(Name, Title(), Caption(), plotted, [OverFactors(time), OverWal(time)]) { Origin = Origin(), Setup = string.Join(' ', Limits) };
     }
 
     private static string FactorText(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);
@@ -77,45 +83,52 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     {
         var best = BestRetention();
         var retention = $"A retention of {NumberText.Bytes(best.At)}";
+        var rival = GapMatters ? "the break-even gap" : _scaled.Label;
         var strandedShare = (double)(_own.Stranded - best.Stranded) / study.Scenarios;
         if (strandedShare > Clearly.InAdvice.LeastShare)
         {
-            return $"{retention} leaves {best.Stranded} scenarios unrecovered here, and the break-even gap {_own.Stranded}";
+            return $"{retention} leaves {best.Stranded} scenarios unrecovered here, and {rival} {_own.Stranded}";
         }
 
         if (IsSlower(best))
         {
-            var excess = NumberText.Percent(Excess(best));
-            return $"Rebuild only if a copy is faster than the replay: the best fixed retention takes {excess} longer";
+            var finding = $"the best fixed retention takes {NumberText.Percent(Excess(best))} longer";
+            return IsSlower(study.Factors[^1])
+                ? $"Rebuild only if a copy is faster than the replay: {finding}"
+                : $"Even {finding} than {_scaled.Label}";
         }
 
         if (IsFaster(best))
         {
-            return $"{retention} recovers {NumberText.Percent(-Excess(best))} sooner than the break-even gap here";
+            return $"{retention} recovers {NumberText.Percent(-Excess(best))} sooner than {rival} here";
         }
 
         var walFactor = best.PeakBytes.Value / _own.PeakBytes.Value;
         var price = walFactor < _muchMoreWal ? "" : $", but keeps {NumberText.Plain(NumberText.TwoDigits(walFactor))} times the WAL";
-        return $"{retention} ties with the break-even gap{price}";
+        return $"{retention} ties with {rival}{price}";
     }
 
     private string Caption()
     {
-        var subject = study.IsOneGap ? "That break-even gap" : "The median of that break-even gap";
-        var peak = FillsDeviceFirst
-            ? "but a full WAL device forces a copy sooner"
-            : $"and the p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}";
-        var size = double.IsFinite(study.GapBytes)
-            ? $"{subject} is {NumberText.Bytes(study.GapBytes)} here, {peak}."
-            : "On this shared link, most copies never end.";
-        return $"A copy is faster once the missed WAL exceeds {FourChoices.Formula}. {size}";
+        var gap = $"The break-even gap is {FourChoices.Formula}";
+        if (!double.IsFinite(study.GapBytes))
+        {
+            return $"{gap}. On this shared link, most copies never end.";
+        }
+
+        var median = study.IsOneGap ? "" : "a median of ";
+        var remark = FillsDeviceFirst
+            ? "A full WAL device forces a copy sooner."
+            : $"The p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}.";
+        return $"{gap}: {median}{NumberText.Bytes(study.GapBytes)}. {remark}";
     }
 
     private string Origin()
     {
         var leftOut = study.Scenarios - study.Compared;
         var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} in which a design fails";
-        return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. Both designs stream writes during a copy";
+        return $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. "
+            + "Both designs stream writes during a copy, and have the other limits as advised";
     }
 
     private BoundaryChart Numbers(string measure, string heading, AxisUnit unit, Func<TriedBoundary, Measured> valueOf)
@@ -160,6 +173,11 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
             return $"A factor of {FactorText(fastest.At)} is {NumberText.Percent(-Excess(fastest))} faster";
         }
 
+        if (!GapMatters)
+        {
+            return "A higher threshold changes nothing";
+        }
+
         var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
         return $"A twofold error costs {(cost > 0 ? NumberText.Percent(cost) : "nothing")}";
     }
@@ -173,9 +191,11 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var retained = study.Retentions.OrderBy(WalOf)
             .Select(point => Dot(point, $"a retention of {NumberText.Bytes(point.At)}: {NumberText.Duration(point.SlowestS.Value)}"));
         var side = axis.DrawnAt(WalOf(_own)) > 0.4 ? Anchor.End : Anchor.Start;
+        var best = BestRetention();
+        var (ownTime, bestTime) = (NumberText.Duration(_own.SlowestS.Value), NumberText.Duration(best.SlowestS.Value));
         return new(new(axis), time, [_fixed with { Points = [.. retained] }, _scaled with { Points = [Dot(_own, _scaled.Label)] }])
         {
-            Heading = "Against a fixed retention",
+            Heading = $"{ownTime}, against {bestTime} with {NumberText.Bytes(best.At)}",
             Labels = [LabelAtBreakEven(time, WalOf(_own), _scaled.Label, side)],
             NamesCurves = false,
         };
