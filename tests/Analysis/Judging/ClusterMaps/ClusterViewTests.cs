@@ -17,7 +17,7 @@ public sealed class ClusterViewTests
     {
         var row = new ClusterRows(ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf("quickstart")), new(), default)).First!;
         MessageAssert.InOrder(row.Subtitle, "64 MiB retention", "new address");
-        MessageAssert.InOrder(row.Title, "V2 stops catching up when the missed WAL exceeds the retention");
+        MessageAssert.InOrder(row.Title, "V2 stops catching up when the missed WAL exceeds the retention", "% of this map");
         Assert.Equal(["V1.5", "V1.5 hardened", "V2", "V2.3"], row.Panels.Select(map => map.Heading));
         Assert.Equal(["V1: always rebuilt by accident."], row.Notes);
     }

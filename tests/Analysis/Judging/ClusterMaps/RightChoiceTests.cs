@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Analysis.Advice;
@@ -134,18 +135,18 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
 
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides and figures are saved there.</summary>
     [Theory]
-    [InlineData("regions", "", 32, "V2 rebuilds large volumes too soon, and replays small ones too long…by construction…is full.")]
-    [InlineData("regions", "", 0, "V2 rebuilds after outages that a replay would repair sooner…")]
+    [InlineData("regions", "", 32, "V2 can rebuild volumes over … too soon, and replay those under … too long…by construction…is full.")]
+    [InlineData("regions", "", 0, "V2 rebuilds too soon in … of the area of its maps…")]
     [InlineData("regions", "parameters.break_even_factor=0.1", 16, "…V2 recommended rebuilds too soon in …")]
     [InlineData("regions", "parameters.break_even_factor=10", 16, "…V2 recommended replays too long in …")]
-    [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays after outages that a copy would repair sooner…")]
+    [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays too long in … of the area of its maps…")]
     [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…right here by construction.")]
     [InlineData("regions", "parameters.replicas=1", 0, "…right here by construction.")]
-    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 rebuilds large…Only V2 recommended also streams…")]
-    [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 rebuilds large…")]
+    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild volumes…Only V2 recommended also streams…")]
+    [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 can rebuild volumes…")]
     [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
-    [InlineData("boundaries", "", 16, "V2 rebuilds large…")]
-    [InlineData("failover", "", 0, "V2 rebuilds too soon after some outages, and never recovers from others…")]
+    [InlineData("boundaries", "", 16, "V2 can rebuild volumes…")]
+    [InlineData("failover", "", 0, "V2 rebuilds too soon in … and never recovers in …")]
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {
         var map = MapOf(Shipped(name, change), advisedGiB);
@@ -162,6 +163,15 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(slide), Slide.WidthPx, Slide.HeightPx));
         Assert.All(figures, figure =>
             Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure))), figure.WidthPx, figure.HeightPx)));
+    }
+
+    /// <summary>Replay and copy are equally fast, so a copy of the volume takes about as long as a replay of the retention.</summary>
+    [Fact]
+    public void The_titles_volumes_lie_on_both_sides_of_the_retention()
+    {
+        var title = new RightChoiceText(MapOf(Shipped("regions"), advisedGiB: 32)).Title;
+        var sizes = Regex.Matches(title, @"[\d.]+(?=\sGiB)").Select(size => double.Parse(size.Value, CultureInfo.InvariantCulture));
+        Assert.Collection(sizes, over => Assert.InRange(over, 32, 48), under => Assert.InRange(under, 20, 32));
     }
 
     [Fact]

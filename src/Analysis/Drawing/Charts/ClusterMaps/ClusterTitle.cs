@@ -22,13 +22,17 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     {
         var panels = views.ConvertAll(pair => pair[1]);
         var (label, clauses) = (panels[0].Version.Label, panels.Select(panel => ClauseOf(panel, part)).OfType<string>().Distinct());
-        int CaughtUp(ClusterPanel panel) => part.SampleOf(panel).Count(fate => fate == Fate.CaughtUp);
-        var text = clauses.ToList() is [var clause] ? $"{label} stops catching up when {clause}"
-            : $"{label} catches up {(CaughtUp(panels[^1]) > CaughtUp(panels[0]) ? "" : "no ")}more often with more retention";
+        var (least, most) = (ShareOf(panels[0], part), ShareOf(panels[^1], part));
+        var where = part.IsWhole ? "its maps" : NameOf(part);
+        var text = clauses.ToList() is [var clause]
+            ? $"{label} stops catching up when {clause}; it catches up on {least} to {most} of {where}"
+            : $"{label} catches up on {least} of {where} with the least retention, and on {most} with the most";
         return At(partName, OfSameOutcome([.. views.SelectMany(pair => pair)], part)?.Text ?? text);
     }
 
     private static string At(string partName, string claim) => partName.Length == 0 ? claim : $"At {partName}, {claim}";
+
+    private static string NameOf(OwnPart part) => part.IsWhole ? "this map" : "the white line";
 
     private static ClusterTitle? OfSameOutcome(List<ClusterPanel> panels, OwnPart part)
     {
@@ -54,8 +58,9 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     {
         List<ClusterPanel> drawn = [.. panels.Where(panel => !panel.IsFlat).DefaultIfEmpty(panels[^1])];
         var named = drawn.Find(panel => panel.Version == ProtocolVersion.V2) ?? drawn[^1];
+        var share = $"it catches up on {ShareOf(named, part)} of {NameOf(part)}";
         return ClauseOf(named, part) is { } clause
-            ? new($"{named.Version.Label} stops catching up when {clause}", [named.Version])
+            ? new($"{named.Version.Label} stops catching up when {clause}; {share}", [named.Version])
             : OfShare(named, part);
     }
 
@@ -83,8 +88,7 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
         var claim = fates switch
         {
             [Fate.CaughtUp] => part.IsWhole ? "catches up everywhere on this map" : "always catches up",
-            _ when fates.Contains(Fate.CaughtUp) =>
-                $"catches up on about {ShareOf(panel, part)} of {(part.IsWhole ? "this map" : "the white line")}",
+            _ when fates.Contains(Fate.CaughtUp) => $"catches up on about {ShareOf(panel, part)} of {NameOf(part)}",
             _ => part.IsWhole ? "catches up nowhere on this map" : "never catches up",
         };
         return new($"{panel.Version.Label} {claim}", [panel.Version]);

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.ClusterMaps;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 using static WalSweep.Analysis.ClusterMaps.ChoiceKind;
@@ -18,18 +17,7 @@ internal sealed class RightChoiceText(RightChoice map)
     private static readonly Index _v2 = ^2, _recommended = ^1;
 
     /// <summary>The flaws of V2, or else those of another version.</summary>
-    internal string Title
-    {
-        get
-        {
-            if (DependsOnVolume(map.Rows[^1].Panels[_v2].Outlines))
-            {
-                return $"{map.V2.Label} rebuilds large volumes too soon, and replays small ones too long";
-            }
-
-            return FlawsOf(_v2) ?? FlawsOf(_recommended) ?? FlawsOf(0) ?? WithoutFlaws();
-        }
-    }
+    internal string Title => ByVolume() ?? FlawsOf(_v2) ?? FlawsOf(_recommended) ?? FlawsOf(0) ?? WithoutFlaws();
 
     /// <summary>How V2 recommended does.</summary>
     internal string Verdict => string.Join(' ', Caveats.Prepend(Finding));
@@ -132,37 +120,40 @@ internal sealed class RightChoiceText(RightChoice map)
         return [$"{version.Label},", $"keeps {kept}", detail];
     }
 
-    /// <summary>Whether both mistakes show, and the early rebuilds lie above the long replays.</summary>
-    private static bool DependsOnVolume(Outlines overVolumes)
+    /// <summary>Null unless V2 makes both mistakes, and its early rebuilds lie above its long replays.</summary>
+    private string? ByVolume()
     {
-        if (Math.Min(overVolumes.ShareOf(RebuildsTooSoon), overVolumes.ShareOf(ReplaysTooLong)) < _leastShare)
+        var (plane, panels) = map.Rows[^1];
+        var outlines = panels[_v2].Outlines;
+        if (Math.Min(outlines.ShareOf(RebuildsTooSoon), outlines.ShareOf(ReplaysTooLong)) < _leastShare)
         {
-            return false;
+            return null;
         }
 
-        double MiddleHeight(int kind) =>
-            Polyline.BoxAround([.. overVolumes.Regions.Where(region => region.Kind == kind).SelectMany(region => region.Points)]).Middle.Y;
-        return MiddleHeight(RebuildsTooSoon) > MiddleHeight(ReplaysTooLong);
+        List<double> HeightsOf(int kind) =>
+            [.. outlines.Regions.Where(region => region.Kind == kind).SelectMany(region => region.Points).Select(point => point.Y)];
+        var (early, late) = (HeightsOf(RebuildsTooSoon), HeightsOf(ReplaysTooLong));
+        if (early.Min() + early.Max() <= late.Min() + late.Max())
+        {
+            return null;
+        }
+
+        string VolumeAt(double height) => NumberText.Bytes(plane.Up.RoundValueAt(height));
+        return $"{map.V2.Label} can rebuild volumes over {VolumeAt(early.Min())} too soon, "
+            + $"and replay those under {VolumeAt(late.Max())} too long";
     }
 
     private List<ChoicePanel> PanelsOf(Index version) => map.Rows.ConvertAll(row => row.Panels[version]);
 
+    /// <summary>Null if the version has no flaw that is more than a sliver.</summary>
     private string? FlawsOf(Index version)
     {
         var panels = PanelsOf(version);
         bool Shows(int kind) => panels.Exists(panel => panel.Outlines.ShareOf(kind) >= _leastShare);
-        var label = map.VersionOf(panels[0]).Label;
-        return (Shows(RebuildsTooSoon), Shows(ReplaysTooLong), Shows(NeverRecovers)) switch
-        {
-            (true, true, true) => $"{label} rebuilds too soon, replays too long, or never recovers after some outages",
-            (true, true, false) => $"{label} rebuilds too soon after some outages, and replays too long after others",
-            (true, false, true) => $"{label} rebuilds too soon after some outages, and never recovers from others",
-            (false, true, true) => $"{label} replays too long after some outages, and never recovers from others",
-            (true, false, false) => $"{label} rebuilds after outages that a replay would repair sooner",
-            (false, true, false) => $"{label} replays after outages that a copy would repair sooner",
-            (false, false, true) => $"{label} never recovers from some outages",
-            _ => null,
-        };
+        string Flaw(int kind) =>
+            $"{ClusterLooks.OfChoices[kind].Label} in {NumberText.Percent(panels.Average(panel => panel.Outlines.ShareOf(kind)))}";
+        var flaws = _flaws.Where(Shows).Select(Flaw).ToList();
+        return flaws.Count == 0 ? null : $"{map.VersionOf(panels[0]).Label} {DisplayText.Listed(flaws)} of the area of its maps";
     }
 
     private string WithoutFlaws() => map.Kinds switch
