@@ -18,10 +18,10 @@ public sealed class ReviewTests
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "If the primary fails too, V1.5 loses writes in 3.5…of scenarios, and V2 in none.\n"
-                + "V1.5 fails on a stale address, and extra bandwidth ends…\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
+                + "…V1.5 never reconnects, and V2 recovers in …\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
                 + "Against V1.5, V2 cuts lost writes* from 3.5…to none, mostly through strict failover\n"
-                + "V2 catches up while…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
-                + "V2 rebuilds large volumes too soon…\n"
+                + "…fits the retention…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
+                + "V2 can rebuild volumes over …\n"
                 + "Build V2 recommended…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
@@ -43,6 +43,8 @@ public sealed class ReviewTests
         var choice = LimitRows.Of(report.Findings()).Single(row => row.Name == ChoiceRow.Name);
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
+        var progress = LimitRows.Of(report.Findings()).Single(row => row.Name == V2Limit.Progress.Name);
+        MessageAssert.Fits("The progress check keeps less WAL: …GiB against …GiB at the dots", progress.Title);
         Assert.All(pages, page => Assert.DoesNotContain(Packed("the listed"), page, StringComparison.Ordinal));
         var table = BoundarySlide.WithoutCharts(report.Findings()).First().Slide;
         Assert.Matches(@"Itdecides[\d,]+of\d+,\d{3}scenarios", PagesOf(Slide.ToPdf("", [table]))[0]);
@@ -80,6 +82,17 @@ public sealed class ReviewTests
         MessageAssert.Names(text, Packed("Use a retention of"), Packed("what it saves there"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
+    }
+
+    /// <summary>Writes wait for the absent replica, so V1.5 and V2 always catch up.</summary>
+    [Fact]
+    [Heavy]
+    public void A_map_in_one_colour_gets_its_file_but_no_page()
+    {
+        var report = ReportOf("regions", 2000, new ConfigChange("--set", "durability", "sync_all"));
+        var all = ReportSlides.Of(report);
+        var map = all.Single(one => one.Name == "slide-regions.png").Slide;
+        Assert.DoesNotContain(map, ReportSlides.InReview(report, all));
     }
 
     [Fact]

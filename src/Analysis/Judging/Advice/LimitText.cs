@@ -94,18 +94,6 @@ internal static class LimitText
         };
     }
 
-    /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128". A time comes with the share that it leaves out.</summary>
-    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<ExperimentResult> points)
-    {
-        string Text(ExperimentResult point)
-        {
-            var text = $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}";
-            return measure == Measure.Mean && point.Strands ? $"{text} ({NumberText.Percent(point[Measure.NotRecovered])} stranded)" : text;
-        }
-
-        return $"{Noun(measure)}: {string.Join(", ", points.Distinct().Select(Text))}";
-    }
-
     /// <summary>
     /// What a rule does in the scenarios that it decides. These trials end at the horizon. So if the chart of all limits has the rule,
     /// this adds only what that chart lacks: safety.

@@ -77,15 +77,16 @@ internal static class BoundarySection
         };
     }
 
-    /// <summary>The charts of review.pdf. The others are only in files.</summary>
+    /// <summary>The charts of review.pdf. The others are only in files, as are those that show nothing.</summary>
     internal static List<BoundaryRow> RowsInReview(SweepFindings findings)
     {
+        var telling = LimitRows.Of(findings).FindAll(row => !row.IsBlank);
         if (findings.LimitStudy is not { Findings.Count: > 0 } study)
         {
-            return [.. LimitRows.Of(findings).Take(_mostCountedInReview)];
+            return [.. telling.Take(_mostCountedInReview)];
         }
 
-        BoundaryRow? Row(params string[] names) => LimitRows.Of(findings).Find(row => names.Contains(row.Name));
+        BoundaryRow? Row(params string[] names) => telling.Find(row => names.Contains(row.Name));
         BoundaryRow?[] rows =
         [
             Row(ExampleRow.Name), Row(V2Limit.Retention.Name) ?? AdviceRow.Of(study),

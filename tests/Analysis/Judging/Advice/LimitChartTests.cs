@@ -24,6 +24,48 @@ public sealed class LimitChartTests
     }
 
     [Fact]
+    public void The_number_in_a_title_is_also_in_the_picture()
+    {
+        var row = RetentionRow();
+        MessageAssert.InOrder(row.Title, "V2 catches up in 100 %");
+        MessageAssert.InOrder(row.Charts[0].Heading, "Caught up: 100 %");
+        MessageAssert.Fits("… is too low (…", row.Text);
+        MessageAssert.InOrder(AdviceRow.Of(_twoChanges.Value)!.Title, "caught up 0 % → 100 %");
+    }
+
+    [Fact]
+    public void Charts_that_are_all_level_are_blank()
+    {
+        var row = RetentionRow();
+        static Series Level(Series curve) => curve with { Points = [.. curve.Points.Select(point => point with { Y = 0 })] };
+        var level = row.Charts.ConvertAll(chart => chart with { Series = [.. chart.Series.Select(Level)] });
+        Assert.True((row with { Charts = level }).IsBlank);
+        Assert.False((row with { Charts = [.. level, row.Charts[0]] }).IsBlank);
+        Assert.False(AdviceRow.Of(_twoChanges.Value)!.IsBlank);
+    }
+
+    /// <summary>The writes reach 780 MiB/s. A link of 2 GB/s has room for them and the copy, and one of 600 MB/s has not.</summary>
+    [Theory]
+    [InlineData("2GB/s", "")]
+    [InlineData("600MB/s", "with extra bandwidth, ")]
+    public void The_chase_credits_bandwidth_only_if_a_shared_link_strands_replicas(string link, string condition)
+    {
+        var config = Configs.With($$"""
+            "protocols": ["v1_5", "v2"], "weather": { "outage": { "uniform": ["1s", "20s"] } },
+            "parameters": {
+              "write_rate": { "uniform": ["20k/s", "200k/s"] }, "catchup_rate": "150k/s", "rebuild_rate": "{{link}}",
+              "wal_capacity_bytes": "64GiB", "retention_bytes": "32GiB"
+            }
+            """).EndingAt(2000);
+        var rows = LimitRows.Of(new SimulatedFindings(config, 2000).Findings.WithLimits());
+        var chase = rows.Single(row => row.Name == RuleRows.Chase);
+        MessageAssert.InOrder(chase.Title, $"V2 leaves 100 % unrecovered; {condition}V2 recommended leaves 0 %");
+        Assert.DoesNotContain("every replay", chase.Text, StringComparison.Ordinal);
+        var examples = rows.Single(row => row.Name == ExampleRow.Name);
+        MessageAssert.Fits("In a tail chase, V2 …, and V2 recommended recovers in …", examples.Title);
+    }
+
+    [Fact]
     public void A_curve_has_its_values_on_a_log_axis()
     {
         var row = RetentionRow();

@@ -166,7 +166,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var study = StudyOf($""" "catchup_rate": {Rates}, "volume_bytes": "300GiB" """, "\"1min\"");
         var found = Of(study, V2Limit.Retention);
         var row = ValueRow.Of(study, found, found.Curve!);
-        Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));
+        MessageAssert.Fits("Mean time, if recovered: …|Not recovered: …", $"{row.Charts[1].Heading}|{row.Charts[2].Heading}");
         MessageAssert.InOrder(row.Text, "recovery time", "% stranded");
         Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!));
     }

@@ -39,9 +39,10 @@ internal static class AdviceRow
         var needed = _gains.Where(measure => now.IsWorseThan(advised, measure) || (strands && measure == Measure.NotRecovered));
         var lessSafe = effect.Prices.Intersect(Measure.OfSafety);
         var shown = lessSafe.Union(needed).Union(_usual).Where(measure => double.IsFinite(now[measure] + advised[measure]))
-            .Take(_mostCharts);
+            .Take(_mostCharts).ToList();
         string FromTo(Measure measure) => $"from {measure.Text(now[measure])} to {measure.Text(advised[measure])}";
-        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(moves)}";
+        var gain = LimitText.Changes(now, advised, shown.Except(lessSafe).Take(1));
+        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(moves)}: {gain}";
         var together = moves.Count > 1 ? "The bars show these changes together. " : "";
         var costs = $"On average, the peak WAL goes {FromTo(Measure.WalKept)}, and the data sent {FromTo(Measure.Sent)}.";
         var baseline = MixedChoices.BaselineOf(study.Config, study.Version);

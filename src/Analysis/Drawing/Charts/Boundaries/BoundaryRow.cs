@@ -2,6 +2,7 @@ using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -38,6 +39,9 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     internal List<Series> Named =>
         Charts.SelectMany(chart => chart.Series).DistinctBy(curve => curve.Label).ToList() is [_, _, ..] several ? several : [];
 
+    /// <summary>Whether each of its charts is one level line.</summary>
+    internal bool IsBlank => Charts.TrueForAll(IsLevel);
+
     internal static BoundaryKind? KindOf(V2Limit limit) => limit == V2Limit.Retention ? BoundaryKind.Retention
         : limit == V2Limit.Rounds || limit == V2Limit.Progress ? BoundaryKind.ReplayRate
         : limit == V2Limit.Expiry ? BoundaryKind.ReservationTime
@@ -73,5 +77,11 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
         var charts = plotted.ConvertAll(one => one.Over(boundary.Kind, marked));
         return new(BoundaryVerdict.NameOf(boundary.Kind), verdict.Title, verdict.Effect, plotted, charts)
         { Kind = boundary.Kind, IsCounted = true };
+    }
+
+    private static bool IsLevel(Chart chart)
+    {
+        var heights = chart.Series.SelectMany(curve => curve.Points).Select(point => chart.Y.Axis.DrawnAt(point.Y)).ToList();
+        return heights.Count > 0 && heights.Max() - heights.Min() < Clearly.InPicture.LeastChange;
     }
 }

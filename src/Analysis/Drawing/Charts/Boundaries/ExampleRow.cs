@@ -43,50 +43,43 @@ internal static class ExampleRow
 
     private static string Caption(List<ProposalExample> examples)
     {
-        const string Guide = "Each bar runs from the replica's return until it is in sync.";
-        List<string> setup = [];
-        if (examples.Exists(example => example.Kind == ExampleKind.NewAddress))
-        {
-            setup.Add("let the control plane miss the new address");
-        }
-
-        if (examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Find(StreamsBesideCopy) is { } streaming)
-        {
-            setup.Add($"give {streaming.Version.Label} extra bandwidth for the live writes during its copy");
-        }
-
-        return setup.Count == 0 ? Guide : $"{Guide} We {string.Join(", and ", setup)}.";
+        const string Guide = "Bars run from the replica's return until it is in sync.";
+        var streaming = examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Find(StreamsBesideCopy);
+        return streaming is null ? Guide : $"{Guide} {streaming.Version.Label} gets extra bandwidth for its copy.";
     }
 
+    /// <summary>Two bars of one example: the first in which one version recovers and another does not, or else the first of all.</summary>
     private static string Title(List<ProposalExample> examples, ProtocolVersion own)
     {
-        ProposalExample? Example(ExampleKind kind) => examples.Find(example => example.Kind == kind);
-        List<string> findings = [];
-        if (Example(ExampleKind.NewAddress) is { } restart && IsStuckOnAddress(restart.Under(ProtocolVersion.V15)))
+        (Course First, Course Second) ComparedIn(ProposalExample example) =>
+            example.Kind == ExampleKind.Outrun && !example.Under(own).Recovers
+                ? (example.Under(own), example.Courses[^1])
+                : (example.Under(ProtocolVersion.V15), example.Under(own));
+        bool HasContrast(ProposalExample example)
         {
-            findings.Add("V1.5 fails on a stale address");
+            var (first, second) = ComparedIn(example);
+            return first.Recovers != second.Recovers;
         }
 
-        if (Example(ExampleKind.Outrun)?.Courses.FindAll(course => course.Recovers) is [var only])
+        var shown = examples.Find(HasContrast) ?? examples[0];
+        var (first, second) = ComparedIn(shown);
+        var situation = shown.Kind switch
         {
-            findings.Add($"{(StreamsBesideCopy(only) ? "extra bandwidth" : only.Version.Label)} ends the tail chase");
-        }
+            ExampleKind.Brief => "After a brief disconnect",
+            ExampleKind.NewAddress => "If a replica's new address goes unnoticed",
+            _ => "In a tail chase",
+        };
+        return $"{situation}, {Clause(first)}, and {Clause(second)}";
+    }
 
-        if (findings.Count > 0)
-        {
-            return DisplayText.Capital(string.Join(", and ", findings));
-        }
-
-        bool Replays(ProtocolVersion version) => Example(ExampleKind.Brief)?.Under(version).Outcome.Path == RecoveryPath.Catchup;
-        return Replays(ProtocolVersion.V15) && Replays(own)
-            ? $"After a brief disconnect, V1.5 and {own.Label} both replay the WAL"
-            : "How each version treats a replica that drops out";
+    private static string Clause(Course course)
+    {
+        var hasTime = course.Recovers && !double.IsNaN(course.Outcome.RecoveryS);
+        return $"{course.Version.Label} {(hasTime ? "recovers in " : "")}{ResultOf(course)}";
     }
 
     private static bool StreamsBesideCopy(Course course) =>
         course is { Recovers: true, Version.CopiesLive: true, Outcome.Rebuilds: > 0 };
-
-    private static bool IsStuckOnAddress(Course course) => course.Outcome is { Ended: Ending.Stalled, Reason: Cause.StaleAddress };
 
     private static Chart Draw(ProposalExample example, int rows)
     {
@@ -117,19 +110,20 @@ internal static class ExampleRow
         };
     }
 
+    private static string ResultOf(Course course) => course.Outcome switch
+    {
+        { Ended: Ending.Completed, RecoveryS: double.NaN } => "stays in sync",
+        { Ended: Ending.Completed } => NumberText.Duration(course.Outcome.RecoveryS),
+        { Ended: Ending.Failed } => $"gives up after {NumberText.Count(course.Outcome.Rebuilds)} copies",
+        { Reason: Cause.ReservationRefused } => "refuses the copy",
+        { Ended: Ending.Stalled, Reason: Cause.StaleAddress } => "never reconnects",
+        _ => "does not finish",
+    };
+
     private static ChartLabel LabelOf(Course course, int top, double shownS)
     {
-        var result = course.Outcome switch
-        {
-            { Ended: Ending.Completed, RecoveryS: double.NaN } => "stays in sync",
-            { Ended: Ending.Completed } => NumberText.Duration(course.Outcome.RecoveryS),
-            { Ended: Ending.Failed } => $"gives up after {NumberText.Count(course.Outcome.Rebuilds)} copies",
-            { Reason: Cause.ReservationRefused } => "refuses the copy",
-            _ when IsStuckOnAddress(course) => "never reconnects",
-            _ => "does not finish",
-        };
         var condition = course.IsNoticed ? ", if noticed" : "";
         var arrow = course.EndS > shownS || course.Outcome.Ended == Ending.Stalled ? " →" : "";
-        return new(0, top - 0.42, $"{course.Version.Label}{condition}: {result}{arrow}", Anchor.Start);
+        return new(0, top - 0.42, $"{course.Version.Label}{condition}: {ResultOf(course)}{arrow}", Anchor.Start);
     }
 }

@@ -18,12 +18,6 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
     /// <summary>V1's colour, since V1 is in none of these charts.</summary>
     private const int _sharedLinkStyle = 0;
 
-    /// <summary>A version "gives up" if it strands more than the first share, and "recovers" if it strands less than the second.</summary>
-    private const double _mostShare = 0.5, _fewShare = 0.05;
-
-    /// <summary>V1.5 "blocks" writes if it holds back this many times as many as V2.</summary>
-    private const double _blockingFactor = 2;
-
     private const int _leastPoints = 3;
 
     private Design Recommended => study.Recommended;
@@ -59,7 +53,10 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         string Effect(string verb, Measure one, int at) => $"At a ratio of {NumberText.Plain(with[at].At)}, it {verb} {Step(one, at)}.";
         var cut = gains.FindAll(IsCut);
         string?[] caption = [cut is [] ? null : Effect("cuts", cut[0], quoted), .. harmed.Select(at => Effect("raises", price, at))];
-        var title = harmed is [] ? LimitText.Benefit(found) : LimitText.Title(study, found);
+        string Against(Measure one, int at) => $"{one.Text(with[at][one])} against {one.Text(without[at][one])} at the dots";
+        var title = harmed is [var worst]
+            ? $"{LimitText.Title(study, found)}: {Against(price, worst)}"
+            : $"{LimitText.Benefit(found)}: {Against(gains.FirstOrDefault(price), quoted)}";
         List<Measure> measures = [.. gains.Union([price])];
         if (measures.Contains(Measure.Mean) && with.Concat(without).Any(point => point.Strands))
         {
@@ -106,15 +103,19 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         ExperimentResult Under(Design design) => curves.OfChase[design][quoted];
         string Stranded(Design design) => stranded.Text(Under(design)[stranded]);
         var old = Under(Design.Of(ProtocolVersion.V15));
-        var shared = designs.Contains(OnSharedLink) ? $", or {Stranded(OnSharedLink)} on a shared link" : "";
+
+        // Bandwidth gets the credit only if taking it away strands replicas.
+        var needsBandwidth = Under(OnSharedLink).IsWorseThan(Under(Recommended), stranded);
+        var condition = needsBandwidth ? "with extra bandwidth, " : "";
+        var shared = needsBandwidth ? $" On a shared link, V2 recommended leaves {Stranded(OnSharedLink)}." : "";
         var widestFirst = looks.Zip(lines).OrderBy(one => one.First.Emphasis is null);
         return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
         {
             Name = Chase,
-            Title = TitleOfChase(old, Under(Design.Of(study.Version)), Under(Recommended)),
-            Text = $"At a ratio of {NumberText.Plain(old.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes; "
-                + $"V2 recommended strands {Stranded(Recommended)}{shared}. "
-                + "Throttle only the backlog, and every replay can finish.",
+            Title = $"When writes outrun the replay, {study.Version.Label} leaves {Stranded(Design.Of(study.Version))} unrecovered; "
+                + $"{condition}V2 recommended leaves {Stranded(Recommended)}",
+            Text = $"At the dots, V1.5 holds back {blocked.Text(old[blocked])} of the writes, and leaves {stranded.Text(old[stranded])} "
+                + $"unrecovered.{shared}",
             Origin = "V2 recommended's live writes bypass a copy's throttle. Writes count until the replica recovers, or the trial ends",
         };
     }
@@ -138,20 +139,6 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         }
 
         return (looks, designs);
-    }
-
-    private string TitleOfChase(ExperimentResult old, ExperimentResult own, ExperimentResult recommended)
-    {
-        List<string> findings = [];
-        if (old.IsWorseThan(own, Measure.HeldBack) && old[Measure.HeldBack] > _blockingFactor * own[Measure.HeldBack])
-        {
-            findings.Add("V1.5 blocks them");
-        }
-
-        var givesUp = own[Measure.NotRecovered] > _mostShare;
-        findings.Add($"{study.Version.Label} {(givesUp ? "gives up" : "still recovers most replicas")}");
-        var cure = givesUp && recommended[Measure.NotRecovered] < _fewShare ? "; extra bandwidth cures it" : "";
-        return $"When writes outrun the replay, {DisplayText.Listed(findings)}{cure}";
     }
 
     /// <summary>The progress check affects few scenarios, so even a small mean saving of WAL counts.</summary>

@@ -33,13 +33,18 @@ internal static class ValueRow
         var measures = MeasuresOf(curve);
         var plotted = measures.ConvertAll(Plot);
         var others = study.OwnHardwareMoves.FindAll(move => move.Setting != curve.Setting);
-        var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
+
+        // The title quotes one of these numbers, which nobody could read off a curve.
+        Chart DrawWithValue(BoundaryChart chart, Measure measure) =>
+            Draw(chart, curve, isKept: found.Move is null) with { Heading = $"{chart.Heading}: {measure.Text(curve.Advised[measure])}" };
+        List<Chart> charts = [.. plotted.Zip(measures, DrawWithValue)];
         plotted.AddRange(_alwaysInFile.Except(measures).Select(Plot));
         return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
                 + (others.Count == 0 ? "" : ", with the other limits as advised")
+                + $". Headings: the values at {TextOf(curve, curve.Value)}"
                 + (curve.Own.Min < curve.Own.Max ? ". Dots: the config's range" : ""),
             Setup = string.Join(' ', others),
         };
@@ -68,17 +73,22 @@ internal static class ValueRow
     /// <summary>The numbers that rule out less and more, as sentences.</summary>
     private static IEnumerable<string> Reasons(ValueCurve curve)
     {
-        string Sentence(Measure measure, params ExperimentResult[] points) =>
-            $"{DisplayText.Capital(LimitText.Values(curve, measure, points))}.";
-        if (curve.TooLow is not null || curve.TooHigh is null)
+        string Sentence(ExperimentResult point, string verdict)
         {
-            var measure = curve.FlawOf(curve.TooLow) ?? Measure.Mean;
-            yield return Sentence(measure, curve.TooLow ?? curve.Points[0], curve.Advised, curve.TooHigh ?? curve.Points[^1]);
+            var flaw = curve.FlawOf(point)!;
+            var stranded = flaw == Measure.Mean && point.Strands ? $", {NumberText.Percent(point[Measure.NotRecovered])} stranded" : "";
+            var value = double.IsInfinity(point.At) ? "No limit" : TextOf(curve, point.At);
+            return $"{value} is {verdict} ({LimitText.Noun(flaw)}: {flaw.Text(point[flaw])}{stranded}).";
         }
 
-        if (curve.TooHigh is { } high && curve.FlawOf(high) != curve.FlawOf(curve.TooLow))
+        if (curve.TooLow is { } low)
         {
-            yield return Sentence(curve.FlawOf(high)!, curve.Advised, high);
+            yield return Sentence(low, "too low");
+        }
+
+        if (curve.TooHigh is { } high)
+        {
+            yield return Sentence(high, "too high");
         }
     }
 
