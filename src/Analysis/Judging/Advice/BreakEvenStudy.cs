@@ -40,24 +40,21 @@ internal sealed record BreakEvenStudy(
     public TriedBoundary At(double factor) => Factors.Find(point => point.At == factor)!;
 
     /// <summary>
-    /// Simulates all of the config's scenarios, with the settings of the version that a report studies. Every design also gets the advised
-    /// limits, so that a retention does not lose through another limit. The hardware stays the config's.
+    /// Simulates all of the config's scenarios, with the settings of the version that a report studies. Every design also gets these
+    /// limits, so that a retention does not lose through another limit.
     /// </summary>
     public static BreakEvenStudy For(
-        SweepConfig config, ProtocolVersion studied, List<Move> advice, SavedTrials saved, CancellationToken stop)
+        SweepConfig config, ProtocolVersion studied, List<Move> limits, SavedTrials saved, CancellationToken stop)
     {
         var recommended = Design.Of(studied) with { Rules = ProtocolV2Recommended.List };
-        var advised = recommended.With(LimitsIn(advice).Select(move => move.Change));
+        var advised = recommended.With(limits.Select(move => move.Change));
         var key = new SavedKey(Study.BreakEvenGap, config, config.Count, advised.AsVariant());
         return saved.GetOrSimulate(key, () => Simulate(config, advised, stop));
     }
 
-    /// <summary>The advice without its hardware, and without the retention, which this study varies.</summary>
-    public static List<Move> LimitsIn(List<Move> advice)
-    {
-        var settings = V2Limit.All.Except([V2Limit.Retention, V2Limit.Grant]).Select(limit => limit.MovedBy);
-        return advice.FindAll(move => settings.Contains(move.Setting));
-    }
+    /// <summary>The limits that are advised for the config's own hardware, except the retention, which this study varies.</summary>
+    public static List<Move> LimitsOf(LimitStudy study) =>
+        study.OwnHardwareMoves.FindAll(move => move.Setting != VolumeParameters.RetentionBytes);
 
     /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
     public static SweepConfig SampleOf(LimitStudy study)

@@ -20,7 +20,8 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, RatioCurves? Curv
     public static LimitEvidence? Simulate(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
         var (config, version) = (study.Config, study.Version);
-        BreakEvenStudy BreakEven() => BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, study.Moves, saved, stop);
+        BreakEvenStudy BreakEven() =>
+            BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, BreakEvenStudy.LimitsOf(study), saved, stop);
         if (study.Findings.Count == 0)
         {
             return config.Protocols.Contains(ProtocolVersion.V2Recommended) ? new(BreakEven(), Curves: null, Forced: null, []) : null;

@@ -52,7 +52,7 @@ internal static class LimitRows
         var breakEven = new BreakEvenRow(evidence.BreakEven)
         {
             FillsDeviceFirst = BreakEvenStudy.FillsDeviceFirst(study),
-            Limits = BreakEvenStudy.LimitsIn(study.Moves),
+            Limits = BreakEvenStudy.LimitsOf(study),
         };
         BoundaryRow?[] rows =
         [

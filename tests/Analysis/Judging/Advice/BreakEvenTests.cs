@@ -74,18 +74,19 @@ public sealed class BreakEvenTests
 
     /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>
     [Fact]
-    public void The_fixed_retention_gets_the_advised_limits_but_no_other_hardware()
+    [Heavy]
+    public void The_fixed_retention_gets_the_advised_limits()
     {
         var config = Configs.With("""
             "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB" },
             "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
             """).EndingAt(40);
-        BreakEvenStudy With(params List<Move> advice) => BreakEvenStudy.For(config, ProtocolVersion.V2, advice, new(), default);
         static double Ratio(BreakEvenStudy study) => study.Retentions.Min(one => one.SlowestS.Value) / study.AtBreakEven.SlowestS.Value;
-        var (plain, advised) = (With(), With(Move.Lifting(RecoveryParameters.NoProgressRounds), new(VolumeParameters.CatchupRate, 1e6)));
+        var plain = BreakEvenStudy.For(config, ProtocolVersion.V2, [], new(), default);
+        var advised = LimitEvidence.Simulate(LimitStudy.For(config, new(), default)!, new(), default)!.BreakEven;
         Assert.InRange(Ratio(plain), 2, 100);
         Assert.InRange(Ratio(advised), 0.97, 1.03);
-        Assert.Equal(plain.AtBreakEven.SlowestS, advised.AtBreakEven.SlowestS);
+        Assert.Equal(plain.AtBreakEven.SlowestS.Value, advised.AtBreakEven.SlowestS.Value, tolerance: 1e-6);
     }
 
     private static BoundaryRow RowWith(double excessS, double errorS, int stranded, double excessOfHigherGapS)
