@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
