@@ -166,7 +166,8 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var study = StudyOf($""" "catchup_rate": {Rates}, "volume_bytes": "300GiB" """, "\"1min\"");
         var found = Of(study, V2Limit.Retention);
         var row = ValueRow.Of(study, found, found.Curve!);
-        MessageAssert.Fits("Mean time, if recovered: …|Not recovered: …", $"{row.Charts[1].Heading}|{row.Charts[2].Heading}");
+        Assert.Equal("Mean time, if recovered", row.Charts[1].Heading);
+        MessageAssert.Fits("Not recovered: …", row.Charts[2].Heading);
         MessageAssert.InOrder(row.Text, "recovery time", "% stranded");
         Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!));
     }

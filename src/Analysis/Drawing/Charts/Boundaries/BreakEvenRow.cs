@@ -56,7 +56,8 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
             Numbers("worst_recovery_s_mean", _slowest, AxisUnit.Seconds, point => point.SlowestS),
             Numbers("wal_peak_bytes_mean", _peak, AxisUnit.Bytes, point => point.PeakBytes),
         ];
-        return new(Name, Title(), Caption(), plotted, [OverFactors(time), OverWal(time)]) { Origin = Origin(), Setup = string.Join(' ', Limits) };
+        return new(Name, Title(), Caption(), plotted, [OverFactors(time), OverWal(time)])
+        { Origin = Origin(), Setup = string.Join(' ', Limits) };
     }
 
     private static string FactorText(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);

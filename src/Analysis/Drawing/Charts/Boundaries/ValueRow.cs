@@ -20,6 +20,9 @@ internal static class ValueRow
     /// <summary>A mean time is not drawn for a value that strands this many more replicas than the advised one.</summary>
     private const double _misleadingShare = 0.05;
 
+    /// <summary>With more charts, only the short heading of a share has room for a value.</summary>
+    private const int _mostWideCharts = 3;
+
     /// <summary>The results decide which measures are drawn. Scripts find these in the file of points in any case.</summary>
     private static readonly Measure[] _alwaysInFile =
         [Measure.CaughtUp, Measure.NotRecovered, Measure.Mean, Measure.Blocked, Measure.Stuck, Measure.WalKept];
@@ -35,8 +38,13 @@ internal static class ValueRow
         var others = study.OwnHardwareMoves.FindAll(move => move.Setting != curve.Setting);
 
         // The title quotes one of these numbers, which nobody could read off a curve.
-        Chart DrawWithValue(BoundaryChart chart, Measure measure) =>
-            Draw(chart, curve, isKept: found.Move is null) with { Heading = $"{chart.Heading}: {measure.Text(curve.Advised[measure])}" };
+        Chart DrawWithValue(BoundaryChart chart, Measure measure)
+        {
+            var fits = measures.Count <= _mostWideCharts || measure.Statistic is null;
+            var value = fits ? $": {measure.Text(curve.Advised[measure])}" : "";
+            return Draw(chart, curve, isKept: found.Move is null) with { Heading = chart.Heading + value };
+        }
+
         List<Chart> charts = [.. plotted.Zip(measures, DrawWithValue)];
         plotted.AddRange(_alwaysInFile.Except(measures).Select(Plot));
         return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
