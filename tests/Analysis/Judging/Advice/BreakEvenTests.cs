@@ -69,7 +69,7 @@ public sealed class BreakEvenTests
     {
         var row = RowWith(excessS, errorS: 0.5, stranded: 0, excessOfHigherGapS: 0);
         Assert.Equal((title, "A higher threshold changes nothing"), (Plain(row.Title), row.Charts[0].Heading));
-        MessageAssert.Fits("1.67 min, against … with 4 GiB", Plain(row.Charts[1].Heading));
+        Assert.Equal("Best fixed retention: 4 GiB", Plain(row.Charts[1].Heading));
     }
 
     /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>

@@ -192,11 +192,9 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var retained = study.Retentions.OrderBy(WalOf)
             .Select(point => Dot(point, $"a retention of {NumberText.Bytes(point.At)}: {NumberText.Duration(point.SlowestS.Value)}"));
         var side = axis.DrawnAt(WalOf(_own)) > 0.4 ? Anchor.End : Anchor.Start;
-        var best = BestRetention();
-        var (ownTime, bestTime) = (NumberText.Duration(_own.SlowestS.Value), NumberText.Duration(best.SlowestS.Value));
         return new(new(axis), time, [_fixed with { Points = [.. retained] }, _scaled with { Points = [Dot(_own, _scaled.Label)] }])
         {
-            Heading = $"{ownTime}, against {bestTime} with {NumberText.Bytes(best.At)}",
+            Heading = $"Best fixed retention: {NumberText.Bytes(BestRetention().At)}",
             Labels = [LabelAtBreakEven(time, WalOf(_own), _scaled.Label, side)],
             NamesCurves = false,
         };
