@@ -19,7 +19,7 @@ public sealed class AnalyzeVerbTests
         // The report saves its simulations, so the commands below need not repeat them.
         Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
         Assert.Equal(text, Expect(ExitCode.Done, "analyze", folder["out"], "--rows", "--threads", "2").Output);
-        Assert.Contains("\n## Outcomes compared\n\n| compared with | version | question |",
+        Assert.Contains("\n## Outcomes compared, scenario by scenario\n\n| baseline | version | outcome |",
             Expect(ExitCode.Done, "analyze", folder["out"], "--format", "md").Output, StringComparison.Ordinal);
 
         // Each table once as CSV after its name, and a line of JSON for each of its rows.

@@ -24,8 +24,8 @@ internal sealed record TrialNumber(string Name, string Label, AxisUnit Unit, Fun
         new("regret_s", PairedTimes.Label(PairedTime.Regret), AxisUnit.Seconds, batch => batch.RegretS),
         new("blocked_s", "writes blocked", AxisUnit.Seconds, batch => batch.BlockedS),
         new("exposed_s", PairedTimes.Label(PairedTime.Exposed), AxisUnit.Seconds, batch => batch.ExposedS),
-        new("wal_pinned_byte_s", "WAL pinned, byte·s", AxisUnit.ByteSeconds, batch => batch.PinnedByteS, _miB),
-        new("transferred_bytes", "bytes moved", AxisUnit.Bytes, batch => batch.TransferredBytes, _miB),
+        new("wal_pinned_byte_s", "WAL pinned × time", AxisUnit.ByteSeconds, batch => batch.PinnedByteS, _miB),
+        new("transferred_bytes", "data sent", AxisUnit.Bytes, batch => batch.TransferredBytes, _miB),
     ];
 
     /// <summary>Whether only trials that recover have it.</summary>

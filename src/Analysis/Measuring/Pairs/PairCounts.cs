@@ -110,7 +110,7 @@ public static class PairedTimes
 
     private static readonly string[] _labels =
     [
-        "recovery", "recovery without PromotionHold", "recovery above its own best", "writes blocked",
+        "recovery", "recovery without PromotionHold", "recovery minus fastest possible", "writes blocked",
         "fewer durable copies than promised",
     ];
 

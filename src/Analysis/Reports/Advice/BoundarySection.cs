@@ -173,14 +173,14 @@ internal static class BoundarySection
         {
             { new ReportColumn("boundary", "ratio", IsNumber: false), verdict => Ratio(verdict.Boundary.Kind) },
             { "scenarios", "scenarios", verdict => TableCells.Count(verdict.Boundary.SampleOf(verdict.Boundary.Main, ..).Scenarios) },
-            { "lies_at", "boundary", verdict => Number(LimitOf(verdict).Value) },
+            { "lies_at", "changes at", verdict => Number(LimitOf(verdict).Value) },
             { "lies_at_low", null, verdict => Number(LimitOf(verdict).Interval.Low) },
             { "lies_at_high", null, verdict => Number(LimitOf(verdict).Interval.High) },
             { new ReportColumn("finding", null, IsNumber: false), verdict => Words([TitleOf(findings, verdict)]) },
             { new ReportColumn("gains", null, IsNumber: false), verdict => Words(verdict.Gains) },
             { new ReportColumn("costs", null, IsNumber: false), verdict => Words(verdict.Costs) },
             { new ReportColumn("setting", null, IsNumber: false), verdict => Words([Setting(verdict)]) },
-        }.Of("v2-boundary-verdicts", "Where the boundaries lie", findings.Verdicts) with
+        }.Of("v2-boundary-verdicts", "The ratios at which V2's outcome changes", findings.Verdicts) with
         { IsFolded = true };
     }
 
@@ -212,7 +212,7 @@ internal static class BoundarySection
             columns.Add(new ReportColumn(measure.Name, heading), line => line.Of(measure), (_, value) => measure.Text(value));
         }
 
-        return columns.Of(Id, "The versions along each ratio", LinesOf(findings), line => line.Version.Name) with
+        return columns.Of(Id, "Outcomes by version and ratio", LinesOf(findings), line => line.Version.Name) with
         { IsFileOnly = true, IsFolded = true };
     }
 

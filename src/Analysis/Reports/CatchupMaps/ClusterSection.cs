@@ -118,7 +118,7 @@ internal static class ClusterSection
                 ReportCell.Of(PointKind.SlowsWrites(kind) ? "true" : "false"),
                 TableCells.Number(across.ValueAt(point.X), ""), TableCells.Number(up.ValueAt(point.Y), ""),
             ]);
-        return new(ClusterMap.Name, "The corners of each region", [.. columns.Select(name => new ReportColumn(name, null))], [.. rows])
+        return new(ClusterMap.Name, "Outlines of the cluster's map", [.. columns.Select(name => new ReportColumn(name, null))], [.. rows])
         {
             IsFileOnly = true,
         };

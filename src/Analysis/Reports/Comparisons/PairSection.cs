@@ -35,8 +35,8 @@ internal static class PairSection
             Tables =
             [
                 .. PairTables.Timing(pairs, "pair-timing"),
-                PairTables.Questions(findings, pairs, "pairs", "Outcomes compared"),
-                PairTables.Times(pairs, "pair-times", "Times compared: the version minus the one it is compared with"),
+                PairTables.Questions(findings, pairs, "pairs", "Outcomes compared, scenario by scenario"),
+                PairTables.Times(pairs, "pair-times", "Times compared: the version minus its baseline"),
                 PairTables.Outcomes(pairs),
                 PairTables.Answers(pairs, "answers"),
             ],

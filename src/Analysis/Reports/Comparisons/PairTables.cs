@@ -22,7 +22,7 @@ internal static class PairTables
             { "clearly_later", "clearly later", pair => Share(pair, pair.Changes.Losses) },
         };
         return pairs[0].Changes.AreOfTimes
-            ? [columns.Of(name, "When each version recovers, as a share of the scenarios", pairs, pair => pair.Versions)]
+            ? [columns.Of(name, "How often each version recovers sooner than its baseline", pairs, pair => pair.Versions)]
             : [];
     }
 
@@ -33,15 +33,15 @@ internal static class PairTables
         new TableColumns<QuestionLine>
         {
             Versions<QuestionLine>(line => line.Pair),
-            { new ReportColumn("question", "question", IsNumber: false), line => new(line.Question.Name, line.Question.Column) },
-            { "only_first", "only under the other", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, false)) },
-            { "only_second", "only under this version", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
+            { new ReportColumn("question", "outcome", IsNumber: false), line => new(line.Question.Name, line.Question.Column) },
+            { "only_first", "baseline only", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, false)) },
+            { "only_second", "version only", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
             {
-                new ReportColumn("difference", "difference (pp)"),
+                new ReportColumn("difference", "difference"),
                 line => DifferenceOf(line.Pair, line.Question, findings.Scenarios),
                 (_, share) => NumberText.Difference(share)
             },
-            { "p", "p", line => Test(line.Pair, line.Question)[0] },
+            { "p", "p-value", line => Test(line.Pair, line.Question)[0] },
             { "log10_p", null, line => Test(line.Pair, line.Question)[1] },
         }.Of(name, caption, QuestionLines(pairs, PairQuestion.All), line => line.Pair.Versions) with
         { IsFolded = true };
@@ -57,12 +57,12 @@ internal static class PairTables
         new TableColumns<QuestionLine>
         {
             Versions<QuestionLine>(line => line.Pair),
-            { new ReportColumn("question", "question", IsNumber: false), line => new(line.Question.Name, line.Question.Column) },
+            { new ReportColumn("question", "outcome", IsNumber: false), line => new(line.Question.Name, line.Question.Column) },
             { "both", "both", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, true)) },
-            { "only_first", "only under the other", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, false)) },
-            { "only_second", "only under this version", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
+            { "only_first", "baseline only", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, false)) },
+            { "only_second", "version only", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
             { "neither", "neither", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, false)) },
-        }.Of(name, "Every step by a rule, and safe: under both versions, one, or neither",
+        }.Of(name, "Scenarios that follow the rules, and scenarios that are safe",
             QuestionLines(pairs, PairQuestion.Verdicts), line => line.Pair.Versions) with
         { IsFolded = true };
 
@@ -75,17 +75,17 @@ internal static class PairTables
         {
             Versions<TimeLine>(line => line.Pair),
             { new ReportColumn("time", "time", IsNumber: false), line => new(PairedTimes.Label(line.Time), PairedTimes.Column(line.Time)) },
-            { new ReportColumn("scenarios", "under both", BeginsGroup: true), line => TableCells.Count(line.Differences.Count) },
-            { "only_first", "only under the other", line => TableCells.Count(line.Pair.Counts.HavingOf(line.Time, true, false)) },
-            { "only_second", "only under this version", line => TableCells.Count(line.Pair.Counts.HavingOf(line.Time, false, true)) },
+            { new ReportColumn("scenarios", "measured in both", BeginsGroup: true), line => TableCells.Count(line.Differences.Count) },
+            { "only_first", "baseline only", line => TableCells.Count(line.Pair.Counts.HavingOf(line.Time, true, false)) },
+            { "only_second", "version only", line => TableCells.Count(line.Pair.Counts.HavingOf(line.Time, false, true)) },
             {
                 new ReportColumn("difference_s", "difference, mean", BeginsGroup: true),
                 line => (line.Differences.MeanS, line.Differences.MeanIntervalS()), (_, timeS) => NumberText.DurationDifference(timeS)
             },
-            { new ReportColumn("shorter", "shorter at all", BeginsGroup: true), line => TableCells.Count(line.Differences.Below) },
+            { new ReportColumn("shorter", "shorter", BeginsGroup: true), line => TableCells.Count(line.Differences.Below) },
             { "equal", "equal", line => TableCells.Count(line.Differences.Equal) },
-            { "longer", "longer at all", line => TableCells.Count(line.Differences.Above) },
-            { "p", "p", line => TableCells.Probability(line.Differences.LogSignTestPValue)[0] },
+            { "longer", "longer", line => TableCells.Count(line.Differences.Above) },
+            { "p", "p-value", line => TableCells.Probability(line.Differences.LogSignTestPValue)[0] },
             { "log10_p", null, line => TableCells.Probability(line.Differences.LogSignTestPValue)[1] },
         }.Of(name, caption, TimeLines(pairs), line => line.Pair.Versions) with
         { IsFolded = true };
@@ -97,7 +97,7 @@ internal static class PairTables
         {
             Versions<FateLine>(line => line.Pair),
             {
-                new ReportColumn("first_fate", "outcome under the other", IsNumber: false),
+                new ReportColumn("first_fate", "baseline's outcome", IsNumber: false),
                 line => new(Fates.Label(line.First), Fates.Column(line.First))
             },
         };
@@ -107,7 +107,7 @@ internal static class PairTables
             columns.Add(column, line => TableCells.Count(line.Pair.Counts.FatesOf(line.First, second)));
         }
 
-        return columns.Of("fates", "Outcome under one version by outcome under the other", FateLines(pairs), line => line.Pair.Versions);
+        return columns.Of("fates", "How outcomes change from the baseline to the version", FateLines(pairs), line => line.Pair.Versions);
     }
 
     private static IEnumerable<QuestionLine> QuestionLines(IReadOnlyList<ComparedPair> pairs, IEnumerable<PairQuestion> questions) =>
@@ -137,7 +137,7 @@ internal static class PairTables
 
     private static IEnumerable<(ReportColumn Column, Func<TRow, ReportCell> Of)> Versions<TRow>(Func<TRow, ComparedPair> pairOf) =>
     [
-        (new("first", "compared with", IsNumber: false), row => TableCells.Version(pairOf(row).First)),
+        (new("first", "baseline", IsNumber: false), row => TableCells.Version(pairOf(row).First)),
         (new("second", "version", IsNumber: false), row => TableCells.Version(pairOf(row).Second)),
     ];
 

@@ -44,14 +44,14 @@ internal static class SettingTables
         { "efficient", "efficient", ColumnRole.Remark, pair => Verdict(pair.Defaults!) },
         SettingValue.CostColumns<KnobPair>(SettingCost.All, pair => pair.At(pair.Defaults!.Setting), beginsGroup: true),
         {
-            new("nearest", "nearest", ColumnRole.Remark) { BeginsGroup = true },
+            new("nearest", "alternative", ColumnRole.Remark) { BeginsGroup = true },
             pair => InsteadOf(pair) is { } instead ? NameOf(pair, instead) : new("none")
         },
         Ranges<KnobPair>("nearest_", isShown: false, pair => (pair, InsteadOf(pair))),
         SettingValue.CostColumns<KnobPair>(
             SettingCost.All, pair => InsteadOf(pair) is { } instead ? pair.At(instead) : null, "nearest_", beginsGroup: true),
     }.Of(pairs.Where(pair => pair.Defaults is not null), _ => version)
-        .ToReport("knobs-defaults", $"The defaults under {version.Label}, and the nearest alternative");
+        .ToReport("knobs-defaults", $"Costs of {version.Label}'s default settings, then of the nearest alternative");
 
     private static IEnumerable<ChoiceLine> EfficientLines(SweepConfig config, IReadOnlyList<MapCounts> maps)
     {

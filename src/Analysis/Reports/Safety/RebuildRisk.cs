@@ -40,9 +40,9 @@ internal static class RebuildRisk
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { new ReportColumn("recovery", "first recovery", IsNumber: false), line => ReportCell.Of(line.Way) },
             { "trials", "scenarios", line => TableCells.Count(line.Count.Trials) },
-            { "losses", "lost", line => TableCells.Count(line.Count.Lost) },
+            { "losses", "writes lost", line => TableCells.Count(line.Count.Lost) },
             { "loss_share", "share", line => SafetySection.Share(line.Count.Lost, line.Count.Trials) },
-            { "loss_high", "upper limit", line => SafetySection.UpperLimit(line.Count.Lost, line.Count.Trials) },
+            { "loss_high", "at most", line => SafetySection.UpperLimit(line.Count.Lost, line.Count.Trials) },
         };
         var lines = findings.Config.Protocols.SelectMany((version, index) =>
             new[] { (version, "rebuild", counts.AfterRebuild(index)), (version, "catch-up", counts.AfterCatchup(index)) });

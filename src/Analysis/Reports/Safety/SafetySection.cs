@@ -28,12 +28,12 @@ internal static class SafetySection
             { new ReportColumn("mode", "durability", IsNumber: false), line => ReportCell.Of(Spelling.Of(line.Mode)) },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "trials", "scenarios", line => TableCells.Count(line.Totals.CountOf(line.Mode)) },
-            { new ReportColumn("losses", "lost", BeginsGroup: true), line => TableCells.Count(line.Totals.LossCountOf(line.Mode)) },
+            { new ReportColumn("losses", "writes lost", BeginsGroup: true), line => TableCells.Count(line.Totals.LossCountOf(line.Mode)) },
             { "loss_share", "share", line => Share(line.Totals.LossCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
-            { "loss_high", "upper limit", line => UpperLimit(line.Totals.LossCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
-            { new ReportColumn("leaks", "come back", BeginsGroup: true), line => TableCells.Count(line.Totals.LeakCountOf(line.Mode)) },
+            { "loss_high", "at most", line => UpperLimit(line.Totals.LossCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
+            { new ReportColumn("leaks", "writes return", BeginsGroup: true), line => TableCells.Count(line.Totals.LeakCountOf(line.Mode)) },
             { "leak_share", "share", line => Share(line.Totals.LeakCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
-            { "leak_high", "upper limit", line => UpperLimit(line.Totals.LeakCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
+            { "leak_high", "at most", line => UpperLimit(line.Totals.LeakCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
             {
                 new ReportColumn("unavailable_s_mean", Heading("no primary, mean"), BeginsGroup: true),
                 line => TimesOf(line.Version, line.Mode) is { } times
@@ -42,7 +42,7 @@ internal static class SafetySection
                 (_, timeS) => NumberText.Duration(timeS)
             },
             { "unavailable_s_median", null, line => Quantile(line.Version, line.Mode, 500) },
-            { "unavailable_s_p99", Heading("p99"), line => Quantile(line.Version, line.Mode, 990) },
+            { "unavailable_s_p99", Heading("no primary, p99"), line => Quantile(line.Version, line.Mode, 990) },
         };
         var lines = from mode in findings.Config.Durability.Modes
                     from version in findings.Config.Protocols.Index()
