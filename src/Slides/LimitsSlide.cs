@@ -112,8 +112,7 @@ internal sealed class LimitsSlide
         var before = CostWords.WithoutSharedUnit(without.Text, with.Text);
         WriteInLine([(_muted, $"{words.Noun} "), (_text, $"{before} → "), (strong, with.Text)], left, barTop - (_text.SizePx / 3));
 
-        // Shares run from 0 to 100 %. Any other pair has its own scale.
-        var longest = cost.Kind == CostKind.NotRecovered ? 1 : Math.Max(without.Value, with.Value);
+        var longest = cost.FullScale ?? Math.Max(without.Value, with.Value);
         float LengthPx(double value) => (float)Math.Max(_shortestBarPx, _longestBarPx * (value == longest ? 1 : value / longest));
         var barPx = _barPart * _rowPx;
         Fill(left, barTop, LengthPx(without.Value), barPx, _baseline);

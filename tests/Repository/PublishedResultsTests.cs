@@ -79,8 +79,8 @@ public sealed class PublishedResultsTests
             MessageAssert.Names(Golden.Read(page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
 
         AssertSays("README.md", $"V1.5 loses some in {NumberText.Percent(InSafetyTest("v1_5", "losses"))} of");
-        AssertSays("README.md", $"catches up in {Share("v2", Fate.CaughtUp)} of outages, against {Share("v1_5", Fate.CaughtUp)}");
-        AssertSays("README.md", $"{Share("v2", Fate.NotRecovered)} never recover, against {Share("v1_5", Fate.NotRecovered)}");
+        AssertSays("README.md", $"catches up in {Share("v2", Fate.CaughtUp)} of outages, against V1.5's {Share("v1_5", Fate.CaughtUp)}");
+        AssertSays("README.md", $"{Share("v2", Fate.NotRecovered)} never recover, against V1.5's {Share("v1_5", Fate.NotRecovered)}");
 
         var (olderS, newerS) = (InSafetyTest("v1_5", "unavailable_s_mean"), InSafetyTest("v2", "unavailable_s_mean"));
         AssertSays("results/README.md", $"a mean of {newerS / MinuteS:0} min, against V1.5's {olderS:0} s");

@@ -17,21 +17,23 @@ public sealed class ReviewTests
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "If the primary fails too, V1.5 loses writes in 3.5…of scenarios, and V2 in none.\n"
+            "If the primary fails during an outage, V1.5 loses writes in 3.5…of scenarios, and V2 in none.\n"
                 + "…V1.5 never reconnects, and V2 recovers in …\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
                 + "Against V1.5, V2 cuts lost writes* from 3.5…to none, mostly through strict failover\n"
                 + "…fits the retention…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
-                + "V2 can rebuild volumes over …\n"
+                + "V2 can rebuild too soon for volumes over …\n"
                 + "Build V2 recommended…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         MessageAssert.Names(pages[0], Packed("V2 recommended keeps the WAL"), Packed("where both recover"));
+        MessageAssert.Names(pages[1], Packed("miss the new address, which never happens in the sweep"));
+        MessageAssert.Names(pages[9], Packed("If both stream"));
         MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("or 0.5 % as SeaweedFS built it"));
         MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("any version can do this"));
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
-        MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("Without a retention limit"));
+        MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("keeps the WAL that a replica needs"));
         MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
@@ -44,7 +46,7 @@ public sealed class ReviewTests
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
         var progress = LimitRows.Of(report.Findings()).Single(row => row.Name == V2Limit.Progress.Name);
-        MessageAssert.Fits("The progress check keeps less WAL: …GiB against …GiB at the dots", progress.Title);
+        MessageAssert.Fits("The progress check keeps less WAL: peak WAL …GiB → …GiB at the dots", progress.Title);
         Assert.All(pages, page => Assert.DoesNotContain(Packed("the listed"), page, StringComparison.Ordinal));
         var table = BoundarySlide.WithoutCharts(report.Findings()).First().Slide;
         Assert.Matches(@"Itdecides[\d,]+of\d+,\d{3}scenarios", PagesOf(Slide.ToPdf("", [table]))[0]);

@@ -48,7 +48,8 @@ public sealed class StorySlideTests
         var report = _wan.Value.Report;
         string Lost(ProtocolVersion version) => NumberText.Percent(VersionMeasure.Of(report.Findings(), Measure.LostInTest, version).Value);
         var slide = StorySlides.Answer(report)!;
-        Assert.Equal($"If the primary fails too, V1.5 loses writes in {Lost(_v15)} of scenarios, and V2 in {Lost(_v2)}.", slide.Title);
+        Assert.Equal(
+            $"If the primary fails during an outage, V1.5 loses writes in {Lost(_v15)} of scenarios, and V2 in {Lost(_v2)}.", slide.Title);
         MessageAssert.Names(TextOf(slide), Packed($"fails too {Lost(_v15)} {Lost(_v2)}"), Packed("every version can lose"));
         MessageAssert.Names(StorySlides.Steps(report)!.Title, $"from {Lost(_v15)} to {Lost(_v2)}, mostly through strict failover");
     }
@@ -65,18 +66,30 @@ public sealed class StorySlideTests
         Assert.DoesNotContain(ShortAnswer.NoLimitReached, slide.Caption, StringComparison.Ordinal);
     }
 
+    /// <summary>No study can lift a retention that the device is a multiple of.</summary>
     [Fact]
-    public void Versions_that_do_not_differ_still_get_numbers_and_the_slide_says_that_no_limit_is_reached()
+    public void A_limit_that_cannot_be_lifted_still_counts_as_reached()
+    {
+        var swept = Sweep("""
+            "parameters": { "write_rate": "1k/s", "retention_bytes": "256MiB",
+              "wal_capacity_bytes": { "of": "retention_bytes", "times": 40 } },
+            "weather": { "outage": { "log_uniform": ["1s", "10min"] } }
+            """);
+        Assert.DoesNotContain(ShortAnswer.NoLimitReached, StorySlides.Answer(swept.Report)!.Caption, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Stuck_writes_lead_before_catch_ups_and_the_slide_says_that_no_limit_is_reached()
     {
         var slide = StorySlides.Answer(_nvme.Value.Report)!;
-        MessageAssert.InOrder(slide.Title, "V2 catches up in 100 % of scenarios, and V1.5 in 100 %");
+        MessageAssert.InOrder(slide.Title, "If the primary fails during an outage, V2 leaves writes stuck in", "and V1.5 in none");
         MessageAssert.Names(slide.Caption, ShortAnswer.NoLimitReached, "stops writes for the whole outage");
         Assert.DoesNotContain("best_effort", slide.Caption, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("v2", "V2 catches up in … of scenarios, and recovers its replicas in …%.")]
-    [InlineData("v1_5", "If the primary fails too, V1.5 loses writes in …% of scenarios.")]
+    [InlineData("v1_5", "If the primary fails during an outage, V1.5 loses writes in …% of scenarios.")]
     public void The_title_about_a_single_version_has_numbers(string version, string title)
     {
         ConfigChange[] changes = [new("--set", "protocols", $"[\"{version}\"]"), new("--set", "parameters.retention_bytes", "1GiB")];

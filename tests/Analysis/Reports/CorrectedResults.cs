@@ -11,6 +11,10 @@ internal static class CorrectedResults
 
     private static readonly Correction[] _all =
     [
+        // These limits were worth raising only with a faster replay and a larger device. A verdict is now for the config's own hardware.
+        new(LastRelease: 12, _failovers, [$"{_advice}/raise", "limits.csv advice/raise", $"{_confirmed}/not_recovered_share"]),
+        new(LastRelease: 12, _failovers, [$"{_chart}/max_rounds/recovery_s_p99"]),
+
         // The advice now saves stranded replicas, so the mean times before and after it would cover different replicas.
         new(LastRelease: 9, _failovers, [$"{_confirmed}/recovery_s_mean"]),
 

@@ -106,6 +106,7 @@ public sealed class OneNumberTests : IDisposable
         Assert.Equal(device["changes"].Split(' ').Order(), Advised().Order());
         var retention = Advised().Single(change => change.StartsWith("retention_bytes=", StringComparison.Ordinal)).Split('=')[1];
         AssertIn([terminal, Page()], $"the WAL device to {NumberText.Bytes(device.Number("value"))} and the retention to {retention}");
+        AssertIn([terminal, Page()], "Without new hardware, keep the limits.");
     }
 
     private List<string> Advised() =>

@@ -92,6 +92,9 @@ internal sealed record PairedCost(CostKind Kind, MeanCost With, MeanCost Without
     /// <summary>Whether a few scenarios decide one of the two means. No chart draws such a pair.</summary>
     public bool IsUnsteady { get; init; }
 
+    /// <summary>Shares are drawn from 0 to 100 %. Any other pair has a scale of its own, and gets null.</summary>
+    internal double? FullScale => Kind == CostKind.NotRecovered ? 1 : null;
+
     /// <summary>
     /// How many times worse the worse side is. For a share, this is the larger of two factors: that of the replicas that fail, and that of
     /// those that recover.

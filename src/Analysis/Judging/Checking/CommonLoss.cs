@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -16,6 +17,9 @@ internal sealed record LossCounts(int Trials, int Losses, int Avoided, int RuleI
 {
     /// <summary>A rival or a rule avoids most of the losses if it avoids more than this share.</summary>
     internal const double MostShare = 0.5;
+
+    /// <summary>The share that V1.5 as built leaves with stuck writes. Null unless that is why it loses less than the rival.</summary>
+    public double? StuckAsBuilt { get; init; }
 }
 
 /// <summary>Finds the commonest way in which a version loses writes, and makes one such scenario simple enough to draw.</summary>
@@ -92,12 +96,20 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
         var trials = (int)runner.Run(loser, set).CountOf(TrialMeasures.Lost).Trials;
         var avoided = rival is null ? 0 : CountAvoided(rival, losses);
         var rule = FindMainRule(rival, [.. losses.Take(_mostSorted)]);
-        int? asBuilt = loser == ProtocolVersion.V15 ? CountLosses(Variant.V15AsBuilt) : null;
-        return new(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1, asBuilt);
+        var counts = new LossCounts(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1, LossesAsBuilt: null);
+        return loser == ProtocolVersion.V15 ? WithV15AsBuilt(counts, rival) : counts;
     }
 
-    private int CountLosses(ProtocolVersion version) =>
-        (int)runner.Run(new Experiment(version, set, [TrialMeasures.Lost])).CountOf(TrialMeasures.Lost).Count;
+    /// <summary>A version that promotes nobody loses nothing, so fewer losses alone could mislead.</summary>
+    private LossCounts WithV15AsBuilt(LossCounts counts, ProtocolVersion? rival)
+    {
+        var (lost, stuck) = (TrialMeasures.Lost, Measure.Stuck);
+        var asBuilt = runner.Run(new Experiment(Variant.V15AsBuilt, set, [lost, stuck]));
+        var ofRival = rival is null ? null : runner.Run(rival, set);
+        var tradesLossesForStops = ofRival is not null && asBuilt[lost] < ofRival[lost] && asBuilt[stuck] > ofRival[stuck];
+        var losses = (int)asBuilt.CountOf(lost).Count;
+        return counts with { LossesAsBuilt = losses, StuckAsBuilt = tradesLossesForStops ? asBuilt[stuck] : null };
+    }
 
     /// <summary>How many of some scenarios lose no write under a version.</summary>
     private int CountAvoided(ProtocolVersion version, List<long> losses)

@@ -170,7 +170,8 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         var condition = Scenarios!.IsSafetyTest ? $"If {SafetyTest.Fault}, " : "";
         var scenarios = NumberText.Counted(counts.Trials, "scenario");
         var asBuilt = counts.LossesAsBuilt is { } losses ? $", or {Share(losses)} as SeaweedFS built it" : "";
-        return $"{condition}{Loser.Version.Label} loses writes in {Share(counts.Losses)} of {scenarios}{asBuilt}.";
+        var price = counts.StuckAsBuilt is { } stuck ? $" (but {NumberText.RarePercent(stuck)} stay blocked)" : "";
+        return $"{condition}{Loser.Version.Label} loses writes in {Share(counts.Losses)} of {scenarios}{asBuilt}{price}.";
     }
 
     /// <summary>Empty without a rival.</summary>
@@ -183,7 +184,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
 
         var avoided = counts.Avoided == counts.Losses
             ? "all of these losses"
-            : $"{NumberText.Count(counts.Avoided)} of these {NumberText.Count(counts.Losses)} losses";
+            : $"{NumberText.Count(counts.Avoided)} of {Loser.Version.Label}'s {NumberText.Count(counts.Losses)} losses";
         var byRule = MainRule is { } rule ? $", and its {rule.Name.Replace('_', ' ')} rule alone avoids most" : "";
         return $"{Rival.Version.Label} avoids {avoided}{byRule}.";
     }

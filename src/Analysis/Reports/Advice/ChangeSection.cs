@@ -167,8 +167,8 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Keep the missed WAL, and copy only if that is faster",
-                gain is null ? NoGain : Sentence(choices.OfBreakEven, [gain]),
-                prices.Count == 0 ? "Space for that WAL." : Sentence(choices.OfBreakEven, prices),
+                gain is null ? NoGain : $"No retention to tune. If both stream: {LimitText.Changes(before, after, [gain])}.",
+                prices.Count == 0 ? "Space for that WAL." : $"If both stream: {LimitText.Changes(before, after, prices)}.",
             ]);
     }
 

@@ -13,7 +13,8 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
     internal const string Name = "limits";
 
     private const string _guide =
-        "The upper bar is with the limit (green: better, orange: worse), and the lower one without it. Each pair has its own scale.";
+        "The upper bar is with the limit (green: better, orange: worse), and the lower one without it. "
+        + "Shares run to 100 %, and every other pair has its own scale.";
 
     private const string _notComparable = "not comparable";
 
@@ -53,9 +54,9 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
                 yield return $"The verdicts assume that you {LimitText.Instruction(study.OwnHardwareMoves)}.";
             }
 
-            if (Summary.HardwareNote is { } note)
+            if (study.AdvisesHardware)
             {
-                yield return note;
+                yield return $"With new hardware, {LimitText.Instruction(study.Moves)} instead.";
             }
 
             if (_effects.Max(effect => effect.FullDeviceShare) is { } share)
@@ -140,7 +141,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             // "Similar" alone would not tell whether all replicas recover, or none.
             { Impact: Impact.Similar, Kind: CostKind.NotRecovered } when limited.Text == free.Text => new($"both {limited.Text}"),
             { Impact: Impact.Similar } => new("similar"),
-            { IsUnsteady: false } => limited with { Baseline = free, Impact = cost.Impact },
+            { IsUnsteady: false } => limited with { Baseline = free, FullScale = cost.FullScale, Impact = cost.Impact },
             { Impact: Impact.Better } => new("less"),
             { Impact: Impact.Worse } => new("more"),
             _ => new("unclear"),

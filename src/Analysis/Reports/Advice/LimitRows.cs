@@ -56,7 +56,7 @@ internal static class LimitRows
         };
         BoundaryRow?[] rows =
         [
-            ExampleRow.Of(evidence.Examples, study.Version),
+            ExampleRow.Of(evidence.Examples, study.Version, study.Config.Specs),
             choice is null ? null : choice with { Origin = DisplayText.Capital(LimitEvidence.ForcedIn(study).Name) },
             breakEven.Build(),
             .. from found in study.Findings

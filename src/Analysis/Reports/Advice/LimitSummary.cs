@@ -53,20 +53,27 @@ internal sealed class LimitSummary
         }
     }
 
-    /// <summary>Null unless the report advises new hardware.</summary>
-    public string? HardwareNote => _study.AdvisesHardware ? $"With new hardware, {LimitText.Instruction(_study.Moves)} instead." : null;
-
     public string Origin
     {
         get
         {
-            var share = Rows.Max(row => row.Effect?.FullDeviceShare);
-            var footnote = share is null
-                ? null
-                : $"*\u00a0Without a retention limit. With one, the device fills in {NumberText.RarePercent(share.Value)}.";
-            var lacksMean = Rows.Exists(row => row.Saving?.IsUnsteady == true || row.Cost?.IsUnsteady == true);
-            string?[] sentences = [Sample, lacksMean ? "No bars: too few for a steady mean." : null, footnote, HardwareNote];
-            return string.Join(' ', sentences.OfType<string>());
+            List<string> sentences = [Sample];
+            if (Rows.Exists(row => row.Saving?.IsUnsteady == true || row.Cost?.IsUnsteady == true))
+            {
+                sentences.Add("Words stand for means that vary too much to draw.");
+            }
+
+            if (Rows.Exists(row => row.Finding.Limit == V2Limit.Retention && row.Effect is not null))
+            {
+                sentences.Add($"Without a retention, {Owner} keeps the WAL that a replica needs.");
+            }
+
+            if (Rows.Max(row => row.Effect?.FullDeviceShare) is { } share)
+            {
+                sentences.Add($"*\u00a0Without a retention. With one, the device fills in {NumberText.RarePercent(share)} of scenarios.");
+            }
+
+            return string.Join(' ', sentences);
         }
     }
 }
@@ -112,21 +119,32 @@ internal sealed record LimitLine(LimitStudy Study, LimitFinding Finding, LimitEf
                 return "for hung replays";
             }
 
-            if (isKept && Saving is null && Cost is not null)
+            // A number stays unless another value does clearly better over all scenarios.
+            var costOutweighs = Cost is not null && (Saving is null || Cost.Factor > Saving.Factor);
+            if (isKept && costOutweighs && Finding.Limit.Setting is not null)
             {
-                return "little cost overall";
+                return "no better value found";
             }
 
             // Limits hide each other, so one that costs nothing today may be the next to bind.
             if (Finding.Move is not null && Cost is null && Study.OwnHardwareMoves.Count > 1)
             {
-                return "with the others";
+                return "with other changes";
             }
 
-            // A stop without an end can be too rare for its column.
+            if (Finding.Advice != LimitAdvice.TradeOff)
+            {
+                return null;
+            }
+
+            // A stop without an end can be too rare for its column, or need a failing primary.
             var stops = Effect[CostKind.WithoutWritesS];
-            var blocksWrites = Finding.Advice == LimitAdvice.TradeOff && stops.With.EndlessShare > stops.Without.EndlessShare;
-            return blocksWrites ? "can block writes" : null;
+            if (Finding.Stalls is not null || stops.With.EndlessShare > stops.Without.EndlessShare)
+            {
+                return "can block writes";
+            }
+
+            return Cost is null ? Finding.Costs.FirstOrDefault()?.More : null;
         }
     }
 

@@ -32,7 +32,7 @@ internal static class LimitTitle
         var advice = faulty.Count switch
         {
             0 => keep,
-            _ when kept.Count >= faulty.Count => $"{keep}, but {Instructions(faulty, owner: "the")}",
+            _ when kept.Count > faulty.Count => $"{keep}, but {Instructions(faulty, owner: "the")}",
             _ => Instructions(faulty, owner: $"{version}'s"),
         };
         return study.AdvisesHardware ? $"On this hardware, {advice}" : DisplayText.Capital(advice);

@@ -20,6 +20,9 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
     /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
     internal required Func<ProtocolVersion, ProtocolVersion, bool> IsClearGap { get; init; }
 
+    /// <summary>Whether it is the mildest harm, a rebuild.</summary>
+    internal bool IsOfRebuilds => Measure == Measure.CaughtUp || Measure == TrialMeasures.NoRebuild;
+
     /// <summary>Whether the verb describes the scenarios that do not have the harm.</summary>
     private bool NamesSuccess { get; init; }
 

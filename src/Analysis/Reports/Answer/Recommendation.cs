@@ -70,6 +70,12 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             sentences.Add($"This assumes {LimitText.DecisiveValues(study)}.");
         }
 
+        if (study.AdvisesHardware)
+        {
+            var ownMoves = study.OwnHardwareMoves;
+            sentences.Add($"Without new hardware, {(ownMoves.Count > 0 ? LimitText.Instruction(ownMoves) : "keep the limits")}.");
+        }
+
         return new(SayTune(study, moves), sentences, RunWith(findings, moves, "advised")) { Moves = moves };
     }
 

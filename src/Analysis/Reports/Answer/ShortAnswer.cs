@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 
@@ -12,12 +13,12 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
 
     private const int _usualSentences = 2;
 
-    private const string _ifPrimaryFails = "If the primary fails too, ";
+    private const string _ifPrimaryFails = $"If {SafetyTest.Fault}, ";
 
     /// <summary>The first clear difference, with both numbers: in lost writes, recovered replicas, stopped writes or catch-ups.</summary>
     internal string Title => answer.Lead is { } lead ? TitleOf(lead) : TitleWithoutRival();
 
-    /// <summary>Warnings and definitions always appear. Other sentences only fill the room that is left.</summary>
+    /// <summary>Warnings on safety or stopped writes, and definitions, always appear. Other sentences only fill the room left.</summary>
     internal List<string> Caption
     {
         get
@@ -26,7 +27,7 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
             var onStops = SentencesIn([answer.StoppedWrites]);
             var needed = SentencesIn([onStops.FirstOrDefault(), .. AnswerWarnings.OnSafety(findings), OnLimits, OnRecommended]);
             var leftOut = SentencesIn([Title, .. onStops, .. answer.Lead?.Sentences(findings) ?? []]);
-            var colours = answer.Lead is { } lead ? $"Green is clearly better than {lead.Rival.Label}, and orange worse." : null;
+            var colours = answer.Lead is { } lead ? $"Green is clearly better than {lead.Rival.Label}, and orange is worse or unsafe." : null;
             var further = SentencesIn([.. answer.Sentences, .. answer.Warnings, colours]).Except(leftOut);
             return [.. needed.Union(further).Take(Math.Max(_usualSentences, needed.Count))];
         }
@@ -36,9 +37,16 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
     {
         get
         {
-            var limits = findings.LimitStudy?.Findings ?? [];
-            var isAnyReached = findings.LimitEffects.Count > 0 || limits.Exists(limit => limit.Advice != LimitAdvice.NotReached);
-            return limits.Count > 0 && !isAnyReached ? NoLimitReached : null;
+            if (findings.LimitStudy is not { Findings: [_, ..] } study)
+            {
+                return null;
+            }
+
+            // Some limits cannot be lifted in a config, so the studies alone may miss one.
+            var totals = findings.TotalsOf(study.Version);
+            var isAnyMet = V2Limit.All.SelectMany(limit => limit.Causes).Any(cause => totals.CountOf(cause, isExplicit: true) > 0);
+            var isAnyJudged = findings.LimitEffects.Count > 0 || study.Findings.Exists(limit => limit.Advice != LimitAdvice.NotReached);
+            return isAnyMet || isAnyJudged ? null : NoLimitReached;
         }
     }
 
@@ -58,16 +66,27 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
 
     private string TitleOf(Lead lead)
     {
-        // A lead weighs only the sweep's own losses, but the slide also shows those of the safety test.
-        var inTest = VersionMeasure.Compare(findings, Measure.LostInTest, lead.Subject, lead.Rival);
-        if (inTest.Weight == Weight.None)
+        // A lead weighs only the sweep's own losses and long stops, but the slide also shows those of the safety test.
+        var isOnlyRebuilds = lead.Harm is null || lead.Harm.IsOfRebuilds;
+        var mayQuoteStuck = isOnlyRebuilds && ShortTable.ShowsStuckWrites(findings, lead);
+        return SayIfClear(lead, Measure.LostInTest, "loses writes")
+            ?? (mayQuoteStuck ? SayIfClear(lead, VersionFlaws.StuckWrites(findings), "leaves writes stuck") : null)
+            ?? lead.Harm?.SayShares(lead.Subject, lead.Rival)
+            ?? $"No clear winner: {Harm.Rebuilds(findings).SayShares(lead.Subject, lead.Rival)}";
+    }
+
+    /// <summary>Both versions' shares of a harm, the worse one first. Null unless they clearly differ.</summary>
+    private string? SayIfClear(Lead lead, Measure harm, string verb)
+    {
+        var contrast = VersionMeasure.Compare(findings, harm, lead.Subject, lead.Rival);
+        if (contrast.Weight == Weight.None)
         {
-            return (lead.Harm ?? Harm.Rebuilds(findings)).SayShares(lead.Subject, lead.Rival);
+            return null;
         }
 
-        var (worse, better) = inTest.IsGain ? (lead.Rival, lead.Subject) : (lead.Subject, lead.Rival);
-        return $"{_ifPrimaryFails}{worse.Label} loses writes in {ShareOf(Measure.LostInTest, worse)} of scenarios, "
-            + $"and {better.Label} in {ShareOf(Measure.LostInTest, better)}.";
+        var (worse, better) = contrast.IsGain ? (lead.Rival, lead.Subject) : (lead.Subject, lead.Rival);
+        return $"{(harm.IsOfSafetyTest ? _ifPrimaryFails : "")}{worse.Label} {verb} in {ShareOf(harm, worse)} of scenarios, "
+            + $"and {better.Label} in {ShareOf(harm, better)}.";
     }
 
     /// <summary>The page's headline about a single version has no number, so the slide gives the share behind it.</summary>
@@ -90,9 +109,9 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
         return $"{version.Label} catches up in {caughtUp} of scenarios, and recovers its replicas in {recovered}.";
     }
 
-    private string ShareOf(Measure loss, ProtocolVersion version)
+    private string ShareOf(Measure harm, ProtocolVersion version)
     {
-        var share = VersionMeasure.Of(findings, loss, version).Value;
-        return share == 0 ? "none" : loss.Text(share);
+        var share = VersionMeasure.Of(findings, harm, version).Value;
+        return share == 0 ? "none" : harm.Text(share);
     }
 }

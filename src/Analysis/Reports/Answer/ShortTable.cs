@@ -46,6 +46,10 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
         return answer.CommonMeans?.AddTo(table) ?? table;
     }
 
+    /// <summary>Losing writes is one way never to be stuck, so only versions that lose none are compared.</summary>
+    internal static bool ShowsStuckWrites(SweepFindings findings, Lead lead) =>
+        findings.Sampled[lead.Subject][TrialMeasures.Lost] == 0 && findings.Sampled[lead.Rival][TrialMeasures.Lost] == 0;
+
     private bool IsNeeded(ReportColumn column, bool quotesLaterRebuilds)
     {
         if (_lesserPromises.Contains(column.Name))
@@ -54,10 +58,9 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
             return _full.Rows.Any(row => CellOf(row, column.Name).IsBroken && !CellOf(row, _safe).IsBroken);
         }
 
-        // Losing writes is one way never to be stuck, so this compares only versions that lose none.
         if (column.Name == VersionFlaws.StuckWrites(findings).Name)
         {
-            return answer.Lead is { } lead && LosesNoWrites(lead.Subject) && LosesNoWrites(lead.Rival);
+            return answer.Lead is { } lead && ShowsStuckWrites(findings, lead);
         }
 
         // With many variants, this is the only column on catch-ups.
@@ -68,8 +71,6 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
 
         return !_onlyOnPage.Contains(column.Name);
     }
-
-    private bool LosesNoWrites(ProtocolVersion version) => findings.Sampled[version][TrialMeasures.Lost] == 0;
 
     private ReportCell CellOf(ReportRow row, string column) => row.Cells[_full.Columns.ToList().FindIndex(one => one.Name == column)];
 

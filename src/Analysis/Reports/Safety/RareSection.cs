@@ -49,7 +49,7 @@ internal static class RareSection
     internal static string Origin(SweepFindings findings)
     {
         var test = findings.SafetyTest is { Obstacle: null } ran
-            ? $" *\u00a0In {NumberText.Count(ran.Config.Count)} more, {SafetyTest.Fault}. “Too few copies” leaves out dead disks."
+            ? $" *\u00a0In {NumberText.Count(ran.Config.Count)} more, {SafetyTest.Fault}. That count of copies leaves out dead disks."
             : "";
         var modes = VersionMeasure.LeavesOutBestEffort(findings) ? " Lost and returned writes leave out best_effort." : "";
         return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}.{test}{modes}";

@@ -67,7 +67,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
         MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
-        Assert.StartsWith("Iftheprimaryfailstoo,V1.5loseswritesin", slide, StringComparison.Ordinal);
+        Assert.StartsWith("Iftheprimaryfailsduringanoutage,V1.5loseswritesin", slide, StringComparison.Ordinal);
         Assert.Equal(name == "boundaries", printed.Contains(FourChoices.Condition, StringComparison.Ordinal));
 
         // The slide has the main rows, and no column for V2 amended.

@@ -43,7 +43,7 @@ public sealed class BreakEvenTests
 
     [Fact]
     public void A_boundary_that_no_outage_reaches_gets_no_chart() =>
-        Assert.Null(new BreakEvenRow(StudyOf("\"10000MiB\"", outage: "\"2s\"")).Build());
+        Assert.True(RowOf(StudyOf("\"10000MiB\"", outage: "\"2s\"")).IsBlank);
 
     [Fact]
     public void The_means_do_not_depend_on_the_horizon()
@@ -54,7 +54,7 @@ public sealed class BreakEvenTests
     }
 
     [Theory]
-    [InlineData(20, 5, 0, "Rebuild only if a copy is faster than the replay: the best fixed retention takes 20 % longer")]
+    [InlineData(20, 5, 0, "Rebuild only if a copy is faster than the replay: the fastest fixed retention takes 20 % longer")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than the break-even gap here")]
     [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, but keeps 4 times the WAL")]
     [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]
@@ -63,13 +63,13 @@ public sealed class BreakEvenTests
         MessageAssert.Fits(title, Plain(RowWith(excessS, errorS, stranded, excessOfHigherGapS: 50).Title));
 
     [Theory]
-    [InlineData(20, "Even the best fixed retention takes 20 % longer than V2 recommended")]
+    [InlineData(20, "Even the fastest fixed retention takes 20 % longer than V2 recommended")]
     [InlineData(1, "A retention of 4 GiB ties with V2 recommended, but keeps 4 times the WAL")]
     public void A_gap_that_changes_nothing_gets_no_credit(double excessS, string title)
     {
         var row = RowWith(excessS, errorS: 0.5, stranded: 0, excessOfHigherGapS: 0);
         Assert.Equal((title, "A higher threshold changes nothing"), (Plain(row.Title), row.Charts[0].Heading));
-        Assert.Equal("Best fixed retention: 4 GiB", Plain(row.Charts[1].Heading));
+        Assert.Equal("Fastest fixed retention: 4 GiB", Plain(row.Charts[1].Heading));
     }
 
     /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>

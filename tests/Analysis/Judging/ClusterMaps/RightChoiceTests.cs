@@ -135,17 +135,17 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
 
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides and figures are saved there.</summary>
     [Theory]
-    [InlineData("regions", "", 32, "V2 can rebuild volumes over … too soon, and replay those under … too long…by construction…is full.")]
+    [InlineData("regions", "", 32, "V2 can rebuild too soon for volumes over …, and replay too long for those…by construction…is full.")]
     [InlineData("regions", "", 0, "V2 rebuilds too soon in … of the area of its maps…")]
     [InlineData("regions", "parameters.break_even_factor=0.1", 16, "…V2 recommended rebuilds too soon in …")]
     [InlineData("regions", "parameters.break_even_factor=10", 16, "…V2 recommended replays too long in …")]
     [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays too long in … of the area of its maps…")]
     [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…right here by construction.")]
     [InlineData("regions", "parameters.replicas=1", 0, "…right here by construction.")]
-    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild volumes…Only V2 recommended also streams…")]
-    [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 can rebuild volumes…")]
+    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild too soon…Only V2 recommended also streams…")]
+    [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 can rebuild too soon…")]
     [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
-    [InlineData("boundaries", "", 16, "V2 can rebuild volumes…")]
+    [InlineData("boundaries", "", 16, "V2 can rebuild too soon…")]
     [InlineData("failover", "", 0, "V2 rebuilds too soon in … and never recovers in …")]
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {

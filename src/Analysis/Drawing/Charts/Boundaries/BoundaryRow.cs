@@ -39,8 +39,11 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     internal List<Series> Named =>
         Charts.SelectMany(chart => chart.Series).DistinctBy(curve => curve.Label).ToList() is [_, _, ..] several ? several : [];
 
-    /// <summary>Whether each of its charts is one level line.</summary>
-    internal bool IsBlank => Charts.TrueForAll(IsLevel);
+    /// <summary>Whether the designs that it compares do about equally well, even though its lines are not level.</summary>
+    internal bool IsTie { get; init; }
+
+    /// <summary>A review leaves out a tie, and a row whose charts are each one level line.</summary>
+    internal bool IsBlank => IsTie || Charts.TrueForAll(IsLevel);
 
     internal static BoundaryKind? KindOf(V2Limit limit) => limit == V2Limit.Retention ? BoundaryKind.Retention
         : limit == V2Limit.Rounds || limit == V2Limit.Progress ? BoundaryKind.ReplayRate

@@ -41,10 +41,10 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     /// <summary>Whether copying at the gap does anything. If not, V2 recommended gains only by the WAL that it keeps.</summary>
     private bool GapMatters => !IsTie(study.Factors[^1]);
 
-    /// <summary>Null if too few scenarios recover, or if every retention is as good for them.</summary>
+    /// <summary>Null if too few scenarios recover.</summary>
     internal BoundaryRow? Build()
     {
-        if (study.Compared < _leastScenarios || !study.Retentions.Exists(Matters) || _own.SlowestS.Value == 0)
+        if (study.Compared < _leastScenarios || _own.SlowestS.Value == 0)
         {
             return null;
         }
@@ -57,7 +57,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
             Numbers("wal_peak_bytes_mean", _peak, AxisUnit.Bytes, point => point.PeakBytes),
         ];
         return new(Name, Title(), Caption(), plotted, [OverFactors(time), OverWal(time)])
-        { Origin = Origin(), Setup = string.Join(' ', Limits) };
+        { Origin = Origin(), Setup = string.Join(' ', Limits), IsTie = !study.Retentions.Exists(Matters) };
     }
 
     private static string FactorText(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);
@@ -93,7 +93,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
         if (IsSlower(best))
         {
-            var finding = $"the best fixed retention takes {NumberText.Percent(Excess(best))} longer";
+            var finding = $"the fastest fixed retention takes {NumberText.Percent(Excess(best))} longer";
             return IsSlower(study.Factors[^1])
                 ? $"Rebuild only if a copy is faster than the replay: {finding}"
                 : $"Even {finding} than {_scaled.Label}";
@@ -194,7 +194,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var side = axis.DrawnAt(WalOf(_own)) > 0.4 ? Anchor.End : Anchor.Start;
         return new(new(axis), time, [_fixed with { Points = [.. retained] }, _scaled with { Points = [Dot(_own, _scaled.Label)] }])
         {
-            Heading = $"Best fixed retention: {NumberText.Bytes(BestRetention().At)}",
+            Heading = $"Fastest fixed retention: {NumberText.Bytes(BestRetention().At)}",
             Labels = [LabelAtBreakEven(time, WalOf(_own), _scaled.Label, side)],
             NamesCurves = false,
         };

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -22,7 +23,7 @@ internal static class ExampleRow
     ];
 
     /// <summary>Null without examples. Each has V1.5, and <paramref name="own"/>, which is V2 or its variant.</summary>
-    internal static BoundaryRow? Of(List<ProposalExample> examples, ProtocolVersion own)
+    internal static BoundaryRow? Of(List<ProposalExample> examples, ProtocolVersion own, SpaceSpecs specs)
     {
         if (examples.Count == 0)
         {
@@ -33,19 +34,30 @@ internal static class ExampleRow
         var outages = DisplayText.Listed(examples.Select(example => NumberText.Duration(NumberText.TwoDigits(example.OutageS))));
         var rows = examples.Max(example => example.Courses.Count);
         var scenarios = examples.Count == 1 ? "Typical scenario" : "Typical scenarios";
-        return new(Name, Title(examples, own), Caption(examples), [], examples.ConvertAll(example => Draw(example, rows)))
+        return new(Name, Title(examples, own), Caption(examples, specs), [], examples.ConvertAll(example => Draw(example, rows)))
         {
-            Origin = $"{scenarios} {numbers}. The replica was away for {outages}. Bars with → are cut off",
+            Origin = $"{scenarios} {numbers}. The replica was away for {outages}. Bars start at its return; → marks a cut",
             Legend = _phases,
             PlotHeightPx = rows * _rowPx,
         };
     }
 
-    private static string Caption(List<ProposalExample> examples)
+    /// <summary>What the examples assume beyond the config.</summary>
+    private static string Caption(List<ProposalExample> examples, SpaceSpecs specs)
     {
-        const string Guide = "Bars run from the replica's return until it is in sync.";
-        var streaming = examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Find(StreamsBesideCopy);
-        return streaming is null ? Guide : $"{Guide} {streaming.Version.Label} gets extra bandwidth for its copy.";
+        List<string> sentences = [];
+        if (examples.Exists(example => example.Kind == ExampleKind.NewAddress))
+        {
+            var noticesAll = specs.Support(RecoveryParameters.RestartNotice).Max == 0;
+            sentences.Add($"We let the control plane miss the new address{(noticesAll ? ", which never happens in the sweep" : "")}.");
+        }
+
+        if (examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Find(StreamsBesideCopy) is { } streaming)
+        {
+            sentences.Add($"{streaming.Version.Label} gets extra bandwidth for its copy.");
+        }
+
+        return sentences.Count == 0 ? "Each bar ends when the replica is in sync." : string.Join(' ', sentences);
     }
 
     /// <summary>Two bars of one example: the first in which one version recovers and another does not, or else the first of all.</summary>

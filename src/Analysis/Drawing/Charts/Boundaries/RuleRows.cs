@@ -18,6 +18,8 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
     /// <summary>V1's colour, since V1 is in none of these charts.</summary>
     private const int _sharedLinkStyle = 0;
 
+    private const string _sharedLink = "on a shared link";
+
     private const int _leastPoints = 3;
 
     private Design Recommended => study.Recommended;
@@ -53,7 +55,8 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         string Effect(string verb, Measure one, int at) => $"At a ratio of {NumberText.Plain(with[at].At)}, it {verb} {Step(one, at)}.";
         var cut = gains.FindAll(IsCut);
         string?[] caption = [cut is [] ? null : Effect("cuts", cut[0], quoted), .. harmed.Select(at => Effect("raises", price, at))];
-        string Against(Measure one, int at) => $"{one.Text(with[at][one])} against {one.Text(without[at][one])} at the dots";
+        string Against(Measure one, int at) =>
+            $"{LimitText.Noun(one)} {one.Text(without[at][one])} → {one.Text(with[at][one])} at the dots";
         var title = harmed is [var worst]
             ? $"{LimitText.Title(study, found)}: {Against(price, worst)}"
             : $"{LimitText.Benefit(found)}: {Against(gains.FirstOrDefault(price), quoted)}";
@@ -109,9 +112,15 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         var condition = needsBandwidth ? "with extra bandwidth, " : "";
         var shared = needsBandwidth ? $" On a shared link, V2 recommended leaves {Stranded(OnSharedLink)}." : "";
         var widestFirst = looks.Zip(lines).OrderBy(one => one.First.Emphasis is null);
-        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
+        var row = Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted);
+
+        // Otherwise the shared link's line would only hide that of V2 recommended. The file of points still has it.
+        Chart Drawn(Chart chart) => chart with { Series = [.. chart.Series.Where(line => needsBandwidth || line.Label != _sharedLink)] };
+        return row with
         {
             Name = Chase,
+            Charts = [.. row.Charts.Select(Drawn)],
+            IsTie = !designs.Exists(design => Under(design).Strands),
             Title = $"When writes outrun the replay, {study.Version.Label} leaves {Stranded(Design.Of(study.Version))} unrecovered; "
                 + $"{condition}V2 recommended leaves {Stranded(Recommended)}",
             Text = $"At the dots, V1.5 holds back {blocked.Text(old[blocked])} of the writes, and leaves {stranded.Text(old[stranded])} "
@@ -135,7 +144,7 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
         if (designs.Count < BoundaryRow.MostLines)
         {
             designs.Add(OnSharedLink);
-            looks.Add(new("on a shared link", _sharedLinkStyle, []) { Version = study.Version });
+            looks.Add(new(_sharedLink, _sharedLinkStyle, []) { Version = study.Version });
         }
 
         return (looks, designs);

@@ -84,7 +84,8 @@ internal static class ValueRow
         string Sentence(ExperimentResult point, string verdict)
         {
             var flaw = curve.FlawOf(point)!;
-            var stranded = flaw == Measure.Mean && point.Strands ? $", {NumberText.Percent(point[Measure.NotRecovered])} stranded" : "";
+            var strandsMore = flaw == Measure.Mean && point.IsWorseThan(curve.Advised, Measure.NotRecovered);
+            var stranded = strandsMore ? $", {NumberText.Percent(point[Measure.NotRecovered])} stranded" : "";
             var value = double.IsInfinity(point.At) ? "No limit" : TextOf(curve, point.At);
             return $"{value} is {verdict} ({LimitText.Noun(flaw)}: {flaw.Text(point[flaw])}{stranded}).";
         }

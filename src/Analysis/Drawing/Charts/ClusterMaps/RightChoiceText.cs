@@ -139,8 +139,8 @@ internal sealed class RightChoiceText(RightChoice map)
         }
 
         string VolumeAt(double height) => NumberText.Bytes(plane.Up.RoundValueAt(height));
-        return $"{map.V2.Label} can rebuild volumes over {VolumeAt(early.Min())} too soon, "
-            + $"and replay those under {VolumeAt(late.Max())} too long";
+        return $"{map.V2.Label} can rebuild too soon for volumes over {VolumeAt(early.Min())}, "
+            + $"and replay too long for those under {VolumeAt(late.Max())}";
     }
 
     private List<ChoicePanel> PanelsOf(Index version) => map.Rows.ConvertAll(row => row.Panels[version]);

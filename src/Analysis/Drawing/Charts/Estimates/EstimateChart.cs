@@ -41,9 +41,9 @@ internal sealed class EstimateChart
         _table = table;
         _keys = table.Shown(ColumnRole.Key);
         _versions = [.. table.Rows.Select(row => row.Version).OfType<ProtocolVersion>().Distinct()];
+        _hasPairs = table.Rows.Any(row => row.Cells.Any(cell => cell.Baseline is not null));
         _widthsPx = [.. table.Columns.Select((column, index) => column.Heading is null ? 0 : LeastWidthOf(index))];
         PlaceColumns(widthPx + _gapPx);
-        _hasPairs = table.Rows.Any(row => row.Cells.Any(cell => cell.Baseline is not null));
         var firstMiddle = _hasPairs ? (1 + _groupGap) / 2 : 0.5;
         for (var row = 0; row < table.Rows.Count; row++)
         {
@@ -121,10 +121,11 @@ internal sealed class EstimateChart
     {
         double OfName(EstimateCell cell) =>
             Math.Max(WidthOf(cell.Note ?? ""), Math.Min(_widestNamePx, DisplayText.WidthPx(cell.Text, SizeOf(column))));
-        static double OfBar(EstimateCell cell) => _labelGapPx + cell switch
+        double OfBar(EstimateCell cell) => _labelGapPx + cell switch
         {
             { Baseline: not null } => _shortestPairPx + LabelPx(cell),
             { EndlessText: { } endless } => WidthOf(endless),
+            _ when _hasPairs => LabelPx(cell),
             _ => _shortestBarPx + LabelPx(cell),
         };
         var cellsPx = _table.Rows.Max(row => HasBars(column) ? OfBar(row.Cells[column]) : OfName(row.Cells[column]));
@@ -193,7 +194,10 @@ internal sealed class EstimateChart
     {
         var finite = _table.Rows.Select(row => row.Cells[column]).Where(cell => double.IsFinite(cell.Value)).ToList();
         var largest = finite.Select(cell => cell.Value).Append(double.Epsilon).Max();
-        var longestPx = box.Width - _labelGapPx - _table.Rows.Max(row => LabelPx(row.Cells[column]));
+
+        // Among pairs, a single cell is only words.
+        var withBars = _table.Rows.Select(row => row.Cells[column]).Where(cell => !_hasPairs || cell.Baseline is not null);
+        var longestPx = box.Width - _labelGapPx - withBars.Select(LabelPx).Append(0).Max();
         if (!_hasPairs)
         {
             canvas.Line([new(box.X, box.Y), new(box.X, box.Bottom)], "frame");
@@ -218,11 +222,11 @@ internal sealed class EstimateChart
         }
     }
 
-    /// <summary>The value lies above its baseline, as a name does above its note, and the larger of the two fills the room.</summary>
+    /// <summary>The value lies above its baseline, as a name does above its note.</summary>
     private void DrawPair(ICanvas canvas, EstimateCell cell, BoxPx room)
     {
         const double StubPx = 1.5, SeamPx = 1, ThickestPx = 18;
-        var largest = Math.Max(cell.Value, cell.Baseline!.Value);
+        var largest = cell.FullScale ?? Math.Max(cell.Value, cell.Baseline!.Value);
         var heightPx = Math.Min(ThickestPx, (_rowPx / 2) - SeamPx);
         void Draw(EstimateCell side, double topPx, Impact impact)
         {
@@ -239,7 +243,7 @@ internal sealed class EstimateChart
         }
 
         Draw(cell, room.Middle.Y - SeamPx - heightPx, cell.Impact);
-        Draw(cell.Baseline, room.Middle.Y + SeamPx, Impact.Unclear);
+        Draw(cell.Baseline!, room.Middle.Y + SeamPx, Impact.Unclear);
     }
 
     private static void DrawBar(ICanvas canvas, EstimateCell cell, BoxPx room, double lengthPx, string fill)

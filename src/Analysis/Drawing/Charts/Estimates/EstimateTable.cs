@@ -137,6 +137,9 @@ internal sealed record EstimateCell(string Text, double Value = double.NaN)
     /// <summary>What the value is compared with. A chart then draws both bars, on a scale of their own.</summary>
     public EstimateCell? Baseline { get; init; }
 
+    /// <summary>The value of a pair that fills the room. If it is null, the larger of the two does.</summary>
+    public double? FullScale { get; init; }
+
     public Impact Impact { get; init; }
 
     public static EstimateCell Of(string text, string? identifier = null) => new(text) { InFile = identifier ?? text };

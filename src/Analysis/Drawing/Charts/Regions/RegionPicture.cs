@@ -100,10 +100,14 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
         }
     }
 
+    /// <summary>It is empty if a cell there has no scenarios, because white text would vanish on it.</summary>
     private FateCounts Under(BoxPx box)
     {
         int ColumnAt(double x) => (int)((x - Box.X) / Box.Width * Cells.X.CellCount);
         int RowAt(double y) => (int)((Box.Bottom - y) / Box.Height * Cells.Y.CellCount);
-        return Cells.Within(ColumnAt(box.X), ColumnAt(box.Right) + 1, RowAt(box.Bottom), RowAt(box.Y) + 1);
+        var (left, right) = (ColumnAt(box.X), ColumnAt(box.Right) + 1);
+        var (low, high) = (RowAt(box.Bottom), RowAt(box.Y) + 1);
+        bool HasGap(int column) => Enumerable.Range(low, high - low).Any(row => Cells[column, row].Total == 0);
+        return Enumerable.Range(left, right - left).Any(HasGap) ? default : Cells.Within(left, right, low, high);
     }
 }
