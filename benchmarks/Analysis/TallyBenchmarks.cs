@@ -28,7 +28,8 @@ public class TallyBenchmarks
     [GlobalSetup]
     public void Setup()
     {
-        var config = ConfigReader.Load(Path.Combine(Repository.Root, "configs", "quickstart.json"));
+        // A variant would need scenarios of its own.
+        var config = ConfigReader.Load(Path.Combine(Repository.Root, "configs", "quickstart.json")).With(ProtocolVersion.Generations);
         _tally = new SweepTally(config);
         _protocols = config.Protocols.Count;
         var source = config.CreateSource();
@@ -36,18 +37,16 @@ public class TallyBenchmarks
         var state = new TrialState();
         (_outcomes, _varied, _weather) =
             (new Outcome[_scenarios * _protocols], new double[_scenarios * source.VariedCount], new WeatherSummary[_scenarios]);
-
-        // A variant draws its own parameters, on the same weather.
-        foreach (var (protocol, version) in config.Protocols.Index())
+        for (var index = 0; index < _scenarios; index++)
         {
-            var ofVersion = config.CreateSource(version);
-            for (var index = 0; index < _scenarios; index++)
+            var faults = source.Draw(index, out var parameters, timeline, Varied(index), out _weather[index]);
+            var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
+            for (var protocol = 0; protocol < _protocols; protocol++)
             {
-                var faults = ofVersion.Draw(index, out var parameters, timeline, Varied(index), out _weather[index]);
-                var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
-                _outcomes[(index * _protocols) + protocol] = Simulation.Run(version.Base, in scenario, ref state);
-                _outagesS[index] = _weather[index].FirstOutageS;
+                _outcomes[(index * _protocols) + protocol] = Simulation.Run(config.Protocols[protocol], in scenario, ref state);
             }
+
+            _outagesS[index] = _weather[index].FirstOutageS;
         }
 
         _outage = new MapPlan(config).Maps[0].X.Axis;
