@@ -27,7 +27,8 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
             var onStops = SentencesIn([answer.StoppedWrites]);
             var needed = SentencesIn([onStops.FirstOrDefault(), .. AnswerWarnings.OnSafety(findings), OnLimits, OnRecommended]);
             var leftOut = SentencesIn([Title, .. onStops, .. answer.Lead?.Sentences(findings) ?? []]);
-            var colours = answer.Lead is { } lead ? $"Green is clearly better than {lead.Rival.Label}, and orange is worse or unsafe." : null;
+            var rival = answer.Lead?.Rival.Label;
+            var colours = rival is null ? null : $"Green is clearly better than {rival}, and orange is worse or unsafe.";
             var further = SentencesIn([.. answer.Sentences, .. answer.Warnings, colours]).Except(leftOut);
             return [.. needed.Union(further).Take(Math.Max(_usualSentences, needed.Count))];
         }

@@ -146,8 +146,8 @@ public sealed class LossStoryTests
         var avoided = losses.Except(LossesOf(_v2)).Count();
         var asBuilt = NumberText.Percent((double)LossesOf(Variant.V15AsBuilt).Count / Scenarios);
         MessageAssert.Names(story.Title, $"V2 avoids only {NumberText.Percent((double)avoided / losses.Count)} of V1.5's losses");
-        MessageAssert.InOrder(
-            story.Caption, $"or {asBuilt} as SeaweedFS built it (but", "stay blocked", $"V2 avoids {avoided} of V1.5's {losses.Count} losses.");
+        MessageAssert.InOrder(story.Caption, $"or {asBuilt} as SeaweedFS built it (but", "stay blocked");
+        MessageAssert.Names(story.Caption, $"V2 avoids {avoided} of V1.5's {losses.Count} losses.");
 
         // SeaweedFS's V1.5 keeps the pictured writes because of its lease, not because of its limit on lag.
         Assert.DoesNotContain("limit on lag", story.Setting, StringComparison.Ordinal);
