@@ -43,11 +43,12 @@ public sealed class PublishedClaimsTests
     private static Variant KeepingWal => OpenChoices.KeepingWal(ProtocolVersion.V2Recommended);
 
     [Fact]
-    public void The_published_deck_has_twelve_slides_and_opens_with_V2()
+    public void The_published_deck_has_twelve_slides_and_opens_with_lost_writes()
     {
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
         Assert.Equal(12, deck.NumberOfPages);
-        Assert.StartsWith("Against", deck.GetPage(1).Text, StringComparison.Ordinal);
+        var opening = deck.GetPage(1).Text.Replace(" ", "");
+        Assert.StartsWith("Iftheprimaryfailsduringanoutage,V1.5loseswrites", opening, StringComparison.Ordinal);
     }
 
     [Fact]
