@@ -158,12 +158,12 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
         return _course != other._course || Differs(CostKind.WithoutWritesS) || Differs(CostKind.SentBytes) || Differs(CostKind.RecoveryS);
     }
 
-    /// <summary>A cost is endless if it is higher in a run of twice the length. The device bounds the WAL.</summary>
-    public void MarkEndless(FinalCosts twiceAsLong)
+    /// <summary>A cost is endless if it is higher in a longer run. The device bounds the WAL.</summary>
+    public void MarkEndless(FinalCosts longer)
     {
         foreach (var kind in (CostKind[])[CostKind.WithoutWritesS, CostKind.SentBytes])
         {
-            _costs[(int)kind] = Exceeds(twiceAsLong[kind], this[kind]) ? double.PositiveInfinity : this[kind];
+            _costs[(int)kind] = Exceeds(longer[kind], this[kind]) ? double.PositiveInfinity : this[kind];
         }
     }
 }

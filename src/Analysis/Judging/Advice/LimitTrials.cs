@@ -123,18 +123,27 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         {
             var trial = trials.Finish(scenario);
             _events += trial.Outcome.Events;
+            var deviceBytes = trials.Parameters.WalCapacityBytes;
+            var costs = new FinalCosts(trial, deviceBytes);
             if (!trial.IsSettled && trial.Outcome.Events >= _eventsPerTrial && _spareEvents > 0)
             {
                 longTrials ??= new(study.Config, Extended(changes, lengths: 1, _eventsOfLongTrial).AsVariant(), stop);
                 var longTrial = longTrials.Finish(scenario);
                 _spareEvents -= longTrial.Outcome.Events;
-                trial = longTrial.IsSettled ? longTrial : trial;
+                if (longTrial.IsSettled)
+                {
+                    trial = longTrial;
+                    costs = new(longTrial, deviceBytes);
+                }
+                else
+                {
+                    costs.MarkEndless(new(longTrial, deviceBytes));
+                }
             }
 
-            var costs = new FinalCosts(trial, trials.Parameters.WalCapacityBytes);
             if (!trial.IsSettled || (retriesForEver && trial.StrandedBy == Stranding.GivenUp))
             {
-                costs.MarkEndless(new(twiceAsLong.Finish(scenario), trials.Parameters.WalCapacityBytes));
+                costs.MarkEndless(new(twiceAsLong.Finish(scenario), deviceBytes));
             }
 
             return costs;

@@ -30,7 +30,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         with trials as (
           select scenario, protocol, rebuilds, aborts, (ended != 'completed')::int as stranded, wal_peak_bytes as wal,
             blocked_s + unavailable_s as stop, if(stranded = 0, coalesce(nullif(worst_recovery_s, 'nan'), 0), null) as slowest,
-            transferred_bytes as sent, stop > 399 * 86400 as stuck,
+            transferred_bytes as sent, stop > 2999 * 86400 as stuck,
             wal >= 0.999 * wal_capacity_bytes and rebuilds + stranded > 0 as full_device,
             max(sent) filter (protocol = 'twice') over (partition by scenario) as sent_in_twice,
             (ended = 'event_budget' or protocol = 'rebuild_attempts' and ended = 'failed' and sent_in_twice > 1.15 * sent)::int as endless
@@ -74,7 +74,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
 
     private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)
     {
-        string[] settings = [_variants, "rows=all", "parameters.horizon=400d", "parameters.event_budget=1M"];
+        string[] settings = [_variants, "rows=all", "parameters.horizon=3000d", "parameters.event_budget=1M"];
         var options = settings.SelectMany(setting => new[] { "--set", setting });
         TestCli.Expect(ExitCode.Done, [.. sweep, .. options, "--no-report", "--out", folder["variants"]]);
         File.Copy(table, folder["limits.csv"]);

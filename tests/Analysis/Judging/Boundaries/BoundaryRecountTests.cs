@@ -81,9 +81,11 @@ public sealed class BoundaryRecountTests(ITestOutputHelper output)
         string[] slides = ["retention", "replay-rate", "reservation-time", "wal-device"];
         Assert.All(slides, name => Assert.True(File.Exists(folder[$"main/report/slide-boundary-{name}.png"]), name));
 
-        // The boundaries follow the examples, the lost writes and the steps, as in the slides.
-        Assert.Contains(
-            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[4], StringComparison.Ordinal);
+        // The boundaries follow the deciding settings, and then the examples, the lost writes and the steps, as in the slides.
+        var sections = File.ReadAllText(folder["main/report/index.html"]).Split("<section ").Skip(1);
+        Assert.Equal(
+            [DecidingSection.Id, ReportSections.ExamplesId, PromiseSection.Id, StepSection.Id, BoundarySection.Id],
+            sections.Take(5).Select(section => section.Split("id=\"")[1].Split('"')[0]));
 
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Ranges, FailureCauses }));
         Node.Install(output);

@@ -11,6 +11,10 @@ internal sealed class EstimateChart
 {
     private const double _linePx = 14, _gapPx = 12, _labelGapPx = 4, _toBaselinePx = 4.2, _widestNamePx = 190, _shortestBarPx = 34;
     private const double _shortestPairPx = 22;
+
+    /// <summary>A heading keeps this far from the next, because some fonts are wider than our estimate.</summary>
+    private const double _headingGapPx = 10;
+
     private const double _boldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
 
     /// <summary>The space between two groups, and the thickness of a bar, in rows.</summary>
@@ -108,7 +112,7 @@ internal sealed class EstimateChart
     private double SizeOf(int column) => column == _keys[0] ? _boldPx : Theme.DetailSizePx;
 
     private List<string> HeadingOf(int column) =>
-        DisplayText.Wrap(_table.Columns[column].Heading ?? "", _widthsPx[column] - _labelGapPx, _boldPx, _mostHeadingLines);
+        DisplayText.Wrap(_table.Columns[column].Heading ?? "", _widthsPx[column] - _headingGapPx, _boldPx, _mostHeadingLines);
 
     private List<string> LinesOf(EstimateRow row, int column) =>
         DisplayText.Wrap(DisplayText.Clean(row.Cells[column].Text), _widthsPx[column] - _labelGapPx, SizeOf(column), _mostNameLines);
