@@ -46,6 +46,14 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
                 new(Study.UnrecoveredReplicas, config, Math.Min(scenarios, WorkBudget.Scenarios), version),
                 () => Of(config.CreateSource(version), version, scenarios, stop));
 
+    /// <summary>The same, but it simulates nothing if too few of the sweep's trials are unrecovered to matter.</summary>
+    internal static CutOffTrials OfFailures(
+        SweepConfig config, ProtocolVersion version, ProtocolTotals totals, CancellationToken stop, SavedTrials? saved = null)
+    {
+        var hasFewFailures = totals.CountOf(Fate.NotRecovered) < LeastShare * totals.TrialCount;
+        return hasFewFailures ? default : Of(config, version, totals.TrialCount, stop, saved);
+    }
+
     internal static CutOffTrials Of(ScenarioSource source, ProtocolVersion version, long scenarios, CancellationToken stop)
     {
         var trials = new VersionTrials(source, version, stop);

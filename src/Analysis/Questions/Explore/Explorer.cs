@@ -118,7 +118,7 @@ internal sealed class Explorer(
             tab.Sampled = request.Changes;
             if (sample.Count == request.Count)
             {
-                sample.TestSafety(either.Token);
+                sample.Complete(either.Token);
             }
 
             var head = Encoding.UTF8.GetBytes(Describe(tab, request, marked, x, y, either.Token).ToJsonString());

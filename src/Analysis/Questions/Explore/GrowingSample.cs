@@ -30,6 +30,9 @@ internal sealed class GrowingSample
     private readonly bool _losesPrimary;
     private SafetyTest? _safetyTest;
 
+    /// <summary>By version, the part of its unrecovered trials that stop writes for long only after the horizon.</summary>
+    private double[]? _stopsLater;
+
     /// <summary>Takes over the counters of <paramref name="earlier"/>, which are large.</summary>
     internal GrowingSample(SweepConfig config, GrowingSample? earlier)
     {
@@ -96,12 +99,18 @@ internal sealed class GrowingSample
         yield return ("rebuilt", Share(Fate.RebuiltByDecision, Fate.RebuiltByAccident));
         yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
         yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
-        yield return ("blocked", NumberText.Percent((double)_longStops[version] / Count));
+        var laterStops = (_stopsLater?[version] ?? 0) * totals.CountOf(Fate.NotRecovered);
+        yield return ("blocked", NumberText.Percent((_longStops[version] + laterStops) / Count));
         yield return ("writes lost", LostWrites(version));
     }
 
-    /// <summary>Runs the report's safety test, once. It takes too long for a picture that must follow a slider.</summary>
-    internal void TestSafety(CancellationToken stop) => _safetyTest ??= SafetyTest.Of(Config, stop);
+    /// <summary>Runs the report's safety test and its longer trials, once. They take too long to follow a slider.</summary>
+    internal void Complete(CancellationToken stop)
+    {
+        double StopsLater(ProtocolVersion version, int index) => CutOffTrials.OfFailures(Config, version, _totals[index], stop).StopsLater;
+        _safetyTest ??= SafetyTest.Of(Config, stop);
+        _stopsLater ??= [.. Config.Protocols.Select(StopsLater)];
+    }
 
     /// <summary>Says what "writes lost" counts.</summary>
     internal string AboutLostWrites()

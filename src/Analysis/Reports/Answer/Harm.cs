@@ -14,7 +14,7 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="ShareOf">The share of the sweep's scenarios that have it under a version; NaN if that is unknown.</param>
 internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, double> ShareOf)
 {
-    /// <summary>If first recoveries hide this share of rebuilds, the answer counts later ones too.</summary>
+    /// <summary>From this share on, the answer mentions later rebuilds, and write stops that begin after the horizon.</summary>
     private const double _notableLaterShare = 0.01;
 
     /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
@@ -59,6 +59,14 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
         {
             IsClearGap = (better, worse) => !(Longer(worse) <= Longer(better)) && IsClear(findings, Share(better), Share(worse)),
         };
+    }
+
+    /// <summary>Explains why the answer has more long stops than the rows and the other tables. Null if it has hardly any more.</summary>
+    internal static string? SayLaterStops(SweepFindings findings)
+    {
+        var versions = findings.Versions.FindAll(version => findings.ShareStoppingLater(version) >= _notableLaterShare);
+        var shares = versions.Select(version => $"{NumberText.Percent(findings.ShareStoppingLater(version))} under {version.Label}");
+        return versions.Count == 0 ? null : $"The table counts write stops that begin after the horizon: {DisplayText.Listed(shares)}.";
     }
 
     internal static Harm Rebuilds(SweepFindings findings) => Rebuilds(findings, countsLater: HasLaterRebuilds(findings));

@@ -49,7 +49,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
     internal string? SampleNote { get; private init; }
 
     /// <summary>What a reader needs to compare the columns fairly.</summary>
-    internal List<string> TableNotes => Present(StreamingNote, Caveats);
+    internal List<string> TableNotes => Present(StreamingNote, LaterStopsNote, Caveats);
 
     /// <inheritdoc cref="Recommendation.ToBuild"/>
     internal Recommendation? ToBuild { get; private init; }
@@ -81,6 +81,9 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
 
     /// <inheritdoc cref="Recommendation.CreditStreaming"/>
     private string? StreamingNote { get; init; }
+
+    /// <inheritdoc cref="Harm.SayLaterStops"/>
+    private string? LaterStopsNote { get; init; }
 
     private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
 
@@ -248,6 +251,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
             Caveats = TableCaveats.For(findings.Config.Specs),
             SampleNote = addedColumn?.Origin,
             StreamingNote = recommendsChoices ? Recommendation.CreditStreaming(findings) : null,
+            LaterStopsNote = Harm.SayLaterStops(findings),
             Mixed = MixedChoices.Find(findings.Config, findings.Versions),
             ToBuild = toBuild,
             ToSet = lacksEvidence ? null : Recommendation.ToSet(findings, isBaselineShown: ownTable is null),

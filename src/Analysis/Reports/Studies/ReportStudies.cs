@@ -53,8 +53,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
 
         foreach (var version in findings.Versions)
         {
-            var hasFewFailures = findings.TotalsOf(version).CountOf(Fate.NotRecovered) < CutOffTrials.LeastShare * findings.Scenarios;
-            findings.CutOff[version] = hasFewFailures ? default : CutOffTrials.Of(_config, version, findings.Scenarios, stop, _saved);
+            findings.CutOff[version] = CutOffTrials.OfFailures(_config, version, findings.TotalsOf(version), stop, _saved);
             findings.Sampled[version] = new(_runner.Run(version, findings.First), _runner.Run(version, findings.Failovers));
         }
     }

@@ -219,6 +219,27 @@ internal sealed class JudgedSweep : IDisposable
             }
         }
 
-        return rows.ToLookup(row => row["protocol"]);
+        var byVersion = rows.ToLookup(row => row["protocol"]);
+        foreach (var ofVersion in byVersion)
+        {
+            MarkLaterStops(ofVersion, trials[ofVersion.Key]);
+        }
+
+        return byVersion;
+    }
+
+    private static void MarkLaterStops(IEnumerable<Row> rows, VersionTrials trials)
+    {
+        const double TenYearsS = 3650 * 86_400.0;
+        var failed = rows.Where(row => row["ended"] != "completed").OrderBy(row => row.Number("scenario")).Take(Recount.MostRunLonger);
+        foreach (var row in failed.Where(row => row["ended"] is not ("failed" or "event_budget") && !Recount.StopsLong(row)))
+        {
+            ref var parameters = ref trials.Drawn.Draw((long)row.Number("scenario")).Parameters;
+            parameters.HorizonS = Math.Max(parameters.HorizonS, TenYearsS);
+            if (trials.FinishDrawn().WithoutWritesS >= 60.5)
+            {
+                row[Recount.StopsLater] = "";
+            }
+        }
     }
 }
