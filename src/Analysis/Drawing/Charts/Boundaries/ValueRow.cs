@@ -84,8 +84,8 @@ internal static class ValueRow
         string Sentence(ExperimentResult point, string verdict)
         {
             var flaw = curve.FlawOf(point)!;
-            var strandsMore = flaw == Measure.Mean && point.IsWorseThan(curve.Advised, Measure.NotRecovered);
-            var stranded = strandsMore ? $", {NumberText.Percent(point[Measure.NotRecovered])} stranded" : "";
+            var omitsReplicas = flaw == Measure.Mean && point.Strands;
+            var stranded = omitsReplicas ? $", without the {NumberText.Percent(point[Measure.NotRecovered])} stranded" : "";
             var value = double.IsInfinity(point.At) ? "No limit" : TextOf(curve, point.At);
             return $"{value} is {verdict} ({LimitText.Noun(flaw)}: {flaw.Text(point[flaw])}{stranded}).";
         }
