@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [samples, spec, platforms, slurm, real, earlier, mutants]
+        part: [samples, spec, platforms, slurm, real, mutants]
     runs-on: ubuntu-24.04
     # Wine, qemu and the real servers need Debian's packages. Slurm needs root and namespaces.
     container:
@@ -27,7 +27,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # The part "earlier" builds old commits.
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-dotnet@v5

@@ -76,13 +76,13 @@ public class TidyTests
             select file);
     }
 
-    /// <summary>The three exceptions are built only against packages, or for other systems and libraries.</summary>
+    /// <summary>The two exceptions are built only for other systems and libraries.</summary>
     [Fact]
     public void The_analyzers_see_every_project()
     {
         var projects = _folders.SelectMany(folder => Directory.GetFiles(Golden.PathOf(folder), "*.csproj", SearchOption.AllDirectories))
             .Where(path => !path.Split(Path.DirectorySeparatorChar).Contains("bin")).Select(path => Path.GetFileName(path));
-        AssertNone(projects.Except(["OldProgram.csproj", "Desktop.csproj", "WalSweep.Peers.csproj"])
+        AssertNone(projects.Except(["Desktop.csproj", "WalSweep.Peers.csproj"])
             .Where(name => !Golden.Read(".ci/All.slnx").Contains($"/{name}", StringComparison.Ordinal)));
     }
 

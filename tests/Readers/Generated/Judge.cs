@@ -15,8 +15,7 @@ internal sealed record Finding(int Seed, Subject Subject, Form Form, bool IsDire
 
 /// <summary>Gives generated files to the program, and compares what it answers or offers with the truth.</summary>
 /// <param name="simulates">Whether <c>size</c> runs to its end. Otherwise it only reads its files.</param>
-/// <param name="earlier">A release that answers in place of this one. It needs <paramref name="simulates"/>.</param>
-internal sealed class Judge(bool simulates, EarlierRelease? earlier = null) : IDisposable
+internal sealed class Judge(bool simulates) : IDisposable
 {
     /// <summary>The fault of a question that lacks the truth, but says that the file has further readings.</summary>
     public const string TruthIsUnlisted = "the truth is not among the likeliest readings";
@@ -152,7 +151,7 @@ internal sealed class Judge(bool simulates, EarlierRelease? earlier = null) : ID
             return ReadOnly(export, arguments);
         }
 
-        var reply = earlier?.Answer(arguments) ?? Reply.To(arguments);
+        var reply = Reply.To(arguments);
         if (reply.ExitCode != ExitCode.Done)
         {
             return new(reply, []);

@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Sweep.Results;
 
 /// <summary>
-/// Folders of Releases 3 to 12 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released). The commands
+/// Folders of Releases 3 to 13 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released). The commands
 /// name the shipped configs that wrote them, so they must keep working when those configs change.
 /// </summary>
 public sealed class LaterReleaseTests
@@ -18,9 +18,9 @@ public sealed class LaterReleaseTests
         ("overnight", "v1_5_hardened,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", [6]),
         ("disks", "v2,100,94,3,0,3,97,5,2,131,0,0,98,6.09375,2256,", [3, 4, 5]),
         ("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", [3, 4, 5, 6]),
-        ("boundaries", "v2,100,73,25,0,2,99,4,0,0,0,0,98,2.265625,2496.462784104279,", [7, 8, 9, 10, 11, 12]),
-        ("boundaries", "v2_amended,100,90,10,0,0,100,0,0,0,0,0,100,2.171875,1336,", [7, 8, 9, 10, 11, 12]),
-        ("boundaries", "v2_recommended,100,89,11,0,0,100,0,0,0,0,0,100,2.171875,1336,", [10, 11, 12]),
+        ("boundaries", "v2,100,73,25,0,2,99,4,0,0,0,0,98,2.265625,2496.462784104279,", [7, 8, 9, 10, 11, 12, 13]),
+        ("boundaries", "v2_amended,100,90,10,0,0,100,0,0,0,0,0,100,2.171875,1336,", [7, 8, 9, 10, 11, 12, 13]),
+        ("boundaries", "v2_recommended,100,89,11,0,0,100,0,0,0,0,0,100,2.171875,1336,", [10, 11, 12, 13]),
     ];
 
     public static TheoryData<int, string> Finished => new()
@@ -28,6 +28,7 @@ public sealed class LaterReleaseTests
         { 3, "overnight" }, { 3, "disks" }, { 3, "failover" }, { 4, "overnight" }, { 4, "disks" }, { 4, "failover" },
         { 5, "overnight" }, { 5, "disks" }, { 5, "failover" }, { 6, "overnight" }, { 6, "failover" }, { 7, "boundaries" },
         { 8, "boundaries" }, { 9, "boundaries" }, { 10, "boundaries" }, { 11, "boundaries" }, { 12, "boundaries" },
+        { 13, "boundaries" },
     };
 
     [Theory]
@@ -41,6 +42,7 @@ public sealed class LaterReleaseTests
     [InlineData(10, "boundaries")]
     [InlineData(11, "boundaries")]
     [InlineData(12, "boundaries")]
+    [InlineData(13, "boundaries")]
     [NightlyData(3, "overnight")]
     [NightlyData(3, "disks")]
     [NightlyData(4, "overnight")]
@@ -92,6 +94,7 @@ public sealed class LaterReleaseTests
     [InlineData(10, "boundaries", "v2_recommended")]
     [InlineData(11, "boundaries", "v2_recommended")]
     [InlineData(12, "boundaries", "v2_recommended")]
+    [InlineData(13, "boundaries", "v2_recommended")]
     public void A_variant_in_a_released_folder_replays_to_its_stored_row(int release, string name, string variant)
     {
         using var folder = CopyOf(release, name);
@@ -153,6 +156,22 @@ public sealed class LaterReleaseTests
         Assert.Equal(released, File.ReadAllText(table));
         AssertSameParts(11, "compared", folder.Path);
         Assert.All(["index.html", "comparison.png", "comparison.svg"], file => Assert.True(File.Exists(folder[$"comparison/{file}"])));
+    }
+
+    /// <summary>Each scenario expects the promise to break as it did in its release.</summary>
+    [Theory]
+    [InlineData("v2-lost.json")]
+    [InlineData("v2-no_primary.json")]
+    [InlineData("v2-not_recovered.json")]
+    public void A_scenario_that_check_saved_still_meets_its_expectation(string file) =>
+        Succeed("compare", StoredFolder.PathOf($"release-13/saved/{file}"));
+
+    [Fact]
+    public void A_config_that_a_release_saved_still_runs()
+    {
+        using var folder = new TemporaryFolder();
+        Succeed("run", StoredFolder.PathOf("release-13/saved/my-cluster.json"), "--count", "100", "--out", folder.Path, "--no-report");
+        MessageAssert.Names(Succeed("status", folder.Path), "my-cluster, 100 scenarios", "missing     nothing");
     }
 
     /// <summary>The checksums are those of the part that the release writes for this shard.</summary>
