@@ -4,8 +4,8 @@ namespace WalSweep.Tests;
 internal static class SingleValues
 {
     /// <summary>Counts a trial of a protocol at a place on the axes.</summary>
-    internal static void Add(this CellKinds counts, int protocolIndex, double x, double y, Fate fate) =>
-        counts.Add([counts.Cells.Of(protocolIndex, counts.X.CellOf(x), counts.Y.CellOf(y))], [(byte)fate]);
+    internal static void Add(this CellKinds counts, int protocolIndex, double x, double y, OutcomeKind kind) =>
+        counts.Add([counts.Cells.Of(protocolIndex, counts.X.CellOf(x), counts.Y.CellOf(y))], [(byte)kind]);
 
     /// <summary>Counts a time in a cell.</summary>
     internal static void Add(this CellTimes times, int cell, double timeS)

@@ -11,7 +11,7 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Benchmarks.Analysis;
 
 /// <summary>
-/// What a row costs to be read from its file and counted, for one map with its fates and recovery times and for everything that a
+/// What a row costs to be read from its file and counted, for one map with its outcomes and recovery times and for everything that a
 /// report tells; every figure is per row. The rows are those of 1,048,576 scenarios of <c>configs/quickstart.json</c>, which are
 /// run first and which the system has in memory.
 /// </summary>

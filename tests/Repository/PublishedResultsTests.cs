@@ -48,18 +48,19 @@ public sealed class PublishedResultsTests
         string text = Golden.Read("results/README.md");
         string[] shown = ["v1", "v1_5", "v2", "v2_amended", "v2_recommended"];
         var summary = Array.ConvertAll(shown, name => Table("summary.csv").Single(row => row["protocol"] == name));
-        string[] Shares(Fate fate) =>
-            [.. summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])).Replace('\u00a0', ' '))];
-        foreach (var fate in Fates.All)
+        string[] Shares(OutcomeKind kind) =>
+            [.. summary.Select(row => NumberText.Percent(Number(row[OutcomeKinds.Column(kind)]) / Number(row["trials"]))
+                .Replace('\u00a0', ' '))];
+        foreach (var kind in OutcomeKinds.All)
         {
-            Assert.Contains($"| {Fates.Label(fate)} | {string.Join(" | ", Shares(fate))} |", text, StringComparison.Ordinal);
+            Assert.Contains($"| {OutcomeKinds.Label(kind)} | {string.Join(" | ", Shares(kind))} |", text, StringComparison.Ordinal);
         }
 
         var advised = Table("v2-limits.csv").Where(row => row["advice"] is "raise" or "lower");
         Assert.NotEmpty(advised);
-        foreach (var move in advised.Select(row => new Move(ParameterSpace.Find(row["limit"])!, Number(row["value"]))))
+        foreach (var change in advised.Select(row => new SettingChange(ParameterSpace.Find(row["limit"])!, Number(row["value"]))))
         {
-            Assert.Contains($"`{move.Setting.Key}` | {LimitText.ValueOf(move)}".Replace('\u00a0', ' '), text, StringComparison.Ordinal);
+            Assert.Contains($"`{change.Setting.Key}` | {LimitText.ValueOf(change)}".Replace('\u00a0', ' '), text, StringComparison.Ordinal);
         }
     }
 
@@ -67,10 +68,10 @@ public sealed class PublishedResultsTests
     public void The_front_pages_quote_the_published_shares_and_downtimes()
     {
         const double MinuteS = 60;
-        string Share(string version, Fate fate)
+        string Share(string version, OutcomeKind kind)
         {
             var row = Table("summary.csv").Single(one => one["protocol"] == version);
-            return NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"]));
+            return NumberText.Percent(Number(row[OutcomeKinds.Column(kind)]) / Number(row["trials"]));
         }
 
         double InSafetyTest(string version, string measure) =>
@@ -79,8 +80,10 @@ public sealed class PublishedResultsTests
             MessageAssert.Names(Golden.Read(page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
 
         AssertSays("README.md", $"V1.5 loses some in {NumberText.Percent(InSafetyTest("v1_5", "losses"))} of");
-        AssertSays("README.md", $"catches up in {Share("v2", Fate.CaughtUp)} of outages, against V1.5's {Share("v1_5", Fate.CaughtUp)}");
-        AssertSays("README.md", $"{Share("v2", Fate.NotRecovered)} never recover, against V1.5's {Share("v1_5", Fate.NotRecovered)}");
+        AssertSays("README.md",
+            $"catches up in {Share("v2", OutcomeKind.CaughtUp)} of outages, against V1.5's {Share("v1_5", OutcomeKind.CaughtUp)}");
+        AssertSays("README.md",
+            $"{Share("v2", OutcomeKind.NotRecovered)} never recover, against V1.5's {Share("v1_5", OutcomeKind.NotRecovered)}");
 
         var (olderS, newerS) = (InSafetyTest("v1_5", "unavailable_s_mean"), InSafetyTest("v2", "unavailable_s_mean"));
         AssertSays("results/README.md", $"a mean of {newerS / MinuteS:0} min, against V1.5's {olderS:0} s");

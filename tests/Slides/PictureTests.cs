@@ -42,6 +42,6 @@ public sealed class PictureTests
 
         public string Description => "";
 
-        public void Draw(ICanvas canvas) => canvas.Rectangle(new BoxPx(0, 0, 100, 100), Theme.FateStyle(0, 3));
+        public void Draw(ICanvas canvas) => canvas.Rectangle(new BoxPx(0, 0, 100, 100), Theme.OutcomeStyle(0, 3));
     }
 }

@@ -123,7 +123,7 @@ public sealed class StorySlideTests
             },
             "weather": { "outage": { "log_uniform": ["10min", "24h"] } }
             """).Report;
-        Assert.True(report.Findings().TotalsOf(_v2).CountOf(Fate.NotRecovered) > 0);
+        Assert.True(report.Findings().TotalsOf(_v2).CountOf(OutcomeKind.NotRecovered) > 0);
         Assert.Null(report.Answer().CommonMeans);
     }
 

@@ -57,7 +57,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     {
         var (findings, answer) = (Findings(), Answer());
         var sections = ReportSections.Arrange(ReportSections.Build(findings), answer.OwnSection);
-        var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
+        var hasFailures = findings.Summary.Protocols.Any(line => line.Outcomes.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
         var warnings = string.Join(' ', FolderWarnings.Concat(Warnings(findings, hasFailures)));
         var cautions = answer.Cautions;

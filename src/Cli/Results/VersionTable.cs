@@ -51,7 +51,8 @@ internal static class VersionTable
                 table.AddEmptyRow();
             }
 
-            var style = new Style(measure.HasFailure ? Color.Red : measure.Fate is { } fate ? _outcomeColours[(int)fate] : Color.Default);
+            var style =
+                new Style(measure.HasFailure ? Color.Red : measure.OutcomeKind is { } kind ? _outcomeColours[(int)kind] : Color.Default);
             table.AddRow(cells.Select(cell => new Text(cell, style)));
         }
 

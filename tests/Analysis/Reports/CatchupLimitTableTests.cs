@@ -51,13 +51,13 @@ public sealed class CatchupLimitTableTests
     }
 
     /// <summary>Whether analysis and simulation agree on a cell, according to the table row. Null if either is undecided.</summary>
-    private static bool? Judge(CellKinds fates, int protocolIndex, int cell, int rowIndex, ReportTable table, ReportRow row)
+    private static bool? Judge(CellKinds kinds, int protocolIndex, int cell, int rowIndex, ReportTable table, ReportRow row)
     {
         bool? Side(string low, string high) =>
-            Number(table, row, low) >= fates.X.EdgeAt(cell + 1) * (1 - 1e-9) ? true
-                : Number(table, row, high) <= fates.X.EdgeAt(cell) * (1 + 1e-9) ? false : null;
+            Number(table, row, low) >= kinds.X.EdgeAt(cell + 1) * (1 - 1e-9) ? true
+                : Number(table, row, high) <= kinds.X.EdgeAt(cell) * (1 + 1e-9) ? false : null;
         var (byAnalysis, bySimulation) = (Side("analytic_low", "analytic_high"), Side("band_low", "band_high"));
-        return byAnalysis is null || bySimulation is null || fates.CellAt(protocolIndex, cell, rowIndex).Total == 0
+        return byAnalysis is null || bySimulation is null || kinds.CellAt(protocolIndex, cell, rowIndex).Total == 0
             ? null
             : byAnalysis == bySimulation;
     }

@@ -53,22 +53,22 @@ public sealed class CauseSectionTests
         Assert.Equal(
             ["first", "second", "first_fate", "second_caught_up", "second_rebuilt_by_decision", "second_rebuilt_by_accident",
                 "second_not_recovered"], table.Columns.Select(column => column.Name));
-        Fate[] FatesOf(ProtocolVersion version) =>
+        OutcomeKind[] OutcomesOf(ProtocolVersion version) =>
         [
             .. _failover.Trials.Where(trial => trial.Version == version)
-                .Select(trial => Fates.Of(trial.Outcome.Ended, trial.Outcome.Path, trial.Outcome.Explicit)),
+                .Select(trial => OutcomeKinds.Of(trial.Outcome.Ended, trial.Outcome.Path, trial.Outcome.Explicit)),
         ];
         string[][] expected =
         [
             .. from version in (ProtocolVersion[])[ProtocolVersion.V1, ProtocolVersion.V15]
-               let both = FatesOf(version).Zip(FatesOf(ProtocolVersion.V2)).ToList()
-               from first in Fates.All
+               let both = OutcomesOf(version).Zip(OutcomesOf(ProtocolVersion.V2)).ToList()
+               from first in OutcomeKinds.All
                select (string[])
                [
                    version.Name,
                    "v2",
-                   Fates.Column(first),
-                   .. Fates.All.Select(second => Text(both.Count(pair => pair == (first, second)))),
+                   OutcomeKinds.Column(first),
+                   .. OutcomeKinds.All.Select(second => Text(both.Count(pair => pair == (first, second)))),
                ],
         ];
         Assert.Equal(expected, table.Rows.Select(row => row.Cells.Select(cell => cell.Value).ToArray()));

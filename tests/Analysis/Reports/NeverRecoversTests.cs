@@ -98,7 +98,8 @@ public sealed class NeverRecoversTests
         Assert.Equal("· replay is no faster than writes", headings[headings.IndexOf("not recovered") + 1]);
         foreach (var (version, line) in Findings.Summary.Protocols.Index())
         {
-            Assert.Equal(line.Fates.NotRecovered, Enum.GetValues<FailureCause>().Sum(cause => Findings.Failures!.CountOf(version, cause)));
+            Assert.Equal(line.Outcomes.NotRecovered, Enum.GetValues<FailureCause>()
+                .Sum(cause => Findings.Failures!.CountOf(version, cause)));
         }
     }
 

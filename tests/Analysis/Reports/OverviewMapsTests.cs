@@ -27,7 +27,7 @@ public sealed class OverviewMapsTests
         MessageAssert.InOrder(plane.Title, "V2 catches up in", "within the retention, and in 0 % beyond it");
 
         var stranded = RegionSection.Build(findings).Figures.Single(figure => figure.Wide.Name == "regions-not-recovered").Wide;
-        var worst = NumberText.Percent(findings.Summary.Protocols.Max(line => line.ShareOf(Fate.NotRecovered)));
+        var worst = NumberText.Percent(findings.Summary.Protocols.Max(line => line.ShareOf(OutcomeKind.NotRecovered)));
         MessageAssert.InOrder(stranded.Title, $"does not recover in {worst}", "mostly where the write rate is", "MiB/s or more");
     }
 
@@ -36,13 +36,15 @@ public sealed class OverviewMapsTests
     {
         var (config, fine) = (_findings.Config, _findings.Counts.Find<FineMaps>()!);
         var (source, timeline, state) = (config.CreateSource(), new Fault[ScenarioSource.TimelineCapacity], new TrialState());
-        var (varied, trials) = (new double[source.VariedCount], new List<(double OutageS, double Rate, double Bytes, Fate Fate)>());
+        var (varied, trials) =
+            (new double[source.VariedCount], new List<(double OutageS, double Rate, double Bytes, OutcomeKind OutcomeKind)>());
         for (var index = 0; index < Count; index++)
         {
             var faults = source.Draw(index, out var drawn, timeline, varied, out var weather);
             var outcome = Simulation.Run(ProtocolVersion.V2, new Scenario(in drawn, timeline.AsSpan(0, faults)), ref state);
             trials.Add(
-                (weather.FirstOutageS, drawn.WriteRatePerS, drawn.RetentionBytes, Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit)));
+                (weather.FirstOutageS, drawn.WriteRatePerS, drawn.RetentionBytes,
+                    OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit)));
         }
 
         Assert.Equal(
@@ -52,11 +54,12 @@ public sealed class OverviewMapsTests
         {
             var cells = trials.CountBy(trial => (
                 Layer: counts == fine.First ? 0 : (int)Math.Log2(trial.Bytes / (64 << 20)) / 2, X: counts.X.CellOf(trial.OutageS),
-                    Y: counts.Y.CellOf(trial.Rate), trial.Fate));
-            Assert.All(cells, cell => Assert.Equal(cell.Value, counts.CellAt(cell.Key.Layer, 2, cell.Key.X, cell.Key.Y)[cell.Key.Fate]));
+                    Y: counts.Y.CellOf(trial.Rate), trial.OutcomeKind));
+            Assert.All(
+                cells, cell => Assert.Equal(cell.Value, counts.CellAt(cell.Key.Layer, 2, cell.Key.X, cell.Key.Y)[cell.Key.OutcomeKind]));
         }
 
-        Assert.Equal(_findings.Summary.Protocols[1].Fates, fine.First.GridOf(0, 1)!.All);
+        Assert.Equal(_findings.Summary.Protocols[1].Outcomes, fine.First.GridOf(0, 1)!.All);
     }
 
     [Theory]
@@ -88,7 +91,7 @@ public sealed class OverviewMapsTests
         var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels;
         var written = RegionTables.OfCells(panels).Rows.SelectMany(row => row.Cells.TakeLast(3));
         Assert.Equal(findings.Scenarios, written.Sum(cell => long.Parse(cell.Value, CultureInfo.InvariantCulture)));
-        Assert.Equal(findings.Settings!.Varied[0].Fates[2], panels.Select(panel => panel.Cells.All));
+        Assert.Equal(findings.Settings!.Varied[0].Outcomes[2], panels.Select(panel => panel.Cells.All));
     }
 
     [Fact]
@@ -113,7 +116,7 @@ public sealed class OverviewMapsTests
         foreach (var (_, cells, retention) in panels)
         {
             var (x, y) = (cells.X.CellOf(retention!.FromBytes / 4096 / 1000), cells.Y.CellOf(1000));
-            Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(Fate.CaughtUp), cells[x + 2, y].ShareOf(Fate.CaughtUp)));
+            Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(OutcomeKind.CaughtUp), cells[x + 2, y].ShareOf(OutcomeKind.CaughtUp)));
         }
 
         Assert.Contains(
@@ -123,7 +126,7 @@ public sealed class OverviewMapsTests
     [Fact]
     public void The_titles_of_the_slides_quote_the_shares_that_they_draw()
     {
-        var shares = _findings.Settings!.Varied[0].Fates[2].Select(bar => NumberText.Percent((double)bar.CaughtUp / bar.Total)).ToList();
+        var shares = _findings.Settings!.Varied[0].Outcomes[2].Select(bar => NumberText.Percent((double)bar.CaughtUp / bar.Total)).ToList();
         MessageAssert.InOrder(
             OutcomesBySetting.Of(_findings)!.Title, "64 MiB to 1 GiB", $"rises from {shares[0]} to {shares[^1]} under V2");
         var times = new SimulatedFindings(ConfigOf(Choice), 2000);
@@ -158,7 +161,7 @@ public sealed class OverviewMapsTests
             }
             """);
         var findings = new SimulatedFindings(config, 300).Findings.WithMaps();
-        Assert.Equal(300, findings.Summary.Protocols[0].Fates.NotRecovered);
+        Assert.Equal(300, findings.Summary.Protocols[0].Outcomes.NotRecovered);
 
         // The section itself draws nothing, because every scenario has the same outcome.
         Assert.Empty(RegionSection.Build(findings).Figures);

@@ -148,7 +148,7 @@ public sealed class PairSectionTests
 
     private static string ChangeOf(Outcome first, Outcome second)
     {
-        static bool IsLost(Outcome trial) => FateOf(trial) == Fate.NotRecovered;
+        static bool IsLost(Outcome trial) => OutcomeOf(trial) == OutcomeKind.NotRecovered;
         static double TimeS(Outcome trial) => double.IsNaN(trial.RecoveryS) ? IsLost(trial) ? double.PositiveInfinity : 0 : trial.RecoveryS;
         return TimeS(first) > (1.1 * TimeS(second)) + 2 ? IsLost(first) && !IsLost(second) ? "recovers instead" : "clearly sooner"
             : TimeS(second) > (1.1 * TimeS(first)) + 2 ? IsLost(second) && !IsLost(first) ? "does not recover" : "clearly later"
@@ -277,10 +277,10 @@ public sealed class PairSectionTests
     {
         "explicit" => trial.Explicit,
         "safe" => trial is { LostEntries: 0, LeakedEntries: 0 },
-        _ => Fates.Column(FateOf(trial)) == question,
+        _ => OutcomeKinds.Column(OutcomeOf(trial)) == question,
     };
 
-    private static Fate FateOf(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit);
+    private static OutcomeKind OutcomeOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
 
     private static double TimeOf(string time, Outcome trial) => time switch
     {

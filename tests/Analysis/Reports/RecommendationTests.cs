@@ -51,7 +51,7 @@ public sealed class RecommendationTests
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/failover.json")).With([ProtocolVersion.V15]).EndingAt(20_000);
         var study = LimitStudy.For(config, new(), default)!;
-        Assert.Equal(["catchup_rate"], study.Moves.Select(move => move.Setting.Key));
+        Assert.Equal(["catchup_rate"], study.SettingChanges.Select(change => change.Setting.Key));
     }
 
     /// <summary>A copy takes 3 s, so 32 MiB is as fast as 256 MiB, but copies more often.</summary>

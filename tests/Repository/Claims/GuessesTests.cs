@@ -33,7 +33,7 @@ public sealed class GuessesTests
     public void V2_amended_recovers_more_than_V1_5_almost_only_where_writes_outrun_the_replay()
     {
         VersionTrials old = new(_sweep, ProtocolVersion.V15, default), amended = new(_sweep, Variant.V2Amended, default);
-        static bool Recovers(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit) != Fate.NotRecovered;
+        static bool Recovers(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit) != OutcomeKind.NotRecovered;
         var share = Enumerable.Range(0, 100_000).Where(index => !Recovers(old.Run(index).Result) && Recovers(amended.Run(index).Result))
             .Average(_ => old.Parameters.WriteRatePerS >= old.Parameters.CatchupRatePerS ? 100 : 0);
         AssertSays($"{share:0} % of its lead");
@@ -52,10 +52,11 @@ public sealed class GuessesTests
         double Percent(SweepConfig config, string name, int scenarios, Func<Outcome, bool> counts) =>
             Run(config, ProtocolVersion.Find(name, _sweep.Protocols)!, scenarios)
                 .SelectMany(some => some).Average(one => counts(one) ? 100 : 0);
-        double Ending(Fate fate) => Percent(_sweep, "rival", 100_000, one => Fates.Of(one.Ended, one.Path, one.Explicit) == fate);
+        double Ending(OutcomeKind kind) =>
+            Percent(_sweep, "rival", 100_000, one => OutcomeKinds.Of(one.Ended, one.Path, one.Explicit) == kind);
         var lost = Percent(SafetyTest.ConfigOf(_sweep), "v1_5_built", WorkBudget.Scenarios, one => one.LostEntries > 0);
-        AssertSays($"catches up in {Ending(Fate.CaughtUp):0} % of the scenarios");
-        AssertSays($"leaves {Ending(Fate.NotRecovered):0.0} % unrecovered");
+        AssertSays($"catches up in {Ending(OutcomeKind.CaughtUp):0} % of the scenarios");
+        AssertSays($"leaves {Ending(OutcomeKind.NotRecovered):0.0} % unrecovered");
         AssertSays($"in {lost:0.0} % if the primary fails during an outage");
     }
 

@@ -41,9 +41,9 @@ public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart q
             .. TestCli.Run("analyze", quickstart.Results, "--table", table, "--format", "csv").Output.Split('\n')
                 .Select(line => line.Split(',')).Where(row => row is ["v1_5", "v2", ..]),
         ];
-        string[][] fates = Reported("fates");
+        string[][] kinds = Reported("fates");
         double Stored(bool oldCopies, bool newCopies) =>
-            fates.Where(row => row[2] == "caught_up" != oldCopies).Sum(row => newCopies ? Number(row[4]) + Number(row[5]) : Number(row[3]));
+            kinds.Where(row => row[2] == "caught_up" != oldCopies).Sum(row => newCopies ? Number(row[4]) + Number(row[5]) : Number(row[3]));
         foreach (var (oldCopies, newCopies) in new[] { (false, false), (false, true), (true, false), (true, true) })
         {
             var lines = answer.Where(row => (row[0], row[1]) == (oldCopies ? "true" : "false", newCopies ? "true" : "false"));

@@ -64,13 +64,14 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
         var answers = Ask(versions.Select(version => query.Replace("'v1_5'", $"'{version[0]}'", StringComparison.Ordinal)));
         foreach (var (version, answer) in versions.Zip(answers))
         {
-            var counts = Fates.All.Select(fate => $"{Fates.Label(fate)}: {version[Array.IndexOf(lines[0], Fates.Column(fate))]}");
+            var counts = OutcomeKinds.All.Select(
+                kind => $"{OutcomeKinds.Label(kind)}: {version[Array.IndexOf(lines[0], OutcomeKinds.Column(kind))]}");
             Assert.Equal(
                 counts.Where(count => !count.EndsWith(": 0", StringComparison.Ordinal)).Order(StringComparer.Ordinal),
                 answer.Skip(1).Select(row => $"{row[0]}: {row[1]}"));
         }
 
-        Assert.Equal(Fates.Count, answers.SelectMany(answer => answer.Skip(1)).DistinctBy(row => row[0]).Count());
+        Assert.Equal(OutcomeKinds.Count, answers.SelectMany(answer => answer.Skip(1)).DistinctBy(row => row[0]).Count());
     }
 
     /// <summary>DuckDB's answer to each query: the names of the columns, then the rows.</summary>

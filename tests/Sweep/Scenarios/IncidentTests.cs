@@ -56,7 +56,7 @@ public sealed partial class IncidentTests
     {
         var judged = Judged(comparison);
         var row = judged.Row;
-        var outcome = Fates.Label(Fates.Of(row));
+        var outcome = OutcomeKinds.Label(OutcomeKinds.Of(row));
         var (recoveryS, rebuilds, blockedS, lost) =
             (row[RowColumns.RecoveryS], row[RowColumns.Rebuilds], row[RowColumns.BlockedS], row[RowColumns.LostEntries]);
         string[] parts =

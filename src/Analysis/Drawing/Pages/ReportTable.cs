@@ -82,7 +82,7 @@ public sealed record ReportTable(string Name, string Caption, IReadOnlyList<Repo
 public sealed record ReportColumn(string Name, string? Heading, bool IsNumber = true, bool BeginsGroup = false, string? Version = null)
 {
     /// <summary>The outcome that it counts, which gives its colour; null for none.</summary>
-    public Fate? Fate { get; init; }
+    public OutcomeKind? OutcomeKind { get; init; }
 
     /// <summary>Whether a value in it is not as expected. A terminal shows it in red.</summary>
     internal bool HasFailure { get; init; }
@@ -107,7 +107,7 @@ public readonly record struct ReportCell(string Text, string Value)
     public string? Detail { get; init; }
 
     /// <summary>
-    /// The length of the bar behind the text, 0…1; null for no bar. The column's <see cref="ReportColumn.Fate"/> gives its colour.
+    /// The length of the bar behind the text, 0…1; null for no bar. The column's <see cref="ReportColumn.OutcomeKind"/> gives its colour.
     /// </summary>
     public double? Bar { get; init; }
 

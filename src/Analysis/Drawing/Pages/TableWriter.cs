@@ -82,12 +82,12 @@ internal static class TableWriter
     private static XElement Value(ReportColumn column, ReportRow row, ReportCell cell)
     {
         // The bar is SVG, because the page's security policy forbids style attributes. It grows leftwards, behind its number.
-        object content = cell.Bar is > 0 and var bar && column.Fate is { } outcome
+        object content = cell.Bar is > 0 and var bar && column.OutcomeKind is { } outcome
             ? new[]
             {
                 Html.Of(
                     "svg", ("class", "ws bar"), ("viewBox", "0 0 100 1"), ("preserveAspectRatio", "none"), ("aria-hidden", "true"),
-                    Html.Of("rect", ("class", Theme.FateStyle(outcome, shade: 0)),
+                    Html.Of("rect", ("class", Theme.OutcomeStyle(outcome, shade: 0)),
                         ("x", (100 - (100 * bar)).ToString("0.##", CultureInfo.InvariantCulture)),
                         ("width", (100 * bar).ToString("0.##", CultureInfo.InvariantCulture)), ("height", "1"))),
                 Html.Of("span", cell.Text),

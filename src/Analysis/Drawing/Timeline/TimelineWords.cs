@@ -132,15 +132,15 @@ internal static class TimelineWords
     internal static string Ending(TrialRow row, double endS)
     {
         var recoveryS = row[RowColumns.RecoveryS];
-        var outcome = Fates.Of(row);
+        var outcome = OutcomeKinds.Of(row);
 
         // The first replica can be back while another is not.
         var inTime = double.IsNaN(recoveryS) ? ""
-            : outcome == Fate.NotRecovered ? $"; the first replica was back after {Seconds(recoveryS)} s"
+            : outcome == OutcomeKind.NotRecovered ? $"; the first replica was back after {Seconds(recoveryS)} s"
             : $" in {Seconds(recoveryS)} s";
         var reason = row.Text(RowColumns.Reason);
         var why = reason == Spelling.Of(Cause.Recovered) ? "" : $" ({reason})";
-        return $"{DisplayText.Capital(Fates.Label(outcome))}{inTime}{why}. "
+        return $"{DisplayText.Capital(OutcomeKinds.Label(outcome))}{inTime}{why}. "
             + $"The trial ended at {WithUnit(endS)} ({row.Text(RowColumns.Ended)}).{Failover(row)}";
     }
 

@@ -44,17 +44,17 @@ internal sealed record BreakEvenStudy(
     /// limits, so that a retention does not lose through another limit.
     /// </summary>
     public static BreakEvenStudy For(
-        SweepConfig config, ProtocolVersion studied, List<Move> limits, SavedTrials saved, CancellationToken stop)
+        SweepConfig config, ProtocolVersion studied, List<SettingChange> limits, SavedTrials saved, CancellationToken stop)
     {
         var recommended = Design.Of(studied) with { Rules = ProtocolV2Recommended.List };
-        var advised = recommended.With(limits.Select(move => move.Change));
+        var advised = recommended.With(limits.Select(change => change.Change));
         var key = new SavedKey(Study.BreakEvenGap, config, config.Count, advised.AsVariant());
         return saved.GetOrSimulate(key, () => Simulate(config, advised, stop));
     }
 
     /// <summary>The limits that are advised for the config's own hardware, except the retention, which this study varies.</summary>
-    public static List<Move> LimitsOf(LimitStudy study) =>
-        study.OwnHardwareMoves.FindAll(move => move.Setting != VolumeParameters.RetentionBytes);
+    public static List<SettingChange> LimitsOf(LimitStudy study) =>
+        study.OwnHardwareChanges.FindAll(change => change.Setting != VolumeParameters.RetentionBytes);
 
     /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
     public static SweepConfig SampleOf(LimitStudy study)
@@ -74,7 +74,7 @@ internal sealed record BreakEvenStudy(
     /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
     private static Design WithRetention(Design recommended, double bytes) => recommended.With(
         Change.Of(Rule.Retention, Behaviour.V2), Change.Of(Rule.Convergence, Behaviour.V2), V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
-        new Move(VolumeParameters.RetentionBytes, bytes).Change);
+        new SettingChange(VolumeParameters.RetentionBytes, bytes).Change);
 
     private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
     {
@@ -82,7 +82,7 @@ internal sealed record BreakEvenStudy(
         var medianGap = gaps[gaps.Length / 2];
         var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
             .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
-        var scaled = _factors.Select(factor => recommended.With(new Move(RecoveryParameters.BreakEvenFactor, factor).Change));
+        var scaled = _factors.Select(factor => recommended.With(new SettingChange(RecoveryParameters.BreakEvenFactor, factor).Change));
         Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
         var set = new ScenarioSet(config, (int)config.Count);
         Measure[] kept = [TrialMeasures.Slowest, Measure.WalKept];
@@ -90,7 +90,7 @@ internal sealed record BreakEvenStudy(
         var results = new ExperimentRunner(stop).SimulateAll([.. designs.Select(ExperimentOn)]);
 
         var own = results[Array.IndexOf(_factors, 1)];
-        bool AllRecover(int scenario) => Array.TrueForAll(results, result => result.Trials!.Fates[scenario] != Fate.NotRecovered);
+        bool AllRecover(int scenario) => Array.TrueForAll(results, result => result.Trials!.Outcomes[scenario] != OutcomeKind.NotRecovered);
         List<int> compared = [.. Enumerable.Range(0, set.Count).Where(AllRecover)];
         List<double> ValuesOf(ExperimentResult result, Measure measure) => compared.ConvertAll(result.Trials!.ValuesOf(measure)!.ElementAt);
         TriedBoundary Summarise(double at, ExperimentResult result)

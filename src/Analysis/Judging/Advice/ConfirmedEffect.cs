@@ -27,8 +27,8 @@ internal sealed record ConfirmedEffect(ExperimentResult Before, ExperimentResult
         var saved = before[measure] - after[measure];
         var savesMany = measure == Measure.NotRecovered && saved >= _clearlySavedShare;
         var isLarge = measure.Topic == Topic.Safety
-            ? saved > Clearly.InAdvice.Margin * after[measure]
-            : LimitCost.IsWorse(before, after, measure, Clearly.InAdvice.Margin);
+            ? saved > Margins.InAdvice.Margin * after[measure]
+            : LimitCost.IsWorse(before, after, measure, Margins.InAdvice.Margin);
         return (savesMany || isLarge) && saved > before.ErrorAgainst(after, measure);
     }
 
@@ -37,9 +37,9 @@ internal sealed record ConfirmedEffect(ExperimentResult Before, ExperimentResult
         var (valueBefore, valueAfter) = (before[measure], after[measure]);
         if (measure == Measure.Sent)
         {
-            return Clearly.InAdvice.IsWorse(valueAfter, valueBefore, floor: 0, Clearly.InAdvice.OtherAllowance);
+            return Margins.InAdvice.IsWorse(valueAfter, valueBefore, floor: 0, Margins.InAdvice.OtherAllowance);
         }
 
-        return valueAfter > valueBefore && LimitCost.IsWorse(after, before, measure, Clearly.InAdvice.OtherAllowance);
+        return valueAfter > valueBefore && LimitCost.IsWorse(after, before, measure, Margins.InAdvice.OtherAllowance);
     }
 }

@@ -56,8 +56,8 @@ internal sealed class DecidedScenarios(Tuning tuning)
     }
 
     /// <summary>How many scenarios a limit decides once the other settings have these values.</summary>
-    public int Count(V2Limit limit, IEnumerable<Move> moves) =>
-        Search(limit, tuning.DesignWith(moves.Where(move => move.Setting != limit.Setting)), found: null).Decided;
+    public int Count(V2Limit limit, IEnumerable<SettingChange> changes) =>
+        Search(limit, tuning.DesignWith(changes.Where(change => change.Setting != limit.Setting)), found: null).Decided;
 
     /// <summary>Passes on each decided scenario, with its trials with and without the limit. It stops when the events run out.</summary>
     private (int Decided, int Studied) Search(V2Limit limit, Design design, Action<long, FinishedTrial, FinishedTrial>? found)

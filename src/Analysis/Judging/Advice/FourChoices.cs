@@ -14,13 +14,14 @@ internal static class FourChoices
 
     internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
 
-    internal static readonly Move Streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed);
+    internal static readonly SettingChange Streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed);
     internal static readonly Change Stream = Streaming.Change;
-    internal static readonly Change Beside = new Move(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
+    internal static readonly Change Beside = new SettingChange(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
     internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
 
     /// <summary>Streaming without a link of its own.</summary>
-    internal static readonly Change StreamOnSharedLink = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
+    internal static readonly Change StreamOnSharedLink =
+        new SettingChange(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
 
     /// <summary>The first two choices as one rule. Unlike <see cref="Stream"/>, it keeps a config's shared link.</summary>
     internal static readonly Change LiveCopy = Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy);

@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Advice;
 internal static class LimitCost
 {
     /// <summary>No advice may do this much worse than the config as it is.</summary>
-    internal const double ClearHarm = Clearly.InAdvice.Margin;
+    internal const double ClearHarm = Margins.InAdvice.Margin;
 
     /// <summary>The most important first. WAL is not among them, because the advice already raises no value further than needed.</summary>
     public static List<Measure> Measures { get; } =
@@ -28,8 +28,8 @@ internal static class LimitCost
     /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
     public static bool IsBetter(ExperimentResult sample, ExperimentResult rival)
     {
-        var gain = FindFlaw(rival, sample, Clearly.InAdvice.OtherAllowance);
-        var loss = FindFlaw(sample, rival, Clearly.InAdvice.OtherAllowance);
+        var gain = FindFlaw(rival, sample, Margins.InAdvice.OtherAllowance);
+        var loss = FindFlaw(sample, rival, Margins.InAdvice.OtherAllowance);
         if (gain is null)
         {
             return false;
@@ -51,21 +51,21 @@ internal static class LimitCost
 
         // The mean time without writes can rise just because more trials settle and count. Those that settle on both sides must agree.
         var newlySettledShare = reference[Measure.Endless] - sample[Measure.Endless];
-        var isInDoubt = measure == Measure.WithoutWrites && newlySettledShare > Clearly.InAdvice.LeastShare;
+        var isInDoubt = measure == Measure.WithoutWrites && newlySettledShare > Margins.InAdvice.LeastShare;
         return !isInDoubt || Exceeds(sample, reference, Measure.Blocked, allowance);
     }
 
     /// <summary>Whether a result is clearly worse than another, judged only by the two values that people see.</summary>
     public static bool IsWorseThan(this ExperimentResult result, ExperimentResult other, Measure measure) =>
-        IsJudged(measure, result, other) && Clearly.InAdvice.IsWorse(result[measure], other[measure], FloorOf(measure));
+        IsJudged(measure, result, other) && Margins.InAdvice.IsWorse(result[measure], other[measure], FloorOf(measure));
 
     /// <summary>The least difference in a measure that can matter.</summary>
     public static double FloorOf(Measure measure) => measure.Topic switch
     {
         Topic.Safety => 0,
-        Topic.Wal => Clearly.InAdvice.LeastBytes,
-        _ when measure.Statistic is null => Clearly.InAdvice.LeastShare,
-        _ => Clearly.InAdvice.LeastS,
+        Topic.Wal => Margins.InAdvice.LeastBytes,
+        _ when measure.Statistic is null => Margins.InAdvice.LeastShare,
+        _ => Margins.InAdvice.LeastS,
     };
 
     /// <summary>A change can turn blocked writes into time without a primary. Where there is such time, only their sum counts.</summary>
@@ -82,6 +82,6 @@ internal static class LimitCost
         // Mean times are compared only where both have one. Otherwise stranding the slowest replicas would look like a gain.
         var pairs = sample.InPairs(reference, measure);
         var (value, referenceValue) = pairs is null ? (sample[measure], reference[measure]) : (pairs.Own.Value, pairs.Rival.Value);
-        return Clearly.InAdvice.IsWorse(value, referenceValue, FloorOf(measure), allowance);
+        return Margins.InAdvice.IsWorse(value, referenceValue, FloorOf(measure), allowance);
     }
 }

@@ -52,21 +52,21 @@ internal sealed record LimitFinding(
     public ValueCurve? Curve { get; init; }
 
     /// <summary>The advised change of this limit; null if it stays.</summary>
-    public Move? Move { get; init; }
+    public SettingChange? SettingChange { get; init; }
 
     /// <summary>Null unless the rule can block writes for good. The report adds it, because it needs the safety test.</summary>
     internal RefusedCopies? Stalls { get; init; }
 
-    /// <summary>The search decides which limits move. A rule that it leaves alone is judged by what it buys and costs.</summary>
+    /// <summary>The search decides which limits change. A rule that it leaves alone is judged by what it buys and costs.</summary>
     internal LimitAdvice Advice
     {
         get
         {
-            if (Move is not null)
+            if (SettingChange is not null)
             {
                 // A config may have several values. The direction is seen from the one that does worst.
                 var configured = Curve?.Worst?.At ?? Curve?.Own.Min;
-                return Move.Value < configured ? LimitAdvice.Lower : LimitAdvice.Raise;
+                return SettingChange.Value < configured ? LimitAdvice.Lower : LimitAdvice.Raise;
             }
 
             if (Curve is not null)

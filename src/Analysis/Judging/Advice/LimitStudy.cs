@@ -55,10 +55,10 @@ internal sealed record LimitStudy(int Scenarios)
     public List<LimitFinding> Findings { get; init; } = [];
 
     /// <summary>The advice: one set of changes. It may include new hardware, with the limits that suit that.</summary>
-    public List<Move> Moves { get; init; } = [];
+    public List<SettingChange> SettingChanges { get; init; } = [];
 
     /// <summary>The best changes on the config's own hardware. The verdict on each limit comes from these.</summary>
-    public List<Move> OwnHardwareMoves { get; init; } = [];
+    public List<SettingChange> OwnHardwareChanges { get; init; } = [];
 
     /// <summary>Their results on the held-out scenarios. Null if there was no search.</summary>
     public ExperimentResult? OnOwnHardware { get; init; }
@@ -73,25 +73,26 @@ internal sealed record LimitStudy(int Scenarios)
     public ConfirmedEffect? StreamingEffect { get; init; }
 
     /// <summary>See <see cref="StrandingCure.Find"/>. Null unless even the best case strands replicas.</summary>
-    public List<Move>? Cure { get; init; }
+    public List<SettingChange>? Cure { get; init; }
 
     /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
-    public List<Move> DecisiveDefaults { get; init; } = [];
+    public List<SettingChange> DecisiveDefaults { get; init; } = [];
 
     /// <summary>Whether the cure or the advice saves replicas that are stranded now.</summary>
     internal bool RecoversMore => Cure?.Count > 0 || Confirmed?.SavesReplicas == true;
 
     /// <summary>A value for each setting that it studied: the advised one, or else the config's lowest.</summary>
-    internal List<Move> Values
+    internal List<SettingChange> Values
     {
         get
         {
             var curves = Findings.Select(finding => finding.Curve).OfType<ValueCurve>();
-            return [.. Moves.UnionBy(curves.Select(curve => new Move(curve.Setting, curve.Own.Min)), move => move.Setting)];
+            return [.. SettingChanges.UnionBy(
+                curves.Select(curve => new SettingChange(curve.Setting, curve.Own.Min)), change => change.Setting)];
         }
     }
 
-    internal bool AdvisesHardware => Moves.Exists(move => move.Setting == WalCapacityBytes || move.Setting == CatchupRate);
+    internal bool AdvisesHardware => SettingChanges.Exists(change => change.Setting == WalCapacityBytes || change.Setting == CatchupRate);
 
     internal Design Recommended => Design.Of(FourChoices.MadeBy(Version, sweep: []));
 
@@ -127,22 +128,22 @@ internal sealed record LimitStudy(int Scenarios)
     }
 
     /// <summary>The change of a limit's setting, and then the other changes that go with it. Empty if the limit stays.</summary>
-    public List<Move> MovesOf(LimitFinding finding)
+    public List<SettingChange> ChangesOf(LimitFinding finding)
     {
         // The rule that a copy must fit is moved by a larger device. If the advice has none, the cure may.
-        var takesCure = Cure is not null && !Moves.Exists(move => move.Setting == WalCapacityBytes);
-        var withDevice = takesCure ? [.. Cure!.UnionBy(Moves, move => move.Setting)] : Moves;
-        var moves = finding.Limit == V2Limit.Grant ? withDevice : OwnHardwareMoves;
-        var moveOfLimit = moves.Find(move => move.Setting == finding.Limit.MovedBy);
-        return moveOfLimit is null ? [] : [moveOfLimit, .. moves.Except([moveOfLimit])];
+        var takesCure = Cure is not null && !SettingChanges.Exists(change => change.Setting == WalCapacityBytes);
+        var withDevice = takesCure ? [.. Cure!.UnionBy(SettingChanges, change => change.Setting)] : SettingChanges;
+        var settingChanges = finding.Limit == V2Limit.Grant ? withDevice : OwnHardwareChanges;
+        var moveOfLimit = settingChanges.Find(change => change.Setting == finding.Limit.ChangedBy);
+        return moveOfLimit is null ? [] : [moveOfLimit, .. settingChanges.Except([moveOfLimit])];
     }
 
     /// <summary>The effect of values that were chosen elsewhere; null without a clear gain, or if they fill a WAL device.</summary>
-    public ConfirmedEffect? Confirm(List<Move> moves, SavedTrials saved, CancellationToken stop)
+    public ConfirmedEffect? Confirm(List<SettingChange> settingChanges, SavedTrials saved, CancellationToken stop)
     {
         var confirming = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop).HeldOut().ForEffects();
-        var (now, changed) = (confirming.Simulate([]), confirming.Simulate(moves));
-        return LimitCost.IsWorthChanging(now, changed) && !confirming.FillsDevice(moves) ? ConfirmedEffect.Of(now, changed) : null;
+        var (now, changed) = (confirming.Simulate([]), confirming.Simulate(settingChanges));
+        return LimitCost.IsWorthChanging(now, changed) && !confirming.FillsDevice(settingChanges) ? ConfirmedEffect.Of(now, changed) : null;
     }
 
     /// <summary>V2 itself, or else its first variant, or else the version that the sweep compares the others with.</summary>
@@ -165,8 +166,8 @@ internal sealed record LimitStudy(int Scenarios)
     {
         var onWholeSample = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop);
         var searchedLimits = V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]);
-        List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.MovedBy!).Where(CanAdvise)];
-        List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(onWholeSample.IsRaise)];
+        List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.ChangedBy!).Where(CanAdvise)];
+        List<SettingChange> lifts = [.. settings.Select(SettingChange.InBestCase).Where(onWholeSample.IsRaise)];
 
         // The search lifts all limits at once, which can make trials long. It then takes fewer scenarios.
         var trials = onWholeSample.AffordableWith(lifts);
@@ -182,11 +183,11 @@ internal sealed record LimitStudy(int Scenarios)
         foreach (var limit in V2Limit.All)
         {
             saved.NoteProgress(Study.Limits, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
-            var advisedMove = study.OwnHardwareMoves.Find(move => move.Setting == limit.MovedBy);
-            var finding = decided.Compare(limit) with { Move = advisedMove };
+            var advised = study.OwnHardwareChanges.Find(change => change.Setting == limit.ChangedBy);
+            var finding = decided.Compare(limit) with { SettingChange = advised };
             if (limit.Setting is not null && settings.Contains(limit.Setting) && study.NeedsCurve(finding, decidedInCurves, lifts))
             {
-                finding = finding with { Curve = ValueCurve.Simulate(forCurves, limit, study.OwnHardwareMoves) };
+                finding = finding with { Curve = ValueCurve.Simulate(forCurves, limit, study.OwnHardwareChanges) };
             }
 
             findings.Add(finding);
@@ -204,35 +205,35 @@ internal sealed record LimitStudy(int Scenarios)
 
         // The search may have fitted its own scenarios, so other ones decide whether the changes are advised: all of them, or none.
         var confirming = trials.HeldOut();
-        bool Pays(List<Move> changes) => LimitCost.IsWorthChanging(confirming.Simulate([]), confirming.Simulate(changes));
-        double StrandedWith(List<Move> changes) => confirming.Simulate(changes)[Measure.NotRecovered];
-        var ownMoves = Pays(proposed) ? proposed : [];
+        bool Pays(List<SettingChange> changes) => LimitCost.IsWorthChanging(confirming.Simulate([]), confirming.Simulate(changes));
+        double StrandedWith(List<SettingChange> changes) => confirming.Simulate(changes)[Measure.NotRecovered];
+        var ownChanges = Pays(proposed) ? proposed : [];
 
         // Hardware costs money, so it is advised only if the limits alone gain nothing, or leave many replicas stranded.
         var needsCure = StrandedWith(bestCase) > StrandingCure.AcceptedShare;
-        var cure = needsCure ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), ownMoves, bestCase) : [];
-        var limitsSuffice = ownMoves.Count > 0 && StrandedWith(ownMoves) < _manyStrandedShare;
+        var cure = needsCure ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), ownChanges, bestCase) : [];
+        var limitsSuffice = ownChanges.Count > 0 && StrandedWith(ownChanges) < _manyStrandedShare;
         var withHardware = cure.Count > 0 && !limitsSuffice ? WithHardwareOf(cure, trials, settings) : [];
-        var moves = Pays(withHardware) ? withHardware : ownMoves;
+        var settingChanges = Pays(withHardware) ? withHardware : ownChanges;
 
         var streamingHelps = needsCure && StrandingCure.Helps(StrandedWith([]), StrandedWith([FourChoices.Streaming]));
-        ExperimentResult ResultOf(List<Move> changes) => confirming.ForEffects().Simulate(changes);
+        ExperimentResult ResultOf(List<SettingChange> changes) => confirming.ForEffects().Simulate(changes);
         return this with
         {
-            Moves = moves,
-            OwnHardwareMoves = ownMoves,
-            OnOwnHardware = ResultOf(ownMoves).AsPoint(),
+            SettingChanges = settingChanges,
+            OwnHardwareChanges = ownChanges,
+            OnOwnHardware = ResultOf(ownChanges).AsPoint(),
             Cure = needsCure ? cure : null,
-            Confirmed = new(ResultOf([]).AsPoint(), ResultOf(moves).AsPoint(), confirming.Simulate(bestCase).AsPoint()),
-            Effect = moves.Count > 0 ? ConfirmedEffect.Of(ResultOf([]), ResultOf(moves)) : null,
+            Confirmed = new(ResultOf([]).AsPoint(), ResultOf(settingChanges).AsPoint(), confirming.Simulate(bestCase).AsPoint()),
+            Effect = settingChanges.Count > 0 ? ConfirmedEffect.Of(ResultOf([]), ResultOf(settingChanges)) : null,
             StreamingEffect = streamingHelps ? ConfirmedEffect.Of(ResultOf([]), ResultOf([FourChoices.Streaming])) : null,
         };
     }
 
     /// <summary>A cure's hardware, and the limits that suit it.</summary>
-    private static List<Move> WithHardwareOf(List<Move> cure, Tuning trials, List<ParameterDefinition> settings)
+    private static List<SettingChange> WithHardwareOf(List<SettingChange> cure, Tuning trials, List<ParameterDefinition> settings)
     {
-        var hardware = cure.FindAll(move => !settings.Contains(move.Setting));
+        var hardware = cure.FindAll(change => !settings.Contains(change.Setting));
         var equipped = trials.OnFirst(_scenariosForCure).StartingFrom(hardware);
         var search = new LimitSearch(equipped, settings);
         var limits = search.Tighten(search.FindBestCase());
@@ -266,7 +267,7 @@ internal sealed record LimitStudy(int Scenarios)
         var (least, most) = specs.Support(setting);
         var movesDevice = specs[WalCapacityBytes] is RelativeSpec device && device.BaseParameter == setting;
         var hasNumber = specs[setting] is not AutoSpec && double.IsFinite(least);
-        bool Suits(double value) => Design.Of(Version).With(new Move(setting, value).Change).Suits(Config.Specs);
+        bool Suits(double value) => Design.Of(Version).With(new SettingChange(setting, value).Change).Suits(Config.Specs);
         return !movesDevice && hasNumber && Suits(least) && Suits(most);
     }
 
@@ -274,29 +275,29 @@ internal sealed record LimitStudy(int Scenarios)
     /// A number gets a curve if it should change, or if it decides enough scenarios. A limit that other limits or the hardware hide today
     /// gets one too, so its scenarios are also counted with those out of the way.
     /// </summary>
-    private bool NeedsCurve(LimitFinding finding, DecidedScenarios decided, List<Move> lifts)
+    private bool NeedsCurve(LimitFinding finding, DecidedScenarios decided, List<SettingChange> lifts)
     {
         var liftsExceptRetention = lifts.Where(lift => lift.Setting != RetentionBytes);
-        List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. OwnHardwareMoves] : [.. Cure, .. lifts];
-        var isReached = finding.Move is not null || finding.With.Scenarios >= LeastDecided;
+        List<SettingChange> uncovering = Cure is null ? [.. liftsExceptRetention, .. OwnHardwareChanges] : [.. Cure, .. lifts];
+        var isReached = finding.SettingChange is not null || finding.With.Scenarios >= LeastDecided;
         return isReached || decided.Count(finding.Limit, uncovering) >= LeastDecided;
     }
 
     /// <summary>Repeats the search on a small sample, with one of the config's defaults changed at a time.</summary>
-    private List<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, SavedTrials saved, CancellationToken stop)
+    private List<SettingChange> FindDecisiveDefaults(List<ParameterDefinition> settings, SavedTrials saved, CancellationToken stop)
     {
-        Move? AdviseRetention(Design design)
+        SettingChange? AdviseRetention(Design design)
         {
             var trials = Tuning.Of(Config, design, Math.Min(Scenarios, _scenariosForDefaults), saved, stop);
             var search = new LimitSearch(trials, settings);
-            var moves = search.Tighten(search.FindBestCase());
-            return moves.Find(move => move.Setting == RetentionBytes);
+            var settingChanges = search.Tighten(search.FindBestCase());
+            return settingChanges.Find(change => change.Setting == RetentionBytes);
         }
 
         // These three settings decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.
-        Move[] factors = [new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1)];
-        var usualRetention = new Lazy<Move?>(() => AdviseRetention(Design.Of(Version)));
-        List<Move> decisive = [];
+        SettingChange[] factors = [new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1)];
+        var usualRetention = new Lazy<SettingChange?>(() => AdviseRetention(Design.Of(Version)));
+        List<SettingChange> decisive = [];
         foreach (var (setting, factor) in factors)
         {
             var design = Design.Of(Version).With(Change.Tuning("", (setting, SpecScaling.Times(setting.Default, factor, setting)!)));

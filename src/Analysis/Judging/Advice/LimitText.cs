@@ -20,11 +20,11 @@ internal static class LimitText
     {
         if (finding.Curve is not null)
         {
-            return CurveTitle(study, finding.Curve, isChange: finding.Move is not null);
+            return CurveTitle(study, finding.Curve, isChange: finding.SettingChange is not null);
         }
 
         var subject = Subject(finding.Limit);
-        if (finding.Move is not null && finding.Costs.Count == 0)
+        if (finding.SettingChange is not null && finding.Costs.Count == 0)
         {
             return $"{subject} does harm once the other limits are as advised";
         }
@@ -68,16 +68,16 @@ internal static class LimitText
     public static string Advice(LimitFinding finding)
     {
         var curve = finding.Curve;
-        if (finding.Move is { } move)
+        if (finding.SettingChange is { } change)
         {
-            if (double.IsPositiveInfinity(move.Value))
+            if (double.IsPositiveInfinity(change.Value))
             {
                 return "remove";
             }
 
             var hasSeveralValues = curve is not null && curve.Own.Min < curve.Own.Max;
             var verb = hasSeveralValues ? "set" : Spelling.Of(finding.Advice);
-            return $"{verb} to {ValueOf(move)}";
+            return $"{verb} to {ValueOf(change)}";
         }
 
         if (curve is not null && curve.Own.Min == curve.Own.Max)
@@ -122,20 +122,20 @@ internal static class LimitText
         $"It decides {NumberText.Count(finding.With.Scenarios)} of {NumberText.Counted(finding.Studied, "scenario")}";
 
     /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
-    public static string Instruction(List<Move> moves)
+    public static string Instruction(List<SettingChange> settingChanges)
     {
         List<string> parts = [];
-        var toSet = moves.FindAll(move => double.IsFinite(move.Value));
+        var toSet = settingChanges.FindAll(change => double.IsFinite(change.Value));
         if (toSet.Count > 0)
         {
-            var namesWithValues = toSet.Select(move => $"the {NameOf(move)} to {ValueOf(move)}");
+            var namesWithValues = toSet.Select(change => $"the {NameOf(change)} to {ValueOf(change)}");
             parts.Add($"set {DisplayText.Listed(namesWithValues)}");
         }
 
-        var toRemove = moves.FindAll(move => !double.IsFinite(move.Value));
+        var toRemove = settingChanges.FindAll(change => !double.IsFinite(change.Value));
         if (toRemove.Count > 0)
         {
-            var names = toRemove.Select(move => $"the {NameOf(move)}");
+            var names = toRemove.Select(change => $"the {NameOf(change)}");
             parts.Add($"remove {DisplayText.Listed(names)}");
         }
 
@@ -147,37 +147,37 @@ internal static class LimitText
     /// </summary>
     public static string DecisiveValues(LimitStudy study)
     {
-        var settings = study.DecisiveDefaults.Select(move => move.Setting);
+        var settings = study.DecisiveDefaults.Select(change => change.Setting);
         return DisplayText.Listed(settings.Select(setting => $"{setting.Key} {setting.Default.Text(setting.Unit)}"));
     }
 
     /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
-    public static string SettingOf(Move move) =>
-        double.IsInfinity(move.Value) ? $"no {NameOf(move)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
+    public static string SettingOf(SettingChange change) =>
+        double.IsInfinity(change.Value) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";
 
-    public static string ValueOf(Move move)
+    public static string ValueOf(SettingChange change)
     {
-        if (double.IsInfinity(move.Value))
+        if (double.IsInfinity(change.Value))
         {
             return "none";
         }
 
-        var unit = move.Setting.Unit;
+        var unit = change.Setting.Unit;
         if (unit == UnitKind.Count)
         {
-            return NumberText.Count((long)move.Value);
+            return NumberText.Count((long)change.Value);
         }
 
         if (unit == UnitKind.Size)
         {
-            var exact = SpecText.AsWritten(move.Value, UnitKind.Size);
+            var exact = SpecText.AsWritten(change.Value, UnitKind.Size);
             if (exact.Length < _tooLongForExactSize)
             {
                 return exact;
             }
         }
 
-        return NumberText.Value(move.Value, MapPlan.UnitOf(unit));
+        return NumberText.Value(change.Value, MapPlan.UnitOf(unit));
     }
 
     /// <summary>A measure's heading without its comma, for sentences.</summary>
@@ -208,8 +208,8 @@ internal static class LimitText
         return string.Join(", ", changes);
     }
 
-    private static string NameOf(Move move) =>
-        move.Setting == V2Limit.Progress.MovedBy ? V2Limit.Progress.Label : SettingNames.Of(move.Setting);
+    private static string NameOf(SettingChange change) =>
+        change.Setting == V2Limit.Progress.ChangedBy ? V2Limit.Progress.Label : SettingNames.Of(change.Setting);
 
     /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
     private static string CurveTitle(LimitStudy study, ValueCurve curve, bool isChange)
@@ -232,7 +232,7 @@ internal static class LimitText
         var version = study.Version.Label;
 
         // The curve was simulated with the other changes made, so they share the credit.
-        var others = study.OwnHardwareMoves.FindAll(move => move.Setting != curve.Setting);
+        var others = study.OwnHardwareChanges.FindAll(change => change.Setting != curve.Setting);
         return (isChange, others.Count) switch
         {
             (true, 0) => $"Use {setting}: {version} then {effect}, {contrast}",

@@ -23,7 +23,8 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         { Rules = [(Rule.Retention, Behaviour.V23)] };
 
     /// <summary>That rule of retention starts every copy. This grant refuses those that cannot fit, as V2 does.</summary>
-    private static readonly Change _copyMustFit = new Move(MinWriteShare, 1).Change with { Rules = [(Rule.RebuildGrant, Behaviour.V23)] };
+    private static readonly Change _copyMustFit =
+        new SettingChange(MinWriteShare, 1).Change with { Rules = [(Rule.RebuildGrant, Behaviour.V23)] };
 
     private readonly SpaceSpecs _specs = study.Config.Specs.For(study.Version);
 
@@ -38,7 +39,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     {
         _ when limit == V2Limit.Retention => ([], [_keepWhatIsNeeded, _copyMustFit]),
         _ when limit == V2Limit.FullDevice => ([_keepWhatIsNeeded], [limit.Setup with { Rules = limit.Lift.Rules }]),
-        _ when limit.Setting == RebuildAttempts => ([], [new Move(RebuildAttempts, _manyAttempts).Change]),
+        _ when limit.Setting == RebuildAttempts => ([], [new SettingChange(RebuildAttempts, _manyAttempts).Change]),
         _ => ([], [limit.Lift]),
     };
 
@@ -110,12 +111,14 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     {
         var events = Math.Clamp(_specs.Support(EventBudget).Max, leastEvents, EventBudget.Max / 2);
         var design = Design.Of(study.Version).With(changes);
-        return design.With(new Move(Horizon, lengths * Horizon.Max / 2).Change, new Move(EventBudget, lengths * events).Change);
+        var horizon = new SettingChange(Horizon, lengths * Horizon.Max / 2);
+        var budget = new SettingChange(EventBudget, lengths * events);
+        return design.With(horizon.Change, budget.Change);
     }
 
     private Func<int, FinalCosts> ToTheEnd(Change[] changes, bool retriesForEver)
     {
-        Change[] longer = retriesForEver ? [new Move(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
+        Change[] longer = retriesForEver ? [new SettingChange(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
         var trials = new VersionTrials(study.Config, Extended(changes, lengths: 1).AsVariant(), stop);
         var twiceAsLong = new VersionTrials(study.Config, Extended(longer, lengths: 2).AsVariant(), stop);
         VersionTrials? longTrials = null;

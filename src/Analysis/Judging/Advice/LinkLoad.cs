@@ -17,7 +17,7 @@ internal static class LinkLoad
         var drawn = new ScenarioBuffer(sweep.With([version]).CreateSource(version));
         var count = (int)Math.Min(sweep.Count, WorkBudget.Scenarios);
         var nearShare = (double)Enumerable.Range(0, count).Count(scenario => IsNearlyFull(drawn.Draw(scenario))) / count;
-        if (nearShare < Clearly.InAdvice.LeastShare)
+        if (nearShare < Margins.InAdvice.LeastShare)
         {
             return null;
         }

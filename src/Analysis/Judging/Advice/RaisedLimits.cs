@@ -48,13 +48,13 @@ internal sealed class RaisedLimits(SweepConfig config, Design configured, Shared
         }
 
         var multiples = ParameterSpace.All.Select(parameter => _specs[parameter]).OfType<RelativeSpec>();
-        return multiples.All(multiple => multiple.BaseParameter != limit.MovedBy);
+        return multiples.All(multiple => multiple.BaseParameter != limit.ChangedBy);
     }
 
     /// <summary>Whether the design sets a limit that is at least the configured one in every scenario.</summary>
     private bool IsRaised(V2Limit limit, Design design)
     {
-        var setting = limit.MovedBy;
+        var setting = limit.ChangedBy;
         if (setting is null || design.Settings.GetValueOrDefault(setting) is not ConstantSpec own)
         {
             return false;
@@ -66,7 +66,7 @@ internal sealed class RaisedLimits(SweepConfig config, Design configured, Shared
 
     private Design WithConfiguredLimits(Design design, List<V2Limit> limits)
     {
-        var settings = limits.ConvertAll(limit => limit.MovedBy!);
+        var settings = limits.ConvertAll(limit => limit.ChangedBy!);
         var ofConfigured = configured.Settings.Where(setting => settings.Contains(setting.Key));
         return design with { Settings = design.Settings.RemoveRange(settings).SetItems(ofConfigured) };
     }

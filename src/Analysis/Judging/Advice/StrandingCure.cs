@@ -14,56 +14,56 @@ internal static class StrandingCure
     private const double _mostPartLeft = 0.5;
 
     /// <summary>A larger device or a faster replay, and the limits that must rise with it. Empty if neither helps.</summary>
-    public static List<Move> Find(Tuning trials, List<Move> advice, List<Move> bestCase)
+    public static List<SettingChange> Find(Tuning trials, List<SettingChange> advice, List<SettingChange> bestCase)
     {
-        double SimulateStranded(List<Move> furtherMoves)
+        double SimulateStranded(List<SettingChange> furtherChanges)
         {
-            var sample = trials.Simulate([.. advice, .. furtherMoves]);
+            var sample = trials.Simulate([.. advice, .. furtherChanges]);
             return sample[Measure.NotRecovered];
         }
 
         // Start with the most of everything, and take away what is not needed. Hardware costs money, so it goes first.
         var fastestReplay = RaisesOf(CatchupRate, trials).TakeLast(1);
         var largestDevice = RaisesOf(WalCapacityBytes, trials).TakeLast(1);
-        var lifts = bestCase.Except(advice).Where(move => move.Setting != RetentionBytes);
-        List<Move> mostOfEverything = [.. fastestReplay, .. largestDevice, .. lifts];
+        var lifts = bestCase.Except(advice).Where(change => change.Setting != RetentionBytes);
+        List<SettingChange> mostOfEverything = [.. fastestReplay, .. largestDevice, .. lifts];
         var allowedStranded = SimulateStranded(mostOfEverything) + LimitCost.FloorOf(Measure.NotRecovered);
 
-        var moves = mostOfEverything;
+        var changes = mostOfEverything;
         foreach (var generous in mostOfEverything)
         {
-            foreach (var choice in CheapestFirst(generous.Setting, moves, trials))
+            foreach (var choice in CheapestFirst(generous.Setting, changes, trials))
             {
                 var stranded = SimulateStranded(choice);
                 if (stranded <= allowedStranded)
                 {
-                    moves = choice;
+                    changes = choice;
                     break;
                 }
             }
         }
 
         var withAdviceAlone = SimulateStranded([]);
-        var withMoves = SimulateStranded(moves);
-        return Helps(withAdviceAlone, withMoves) ? moves : [];
+        var withChanges = SimulateStranded(changes);
+        return Helps(withAdviceAlone, withChanges) ? changes : [];
     }
 
     public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= _mostPartLeft * strandedBefore;
 
-    /// <summary>The moves without one setting, and then with each of its raises.</summary>
-    private static List<List<Move>> CheapestFirst(ParameterDefinition setting, List<Move> moves, Tuning trials)
+    /// <summary>The changes without one setting, and then with each of its raises.</summary>
+    private static List<List<SettingChange>> CheapestFirst(ParameterDefinition setting, List<SettingChange> changes, Tuning trials)
     {
-        var otherMoves = moves.FindAll(move => move.Setting != setting);
-        List<List<Move>> choices = [otherMoves];
+        var otherChanges = changes.FindAll(change => change.Setting != setting);
+        List<List<SettingChange>> choices = [otherChanges];
         foreach (var raise in RaisesOf(setting, trials))
         {
-            choices.Add([.. otherMoves, raise]);
+            choices.Add([.. otherChanges, raise]);
         }
 
         return choices;
     }
 
     /// <summary>The values above the config's lowest, in ascending order.</summary>
-    private static List<Move> RaisesOf(ParameterDefinition setting, Tuning trials) =>
-        [.. trials.ValuesOf(setting).Select(value => new Move(setting, value)).Where(trials.IsRaise)];
+    private static List<SettingChange> RaisesOf(ParameterDefinition setting, Tuning trials) =>
+        [.. trials.ValuesOf(setting).Select(value => new SettingChange(setting, value)).Where(trials.IsRaise)];
 }

@@ -36,17 +36,17 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
     public Tuning HeldOut() => this with { Scenarios = Scenarios.HeldOut() };
 
     /// <summary>The same scenarios, as if the config had these values.</summary>
-    public Tuning StartingFrom(List<Move> moves) => new(DesignWith(moves), Scenarios, Runner);
+    public Tuning StartingFrom(List<SettingChange> changes) => new(DesignWith(changes), Scenarios, Runner);
 
     /// <summary>If best effort is the only mode, its losses are a price.</summary>
     public Tuning ForEffects() =>
         this with { Scenarios = Scenarios with { SkipsBestEffort = Scenarios.Config.Durability.Modes is not [Durability.BestEffort] } };
 
-    /// <summary>Fewer scenarios, if these moves make trials very long. It probes up to a twentieth of the scenarios.</summary>
-    public Tuning AffordableWith(List<Move> moves)
+    /// <summary>Fewer scenarios, if these changes make trials very long. It probes up to a twentieth of the scenarios.</summary>
+    public Tuning AffordableWith(List<SettingChange> changes)
     {
         const int ScenariosPerProbe = 20;
-        var trials = new VersionTrials(Scenarios.Config, DesignWith(moves).AsVariant(), Runner.Stop);
+        var trials = new VersionTrials(Scenarios.Config, DesignWith(changes).AsVariant(), Runner.Stop);
         var probes = 0;
         var events = 0L;
         while (ScenariosPerProbe * probes < Scenarios.Count && ScenariosPerProbe * events < MostEvents)
@@ -58,25 +58,25 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
         return OnFirst(ScenariosPerProbe * probes);
     }
 
-    public Design DesignWith(IEnumerable<Move> moves) => Configured.With(moves.Select(move => move.Change));
+    public Design DesignWith(IEnumerable<SettingChange> changes) => Configured.With(changes.Select(change => change.Change));
 
-    /// <summary>Whether the config is still valid with these moves.</summary>
-    public bool Suits(List<Move> moves) => DesignWith(moves).Suits(Scenarios.Config.Specs);
+    /// <summary>Whether the config is still valid with these changes.</summary>
+    public bool Suits(List<SettingChange> changes) => DesignWith(changes).Suits(Scenarios.Config.Specs);
 
-    /// <summary>Whether these moves set a retention that leaves no room on the smallest WAL device.</summary>
-    public bool FillsDevice(List<Move> moves)
+    /// <summary>Whether these changes set a retention that leaves no room on the smallest WAL device.</summary>
+    public bool FillsDevice(List<SettingChange> changes)
     {
-        var deviceBytes = StartingFrom(moves).Specs.Support(VolumeParameters.WalCapacityBytes).Min;
-        return moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes && move.Value >= deviceBytes);
+        var deviceBytes = StartingFrom(changes).Specs.Support(VolumeParameters.WalCapacityBytes).Min;
+        return changes.Exists(change => change.Setting == VolumeParameters.RetentionBytes && change.Value >= deviceBytes);
     }
 
-    /// <summary>Whether a move is valid, and above the config's lowest value.</summary>
-    public bool IsRaise(Move move) => move.Value > Specs.Support(move.Setting).Min && Suits([move]);
+    /// <summary>Whether a change is valid, and above the config's lowest value.</summary>
+    public bool IsRaise(SettingChange change) => change.Value > Specs.Support(change.Setting).Min && Suits([change]);
 
     /// <summary>The valid values to try for a setting, in ascending order.</summary>
     public List<double> ValuesOf(ParameterDefinition setting) =>
         V2Limit.ValuesOf(setting, Specs).FindAll(value => Suits([new(setting, value)]));
 
-    /// <summary>Without moves, this is the config as it is.</summary>
-    public ExperimentResult Simulate(List<Move> moves) => Runner.Run(ExperimentOn(Scenarios, DesignWith(moves)));
+    /// <summary>Without changes, this is the config as it is.</summary>
+    public ExperimentResult Simulate(List<SettingChange> changes) => Runner.Run(ExperimentOn(Scenarios, DesignWith(changes)));
 }

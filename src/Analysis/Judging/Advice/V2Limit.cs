@@ -72,8 +72,8 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     /// <summary>What both sides of the comparison get, so that they differ only in this limit.</summary>
     public Change Setup { get; private init; } = Change.Tuning("");
 
-    /// <summary>The setting that moves this limit. Two rules have one too; only <see cref="FullDevice"/> has none.</summary>
-    public ParameterDefinition? MovedBy => this == Grant ? WalCapacityBytes : ParameterSpace.Find(Name);
+    /// <summary>The setting that changes this limit. Two rules have one too; only <see cref="FullDevice"/> has none.</summary>
+    public ParameterDefinition? ChangedBy => this == Grant ? WalCapacityBytes : ParameterSpace.Find(Name);
 
     /// <summary>Whether a trial that saw these causes may have met this limit.</summary>
     public bool IsAmong(ulong causesSeen) => (causesSeen & _causes) != 0;
@@ -133,5 +133,5 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
 
     /// <summary>A limit that is the value of a setting.</summary>
     private static V2Limit Number(ParameterDefinition setting, params Cause[] causes) =>
-        new(setting.Key, SettingNames.Of(setting), Move.Lifting(setting).Change, causes) { Setting = setting };
+        new(setting.Key, SettingNames.Of(setting), SettingChange.Lifting(setting).Change, causes) { Setting = setting };
 }

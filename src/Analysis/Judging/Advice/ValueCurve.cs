@@ -34,19 +34,19 @@ internal sealed record ValueCurve(
     /// <summary>The config's own value with the most important flaw; null if none has one.</summary>
     internal ExperimentResult? Worst => OwnPoints.Where(HasFlaw).MinBy(point => _judged.IndexOf(FlawOf(point)!));
 
-    public static ValueCurve Simulate(Tuning trials, V2Limit limit, List<Move> advice)
+    public static ValueCurve Simulate(Tuning trials, V2Limit limit, List<SettingChange> advice)
     {
         var setting = limit.Setting!;
         var configured = trials.Specs.Support(setting);
-        var advisedMove = advice.Find(move => move.Setting == setting);
-        var advisedValue = advisedMove?.Value ?? configured.Max;
+        var advised = advice.Find(change => change.Setting == setting);
+        var advisedValue = advised?.Value ?? configured.Max;
         List<double> values = [.. trials.ValuesOf(setting).Union([advisedValue]).Order()];
 
         var designs = values.ConvertAll(value => trials.DesignWith([.. advice, new(setting, value)]));
         var samples = trials.Runner.SimulateAll(designs.ConvertAll(design => Tuning.ExperimentOn(trials.Scenarios, design))).ToList();
 
-        var advised = samples[values.IndexOf(advisedValue)];
-        var flaws = samples.ConvertAll(sample => FindFlaw(sample, advised));
+        var atAdvised = samples[values.IndexOf(advisedValue)];
+        var flaws = samples.ConvertAll(sample => FindFlaw(sample, atAdvised));
         List<ExperimentResult> points = [.. samples.Zip(values, (sample, value) => sample.AsPoint(value))];
         return new(setting, new(configured.Min, configured.Max), advisedValue, points, flaws);
     }
@@ -54,7 +54,7 @@ internal sealed record ValueCurve(
     public Measure? FlawOf(ExperimentResult? point) => point is null ? null : Flaws[Points.IndexOf(point)];
 
     private static Measure? FindFlaw(ExperimentResult sample, ExperimentResult advised) =>
-        _judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, Clearly.InAdvice.OtherAllowance));
+        _judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, Margins.InAdvice.OtherAllowance));
 
     private bool HasFlaw(ExperimentResult point) => FlawOf(point) is not null;
 

@@ -12,11 +12,11 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Clause">What a version does, given the formatted value.</param>
 internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundarySample, Measured> ValueIn, Func<string, string> Clause)
 {
-    internal static BoundaryMeasure CaughtUp { get; } = ForOutcome(Fate.CaughtUp, "catches up");
+    internal static BoundaryMeasure CaughtUp { get; } = ForOutcome(OutcomeKind.CaughtUp, "catches up");
 
-    internal static BoundaryMeasure Accident { get; } = ForOutcome(Fate.RebuiltByAccident, "rebuilds by accident");
+    internal static BoundaryMeasure Accident { get; } = ForOutcome(OutcomeKind.RebuiltByAccident, "rebuilds by accident");
 
-    internal static BoundaryMeasure NotRecovered { get; } = ForOutcome(Fate.NotRecovered, "fails to recover");
+    internal static BoundaryMeasure NotRecovered { get; } = ForOutcome(OutcomeKind.NotRecovered, "fails to recover");
 
     internal static BoundaryMeasure Recovery { get; } = new(
         "recovery_or_never_s_median", "recovery time, median", sample => sample.MedianRecoveryS,
@@ -42,8 +42,8 @@ internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundaryS
         var isHigherBetter = this == CaughtUp;
         var (low, high) = isHigherBetter ? (than, value) : (value, than);
         var matters = IsShare
-            ? Clearly.AtBoundary.SharesDiffer(low.Value, high.Value)
-            : Clearly.AtBoundary.TimesDiffer(low.Value, high.Value);
+            ? Margins.AtBoundary.SharesDiffer(low.Value, high.Value)
+            : Margins.AtBoundary.TimesDiffer(low.Value, high.Value);
 
         // A mean of nothing but zeros has no interval.
         var isZeroTime = low.Value == 0 && !IsShare;
@@ -51,8 +51,8 @@ internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundaryS
         return matters && upperEndOfLow < high.Interval.Low;
     }
 
-    private static BoundaryMeasure ForOutcome(Fate outcome, string verb) => new(
-        $"{Fates.Column(outcome)}_share", Fates.Label(outcome), sample => sample.ShareOf(outcome),
+    private static BoundaryMeasure ForOutcome(OutcomeKind outcome, string verb) => new(
+        $"{OutcomeKinds.Column(outcome)}_share", OutcomeKinds.Label(outcome), sample => sample.ShareOf(outcome),
         share => $"{verb} in {share} of the scenarios")
     { IsShare = true };
 }

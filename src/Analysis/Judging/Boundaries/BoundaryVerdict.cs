@@ -259,7 +259,7 @@ internal sealed class BoundaryVerdict
     {
         List<(BoundaryMeasure Measure, string Sentence)> differences = [];
         var samples = Versions.ToDictionary(version => version, version => Boundary.SampleOf(version, zone.Ranges));
-        var mostlyFails = samples[Boundary.Main].ShareOf(Fate.NotRecovered).Value > _mostlyFailsShare;
+        var mostlyFails = samples[Boundary.Main].ShareOf(OutcomeKind.NotRecovered).Value > _mostlyFailsShare;
         foreach (var measure in BoundaryMeasure.All)
         {
             var underV2 = measure.ValueIn(samples[Boundary.Main]);

@@ -44,7 +44,7 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     internal static PointPx CentreOf(int cell) => new(((cell % Columns) + 0.5) / Columns, ((cell / Columns) + 0.5) / Rows);
 
     /// <summary>Over write rates, and then over volumes with the advised limits. Empty if some point would be invalid.</summary>
-    internal static List<ChoicePlane> Both(SweepConfig sweep, List<Move> advice)
+    internal static List<ChoicePlane> Both(SweepConfig sweep, List<SettingChange> advice)
     {
         // The axes can reach beyond the sweep's horizon. The default one does not allow for a copy that writes slow down.
         Changes held = new() { [Horizon] = SharesLink(sweep.Specs) ? new ConstantSpec(Horizon.Max) : Horizon.Default };
@@ -62,7 +62,7 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
             return [];
         }
 
-        advice.ForEach(move => held[move.Setting] = new ConstantSpec(move.Value));
+        advice.ForEach(change => held[change.Setting] = new ConstantSpec(change.Value));
         var volumes = MapPlan.Range(sweep.Specs, VolumeBytes);
         var smallestBytes = Math.Floor(Math.Min(volumes.Min, _smallVolumeBytes));
         var largestBytes = Math.Ceiling(Math.Max(volumes.Max, _largeVolumeBytes));

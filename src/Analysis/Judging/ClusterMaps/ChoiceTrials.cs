@@ -109,7 +109,7 @@ internal sealed class ChoiceTrials
             return ChoiceKind.CutOff;
         }
 
-        if (Clearly.InChoice.IsLonger(ownS, Math.Min(replayS, copyS)))
+        if (Margins.InChoice.IsLonger(ownS, Math.Min(replayS, copyS)))
         {
             return replayS < copyS ? ChoiceKind.RebuildsTooSoon : ChoiceKind.ReplaysTooLong;
         }
@@ -138,7 +138,8 @@ internal sealed class ChoiceTrials
         {
             var beyond = piece.To.Moved(piece.From.DirectionTo(piece.To).Turned, -BeyondCells / outlines.Cells);
             var withLarger = _own.KindAt(beyond, VolumeParameters.WalCapacityBytes, _largerDevice);
-            return withLarger is { } kind && PointKind.FateOf(kind) == Fate.CaughtUp && HasCopied(in Run(_own, beyond.X, beyond.Y));
+            return withLarger is { } kind && PointKind.OutcomeOf(kind) == OutcomeKind.CaughtUp
+                && HasCopied(in Run(_own, beyond.X, beyond.Y));
         }
 
         var pieces = outlines.Edges.Where(edge => edge is { Left: ChoiceKind.CatchesUp, Right: ChoiceKind.Rebuilds })

@@ -10,14 +10,14 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
 {
     private const int _across = 32;
 
-    private readonly Lazy<Fate[]> _sample = new(() => SampleOf(Outlines));
+    private readonly Lazy<OutcomeKind[]> _sample = new(() => SampleOf(Outlines));
 
     /// <summary>The outcomes on an even grid, for comparing areas.</summary>
-    internal IReadOnlyList<Fate> Sample => _sample.Value;
+    internal IReadOnlyList<OutcomeKind> Sample => _sample.Value;
 
     internal bool IsFlat => Outlines.Edges.Count == 0;
 
-    private static Fate[] SampleOf(Outlines outlines)
+    private static OutcomeKind[] SampleOf(Outlines outlines)
     {
         double[] places = [.. Enumerable.Range(0, _across).Select(cell => (cell + 0.5) / _across)];
         var kinds = new int[_across * _across];
@@ -26,7 +26,7 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
             outlines.FindKinds(places, places[row], kinds.AsSpan(row * _across, _across));
         }
 
-        return Array.ConvertAll(kinds, PointKind.FateOf);
+        return Array.ConvertAll(kinds, PointKind.OutcomeOf);
     }
 }
 

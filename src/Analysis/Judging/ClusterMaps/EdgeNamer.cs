@@ -127,7 +127,7 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
     /// <summary>What the simulator reports on the worse side of a stretch that no single threshold explains.</summary>
     private EdgeWords CauseOf(Edge edge, List<PointPx> stretch)
     {
-        if (PointKind.FateOf(edge.Left) == PointKind.FateOf(edge.Right))
+        if (PointKind.OutcomeOf(edge.Left) == PointKind.OutcomeOf(edge.Right))
         {
             return new("writes start to wait", "writes start to wait");
         }

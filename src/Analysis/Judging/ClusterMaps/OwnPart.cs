@@ -27,15 +27,15 @@ internal sealed record OwnPart(double? X, double? Y)
     }
 
     /// <summary>The outcomes at evenly spaced places.</summary>
-    internal IReadOnlyList<Fate> SampleOf(ClusterPanel panel) => IsWhole ? panel.Sample :
+    internal IReadOnlyList<OutcomeKind> SampleOf(ClusterPanel panel) => IsWhole ? panel.Sample :
     [
         .. Enumerable.Range(0, _samples).Select(index => (index + 0.5) / _samples)
-            .Select(along => PointKind.FateOf(panel.Outlines.KindAt(X ?? along, Y ?? along))),
+            .Select(along => PointKind.OutcomeOf(panel.Outlines.KindAt(X ?? along, Y ?? along))),
     ];
 
     /// <summary>The outcomes that occur.</summary>
-    internal List<Fate> FatesOf(ClusterPanel panel) =>
-        [.. (IsWhole ? panel.Outlines.Regions.Select(region => PointKind.FateOf(region.Kind)) : SampleOf(panel)).Distinct()];
+    internal List<OutcomeKind> OutcomesOf(ClusterPanel panel) =>
+        [.. (IsWhole ? panel.Outlines.Regions.Select(region => PointKind.OutcomeOf(region.Kind)) : SampleOf(panel)).Distinct()];
 
     internal bool Meets(List<PointPx> edge) => Lines.TrueForAll(line =>
         Polyline.PiecesOf(edge).Any(piece => Polyline.Distance((line[0], line[1]), (piece.From, piece.To)) < _near));

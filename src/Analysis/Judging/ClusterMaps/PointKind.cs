@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.ClusterMaps;
 /// </summary>
 internal static class PointKind
 {
-    internal const int NotRecovered = 2 * (int)Fate.NotRecovered;
+    internal const int NotRecovered = 2 * (int)OutcomeKind.NotRecovered;
 
     /// <summary>The trial used up its events, so its outcome is unknown.</summary>
     internal const int CutOff = NotRecovered + 1;
@@ -21,17 +21,18 @@ internal static class PointKind
 
     internal static int Of(in Outcome outcome)
     {
-        var fate = Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit);
-        var isSecond = fate == Fate.NotRecovered ? outcome.Ended == Ending.EventBudget : outcome.BlockedS >= _leastBlockedS;
-        return (2 * (int)fate) + (isSecond ? 1 : 0);
+        var outcomeKind = OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit);
+        var isSecond = outcomeKind == OutcomeKind.NotRecovered ? outcome.Ended == Ending.EventBudget : outcome.BlockedS >= _leastBlockedS;
+        return (2 * (int)outcomeKind) + (isSecond ? 1 : 0);
     }
 
-    internal static Fate FateOf(int kind) => (Fate)(kind / 2);
+    internal static OutcomeKind OutcomeOf(int kind) => (OutcomeKind)(kind / 2);
 
-    internal static bool EndsCatchup(Edge edge) => FateOf(edge.Left) == Fate.CaughtUp && FateOf(edge.Right) != Fate.CaughtUp;
+    internal static bool EndsCatchup(Edge edge) =>
+        OutcomeOf(edge.Left) == OutcomeKind.CaughtUp && OutcomeOf(edge.Right) != OutcomeKind.CaughtUp;
 
     internal static bool SlowsWrites(int kind) => kind % 2 == 1 && kind != CutOff;
 
     internal static string LabelOf(int kind) =>
-        kind == CutOff ? "unknown: raise event_budget" : Fates.Label(FateOf(kind)) + (SlowsWrites(kind) ? HeldUp : "");
+        kind == CutOff ? "unknown: raise event_budget" : OutcomeKinds.Label(OutcomeOf(kind)) + (SlowsWrites(kind) ? HeldUp : "");
 }

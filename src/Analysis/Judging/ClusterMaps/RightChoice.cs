@@ -61,7 +61,8 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
     internal List<int> Kinds => [.. Panels.SelectMany(panel => panel.Outlines.Regions).Select(region => region.Kind).Distinct().Order()];
 
     /// <summary>Null if the sweep lacks outages, or both V2 and a variant in its place, or another model simulated it.</summary>
-    internal static RightChoice? Of(SweepConfig config, ProtocolVersion v2, List<Move> advice, SavedTrials saved, CancellationToken stop)
+    internal static RightChoice? Of(
+        SweepConfig config, ProtocolVersion v2, List<SettingChange> advice, SavedTrials saved, CancellationToken stop)
     {
         var hasOutages = config.Specs.Support(WeatherParameters.Outages).Max > 0;
         if (!hasOutages || config.ModelVersion != Simulation.ModelVersion)
@@ -79,9 +80,9 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
         // Limits hide each other, so the advised retention comes with the other advised limits. The map keeps the config's hardware,
         // so it cannot use a retention that was advised for a larger device or a faster replay.
-        var changesOnlyLimits = advice.TrueForAll(move => V2Limit.All.Any(limit => limit.Setting == move.Setting));
+        var changesOnlyLimits = advice.TrueForAll(change => V2Limit.All.Any(limit => limit.Setting == change.Setting));
         var isTied = ChoicePlane.FollowsVolume(config.Specs.For(v2), VolumeParameters.RetentionBytes);
-        var isAdvised = changesOnlyLimits && !isTied && advice.Exists(move => move.Setting == VolumeParameters.RetentionBytes);
+        var isAdvised = changesOnlyLimits && !isTied && advice.Exists(change => change.Setting == VolumeParameters.RetentionBytes);
         var limits = isAdvised ? advice : [];
         var planes = ChoicePlane.Both(config.With(config.Specs.For(v2), config.Durability), limits);
         if (planes.Count == 0)

@@ -25,7 +25,7 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
     internal KeptTrials? Trials { get; init; }
 
     /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
-    internal bool Strands => this[Measure.NotRecovered] > Clearly.InAdvice.LeastShare;
+    internal bool Strands => this[Measure.NotRecovered] > Margins.InAdvice.LeastShare;
 
     internal bool LosesPrimary => this[Measure.WithoutPrimary.InFiles] > 0;
 
@@ -60,7 +60,7 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
         measures.All(measure => SumsOf(measure) == other.SumsOf(measure) && Trials!.IsSameIn(measure, other.Trials!));
 
     /// <summary>Whether every scenario went the same way. The WAL that was kept may differ.</summary>
-    public bool IsSameAs(ExperimentResult other) => Trials!.Fates.SequenceEqual(other.Trials!.Fates)
+    public bool IsSameAs(ExperimentResult other) => Trials!.Outcomes.SequenceEqual(other.Trials!.Outcomes)
         && IsSameIn(Measure.WithFileForms([.. Measure.OfSafety, Measure.Mean, Measure.Blocked, Measure.WithoutWrites]), other);
 
     /// <summary>One measure against a rival on the same scenarios. The test is sharper if both keep their trials.</summary>

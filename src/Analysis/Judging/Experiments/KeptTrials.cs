@@ -7,7 +7,7 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Experiments;
 
-/// <summary>What a paired test needs of each trial: its fate, a bit for each share, and the values of the kept means.</summary>
+/// <summary>What a paired test needs of each trial: its outcome, a bit for each share, and the values of the kept means.</summary>
 internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept, int capacity)
 {
     private const int _bitsPerWord = 64;
@@ -17,8 +17,8 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
     private readonly ulong[][] _bits =
         Array.ConvertAll(measures, measure => new ulong[measure.Statistic is null ? (capacity / _bitsPerWord) + 1 : 0]);
 
-    /// <summary>Add a trial's fate last, because that moves on to the next trial.</summary>
-    public List<Fate> Fates { get; } = new(capacity);
+    /// <summary>Add a trial's outcome last, because that moves on to the next trial.</summary>
+    public List<OutcomeKind> Outcomes { get; } = new(capacity);
 
     /// <summary>Sets the next trial's value of the measure with this index.</summary>
     public void Set(int index, double value)
@@ -26,7 +26,7 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
         _values[index]?.Add(value);
         if (value > 0 && _bits[index].Length > 0)
         {
-            _bits[index][Fates.Count / _bitsPerWord] |= 1UL << (Fates.Count % _bitsPerWord);
+            _bits[index][OutcomeKinds.Count / _bitsPerWord] |= 1UL << (OutcomeKinds.Count % _bitsPerWord);
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
     public int CountLaterThan(KeptTrials rival)
     {
         var (ownS, rivalS) = (ValuesOf(Measure.Mean)!, rival.ValuesOf(Measure.Mean)!);
-        return Enumerable.Range(0, Fates.Count).Count(index => Clearly.IsLonger(TimeAt(ownS, index), rival.TimeAt(rivalS, index)));
+        return Enumerable.Range(0, OutcomeKinds.Count).Count(index => Margins.IsLonger(TimeAt(ownS, index), rival.TimeAt(rivalS, index)));
     }
 
     /// <summary>They come from a histogram, as a sweep's do, so that both give the same number. Null if no times are kept.</summary>
@@ -64,15 +64,15 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
 
         var times = new LogHistogram();
         times.AddEvery(1, CollectionsMarshal.AsSpan(recoveryS));
-        var all = new AllRecoveries(times.Count, BitsOf(Measure.NotRecovered).Sum(BitOperations.PopCount), Fates.Count)
+        var all = new AllRecoveries(times.Count, BitsOf(Measure.NotRecovered).Sum(BitOperations.PopCount), OutcomeKinds.Count)
         {
-            WithoutTime = Enumerable.Range(0, Fates.Count).Count(index => double.IsPositiveInfinity(TimeAt(recoveryS, index))),
+            WithoutTime = Enumerable.Range(0, OutcomeKinds.Count).Count(index => double.IsPositiveInfinity(TimeAt(recoveryS, index))),
         };
         Measured Quantile(int perMille) => new(all.Quantile(perMille, times), all.QuantileInterval(perMille, times));
         return (Quantile(perMille: 500), Quantile(perMille: 990));
     }
 
-    private double TimeAt(List<double> recoveryS, int index) => Timings.TimeOf(recoveryS[index], Fates[index]);
+    private double TimeAt(List<double> recoveryS, int index) => Timings.TimeOf(recoveryS[index], Outcomes[index]);
 
     private ulong[] BitsOf(Measure share) => _bits[Array.IndexOf(_ids, share.Id)];
 }

@@ -43,7 +43,7 @@ internal static class TrialMeasures
     };
 
     public static Measure ByAccident { get; } =
-        Share("rebuilt_by_accident", "rebuilt by accident", trial => OneIf(trial.Fate == Fate.RebuiltByAccident));
+        Share("rebuilt_by_accident", "rebuilt by accident", trial => OneIf(trial.OutcomeKind == OutcomeKind.RebuiltByAccident));
 
     public static Measure LongStop { get; } =
         Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(FinishedTrial.StopsLong(in trial.Outcome)));

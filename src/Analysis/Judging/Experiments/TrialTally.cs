@@ -57,10 +57,10 @@ internal sealed class TrialTally
             }
         }
 
-        _reasons[(int)trial.Outcome.Reason] += trial.Outcome.Rebuilds > 0 || trial.Fate == Fate.NotRecovered ? 1 : 0;
+        _reasons[(int)trial.Outcome.Reason] += trial.Outcome.Rebuilds > 0 || trial.OutcomeKind == OutcomeKind.NotRecovered ? 1 : 0;
         _mostWalBytes = Math.Max(_mostWalBytes, trial.Outcome.WalPeakBytes);
         _slowestS?.Add(trial.SlowestRecoveryS);
-        _kept?.Fates.Add(trial.Fate);
+        _kept?.Outcomes.Add(trial.OutcomeKind);
         Count++;
     }
 

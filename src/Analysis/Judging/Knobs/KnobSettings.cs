@@ -13,7 +13,7 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
     public long LeftOut { get; init; }
 
     /// <summary>The outcomes behind the costs, by version and range.</summary>
-    internal IReadOnlyList<IReadOnlyList<FateCounts>> Fates { get; private init; } = [];
+    internal IReadOnlyList<IReadOnlyList<OutcomeCounts>> Outcomes { get; private init; } = [];
 
     /// <summary>Each setting on some maps of settings, taken from the map that leaves out the fewest scenarios.</summary>
     public static IReadOnlyList<KnobSettings> Of(IReadOnlyList<MapCounts> maps)
@@ -55,22 +55,22 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
 
         var versionCount = map.Kinds.ProtocolCount;
         var costs = new SettingCosts[versionCount][];
-        var fates = new FateCounts[versionCount][];
+        var kinds = new OutcomeCounts[versionCount][];
         for (var version = 0; version < versionCount; version++)
         {
             costs[version] = new SettingCosts[axis.CellCount];
-            fates[version] = new FateCounts[axis.CellCount];
+            kinds[version] = new OutcomeCounts[axis.CellCount];
             for (var range = 0; range < axis.CellCount; range++)
             {
                 var cells = CellsOfRange(map.Map, axis, range);
                 costs[version][range] = SettingCosts.Of(map, version, cells);
-                fates[version][range] = FateCounts.Sum(Array.ConvertAll(cells, cell => map.Kinds.CellAt(version, cell.X, cell.Y)));
+                kinds[version][range] = OutcomeCounts.Sum(Array.ConvertAll(cells, cell => map.Kinds.CellAt(version, cell.X, cell.Y)));
             }
         }
 
         // A variant's own values may lie beyond the axes, so take the version that leaves out the fewest scenarios.
         var leftOut = Enumerable.Range(0, versionCount).Min(map.Kinds.OutsideCount);
-        return new KnobSettings(knob, costs) { Fates = fates, LeftOut = leftOut };
+        return new KnobSettings(knob, costs) { Outcomes = kinds, LeftOut = leftOut };
     }
 
     /// <summary>The column or the row of a map that has one range of a setting.</summary>

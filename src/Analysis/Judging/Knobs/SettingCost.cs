@@ -64,17 +64,17 @@ internal sealed record SettingCost(
     /// <summary>The excess that still counts as equal. The histogram of times merges everything below its lowest edge.</summary>
     internal double ToleranceAt(double cost) => Measure switch
     {
-        CostMeasure.Share => Clearly.InCosts.EqualShare,
-        CostMeasure.ByteSeconds => cost / Clearly.InCosts.EqualWalDivisor,
-        _ => Math.Max(CellTimes.LowestS, cost / Clearly.InCosts.EqualTimeDivisor),
+        CostMeasure.Share => Margins.InCosts.EqualShare,
+        CostMeasure.ByteSeconds => cost / Margins.InCosts.EqualWalDivisor,
+        _ => Math.Max(CellTimes.LowestS, cost / Margins.InCosts.EqualTimeDivisor),
     };
 
     /// <summary>The saving on a given cost that justifies a change.</summary>
     internal double WorthwhileAt(double cost) => Measure switch
     {
-        CostMeasure.Share => Clearly.InCosts.WorthwhileShare,
-        CostMeasure.ByteSeconds => cost / Clearly.InCosts.WorthwhileWalDivisor,
-        _ => cost / Clearly.InCosts.WorthwhileTimeDivisor,
+        CostMeasure.Share => Margins.InCosts.WorthwhileShare,
+        CostMeasure.ByteSeconds => cost / Margins.InCosts.WorthwhileWalDivisor,
+        _ => cost / Margins.InCosts.WorthwhileTimeDivisor,
     };
 
     /// <summary>The value to sort by: the estimate, or ∞ without one.</summary>

@@ -74,7 +74,7 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
 
         var contrast = after.For(measure).Against(before.For(measure), measure);
         var isShare = measure.Statistic is null;
-        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Clearly.InLead.WideGap;
+        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Margins.InHeadline.WideGap;
         return isWideGap || contrast.Weight > Weight.None ? change : 0;
     }
 }

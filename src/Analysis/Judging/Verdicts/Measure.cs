@@ -73,7 +73,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal static Measure NotRecovered { get; } =
         new("not_recovered", "not recovered", Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered")
-        { Gaps = Clearly.InVerdict.OfNotRecovered, InTrial = trial => trial.Fate == Fate.NotRecovered ? 1 : 0 };
+        { Gaps = Margins.InVerdict.OfNotRecovered, InTrial = trial => trial.OutcomeKind == OutcomeKind.NotRecovered ? 1 : 0 };
 
     internal static Measure Median { get; } =
         new("recovery_s_median", "recovery time, median", Topic.Time, "recovers faster", "recovers more slowly") { Statistic = "median" };
@@ -85,16 +85,16 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>The share of scenarios in which one recovers clearly later than the other. Quantiles hide a gain in a minority.</summary>
     internal static Measure Later { get; } =
         new("clearly_later", "recovers clearly later", Topic.Time, "recovers clearly sooner", "recovers clearly later")
-        { Gaps = Clearly.InVerdict.OfLaterShare };
+        { Gaps = Margins.InVerdict.OfLaterShare };
 
     internal static Measure Tail { get; } =
         new("recovery_s_p99", "recovery time, p99", Topic.Time, "has a shorter p99 recovery time", "has a longer p99 recovery time")
-        { Statistic = "", Gaps = Clearly.InVerdict.OfTailS };
+        { Statistic = "", Gaps = Margins.InVerdict.OfTailS };
 
     /// <summary>A mean time cannot include writes that wait forever, so this share counts them.</summary>
     internal static Measure Stuck { get; } = new(
         "writes_stuck", "writes stay blocked or slowed", Topic.Writes, "leaves writes stuck less often", "leaves writes stuck more often")
-    { Gaps = Clearly.InVerdict.OfNotRecovered, InTrial = trial => trial.HeldBackAtEnd > 0 ? 1 : 0 };
+    { Gaps = Margins.InVerdict.OfNotRecovered, InTrial = trial => trial.HeldBackAtEnd > 0 ? 1 : 0 };
 
     internal static Measure StuckInTest { get; } = Stuck with
     { Name = "test_writes_stuck", Heading = "writes stuck" + _ifPrimaryFails, Condition = _ifPrimaryFails, IsOfFailovers = true };
@@ -121,14 +121,18 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =
         new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often")
-        { Gaps = Clearly.InVerdict.OfCaughtUp, ShowsComplement = true, InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
+        {
+            Gaps = Margins.InVerdict.OfCaughtUp,
+            ShowsComplement = true,
+            InTrial = trial => trial.OutcomeKind == OutcomeKind.CaughtUp ? 0 : 1,
+        };
 
     /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
     internal static Measure WalKept { get; } =
         new("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
         {
             Statistic = "mean peak",
-            Gaps = Clearly.InVerdict.OfWalBytes,
+            Gaps = Margins.InVerdict.OfWalBytes,
             InTrial = trial => trial.Outcome.WalPeakBytes,
             IsInEveryTable = true,
         };
@@ -195,7 +199,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>When it applies, if not in the sweep's own scenarios.</summary>
     internal string Condition { get; private init; } = "";
 
-    private Clearly.InVerdict.Gaps Gaps { get; init; } = Topic == Topic.Safety ? Clearly.InVerdict.OfSafety : Clearly.InVerdict.OfTimeS;
+    private Margins.InVerdict.Gaps Gaps { get; init; } = Topic == Topic.Safety ? Margins.InVerdict.OfSafety : Margins.InVerdict.OfTimeS;
 
     internal bool IsOfSafetyTest => Condition.Length > 0;
 
@@ -271,7 +275,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         }
 
         // WAL only takes space on a device that is already there, so it weighs one step less than time.
-        var isLarge = gap >= Gaps.Large && more >= Clearly.InVerdict.TimesForLarge * less;
+        var isLarge = gap >= Gaps.Large && more >= Margins.InVerdict.TimesForLarge * less;
         if (Topic == Topic.Wal)
         {
             return isLarge ? Weight.Small : Weight.TieBreak;
@@ -292,10 +296,10 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         var isShare = Statistic is null;
         if (isShare)
         {
-            return Clearly.IsMoreOften(more, less);
+            return Margins.IsMoreOften(more, less);
         }
 
         // A time of "never" is left to the share that does not recover.
-        return double.IsFinite(more) && Clearly.IsLonger(more, less);
+        return double.IsFinite(more) && Margins.IsLonger(more, less);
     }
 }

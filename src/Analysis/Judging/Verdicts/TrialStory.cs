@@ -80,14 +80,14 @@ internal static class TrialStory
             return _failedOver;
         }
 
-        return AlsoRebuilt(row) ? "caught up and rebuilt" : Fates.Label(Fates.Of(row));
+        return AlsoRebuilt(row) ? "caught up and rebuilt" : OutcomeKinds.Label(OutcomeKinds.Of(row));
     }
 
     /// <summary>Whether the reason is <c>recovered</c> although the trial did not recover: a reason is about the first recovery.</summary>
-    internal static bool FailedLater(TrialRow row) => Fates.Of(row) == Fate.NotRecovered && ReasonOf(row) == Cause.Recovered;
+    internal static bool FailedLater(TrialRow row) => OutcomeKinds.Of(row) == OutcomeKind.NotRecovered && ReasonOf(row) == Cause.Recovered;
 
-    /// <summary>A row's fate is that of the first recovery, so it misses a rebuild after another outage or of another replica.</summary>
-    private static bool AlsoRebuilt(TrialRow row) => Fates.Of(row) == Fate.CaughtUp && row[RowColumns.Rebuilds] > 0;
+    /// <summary>A row's outcome is that of the first recovery, so it misses a rebuild after another outage or of another replica.</summary>
+    private static bool AlsoRebuilt(TrialRow row) => OutcomeKinds.Of(row) == OutcomeKind.CaughtUp && row[RowColumns.Rebuilds] > 0;
 
     /// <summary>Such as "V1 and V1.5 lost 3 acknowledged writes". Versions with the same count share a clause.</summary>
     private static List<string> HarmClauses(IReadOnlyList<(string Label, TrialRow Row)> trials, RowColumn column, string verb, string noun)
@@ -125,7 +125,7 @@ internal static class TrialStory
 
         var didFailOver = row[RowColumns.Promotions] > 0;
         var failover = didFailOver ? "failed over and " : "";
-        if (Fates.Of(row) == Fate.NotRecovered)
+        if (OutcomeKinds.Of(row) == OutcomeKind.NotRecovered)
         {
             return $"{failover}did not recover";
         }
@@ -146,13 +146,13 @@ internal static class TrialStory
     private static string WhyOf(TrialRow row, IReadOnlyList<int>? absent)
     {
         var reason = ReasonOf(row);
-        var fate = Fates.Of(row);
+        var kind = OutcomeKinds.Of(row);
         if (EndingOf(row) is Ending.EventBudget or Ending.Unavailable || WayOf(row) == _failedOver)
         {
             return "";
         }
 
-        if (fate == Fate.CaughtUp)
+        if (kind == OutcomeKind.CaughtUp)
         {
             return AlsoRebuilt(row) ? ", but also needed a rebuild" : WhatDelayedCatchup(row);
         }
@@ -160,14 +160,14 @@ internal static class TrialStory
         // A row's reason is about the first recovery, so it does not explain a later failure.
         var didRecoverFirst = !double.IsNaN(row[RowColumns.RecoveryS]);
         var isUnexplained = didRecoverFirst || reason is Cause.Recovered or Cause.Horizon;
-        if (fate == Fate.NotRecovered && isUnexplained && absent is { Count: > 0 })
+        if (kind == OutcomeKind.NotRecovered && isUnexplained && absent is { Count: > 0 })
         {
             var noun = absent.Count == 1 ? "node" : "nodes";
             var nodes = DisplayText.Listed(absent.Select(node => NumberText.Count(node)));
             return $", because {noun} {nodes} never came back";
         }
 
-        if (fate == Fate.NotRecovered && didRecoverFirst)
+        if (kind == OutcomeKind.NotRecovered && didRecoverFirst)
         {
             return ", although the first recovery succeeded";
         }
@@ -175,7 +175,7 @@ internal static class TrialStory
         var state = absent is null ? "down or behind" : "behind";
         return reason switch
         {
-            Cause.Recovered when fate != Fate.NotRecovered => "",
+            Cause.Recovered when kind != OutcomeKind.NotRecovered => "",
             Cause.Recovered or Cause.Horizon => $": a replica was still {state} when the trial ended",
             _ => $", because {CauseWords.Of(reason)}",
         };
@@ -195,7 +195,7 @@ internal static class TrialStory
     /// <summary>Such as " in 5 s". Several different times become a range.</summary>
     private static string RecoveryTimes(IEnumerable<TrialRow> rows)
     {
-        var recovered = rows.Where(row => Fates.Of(row) != Fate.NotRecovered && WayOf(row) != _failedOver);
+        var recovered = rows.Where(row => OutcomeKinds.Of(row) != OutcomeKind.NotRecovered && WayOf(row) != _failedOver);
         var timesS = recovered.Select(row => row[RowColumns.RecoveryS]).Where(double.IsFinite).ToList();
         var texts = timesS.Select(NumberText.Duration).Distinct().ToList();
         return texts.Count switch

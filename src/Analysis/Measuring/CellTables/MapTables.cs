@@ -16,7 +16,7 @@ namespace WalSweep.Analysis.CellTables;
 /// </remarks>
 internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, IReadOnlyList<ProtocolPair> pairs)
 {
-    private static readonly string[] _outcomeNames = [.. Fates.All.Select(Fates.Column)];
+    private static readonly string[] _outcomeNames = [.. OutcomeKinds.All.Select(OutcomeKinds.Column)];
 
     private static readonly CellColumn[] _place =
     [
@@ -35,8 +35,10 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
             .. Edges(map.Map.X.Axis, row => row.X),
             .. Edges(map.Map.Y.Axis, row => row.Y),
             CellColumn.Count("trials", "Trials in the cell: the sum of the four outcomes.", row => OutcomesAt(row).Total),
-            .. Fates.All.Select(outcome => CellColumn.Count(
-                Fates.Column(outcome), $"Trials with this outcome: {Fates.Meaning(outcome)}.", row => OutcomesAt(row)[outcome])),
+            .. OutcomeKinds.All.Select(outcome => CellColumn.Count(
+                OutcomeKinds.Column(outcome),
+                $"Trials with this outcome: {OutcomeKinds.Meaning(outcome)}.",
+                row => OutcomesAt(row)[outcome])),
             CellColumn.Count("recoveries", "Trials whose first recovery ended.", row => map.RecoveryS.CountIn(NumberOf(row))),
             CellColumn.Count("needless_rebuilds", "Trials whose first recovery was a rebuild although catching up was faster.", row =>
                 map.Kinds.NeedlessRebuildsAt(row.Index, row.X, row.Y)),
@@ -89,9 +91,9 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
 
     private IEnumerable<CellRow> PairsOfOutcomes(CellRow cell)
     {
-        foreach (var first in Fates.All)
+        foreach (var first in OutcomeKinds.All)
         {
-            foreach (var second in Fates.All)
+            foreach (var second in OutcomeKinds.All)
             {
                 var count = map.PairAt(cell.Index, cell.X, cell.Y, first, second);
                 if (count > 0)
@@ -134,7 +136,7 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
         return from == to ? Math.BitIncrement(to) : to;
     }
 
-    private FateCounts OutcomesAt(CellRow row) => map.Kinds.CellAt(row.Index, row.X, row.Y);
+    private OutcomeCounts OutcomesAt(CellRow row) => map.Kinds.CellAt(row.Index, row.X, row.Y);
 
     private int NumberOf(CellRow row) => map.Cells.Of(row.Index, row.X, row.Y);
 }

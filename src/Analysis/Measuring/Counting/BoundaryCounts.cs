@@ -63,7 +63,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     {
         var cellCount = config.Protocols.Count * _cellsPerVersion;
         (_ratios, _main) = (new BatchRatios(config), ProtocolPair.ReferenceOf(config.Protocols));
-        (_fates, _recoveryS, _blocked) = (new long[cellCount * Fates.Count], new(cellCount), new(cellCount, hasSquares: true));
+        (_fates, _recoveryS, _blocked) = (new long[cellCount * OutcomeKinds.Count], new(cellCount), new(cellCount, hasSquares: true));
         _groups = VersionGroup.Of(config, variant => variant.ChangesIn(config.Specs).Overlaps(BoundaryRatios.Parameters));
         _copiesLive = [.. config.Protocols.Select(version => version.CopiesLive)];
         Failures = new FailureCounts(config.Protocols.Count);
@@ -126,9 +126,9 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         IEnumerable<int> CellsOf(bool strict) =>
             Enumerable.Range(first, count).Select(range => (version * _cellsPerVersion) + CellOf(kind, strict, range));
         int[] cells = [.. CellsOf(strict: true), .. isStrict ? [] : CellsOf(strict: false)];
-        var fates = FateCounts.Sum(cells.Select(cell => cell * Fates.Count)
-            .Select(at => new FateCounts(_fates[at], _fates[at + 1], _fates[at + 2], _fates[at + 3])));
-        return new BoundarySample(fates, () => Median(cells, fates), () => Blocked(cells, fates.Total));
+        var outcomes = OutcomeCounts.Sum(cells.Select(cell => cell * OutcomeKinds.Count)
+            .Select(at => new OutcomeCounts(_fates[at], _fates[at + 1], _fates[at + 2], _fates[at + 3])));
+        return new BoundarySample(outcomes, () => Median(cells, outcomes), () => Blocked(cells, outcomes.Total));
     }
 
     /// <summary>A double's top bits divide each doubling into 64 slices.</summary>
@@ -138,9 +138,9 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
 
     private static int CellOf(BoundaryKind kind, bool isStrict, int range) => ((((int)kind * 2) + (isStrict ? 0 : 1)) * RangeCount) + range;
 
-    private Measured Median(int[] cells, FateCounts fates)
+    private Measured Median(int[] cells, OutcomeCounts outcomes)
     {
-        var all = new AllRecoveries(cells.Sum(_recoveryS.CountIn), fates.NotRecovered, fates.Total);
+        var all = new AllRecoveries(cells.Sum(_recoveryS.CountIn), outcomes.NotRecovered, outcomes.Total);
         return new(
             all.Quantile(500, rank => _recoveryS.InterpolatedAtRank(cells, rank)),
             all.QuantileInterval(500, rank => _recoveryS.BoundsAtRank(cells, rank)));
@@ -199,11 +199,11 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     {
         var (protocols, firstCell, blockedCount) = (batch.ProtocolCount, version * _cellsPerVersion, 0);
         var (kinds, blockedS) = (batch.Kinds, batch.BlockedS);
-        var (fates, cells, slots) = (_fates, _cells, _slots);
+        var (outcomes, cells, slots) = (_fates, _cells, _slots);
         for (var place = 0; place < places.Length; place++)
         {
             var (row, cell) = ((places[place].Scenario * protocols) + version, firstCell + places[place].Cell);
-            fates[(cell * Fates.Count) + (kinds[row] & TrialKind.FateMask)]++;
+            outcomes[(cell * OutcomeKinds.Count) + (kinds[row] & TrialKind.OutcomeMask)]++;
             (cells[place], slots[place]) = (cell, recoverySlots[row]);
             if (blockedS[row] > 0)
             {
@@ -218,19 +218,20 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
 }
 
 /// <summary>One version's results in some scenarios. Times are calculated lazily.</summary>
-internal sealed class BoundarySample(FateCounts fates, Func<Measured> medianRecoveryS, Func<Measured> meanBlockedS)
+internal sealed class BoundarySample(OutcomeCounts outcomes, Func<Measured> medianRecoveryS, Func<Measured> meanBlockedS)
 {
     private readonly Lazy<Measured> _medianRecoveryS = new(medianRecoveryS);
     private readonly Lazy<Measured> _meanBlockedS = new(meanBlockedS);
 
-    internal FateCounts Outcomes => fates;
+    internal OutcomeCounts Outcomes => outcomes;
 
-    internal long Scenarios => fates.Total;
+    internal long Scenarios => outcomes.Total;
 
     /// <summary>Over all scenarios; ∞ means never.</summary>
     internal Measured MedianRecoveryS => _medianRecoveryS.Value;
 
     internal Measured MeanBlockedS => _meanBlockedS.Value;
 
-    internal Measured ShareOf(Fate fate) => new((double)fates[fate] / Scenarios, Proportion.Of(fates[fate], Scenarios));
+    internal Measured ShareOf(OutcomeKind outcome) =>
+        new((double)outcomes[outcome] / Scenarios, Proportion.Of(outcomes[outcome], Scenarios));
 }

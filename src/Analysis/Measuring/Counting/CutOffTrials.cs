@@ -50,7 +50,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     internal static CutOffTrials OfFailures(
         SweepConfig config, ProtocolVersion version, ProtocolTotals totals, CancellationToken stop, SavedTrials? saved = null)
     {
-        var hasFewFailures = totals.CountOf(Fate.NotRecovered) < LeastShare * totals.TrialCount;
+        var hasFewFailures = totals.CountOf(OutcomeKind.NotRecovered) < LeastShare * totals.TrialCount;
         return hasFewFailures ? default : Of(config, version, totals.TrialCount, stop, saved);
     }
 

@@ -59,7 +59,7 @@ internal sealed class FailureCounts(int protocolCount) : CountGroup
         foreach (var flawBits in flaws)
         {
             var cause = causes[(8 * reasons[row]) + flawBits + (recoveryS[row] >= 0 ? 1 : 0)];
-            counts[cause] += TrialKind.FateOf(kinds[row]) == Fate.NotRecovered ? 1 : 0;
+            counts[cause] += TrialKind.OutcomeOf(kinds[row]) == OutcomeKind.NotRecovered ? 1 : 0;
             row += protocolCount;
         }
     }

@@ -203,7 +203,7 @@ internal sealed class OutcomeLayers : CountGroup
     {
         _versions = [.. versions];
         _cells = new CellNumbers(map.X.Axis.CutEvenly(cuts * map.X.Axis.CellCount), map.Y.Axis.CutEvenly(cuts * map.Y.Axis.CellCount));
-        _counts = new CountTable(layerCount * _versions.Length * Fates.Count * _cells.PerProtocol);
+        _counts = new CountTable(layerCount * _versions.Length * OutcomeKinds.Count * _cells.PerProtocol);
     }
 
     internal Axis X => _cells.X;
@@ -215,11 +215,11 @@ internal sealed class OutcomeLayers : CountGroup
     protected override IReadOnlyList<ICounts> Parts => [_counts];
 
     /// <summary>The outcomes of a cell. With a column of −1, those of the scenarios outside the map.</summary>
-    internal FateCounts CellAt(int layer, int protocolIndex, int column, int row)
+    internal OutcomeCounts CellAt(int layer, int protocolIndex, int column, int row)
     {
-        var first = _cells.Of(((layer * _versions.Length) + Array.IndexOf(_versions, protocolIndex)) * Fates.Count, column, row);
+        var first = _cells.Of(((layer * _versions.Length) + Array.IndexOf(_versions, protocolIndex)) * OutcomeKinds.Count, column, row);
         var step = _cells.PerProtocol;
-        return new FateCounts(_counts[first], _counts[first + step], _counts[first + (2 * step)], _counts[first + (3 * step)]);
+        return new OutcomeCounts(_counts[first], _counts[first + step], _counts[first + (2 * step)], _counts[first + (3 * step)]);
     }
 
     /// <summary>Null if the version is not counted here.</summary>
@@ -240,11 +240,11 @@ internal sealed class OutcomeLayers : CountGroup
                 continue;
             }
 
-            var cell = _cells.Of(layer * _versions.Length * Fates.Count, columns[scenario], rows[scenario]);
+            var cell = _cells.Of(layer * _versions.Length * OutcomeKinds.Count, columns[scenario], rows[scenario]);
             foreach (var version in _versions)
             {
-                counts[cell + ((kinds[(scenario * protocols) + version] & TrialKind.FateMask) * step)] += group.Has(version) ? 1 : 0;
-                cell += Fates.Count * step;
+                counts[cell + ((kinds[(scenario * protocols) + version] & TrialKind.OutcomeMask) * step)] += group.Has(version) ? 1 : 0;
+                cell += OutcomeKinds.Count * step;
             }
         }
     }

@@ -80,7 +80,7 @@ public sealed class ProtocolTotals : CountGroup
     {
         get
         {
-            var all = new AllRecoveries(RecoveryS.Count, CountOf(Fate.NotRecovered), TrialCount);
+            var all = new AllRecoveries(RecoveryS.Count, CountOf(OutcomeKind.NotRecovered), TrialCount);
             return _withoutTime[0] == TrialCount ? all with { WithoutTime = _withoutTime[1] } : all;
         }
     }
@@ -107,7 +107,7 @@ public sealed class ProtocolTotals : CountGroup
             .SelectMany(number => protocols.Select(totals => totals._numbers[number]));
 
     /// <summary>Trials with a certain outcome.</summary>
-    public long CountOf(Fate fate) => _kinds.Where((_, kind) => TrialKind.FateOf(kind) == fate).Sum();
+    public long CountOf(OutcomeKind outcome) => _kinds.Where((_, kind) => TrialKind.OutcomeOf(kind) == outcome).Sum();
 
     /// <summary>Trials by the cause of their first recovery, and by whether every step followed a rule.</summary>
     public long CountOf(Cause cause, bool isExplicit) =>
@@ -133,7 +133,7 @@ public sealed class ProtocolTotals : CountGroup
         {
             var kind = kinds[row];
             kindCounts[kind]++;
-            withoutTime += (TrialKind.FateOf(kind) == Fate.NotRecovered ? 1 : 0) & (double.IsNaN(recoveryS[row]) ? 1 : 0);
+            withoutTime += (TrialKind.OutcomeOf(kind) == OutcomeKind.NotRecovered ? 1 : 0) & (double.IsNaN(recoveryS[row]) ? 1 : 0);
             causeCounts[(2 * causes[row]) + ((kind & TrialKind.Explicit) != 0 ? 1 : 0)]++;
             if ((kind & TrialKind.Unsafe) != 0)
             {

@@ -20,7 +20,7 @@ internal enum RareFailure
     /// <summary>The trial ends without a primary. Its size is the seconds without one.</summary>
     NoPrimary,
 
-    /// <summary>The outcome is <see cref="Fate.NotRecovered"/>. Its size is the seconds without writes.</summary>
+    /// <summary>The outcome is <see cref="OutcomeKind.NotRecovered"/>. Its size is the seconds without writes.</summary>
     NoRecovery,
 }
 
@@ -36,7 +36,7 @@ internal sealed class VersionFailures : CountGroup
     /// <summary>A quick test, which most trials fail. Only the others need <see cref="Add"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static bool HasAny(int kind, double exposedS) =>
-        ((kind & TrialKind.Unsafe) != 0) | (TrialKind.FateOf(kind) == Fate.NotRecovered) | (exposedS > 0);
+        ((kind & TrialKind.Unsafe) != 0) | (TrialKind.OutcomeOf(kind) == OutcomeKind.NotRecovered) | (exposedS > 0);
 
     internal void Add(TrialBatch batch, int row, long ordinal)
     {
@@ -48,7 +48,7 @@ internal sealed class VersionFailures : CountGroup
             this[RareFailure.NoPrimary].Add(ordinal, batch.UnavailableS[row]);
         }
 
-        if (TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered)
+        if (TrialKind.OutcomeOf(batch.Kinds[row]) == OutcomeKind.NotRecovered)
         {
             this[RareFailure.NoRecovery].Add(ordinal, batch.BlockedS[row] + batch.UnavailableS[row]);
         }

@@ -80,8 +80,8 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
                 _unrecoverableOfVariants[version] += double.IsPositiveInfinity(own.LagS) ? 1 : 0;
             }
 
-            var lagS = own.LagOf(TrialKind.FateOf(batch.Kinds[row]), batch.RecoveryWithoutHoldS[row]);
-            _behind[version] += Clearly.IsLonger(lagS, own.LagS) ? 1 : 0;
+            var lagS = own.LagOf(TrialKind.OutcomeOf(batch.Kinds[row]), batch.RecoveryWithoutHoldS[row]);
+            _behind[version] += Margins.IsLonger(lagS, own.LagS) ? 1 : 0;
         }
     }
 }

@@ -39,7 +39,7 @@ public static class MapRows
             void Add(TrialBatch trials)
             {
                 found.Find(trials);
-                counts.AddFates(trials, found);
+                counts.AddOutcomes(trials, found);
             }
 
             return (counts, Add);

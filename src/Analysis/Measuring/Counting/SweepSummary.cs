@@ -16,7 +16,7 @@ public sealed record SweepSummary(IReadOnlyList<ProtocolSummary> Protocols, bool
 /// <summary>The totals of one protocol. Times are of the first recovery, in seconds; NaN if no trial has one.</summary>
 /// <param name="Protocol">Which protocol.</param>
 /// <param name="TrialCount">Trials.</param>
-/// <param name="Fates">Trials by outcome.</param>
+/// <param name="Outcomes">Trials by outcome.</param>
 /// <param name="ExplicitCount">Trials in which every step followed a rule.</param>
 /// <param name="NeedlessRebuildCount">Trials that were rebuilt although catching up was faster.</param>
 /// <param name="LossCount">Trials that lost acknowledged entries.</param>
@@ -31,7 +31,7 @@ public sealed record SweepSummary(IReadOnlyList<ProtocolSummary> Protocols, bool
 public sealed record ProtocolSummary(
     ProtocolVersion Protocol,
     long TrialCount,
-    FateCounts Fates,
+    OutcomeCounts Outcomes,
     long ExplicitCount,
     long NeedlessRebuildCount,
     long LossCount,
@@ -47,7 +47,7 @@ public sealed record ProtocolSummary(
     internal (double MedianS, double P99S, double MaxS) OfAll { get; init; } = (RecoveryMedianS, RecoveryP99S, RecoveryMaxS);
 
     /// <summary>Share of trials with an outcome, 0…1; NaN without trials.</summary>
-    public double ShareOf(Fate fate) => ShareOf(Fates[fate]);
+    public double ShareOf(OutcomeKind kind) => ShareOf(Outcomes[kind]);
 
     /// <summary>A count of trials as a share of all, 0…1; NaN without trials.</summary>
     public double ShareOf(long count) => TrialCount == 0 ? double.NaN : (double)count / TrialCount;
@@ -55,11 +55,11 @@ public sealed record ProtocolSummary(
     internal static ProtocolSummary Of(ProtocolVersion protocol, ProtocolTotals totals) => new(
         protocol,
         totals.TrialCount,
-        new FateCounts(
-            totals.CountOf(Fate.CaughtUp),
-            totals.CountOf(Fate.RebuiltByDecision),
-            totals.CountOf(Fate.RebuiltByAccident),
-            totals.CountOf(Fate.NotRecovered)),
+        new OutcomeCounts(
+            totals.CountOf(OutcomeKind.CaughtUp),
+            totals.CountOf(OutcomeKind.RebuiltByDecision),
+            totals.CountOf(OutcomeKind.RebuiltByAccident),
+            totals.CountOf(OutcomeKind.NotRecovered)),
         totals.ExplicitCount,
         totals.NeedlessRebuildCount,
         totals.LossCount,

@@ -14,7 +14,7 @@ namespace WalSweep.Analysis.Counting;
 internal sealed class TimingCounts : CountGroup, IAddedCounts
 {
     /// <summary>Sooner or later, by the outcome under each version.</summary>
-    private const int _kindCount = 2 * Fates.Count * Fates.Count;
+    private const int _kindCount = 2 * OutcomeKinds.Count * OutcomeKinds.Count;
 
     private readonly long[] _scenarios = new long[1];
     private readonly ProtocolPair[] _pairs;
@@ -48,11 +48,11 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
     protected override IReadOnlyList<ICounts> Parts => [Counters(_scenarios), Counters(_totals), .. _maps.Select(map => map.Counts)];
 
     /// <summary>The scenarios in which a pair's second version recovers clearly sooner, or clearly later, by the two outcomes.</summary>
-    internal Func<Timing, Fate, Fate, long> TotalOf(int pairIndex) =>
+    internal Func<Timing, OutcomeKind, OutcomeKind, long> TotalOf(int pairIndex) =>
         (timing, first, second) => _totals[IndexOf(pairIndex, timing, first, second)];
 
     /// <summary>The same for a cell of <see cref="MapCounts.PairAt"/>. The map must not be of settings.</summary>
-    internal Func<Timing, Fate, Fate, long> CellOf(SweepMap map, int pairIndex, int xIndex, int yIndex)
+    internal Func<Timing, OutcomeKind, OutcomeKind, long> CellOf(SweepMap map, int pairIndex, int xIndex, int yIndex)
     {
         var (_, cells, counts) = _maps.First(counted => counted.Map.Name == map.Name);
         return (timing, first, second) => counts[cells.Of(IndexOf(pairIndex, timing, first, second), xIndex, yIndex)];
@@ -91,14 +91,14 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
         }
     }
 
-    private static int IndexOf(int pairIndex, Timing timing, Fate first, Fate second)
+    private static int IndexOf(int pairIndex, Timing timing, OutcomeKind first, OutcomeKind second)
     {
         ArgumentOutOfRangeException.ThrowIfEqual((int)timing, (int)Timing.AboutTheSame, nameof(timing));
         return (pairIndex * _kindCount) + KindOf(timing, first, second);
     }
 
-    private static int KindOf(Timing timing, Fate first, Fate second) =>
-        (((((int)timing >> 1) * Fates.Count) + (int)first) * Fates.Count) + (int)second;
+    private static int KindOf(Timing timing, OutcomeKind first, OutcomeKind second) =>
+        (((((int)timing >> 1) * OutcomeKinds.Count) + (int)first) * OutcomeKinds.Count) + (int)second;
 
     /// <summary>Writes every scenario and moves on only if it differs, because a branch would often be mispredicted.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
@@ -109,7 +109,7 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
         for (int entry = 0, end = batch.ScenarioCount * _kindCount; entry < end; entry += _kindCount, first += step, second += step)
         {
             var timing = Timings.Of(timesS[first], timesS[second]);
-            differing[count] = entry + KindOf(timing, TrialKind.FateOf(kinds[first]), TrialKind.FateOf(kinds[second]));
+            differing[count] = entry + KindOf(timing, TrialKind.OutcomeOf(kinds[first]), TrialKind.OutcomeOf(kinds[second]));
             count += timing != Timing.AboutTheSame ? 1 : 0;
         }
 

@@ -102,12 +102,12 @@ internal sealed class TypicalScenarios
         internal Found(SweepMap map, bool[] known)
         {
             (_cells, _known) = (new CellNumbers(map.X.Axis, map.Y.Axis), known);
-            _scenarios = new int[known.Length * _cells.PerProtocol * Fates.Count];
+            _scenarios = new int[known.Length * _cells.PerProtocol * OutcomeKinds.Count];
         }
 
         /// <summary>A scenario of a cell with a certain outcome under a protocol; null if none was found.</summary>
-        internal long? ScenarioOf(int protocolIndex, int xIndex, int yIndex, Fate fate) =>
-            ScenarioAt(_scenarios[(_cells.Of(protocolIndex, xIndex, yIndex) * Fates.Count) + (int)fate]);
+        internal long? ScenarioOf(int protocolIndex, int xIndex, int yIndex, OutcomeKind kind) =>
+            ScenarioAt(_scenarios[(_cells.Of(protocolIndex, xIndex, yIndex) * OutcomeKinds.Count) + (int)kind]);
 
         /// <summary>What it found among the sweep's first scenarios. Most places are empty.</summary>
         internal List<Entry> Entries(int scenarios)
@@ -140,11 +140,11 @@ internal sealed class TypicalScenarios
                         continue;
                     }
 
-                    NoteFirst(ref _scenarios[(cells[trial] * Fates.Count) + (int)FateAt(trial)], numbered);
+                    NoteFirst(ref _scenarios[(cells[trial] * OutcomeKinds.Count) + (int)OutcomeAt(trial)], numbered);
                 }
             }
 
-            Fate FateAt(int trial) => TrialKind.FateOf(batch.Kinds[trial]);
+            OutcomeKind OutcomeAt(int trial) => TrialKind.OutcomeOf(batch.Kinds[trial]);
         }
 
         private static long? ScenarioAt(int found) => found > 0 ? found - 1 : null;

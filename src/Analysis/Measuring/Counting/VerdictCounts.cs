@@ -60,7 +60,7 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IAddedCount
         for (int scenario = 0, step = protocolCount; scenario < count; scenario++, row += step)
         {
             var timeS = Timings.TimeOf(batch, row);
-            (timesS[scenario], limitsS[scenario]) = (timeS, Clearly.LimitOf(timeS));
+            (timesS[scenario], limitsS[scenario]) = (timeS, Margins.LimitOf(timeS));
         }
 
         // A time of 0 is later than nothing, so the rest of a short block counts nowhere.

@@ -111,7 +111,7 @@ public sealed class BatchPlaces
     {
         for (var trial = 0; trial < recovered.Length; trial++)
         {
-            var isNotRecovered = TrialKind.FateOf(kinds[trial]) == Fate.NotRecovered ? 1 : 0;
+            var isNotRecovered = TrialKind.OutcomeOf(kinds[trial]) == OutcomeKind.NotRecovered ? 1 : 0;
             recovered[trial] = (byte)(slots[trial] + (isNotRecovered * (CellTimes.NoTimeSlot - slots[trial])));
         }
     }

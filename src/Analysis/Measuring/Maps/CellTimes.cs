@@ -119,7 +119,7 @@ public sealed class CellTimes : CountGroup
     }
 
     /// <summary>A quantile over all trials of a cell; ∞ means never recovered.</summary>
-    internal double QuantileOrNever(int cell, FateCounts fates, int perMille)
+    internal double QuantileOrNever(int cell, OutcomeCounts kinds, int perMille)
     {
         double TimeAtRank(long rank)
         {
@@ -127,7 +127,7 @@ public sealed class CellTimes : CountGroup
             return slot > 0 ? MiddleOf(slot) : 0;
         }
 
-        return new AllRecoveries(CountIn(cell), fates.NotRecovered, fates.Total).Quantile(perMille, TimeAtRank);
+        return new AllRecoveries(CountIn(cell), kinds.NotRecovered, kinds.Total).Quantile(perMille, TimeAtRank);
     }
 
     /// <summary>The ends of the slot at a rank, counted from 1.</summary>

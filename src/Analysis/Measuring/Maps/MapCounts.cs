@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Maps;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MapCounts : CountGroup
 {
-    private const int _fatePairCount = Fates.Count * Fates.Count;
+    private const int _fatePairCount = OutcomeKinds.Count * OutcomeKinds.Count;
 
     private readonly IReadOnlyList<ProtocolPair> _pairs;
     private readonly CountTable _fatePairs;
@@ -53,13 +53,13 @@ public sealed class MapCounts : CountGroup
     /// Scenarios of a cell with one outcome under the first protocol of a pair and another under the second. If an axis
     /// differs between the trials of a scenario, the cell is that of the second protocol's trial.
     /// </summary>
-    public long PairAt(int pairIndex, int xIndex, int yIndex, Fate first, Fate second) =>
-        _fatePairs[(Cells.Of(pairIndex, xIndex, yIndex) * _fatePairCount) + ((int)first * Fates.Count) + (int)second];
+    public long PairAt(int pairIndex, int xIndex, int yIndex, OutcomeKind first, OutcomeKind second) =>
+        _fatePairs[(Cells.Of(pairIndex, xIndex, yIndex) * _fatePairCount) + ((int)first * OutcomeKinds.Count) + (int)second];
 
     /// <summary>Counts a batch.</summary>
     public void Add(TrialBatch batch, BatchPlaces found)
     {
-        var cells = AddFates(batch, found);
+        var cells = AddOutcomes(batch, found);
         Pinned.Add(cells, found.PinnedUnits);
         if (Map.IsOfKnobs)
         {
@@ -71,7 +71,7 @@ public sealed class MapCounts : CountGroup
 
     /// <summary>Counts only outcomes and recovery times. Reads only the trials' kinds, and what the axes and places need.</summary>
     /// <returns>The cells, valid until the next call.</returns>
-    public ReadOnlySpan<int> AddFates(TrialBatch batch, BatchPlaces found)
+    public ReadOnlySpan<int> AddOutcomes(TrialBatch batch, BatchPlaces found)
     {
         var cells = found.CellsOf(Map, Cells);
         Kinds.Add(cells, batch.Kinds);
@@ -99,8 +99,8 @@ public sealed class MapCounts : CountGroup
         secondKinds = secondKinds[..cells.Length];
         for (var row = 0; (uint)row < (uint)cells.Length; row += step)
         {
-            var fates = ((firstKinds[row] & TrialKind.FateMask) * Fates.Count) + (secondKinds[row] & TrialKind.FateMask);
-            counts[((cells[row] + toPair) * _fatePairCount) + fates]++;
+            var outcomes = ((firstKinds[row] & TrialKind.OutcomeMask) * OutcomeKinds.Count) + (secondKinds[row] & TrialKind.OutcomeMask);
+            counts[((cells[row] + toPair) * _fatePairCount) + outcomes]++;
         }
     }
 }
@@ -172,16 +172,16 @@ public sealed class CellKinds : CountGroup
     internal OutcomeGrid GridOf(int protocolIndex) => new(X, Y, (column, row) => CellAt(protocolIndex, column, row));
 
     /// <summary>The counts of one cell.</summary>
-    public FateCounts CellAt(int protocolIndex, int xIndex, int yIndex)
+    public OutcomeCounts CellAt(int protocolIndex, int xIndex, int yIndex)
     {
-        Span<long> fates = stackalloc long[Fates.Count];
+        Span<long> outcomes = stackalloc long[OutcomeKinds.Count];
         var first = Cells.Of(protocolIndex, xIndex, yIndex) * TrialKind.CountInCells;
         for (var kind = 0; kind < TrialKind.CountInCells; kind++)
         {
-            fates[(int)TrialKind.FateOf(kind)] += _kinds[first + kind];
+            outcomes[(int)TrialKind.OutcomeOf(kind)] += _kinds[first + kind];
         }
 
-        return new FateCounts(fates[0], fates[1], fates[2], fates[3]);
+        return new OutcomeCounts(outcomes[0], outcomes[1], outcomes[2], outcomes[3]);
     }
 
     /// <summary>Trials of a cell that were rebuilt although catching up was faster.</summary>
@@ -249,23 +249,23 @@ public sealed class CellNumbers(Axis x, Axis y)
 }
 
 /// <summary>How often each outcome occurred under one protocol, in a cell or in all scenarios.</summary>
-/// <param name="CaughtUp">Count of <see cref="Fate.CaughtUp"/>.</param>
-/// <param name="RebuiltByDecision">Count of <see cref="Fate.RebuiltByDecision"/>.</param>
-/// <param name="RebuiltByAccident">Count of <see cref="Fate.RebuiltByAccident"/>.</param>
-/// <param name="NotRecovered">Count of <see cref="Fate.NotRecovered"/>.</param>
+/// <param name="CaughtUp">Count of <see cref="OutcomeKind.CaughtUp"/>.</param>
+/// <param name="RebuiltByDecision">Count of <see cref="OutcomeKind.RebuiltByDecision"/>.</param>
+/// <param name="RebuiltByAccident">Count of <see cref="OutcomeKind.RebuiltByAccident"/>.</param>
+/// <param name="NotRecovered">Count of <see cref="OutcomeKind.NotRecovered"/>.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct FateCounts(long CaughtUp, long RebuiltByDecision, long RebuiltByAccident, long NotRecovered)
+public readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecision, long RebuiltByAccident, long NotRecovered)
 {
     /// <summary>All of them.</summary>
     public long Total => CaughtUp + RebuiltByDecision + RebuiltByAccident + NotRecovered;
 
-    /// <summary>The most frequent outcome; ties go to the first in <see cref="Fate"/>. Meaningless in an empty cell.</summary>
-    public Fate Dominant
+    /// <summary>The most frequent outcome; ties go to the first in <see cref="OutcomeKind"/>. Meaningless in an empty cell.</summary>
+    public OutcomeKind Dominant
     {
         get
         {
             var counts = this;
-            return Fates.All.MaxBy(fate => counts[fate]);
+            return OutcomeKinds.All.MaxBy(outcome => counts[outcome]);
         }
     }
 
@@ -273,36 +273,37 @@ public readonly record struct FateCounts(long CaughtUp, long RebuiltByDecision, 
     /// The second most frequent outcome if the exact test cannot separate it from the first, else null. Such a cell is mixed; otherwise
     /// its region would look like noise that changes with the seed.
     /// </summary>
-    public Fate? Contender
+    public OutcomeKind? Contender
     {
         get
         {
             var (counts, dominant) = (this, Dominant);
-            var second = Fates.All.Where(fate => fate != dominant).MaxBy(fate => counts[fate]);
+            var second = OutcomeKinds.All.Where(outcome => outcome != dominant).MaxBy(outcome => counts[outcome]);
             return this[second] > 0 && !Differ(this[dominant], this[second]) ? second : null;
         }
     }
 
     internal long Rebuilt => RebuiltByDecision + RebuiltByAccident;
 
-    internal static FateCounts Sum(IEnumerable<FateCounts> counts) => counts.Aggregate(default(FateCounts), (sum, cell) => sum.Plus(cell));
+    internal static OutcomeCounts Sum(IEnumerable<OutcomeCounts> counts) =>
+        counts.Aggregate(default(OutcomeCounts), (sum, cell) => sum.Plus(cell));
 
-    internal FateCounts Plus(FateCounts other) => new(
+    internal OutcomeCounts Plus(OutcomeCounts other) => new(
         CaughtUp + other.CaughtUp, RebuiltByDecision + other.RebuiltByDecision, RebuiltByAccident + other.RebuiltByAccident,
         NotRecovered + other.NotRecovered);
 
-    internal FateCounts Minus(FateCounts other) =>
+    internal OutcomeCounts Minus(OutcomeCounts other) =>
         Plus(new(-other.CaughtUp, -other.RebuiltByDecision, -other.RebuiltByAccident, -other.NotRecovered));
 
     /// <summary>NaN without trials.</summary>
-    internal double ShareOf(Fate fate) => (double)this[fate] / Total;
+    internal double ShareOf(OutcomeKind outcome) => (double)this[outcome] / Total;
 
     /// <summary>How often an outcome occurred.</summary>
-    public long this[Fate fate] => fate switch
+    public long this[OutcomeKind outcome] => outcome switch
     {
-        Fate.CaughtUp => CaughtUp,
-        Fate.RebuiltByDecision => RebuiltByDecision,
-        Fate.RebuiltByAccident => RebuiltByAccident,
+        OutcomeKind.CaughtUp => CaughtUp,
+        OutcomeKind.RebuiltByDecision => RebuiltByDecision,
+        OutcomeKind.RebuiltByAccident => RebuiltByAccident,
         _ => NotRecovered,
     };
 

@@ -13,10 +13,10 @@ internal sealed class OutcomeGrid
 
     private const int _leastCellsOnAxis = 3, _mostLargeCells = 32 * 18;
 
-    private readonly FateCounts[,] _cells;
+    private readonly OutcomeCounts[,] _cells;
 
     /// <summary><paramref name="cellAt"/> takes a column and a row. For −1, it gives the scenarios that are in no cell.</summary>
-    internal OutcomeGrid(Axis x, Axis y, Func<int, int, FateCounts> cellAt)
+    internal OutcomeGrid(Axis x, Axis y, Func<int, int, OutcomeCounts> cellAt)
     {
         (X, Y) = (x, y);
         _cells = new CellNumbers(x, y).Each(cellAt);
@@ -28,34 +28,34 @@ internal sealed class OutcomeGrid
 
     internal Axis Y { get; }
 
-    internal FateCounts Inside { get; }
+    internal OutcomeCounts Inside { get; }
 
     /// <summary>The scenarios that lie beyond an axis, or have no value on it.</summary>
-    internal FateCounts Outside { get; }
+    internal OutcomeCounts Outside { get; }
 
-    internal FateCounts All => Inside.Plus(Outside);
+    internal OutcomeCounts All => Inside.Plus(Outside);
 
-    internal FateCounts this[int column, int row] => column < 0 ? Outside : _cells[column, row];
+    internal OutcomeCounts this[int column, int row] => column < 0 ? Outside : _cells[column, row];
 
     /// <summary>Counts single trials. One with a column or row of −1 is outside.</summary>
-    internal static OutcomeGrid Count(Axis x, Axis y, int trials, Func<int, (int Column, int Row, Fate Fate)> trialAt)
+    internal static OutcomeGrid Count(Axis x, Axis y, int trials, Func<int, (int Column, int Row, OutcomeKind OutcomeKind)> trialAt)
     {
         var numbers = new CellNumbers(x, y);
-        var counts = new long[numbers.PerProtocol, Fates.Count];
+        var counts = new long[numbers.PerProtocol, OutcomeKinds.Count];
         for (var trial = 0; trial < trials; trial++)
         {
-            var (column, row, fate) = trialAt(trial);
-            counts[numbers.Of(0, column, row), (int)fate]++;
+            var (column, row, kind) = trialAt(trial);
+            counts[numbers.Of(0, column, row), (int)kind]++;
         }
 
-        FateCounts CountsOf(int cell) => new(counts[cell, 0], counts[cell, 1], counts[cell, 2], counts[cell, 3]);
+        OutcomeCounts CountsOf(int cell) => new(counts[cell, 0], counts[cell, 1], counts[cell, 2], counts[cell, 3]);
         return new(x, y, (column, row) => CountsOf(numbers.Of(0, column, row)));
     }
 
     /// <summary>Adds up a block of cells. The upper bounds are exclusive.</summary>
-    internal FateCounts Within(int left, int right, int low, int high)
+    internal OutcomeCounts Within(int left, int right, int low, int high)
     {
-        var sum = default(FateCounts);
+        var sum = default(OutcomeCounts);
         for (var column = left; column < right; column++)
         {
             for (var row = low; row < high; row++)
@@ -86,7 +86,7 @@ internal sealed class OutcomeGrid
             high = CanMerge(Y, side) ? side : high;
         }
 
-        FateCounts Block(int column, int row) =>
+        OutcomeCounts Block(int column, int row) =>
             column < 0 ? Outside : Within(column * wide, (column + 1) * wide, row * high, (row + 1) * high);
         return wide * high == 1 ? this : new(X.Merged(wide), Y.Merged(high), Block);
     }

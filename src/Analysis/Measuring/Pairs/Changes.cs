@@ -24,7 +24,7 @@ internal enum TimeChange : byte
 /// <summary>
 /// A set of scenarios, counted by what changes from the first version of a pair to the second. There are five kinds: two gains, two
 /// losses, and no change. They are those of <see cref="TimeChange"/> if <paramref name="AreOfTimes"/>, else those of
-/// <see cref="FateChange"/>.
+/// <see cref="OutcomeChange"/>.
 /// </summary>
 internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
 {
@@ -72,26 +72,26 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
         }
     }
 
-    private static TimeChange TimeChangeOf(Timing timing, Fate first, Fate second) => timing switch
+    private static TimeChange TimeChangeOf(Timing timing, OutcomeKind first, OutcomeKind second) => timing switch
     {
-        Timing.ClearlySooner => first == Fate.NotRecovered && second != first ? TimeChange.RecoversInstead : TimeChange.Sooner,
-        Timing.ClearlyLater => second == Fate.NotRecovered && second != first ? TimeChange.DoesNotRecover : TimeChange.Later,
+        Timing.ClearlySooner => first == OutcomeKind.NotRecovered && second != first ? TimeChange.RecoversInstead : TimeChange.Sooner,
+        Timing.ClearlyLater => second == OutcomeKind.NotRecovered && second != first ? TimeChange.DoesNotRecover : TimeChange.Later,
         _ => TimeChange.AboutTheSame,
     };
 
     /// <summary>Counts by time if <paramref name="timingsOf"/> has the clear differences, else by outcome.</summary>
     /// <param name="fatesOf">Scenarios with one outcome under the first version and another under the second.</param>
     /// <param name="timingsOf">Those of them that are clearly sooner, or clearly later.</param>
-    internal static Changes Of(Func<Fate, Fate, long> fatesOf, Func<Timing, Fate, Fate, long>? timingsOf)
+    internal static Changes Of(Func<OutcomeKind, OutcomeKind, long> fatesOf, Func<Timing, OutcomeKind, OutcomeKind, long>? timingsOf)
     {
         var counts = new long[None + 1];
-        foreach (var first in Fates.All)
+        foreach (var first in OutcomeKinds.All)
         {
-            foreach (var second in Fates.All)
+            foreach (var second in OutcomeKinds.All)
             {
                 if (timingsOf is null)
                 {
-                    counts[(int)FateChanges.Of(first, second)] += fatesOf(first, second);
+                    counts[(int)OutcomeChanges.Of(first, second)] += fatesOf(first, second);
                     continue;
                 }
 
@@ -106,14 +106,14 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
     }
 
     /// <summary>A kind's name in figures.</summary>
-    internal string Label(int kind) => AreOfTimes ? _ofTimes[kind].Label : FateChanges.Label((FateChange)kind);
+    internal string Label(int kind) => AreOfTimes ? _ofTimes[kind].Label : OutcomeChanges.Label((OutcomeChange)kind);
 
     /// <summary>A longer label, for legends.</summary>
-    internal string Meaning(int kind) => AreOfTimes ? _ofTimes[kind].Meaning : FateChanges.Meaning((FateChange)kind);
+    internal string Meaning(int kind) => AreOfTimes ? _ofTimes[kind].Meaning : OutcomeChanges.Meaning((OutcomeChange)kind);
 
     /// <summary>Whether a lead is both sizeable and significant. In a large sweep, every lead is significant.</summary>
     private bool Differ(long gains, long losses) =>
-        100 * Math.Abs(gains - losses) >= Clearly.InPicture.LeastNetPercent * Total
+        100 * Math.Abs(gains - losses) >= Margins.InPicture.LeastNetPercent * Total
         && McNemar.PValue(losses, gains) < ChangeCounts.Significance;
 
     private int MoreFrequent(int one, int other) => Counts[one] >= Counts[other] ? one : other;

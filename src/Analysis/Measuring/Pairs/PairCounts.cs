@@ -23,8 +23,8 @@ public sealed class PairCounts : CountGroup
         [Counters(_kinds), Counters(_having[(int)PairedTime.Recovery]), Counters(_having[(int)PairedTime.Regret]), .. _differences];
 
     /// <summary>Scenarios with one outcome under the first protocol and another under the second.</summary>
-    public long FatesOf(Fate first, Fate second) =>
-        CountOf((one, other) => TrialKind.FateOf(one) == first && TrialKind.FateOf(other) == second);
+    public long OutcomesOf(OutcomeKind first, OutcomeKind second) =>
+        CountOf((one, other) => TrialKind.OutcomeOf(one) == first && TrialKind.OutcomeOf(other) == second);
 
     /// <summary>Scenarios by whether every step followed a rule, under the first protocol and under the second.</summary>
     public long ExplicitOf(bool first, bool second) =>

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Maps;
 namespace WalSweep.Analysis.Regions;
 
 /// <summary>The trials whose missed WAL ÷ retention is above <c>From</c> and at most <c>To</c>. <c>Ratio</c> is their median.</summary>
-internal sealed record CliffPoint(double From, double To, double Ratio, FateCounts Outcomes);
+internal sealed record CliffPoint(double From, double To, double Ratio, OutcomeCounts Outcomes);
 
 /// <summary>A version's outcomes over missed WAL ÷ retention, for the sweep's retentions within a range.</summary>
 internal sealed record CliffCurve(VersionRegions Source, double FromBytes, double ToBytes, List<CliffPoint> Points)

@@ -87,7 +87,7 @@ internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double
         };
         var within = RegionTrial.Count(trials.Where(trial => trial.FormulaSaysCatchup));
         var beyond = RegionTrial.Count(trials.Where(trial => trial.MissedOverRetention > 1 && !trial.IsTimedOut));
-        var goesOn = within.ShareOf(Fate.CaughtUp) - beyond.ShareOf(Fate.CaughtUp) < _leastDrop;
+        var goesOn = within.ShareOf(OutcomeKind.CaughtUp) - beyond.ShareOf(OutcomeKind.CaughtUp) < _leastDrop;
         return goesOn || within.Total == 0 || double.IsNaN(edge.OutageSAt(y.Max)) ? null : edge;
     }
 

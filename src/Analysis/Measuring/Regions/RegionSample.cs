@@ -58,7 +58,8 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         var main = shown.Single(result => result.Version == mainVersion);
         var withoutTimer = results.ElementAtOrDefault(versions.Count);
         var withTimer = shown.Find(result => result.Version == ProtocolVersion.V15);
-        var timerMatters = withoutTimer?.Outcomes.ShareOf(Fate.CaughtUp) - withTimer?.Outcomes.ShareOf(Fate.CaughtUp) >= _leastCostOfTimer;
+        var timerMatters =
+            withoutTimer?.Outcomes.ShareOf(OutcomeKind.CaughtUp) - withTimer?.Outcomes.ShareOf(OutcomeKind.CaughtUp) >= _leastCostOfTimer;
         return main.Trials.Count < LeastScenarios ? null : new(count, shown, main, timerMatters ? withoutTimer : null);
     }
 

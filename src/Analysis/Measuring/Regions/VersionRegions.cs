@@ -14,11 +14,11 @@ namespace WalSweep.Analysis.Regions;
 /// <param name="KeptBytes">Its <see cref="RetainedWal"/>.</param>
 /// <param name="WindowBytes">The checkpoint window, which outlasts the timer.</param>
 /// <param name="TimerS">How long the version keeps WAL for an absent replica; infinite if it has no timer.</param>
-/// <param name="Fate">The outcome.</param>
+/// <param name="OutcomeKind">The outcome.</param>
 /// <param name="WritesStopped">Whether writes stopped for most of the outage, so that little WAL was missed.</param>
 internal readonly record struct RegionTrial(
     int Scenario, double OutageS, double WriteBytesPerS, double RetentionBytes, double KeptBytes, double WindowBytes, double TimerS,
-    Fate Fate, bool WritesStopped)
+    OutcomeKind OutcomeKind, bool WritesStopped)
 {
     internal double MissedOverRetention => OutageS * WriteBytesPerS / KeptBytes;
 
@@ -26,22 +26,22 @@ internal readonly record struct RegionTrial(
 
     internal bool FormulaSaysCatchup => MissedOverRetention <= 1 && !IsTimedOut;
 
-    internal bool FormulaIsRight => FormulaSaysCatchup == (Fate == Fate.CaughtUp);
+    internal bool FormulaIsRight => FormulaSaysCatchup == (OutcomeKind == OutcomeKind.CaughtUp);
 
-    internal static FateCounts Count(IEnumerable<RegionTrial> trials)
+    internal static OutcomeCounts Count(IEnumerable<RegionTrial> trials)
     {
-        var counts = new long[Fates.Count];
+        var counts = new long[OutcomeKinds.Count];
         foreach (var trial in trials)
         {
-            counts[(int)trial.Fate]++;
+            counts[(int)trial.OutcomeKind]++;
         }
 
         return new(counts[0], counts[1], counts[2], counts[3]);
     }
 
     /// <summary>Its cell on a map over the outage and the write rate, and its outcome.</summary>
-    internal (int Column, int Row, Fate Fate) PlaceOn(Axis x, Axis y) =>
-        (x.CellOf(OutageS), y.CellOf(WriteBytesPerS / y.EntryBytes!.Value), Fate);
+    internal (int Column, int Row, OutcomeKind OutcomeKind) PlaceOn(Axis x, Axis y) =>
+        (x.CellOf(OutageS), y.CellOf(WriteBytesPerS / y.EntryBytes!.Value), OutcomeKind);
 }
 
 /// <summary>What the formula needs of a scenario. It is not saved, because drawing a scenario again is cheap.</summary>
@@ -73,7 +73,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     private readonly ConcurrentDictionary<RetentionRange, List<RegionTrial>> _byRetention = [];
 
-    internal FateCounts Outcomes { get; } = RegionTrial.Count(Trials);
+    internal OutcomeCounts Outcomes { get; } = RegionTrial.Count(Trials);
 
     internal bool HasTimer => double.IsFinite(TimerS);
 
@@ -113,7 +113,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     {
         var halfOutageS = trial.FirstOutageS / 2;
         var missedLittle = trial.Outcome.BacklogEntries < halfOutageS * trial.WriteRatePerS;
-        return new(trial.Fate, WritesStopped: missedLittle && trial.Outcome.BlockedS + trial.Outcome.UnavailableS > halfOutageS);
+        return new(trial.OutcomeKind, WritesStopped: missedLittle && trial.Outcome.BlockedS + trial.Outcome.UnavailableS > halfOutageS);
     }
 
     private static List<RegionTrial> WithTerms(Ended[] ends, FormulaTerms[] ofVersion, ProtocolVersion version)
@@ -128,11 +128,11 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
                 continue;
             }
 
-            var (fate, writesStopped) = ends[scenario];
+            var (kind, writesStopped) = ends[scenario];
             var keptBytes = RetainedWal.Bytes(version, own.RetentionBytes, own.WindowBytes, own.DeviceBytes);
             var timerS = hasTimer ? own.TimerS : double.PositiveInfinity;
             trials.Add(new(
-                scenario, own.OutageS, own.WriteBytesPerS, own.RetentionBytes, keptBytes, own.WindowBytes, timerS, fate, writesStopped));
+                scenario, own.OutageS, own.WriteBytesPerS, own.RetentionBytes, keptBytes, own.WindowBytes, timerS, kind, writesStopped));
         }
 
         return trials;
@@ -160,5 +160,5 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         return onSide >= _leastSideShare * trials.Count && right > onSide / 2;
     }
 
-    internal readonly record struct Ended(Fate Fate, bool WritesStopped);
+    internal readonly record struct Ended(OutcomeKind OutcomeKind, bool WritesStopped);
 }

@@ -17,7 +17,7 @@ internal sealed class FinishedTrial
 
     public ref readonly Outcome Outcome => ref Record.Outcome;
 
-    public Fate Fate => Record.Fate;
+    public OutcomeKind OutcomeKind => Record.OutcomeKind;
 
     public Durability Durability => Record.Durability;
 
@@ -37,7 +37,8 @@ internal sealed class FinishedTrial
     public double WithoutWritesS => Outcome.UnavailableS + Outcome.BlockedS;
 
     /// <summary>The longest recovery of any replica. It is 0 if none fell behind, and infinite if one never recovers.</summary>
-    public double SlowestRecoveryS => Fate == Fate.NotRecovered ? double.PositiveInfinity : double.MaxNumber(0, Outcome.WorstRecoveryS);
+    public double SlowestRecoveryS =>
+        OutcomeKind == OutcomeKind.NotRecovered ? double.PositiveInfinity : double.MaxNumber(0, Outcome.WorstRecoveryS);
 
     public bool LosesDisk => Record.LosesDisk;
 
@@ -119,7 +120,7 @@ internal readonly struct TrialRecord(in TrialState state, in WeatherSummary weat
     public readonly Stranding? StrandedBy = state.Result.Ended == Ending.Completed ? null : FinishedTrial.StrandingOf(in state);
     public readonly int BrokenPromises = Promises.BrokenIn(in state);
     public readonly Durability Durability = state.Parameters.Durability;
-    public readonly Fate Fate = Fates.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);
+    public readonly OutcomeKind OutcomeKind = OutcomeKinds.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);
     public readonly bool LosesDisk = weather.PrimaryLosses > 0 && HasDiskLoss(faults);
 
     public static bool HasDiskLoss(ReadOnlySpan<Fault> faults)

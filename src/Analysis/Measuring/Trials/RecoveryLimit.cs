@@ -15,8 +15,8 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
     private const double _roundingEntries = 1e-6;
 
     /// <summary>A trial's time, to compare with <see cref="LagS"/>; +∞ if the replica did not recover.</summary>
-    internal double LagOf(Fate fate, double recoveryWithoutHoldS) =>
-        fate == Fate.NotRecovered ? double.PositiveInfinity : Math.Max(0, recoveryWithoutHoldS - UnnoticedS);
+    internal double LagOf(OutcomeKind kind, double recoveryWithoutHoldS) =>
+        kind == OutcomeKind.NotRecovered ? double.PositiveInfinity : Math.Max(0, recoveryWithoutHoldS - UnnoticedS);
 
     /// <summary>The limit for one version: V2 recommended streams during a copy, whatever the scenario says.</summary>
     internal static RecoveryLimit? Of(in Scenario scenario, ProtocolVersion version)

@@ -15,7 +15,7 @@ public sealed class TrialBatch
     /// <summary>Scenarios per batch. A running sweep uses larger batches.</summary>
     public const int Capacity = 512;
 
-    private static readonly byte[] _fates = FatesByColumns();
+    private static readonly byte[] _fates = OutcomesByColumns();
 
     /// <summary>False while the failover columns are known to be all zeros. Never reset, because clearing keeps old values.</summary>
     private bool _writesFailover;
@@ -262,8 +262,8 @@ public sealed class TrialBatch
                 (_writesFailover, isUnsafe) = (true, outcome.LostEntries > 0 || outcome.LeakedEntries > 0);
             }
 
-            var fate = (Fate)_fates[PlaceOf((byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit)];
-            kinds[index] = TrialKind.Of(fate, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0, isUnsafe);
+            var outcomeKind = (OutcomeKind)_fates[PlaceOf((byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit)];
+            kinds[index] = TrialKind.Of(outcomeKind, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0, isUnsafe);
             (causes[index], paths[index]) = ((byte)Engine.Causes.NumberOf(outcome.Reason), (byte)outcome.Path);
             endings[index] = outcome.Ended;
             (withoutHoldS[index], regretS[index]) = (outcome.RecoveryS - outcome.HoldS, RegretOf(outcome.RecoveryS, outcome.BestRecoveryS));
@@ -274,8 +274,8 @@ public sealed class TrialBatch
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void SetKind(int row, byte ended, byte path, bool isExplicit, bool isNeedlessRebuild, bool isAborted)
     {
-        var fate = (Fate)_fates[PlaceOf(ended, path, isExplicit)];
-        Kinds[row] = TrialKind.Of(fate, isExplicit, isNeedlessRebuild, isAborted, LostEntries[row] > 0 || LeakedEntries[row] > 0);
+        var outcomeKind = (OutcomeKind)_fates[PlaceOf(ended, path, isExplicit)];
+        Kinds[row] = TrialKind.Of(outcomeKind, isExplicit, isNeedlessRebuild, isAborted, LostEntries[row] > 0 || LeakedEntries[row] > 0);
         (Paths[row], Endings[row]) = (path, (Ending)ended);
         RecoveryWithoutHoldS[row] = RecoveryS[row] - HoldS[row];
         RegretS[row] = RegretOf(RecoveryS[row], BestRecoveryS[row]);
@@ -286,18 +286,18 @@ public sealed class TrialBatch
 
     private static int PlaceOf(byte ended, byte path, bool isExplicit) => (((ended << 3) | path) << 1) | (isExplicit ? 1 : 0);
 
-    /// <summary>A lookup table for <see cref="Fates.Of(Ending, RecoveryPath, bool)"/>.</summary>
-    private static byte[] FatesByColumns()
+    /// <summary>A lookup table for <see cref="OutcomeKinds.Of(Ending, RecoveryPath, bool)"/>.</summary>
+    private static byte[] OutcomesByColumns()
     {
-        var fates = new byte[8 * 8 * 2];
+        var outcomeKinds = new byte[8 * 8 * 2];
         foreach (var (ended, path) in Enum.GetValues<Ending>()
             .SelectMany(ended => Enum.GetValues<RecoveryPath>().Select(path => (ended, path))))
         {
-            fates[PlaceOf((byte)ended, (byte)path, false)] = (byte)Fates.Of(ended, path, isExplicit: false);
-            fates[PlaceOf((byte)ended, (byte)path, true)] = (byte)Fates.Of(ended, path, isExplicit: true);
+            outcomeKinds[PlaceOf((byte)ended, (byte)path, false)] = (byte)OutcomeKinds.Of(ended, path, isExplicit: false);
+            outcomeKinds[PlaceOf((byte)ended, (byte)path, true)] = (byte)OutcomeKinds.Of(ended, path, isExplicit: true);
         }
 
-        return fates;
+        return outcomeKinds;
     }
 }
 
@@ -312,7 +312,7 @@ public static class TrialKind
     public const int CountInCells = 1 << 4;
 
     /// <summary>The outcome's bits.</summary>
-    public const int FateMask = Fates.Count - 1;
+    public const int OutcomeMask = OutcomeKinds.Count - 1;
 
     /// <summary>The first recovery was a rebuild although catching up was faster.</summary>
     public const int NeedlessRebuild = 1 << 2;
@@ -328,11 +328,12 @@ public static class TrialKind
 
     /// <summary>The kind of a trial.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static byte Of(Fate fate, bool isExplicit, bool isNeedlessRebuild, bool isAborted, bool isUnsafe) => (byte)((int)fate
+    public static byte Of(OutcomeKind outcomeKind, bool isExplicit, bool isNeedlessRebuild, bool isAborted, bool isUnsafe) =>
+        (byte)((int)outcomeKind
         | If(isExplicit, Explicit) | If(isNeedlessRebuild, NeedlessRebuild) | If(isAborted, Aborted) | If(isUnsafe, Unsafe));
 
     /// <summary>The outcome.</summary>
-    public static Fate FateOf(int kind) => (Fate)(kind & FateMask);
+    public static OutcomeKind OutcomeOf(int kind) => (OutcomeKind)(kind & OutcomeMask);
 
     /// <summary>Multiplies to avoid a branch.</summary>
     private static int If(bool isSet, int bit) => (isSet ? 1 : 0) * bit;

@@ -130,7 +130,7 @@ internal sealed class PairedTrials(VersionPair versions)
     }
 
     private static double TimeOrNeverS(double recoveryS, Marks marks) =>
-        Timings.TimeOf(recoveryS, (marks & Marks.NotRecovered) != 0 ? Fate.NotRecovered : Fate.CaughtUp);
+        Timings.TimeOf(recoveryS, (marks & Marks.NotRecovered) != 0 ? OutcomeKind.NotRecovered : OutcomeKind.CaughtUp);
 
     private void FindFirstDifference(TrialColumn before, TrialColumn after, SharedRange range)
     {
@@ -167,8 +167,8 @@ internal sealed class PairedTrials(VersionPair versions)
             var (beforeS, afterS) = (TimeOrNeverS(_blockS[place], marksBefore), TimeOrNeverS(_blockS[place + 1], marksAfter));
             _neverBefore += double.IsPositiveInfinity(beforeS) ? 1 : 0;
             _neverAfter += double.IsPositiveInfinity(afterS) ? 1 : 0;
-            ClearlySooner += Clearly.IsLonger(beforeS, afterS) ? 1 : 0;
-            ClearlyLater += Clearly.IsLonger(afterS, beforeS) ? 1 : 0;
+            ClearlySooner += Margins.IsLonger(beforeS, afterS) ? 1 : 0;
+            ClearlyLater += Margins.IsLonger(afterS, beforeS) ? 1 : 0;
         }
     }
 
@@ -191,8 +191,8 @@ internal sealed class PairedTrials(VersionPair versions)
 
     private SideTotals TotalsOf(Func<Func<Marks, bool>, long> count, LogHistogram recoveryS, long never)
     {
-        long CountOf(Fate fate) => count(marks => TrialMarks.FateOf(marks) == fate);
-        var recoveries = new AllRecoveries(recoveryS.Count, CountOf(Fate.NotRecovered), Scenarios) { WithoutTime = never };
+        long CountOf(OutcomeKind outcome) => count(marks => TrialMarks.OutcomeOf(marks) == outcome);
+        var recoveries = new AllRecoveries(recoveryS.Count, CountOf(OutcomeKind.NotRecovered), Scenarios) { WithoutTime = never };
         return new(CountOf, count(TrialMarks.IsUnsafe), recoveryS, recoveries);
     }
 }

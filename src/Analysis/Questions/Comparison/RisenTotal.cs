@@ -14,7 +14,7 @@ internal sealed record RisenTotal(Marks Mark, long Before, long After, long? Exa
     [
         (Marks.LostWrites, RareFailure.LostWrites, totals => totals.LossCount),
         (Marks.ReturnedWrites, RareFailure.ReturnedWrites, totals => totals.LeakCount),
-        (Marks.NotRecovered, RareFailure.NoRecovery, totals => totals.CountOf(Fate.NotRecovered)),
+        (Marks.NotRecovered, RareFailure.NoRecovery, totals => totals.CountOf(OutcomeKind.NotRecovered)),
     ];
 
     public static IEnumerable<RisenTotal> Find(SweepAccumulator before, int oldVersion, SweepAccumulator after, int newVersion)

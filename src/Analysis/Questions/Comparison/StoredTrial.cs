@@ -43,8 +43,8 @@ internal struct StoredTrial
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly Marks MarksAgainst(in StoredTrial other)
     {
-        var pause = !other.MayBeStuck && Clearly.IsLonger(WithoutWritesS, other.WithoutWritesS) ? Marks.LongerPause : Marks.None;
-        var recovery = BothRecover(in this, in other) && Clearly.IsLonger(SlowestS, other.SlowestS) ? Marks.SlowerRecovery : Marks.None;
+        var pause = !other.MayBeStuck && Margins.IsLonger(WithoutWritesS, other.WithoutWritesS) ? Marks.LongerPause : Marks.None;
+        var recovery = BothRecover(in this, in other) && Margins.IsLonger(SlowestS, other.SlowestS) ? Marks.SlowerRecovery : Marks.None;
         return Marks | pause | recovery;
     }
 
@@ -59,7 +59,7 @@ internal struct StoredTrial
         return (lost | returned | rebuilt) & ~gained;
     }
 
-    private static bool HasGrown(double oldEntries, double entries) => Clearly.IsMoreOften(entries, oldEntries);
+    private static bool HasGrown(double oldEntries, double entries) => Margins.IsMoreOften(entries, oldEntries);
 }
 
 /// <summary>One version's trials in consecutive stored scenarios.</summary>

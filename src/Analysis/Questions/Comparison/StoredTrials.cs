@@ -107,7 +107,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
             trial.ReturnedEntries = returned[row];
             trial.Rebuilds = rebuilds[row];
             trial.HasFailover = promotions[row] > 0;
-            trial.Marks = TrialMarks.MarksOf(Fates.Of((Ending)ended[row], (RecoveryPath)paths[row], isExplicit: true))
+            trial.Marks = TrialMarks.MarksOf(OutcomeKinds.Of((Ending)ended[row], (RecoveryPath)paths[row], isExplicit: true))
                 | (isExplicit[row] == 0 ? Marks.Accidental : Marks.None)
                 | (returned[row] > 0 ? Marks.ReturnedWrites : Marks.None)
                 | (lost[row] > 0 ? Marks.LostWrites : Marks.None);

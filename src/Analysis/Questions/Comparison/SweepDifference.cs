@@ -7,7 +7,7 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Comparison;
 
 /// <summary>What one side of a comparison has, under one version.</summary>
-internal sealed record SideTotals(Func<Fate, long> CountOf, long UnsafeCount, LogHistogram RecoveryS, AllRecoveries AllRecoveries)
+internal sealed record SideTotals(Func<OutcomeKind, long> CountOf, long UnsafeCount, LogHistogram RecoveryS, AllRecoveries AllRecoveries)
 {
     public long TrialCount => AllRecoveries.Trials;
 
@@ -36,9 +36,10 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
     private IEnumerable<string[]> Lines()
     {
         yield return ["scenarios", NumberText.Count(first.TrialCount), NumberText.Count(second.TrialCount), ""];
-        foreach (var outcome in Fates.All.Where(outcome => first.CountOf(outcome) + second.CountOf(outcome) > 0))
+        foreach (var outcome in OutcomeKinds.All.Where(outcome => first.CountOf(outcome) + second.CountOf(outcome) > 0))
         {
-            yield return Share(Fates.Label(outcome), totals => totals.CountOf(outcome), marks => TrialMarks.FateOf(marks) == outcome);
+            yield return Share(
+                OutcomeKinds.Label(outcome), totals => totals.CountOf(outcome), marks => TrialMarks.OutcomeOf(marks) == outcome);
         }
 
         if (first.UnsafeCount + second.UnsafeCount > 0)

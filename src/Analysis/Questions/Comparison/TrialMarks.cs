@@ -75,19 +75,19 @@ internal static class TrialMarks
 
     public static List<string> WordsOf(Marks marks) => Worsenings(marks).ConvertAll(kind => kind.Word);
 
-    public static Marks MarksOf(Fate fate) => fate switch
+    public static Marks MarksOf(OutcomeKind outcome) => outcome switch
     {
-        Fate.CaughtUp => Marks.None,
-        Fate.NotRecovered => Marks.NotRecovered,
+        OutcomeKind.CaughtUp => Marks.None,
+        OutcomeKind.NotRecovered => Marks.NotRecovered,
         _ => Marks.Rebuilt,
     };
 
-    public static Fate FateOf(Marks marks) => marks switch
+    public static OutcomeKind OutcomeOf(Marks marks) => marks switch
     {
-        _ when marks.HasFlag(Marks.NotRecovered) => Fate.NotRecovered,
-        _ when marks.HasFlag(Marks.Rebuilt | Marks.Accidental) => Fate.RebuiltByAccident,
-        _ when marks.HasFlag(Marks.Rebuilt) => Fate.RebuiltByDecision,
-        _ => Fate.CaughtUp,
+        _ when marks.HasFlag(Marks.NotRecovered) => OutcomeKind.NotRecovered,
+        _ when marks.HasFlag(Marks.Rebuilt | Marks.Accidental) => OutcomeKind.RebuiltByAccident,
+        _ when marks.HasFlag(Marks.Rebuilt) => OutcomeKind.RebuiltByDecision,
+        _ => OutcomeKind.CaughtUp,
     };
 
     public static bool IsUnsafe(Marks marks) => marks >= Marks.ReturnedWrites;
@@ -96,7 +96,7 @@ internal static class TrialMarks
     public static string NameOf(Marks marks)
     {
         const Marks Safety = Marks.LostWrites | Marks.ReturnedWrites;
-        string[] caughtUp = FateOf(marks) == Fate.CaughtUp ? [Fates.Column(Fate.CaughtUp)] : [];
+        string[] caughtUp = OutcomeOf(marks) == OutcomeKind.CaughtUp ? [OutcomeKinds.Column(OutcomeKind.CaughtUp)] : [];
         string[] words = [.. WordsOf(marks & Safety), .. caughtUp, .. WordsOf(marks & ~Safety)];
         return string.Join('+', words);
     }

@@ -94,12 +94,12 @@ internal sealed class GrowingSample
     internal IEnumerable<(string Name, string Text)> Numbers(int version)
     {
         var totals = _totals[version];
-        string Share(params Fate[] fates) => NumberText.Percent((double)fates.Sum(totals.CountOf) / Count);
-        yield return (Fates.Label(Fate.CaughtUp), Share(Fate.CaughtUp));
-        yield return ("rebuilt", Share(Fate.RebuiltByDecision, Fate.RebuiltByAccident));
-        yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
+        string Share(params OutcomeKind[] kinds) => NumberText.Percent((double)kinds.Sum(totals.CountOf) / Count);
+        yield return (OutcomeKinds.Label(OutcomeKind.CaughtUp), Share(OutcomeKind.CaughtUp));
+        yield return ("rebuilt", Share(OutcomeKind.RebuiltByDecision, OutcomeKind.RebuiltByAccident));
+        yield return (OutcomeKinds.Label(OutcomeKind.NotRecovered), Share(OutcomeKind.NotRecovered));
         yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
-        var laterStops = (_stopsLater?[version] ?? 0) * totals.CountOf(Fate.NotRecovered);
+        var laterStops = (_stopsLater?[version] ?? 0) * totals.CountOf(OutcomeKind.NotRecovered);
         yield return ("blocked", NumberText.Percent((_longStops[version] + laterStops) / Count));
         yield return ("writes lost", LostWrites(version));
     }
@@ -158,7 +158,7 @@ internal sealed class GrowingSample
         CutOffTrials TrialsOf(int index) =>
             _cutOff[index] ??= CutOffTrials.Of(Config, Config.Protocols[index], Math.Min(Count, _checkedForCutOff), stop);
         var cut = (from version in Config.Protocols.Index()
-                   let failed = (double)_totals[version.Index].CountOf(Fate.NotRecovered) / Count
+                   let failed = (double)_totals[version.Index].CountOf(OutcomeKind.NotRecovered) / Count
                    where failed >= CutOffTrials.LeastShare
                    let trials = TrialsOf(version.Index)
                    where trials.Matter(failed)
@@ -178,7 +178,7 @@ internal sealed class GrowingSample
         y.Place(batch, first, isVertical: true, dots[2..], DotBytes);
         for (int trial = 0; trial < batch.TrialCount; trial++)
         {
-            dots[(4 * ((trial / _totals.Length) + 1)) + trial] = (byte)TrialKind.FateOf(batch.Kinds[trial]);
+            dots[(4 * ((trial / _totals.Length) + 1)) + trial] = (byte)TrialKind.OutcomeOf(batch.Kinds[trial]);
         }
     }
 }

@@ -18,10 +18,10 @@ internal static class PageMaps
 
     private const int _columns = 48, _rows = 36;
 
-    private static readonly Fate[] _subjects = [Fate.CaughtUp, Fate.NotRecovered];
+    private static readonly OutcomeKind[] _subjects = [OutcomeKind.CaughtUp, OutcomeKind.NotRecovered];
 
     internal static IEnumerable<(string Name, string Label)> Views => MapFault.All.Select(one => (one.Name, $"one cluster: {one.Label}"))
-        .Concat(_subjects.Select(subject => (Fates.Column(subject), $"all scenarios: share {Fates.Label(subject)}")));
+        .Concat(_subjects.Select(subject => (OutcomeKinds.Column(subject), $"all scenarios: share {OutcomeKinds.Label(subject)}")));
 
     /// <summary>The cluster of the request's view; null if that is a view of all scenarios.</summary>
     /// <exception cref="ConfigException">The cluster is impossible.</exception>
@@ -55,12 +55,12 @@ internal static class PageMaps
     internal static JsonObject Of(GrowingSample sample, byte[] dots, DotAxis x, DotAxis y, PageRequest request)
     {
         var config = sample.Config;
-        var subject = _subjects.First(one => Fates.Column(one) == request.View);
+        var subject = _subjects.First(one => OutcomeKinds.Column(one) == request.View);
         var across = x.Axis.CutEvenly(x.Key.Length == 0 ? 1 : _columns);
         var up = y.Axis.CutEvenly(y.Key.Length == 0 ? 1 : _rows);
         RegionPicture PictureOf(int version)
         {
-            (int, int, Fate) TrialAt(int at) => (CellAt(at, across), CellAt(at + 2, up), (Fate)dots[at + 4 + version]);
+            (int, int, OutcomeKind) TrialAt(int at) => (CellAt(at, across), CellAt(at + 2, up), (OutcomeKind)dots[at + 4 + version]);
             var cells = OutcomeGrid.Count(across, up, sample.Count, scenario => TrialAt(scenario * sample.DotBytes));
             return new(cells.MergedIfSparse(), request.Plot, subject);
         }
@@ -72,7 +72,7 @@ internal static class PageMaps
         }
 
         List<RegionPicture> pictures = [.. Enumerable.Range(0, config.Protocols.Count).Select(PictureOf)];
-        var caption = $"All scenarios: the share {Fates.Label(subject)} at each place. A click picks the nearest scenario.";
+        var caption = $"All scenarios: the share {OutcomeKinds.Label(subject)} at each place. A click picks the nearest scenario.";
         var maps = Frame(caption, across, up, config, request);
         maps["looks"] = Json(RegionPicture.Looks, pictures[0].Legend);
         maps["panels"] = List(config.Protocols.Index(), at => (JsonNode?)DotAxis.WhyOff(config, at.Item, x, y) ?? Json(pictures[at.Index]));

@@ -181,10 +181,10 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
 
     private static int OutcomeOf(int code) => Array.IndexOf(
         PlotMeasure.Shares,
-        Fates.Of((Ending)(code >> _pathBits), (RecoveryPath)(code % (1 << _pathBits)), isExplicit: true) switch
+        OutcomeKinds.Of((Ending)(code >> _pathBits), (RecoveryPath)(code % (1 << _pathBits)), isExplicit: true) switch
         {
-            Fate.CaughtUp => PlotMeasure.CaughtUp,
-            Fate.NotRecovered => PlotMeasure.NotRecovered,
+            OutcomeKind.CaughtUp => PlotMeasure.CaughtUp,
+            OutcomeKind.NotRecovered => PlotMeasure.NotRecovered,
             _ => PlotMeasure.Rebuilt,
         });
 }

@@ -76,5 +76,5 @@ internal sealed class FairChance(IReadOnlyList<NamedScenario> scenarios, DesignJ
     }
 
     private static string? Shorter(string what, double timeS, double thanS) =>
-        Clearly.IsLonger(thanS, timeS) ? $"{what} {NumberText.Duration(timeS)}, not {NumberText.Duration(thanS)}" : null;
+        Margins.IsLonger(thanS, timeS) ? $"{what} {NumberText.Duration(timeS)}, not {NumberText.Duration(thanS)}" : null;
 }

@@ -60,7 +60,7 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text) { InFiles = sample => sample[measure.InFiles] };
 
     private static double RebuiltShare(BothResults results) =>
-        results.AsSwept.Trials!.Fates.Average(fate => fate is Fate.RebuiltByDecision or Fate.RebuiltByAccident ? 1 : 0);
+        results.AsSwept.Trials!.Outcomes.Average(kind => kind is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident ? 1 : 0);
 
     private static string Rare(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
 }

@@ -53,7 +53,7 @@ internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<Rou
     public List<Trap> Traps { get; init; } = [];
 
     /// <summary>Only for the JSON, which has always had them. People get them from a report.</summary>
-    public List<(ParameterDefinition Setting, Move? Best, Effect? Effect)> Limits { get; init; } = [];
+    public List<(ParameterDefinition Setting, SettingChange? Best, Effect? Effect)> Limits { get; init; } = [];
 
     /// <summary>1 if the first step is the smallest safe change, else 0.</summary>
     public int SafetySteps => Route.Smallest is [[_, ..], ..] ? 1 : 0;
@@ -125,16 +125,17 @@ internal sealed class RulesStudy
         };
     }
 
-    private List<(ParameterDefinition, Move?, Effect?)> FindLimits()
+    private List<(ParameterDefinition, SettingChange?, Effect?)> FindLimits()
     {
         var v2 = Design.Of(ProtocolVersion.V2);
         var study = LimitStudy.For(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
 
         Effect? EffectOf(LimitFinding found) =>
-            study.MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
+            study.ChangesOf(found) is [_, ..] changes
+                ? _reporting.EffectOf(v2.With(changes.Select(settingChange => settingChange.Change)), v2) : null;
         V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];
         var limits = study.Findings.Where(found => listed.Contains(found.Limit));
-        return [.. limits.Select(found => (found.Limit.MovedBy!, study.MovesOf(found).FirstOrDefault(), EffectOf(found)))];
+        return [.. limits.Select(found => (found.Limit.ChangedBy!, study.ChangesOf(found).FirstOrDefault(), EffectOf(found)))];
     }
 
     private DesignFlaws? FlawsOf(Route route) => route.NeedsAllDisks ? _flawsWithAllDisks : _flaws;

@@ -38,9 +38,9 @@ internal sealed class SettingStudyMap : Figure
         };
         LegendItem[] legend =
         [
-            LegendItem.OfArea("the replica catches up by replay", Theme.FateStyle(Fate.CaughtUp, _pale)),
-            LegendItem.OfArea("the volume is copied", Theme.FateStyle(Fate.RebuiltByDecision, _pale)),
-            LegendItem.OfArea("dark: the faster way would save the time in the cell", Theme.FateStyle(Fate.CaughtUp, _dark)),
+            LegendItem.OfArea("the replica catches up by replay", Theme.OutcomeStyle(OutcomeKind.CaughtUp, _pale)),
+            LegendItem.OfArea("the volume is copied", Theme.OutcomeStyle(OutcomeKind.RebuiltByDecision, _pale)),
+            LegendItem.OfArea("dark: the faster way would save the time in the cell", Theme.OutcomeStyle(OutcomeKind.CaughtUp, _dark)),
             .. study.Results.Any(IsLost) ? [LegendItem.OfArea("the replica does not recover", LostStyle)] : (LegendItem[])[],
             .. StrandedSquare.Legend(study.Results.Select(StrandedShare)),
             LegendItem.OfLine("line: both ways take equally long, by arithmetic and without any waiting", "curve"),
@@ -51,7 +51,7 @@ internal sealed class SettingStudyMap : Figure
 
     public override string Description => $"{Subtitle}. {string.Join(". ", _panels.Select(Describe))}";
 
-    private static string LostStyle => Theme.FateStyle(Fate.NotRecovered, _dark);
+    private static string LostStyle => Theme.OutcomeStyle(OutcomeKind.NotRecovered, _dark);
 
     /// <summary>Whether the study varies the outage and exactly one other setting.</summary>
     internal static bool Fits(SettingStudy study) =>
@@ -73,7 +73,8 @@ internal sealed class SettingStudyMap : Figure
     private static string StyleOf(SettingResult result) =>
         IsLost(result)
             ? LostStyle
-            : Theme.FateStyle(Copies(result) ? Fate.RebuiltByDecision : Fate.CaughtUp, TakesSlowerWay(result) ? _dark : _pale);
+            : Theme.OutcomeStyle(
+                Copies(result) ? OutcomeKind.RebuiltByDecision : OutcomeKind.CaughtUp, TakesSlowerWay(result) ? _dark : _pale);
 
     private Panel PanelOf(SettingResult[] results, BoxPx box, bool isLast)
     {

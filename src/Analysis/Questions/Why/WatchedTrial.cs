@@ -17,7 +17,7 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
     /// <summary>Whether the protocol itself held writes back.</summary>
     public bool IsPaced { get; private init; }
 
-    public bool IsRecovered => Fates.Of(Outcome.Ended, Outcome.Path, Outcome.Explicit) != Fate.NotRecovered;
+    public bool IsRecovered => OutcomeKinds.Of(Outcome.Ended, Outcome.Path, Outcome.Explicit) != OutcomeKind.NotRecovered;
 
     /// <summary>Identifies the cause: why the catch-up was given up, and why the trial did not complete.</summary>
     public (Cause? GaveUp, Cause? Stuck) Causes => (GaveUp, IsRecovered ? null : StuckBy);

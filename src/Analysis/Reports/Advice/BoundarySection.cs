@@ -165,7 +165,7 @@ internal static class BoundarySection
     private static ReportTable Positions(SweepFindings findings)
     {
         string Setting(BoundaryVerdict verdict) =>
-            LimitAt(findings, verdict) is { Move: not null } found ? ValueRow.Instruction(found) : "";
+            LimitAt(findings, verdict) is { SettingChange: not null } found ? ValueRow.Instruction(found) : "";
         static ReportCell Words(IEnumerable<string> sentences) => ReportCell.Of(CsvText.Prose(string.Join(' ', sentences)));
         static Measured LimitOf(BoundaryVerdict verdict) => verdict.Boundary.Limit ?? new(double.NaN, Interval.Unbounded);
         static ReportCell Number(double ratio) => TableCells.Number(ratio, double.IsNaN(ratio) ? "–" : BoundaryVerdict.RatioText(ratio));
@@ -199,9 +199,9 @@ internal static class BoundarySection
             { "ratio_to", "to", line => TableCells.Value(BoundaryCounts.StartOf(line.Range + 1), AxisUnit.None) },
             { "scenarios", "scenarios", line => TableCells.Count(line.Sample.Scenarios) },
         };
-        foreach (var outcome in Fates.All)
+        foreach (var outcome in OutcomeKinds.All)
         {
-            columns.Add(Fates.Column(outcome), Fates.Label(outcome), line => TableCells.Count(line.Sample.Outcomes[outcome]));
+            columns.Add(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome), line => TableCells.Count(line.Sample.Outcomes[outcome]));
         }
 
         BoundaryMeasure[] measures =

@@ -49,14 +49,15 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
                 yield return caveats;
             }
 
-            if (study.OwnHardwareMoves.Exists(move => !_effects.Exists(effect => VerdictOn(effect).Move == move)))
+            if (study.OwnHardwareChanges.Exists(
+                settingChange => !_effects.Exists(effect => VerdictOn(effect).SettingChange == settingChange)))
             {
-                yield return $"The verdicts assume that you {LimitText.Instruction(study.OwnHardwareMoves)}.";
+                yield return $"The verdicts assume that you {LimitText.Instruction(study.OwnHardwareChanges)}.";
             }
 
             if (study.AdvisesHardware)
             {
-                yield return $"With new hardware, {LimitText.Instruction(study.Moves)} instead.";
+                yield return $"With new hardware, {LimitText.Instruction(study.SettingChanges)} instead.";
             }
 
             if (_effects.Max(effect => effect.FullDeviceShare) is { } share)

@@ -18,7 +18,7 @@ internal sealed class LimitSummary
         _study = study;
         var lines = verdicts.ConvertAll(verdict => new LimitLine(study, verdict, effects.Find(effect => effect.Limit == verdict.Limit)));
         List<LimitLine> commonestFirst = [.. lines.OrderByDescending(line => line.Effect?.AffectedShare)];
-        Rows = commonestFirst.FindAll(line => line.Finding.Move is not null || line.Effect?.AffectedShare >= LeastShare);
+        Rows = commonestFirst.FindAll(line => line.Finding.SettingChange is not null || line.Effect?.AffectedShare >= LeastShare);
         _rare = [.. commonestFirst.Except(Rows).Where(line => line.Effect is not null)];
 
         var most = effects.Max(effect => effect.Studied);
@@ -92,7 +92,7 @@ internal sealed record LimitLine(LimitStudy Study, LimitFinding Finding, LimitEf
     public PairedCost? Cost => Effect?.Largest(Impact.Worse);
 
     /// <summary>Whether the verdict is against the limit as it is.</summary>
-    public bool IsFaulty => Finding.Move is not null || Finding.DoesHarm;
+    public bool IsFaulty => Finding.SettingChange is not null || Finding.DoesHarm;
 
     /// <summary>The row's label gives the value that stays.</summary>
     public string Verdict => Finding.Advice switch
@@ -127,7 +127,7 @@ internal sealed record LimitLine(LimitStudy Study, LimitFinding Finding, LimitEf
             }
 
             // Limits hide each other, so one that costs nothing today may be the next to bind.
-            if (Finding.Move is not null && Cost is null && Study.OwnHardwareMoves.Count > 1)
+            if (Finding.SettingChange is not null && Cost is null && Study.OwnHardwareChanges.Count > 1)
             {
                 return "with other changes";
             }

@@ -24,7 +24,7 @@ internal static class LimitTable
             { "scenarios", "scenarios", found => TableCells.Count(found.Studied) },
             { "decides", "it decides", found => TableCells.Count(found.With.Scenarios) },
             { Words("advice", "advice"), found => new(LimitText.Advice(found), Spelling.Of(found.Advice)) },
-            { "value", null, found => Number(study.MovesOf(found).FirstOrDefault()?.Value) },
+            { "value", null, found => Number(study.ChangesOf(found).FirstOrDefault()?.Value) },
         };
         void Add(params IEnumerable<Measure> measures)
         {
@@ -36,7 +36,7 @@ internal static class LimitTable
         }
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
-        Measure? Deciding(LimitFinding found) => found.Move is null ? null : DecidingMeasure(study, found);
+        Measure? Deciding(LimitFinding found) => found.SettingChange is null ? null : DecidingMeasure(study, found);
         ReportCell Confirmed(LimitFinding found, ExperimentResult side) =>
             Number(Deciding(found) is { } measure ? measure.Shown(side[measure.InFiles]) : null);
 
@@ -45,7 +45,7 @@ internal static class LimitTable
         columns.Add("recovery_s_geomean_with", null, found => Geometric(found.Pairs.LogsWith));
         columns.Add("recovery_s_geomean_without", null, found => Geometric(found.Pairs.LogsWithout));
         Add(Measure.Sent, Measure.WalKept);
-        columns.Add(Words("changes", null), found => ReportCell.Of(string.Join(' ', study.MovesOf(found))));
+        columns.Add(Words("changes", null), found => ReportCell.Of(string.Join(' ', study.ChangesOf(found))));
         columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(Deciding(found) is { } measure ? NameOf(measure) : ""));
         columns.Add("confirmed_scenarios", null, found => Number(Deciding(found) is null ? null : study.Confirmed!.Now.Scenarios));
         columns.Add("confirmed_before", null, found => Confirmed(found, study.Confirmed!.Now));

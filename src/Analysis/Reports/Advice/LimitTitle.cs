@@ -66,15 +66,15 @@ internal static class LimitTitle
     private static string Instruction(string verb, List<LimitLine> rows, string article)
     {
         // Such a verdict reads "raise to 128".
-        if (rows is [{ Finding.Move: { Value: < double.PositiveInfinity } move } only])
+        if (rows is [{ Finding.SettingChange: { Value: < double.PositiveInfinity } settingChange } only])
         {
-            return $"{only.Verdict.Split(' ')[0]} {article} {NounOf(only)} to {LimitText.ValueOf(move)}";
+            return $"{only.Verdict.Split(' ')[0]} {article} {NounOf(only)} to {LimitText.ValueOf(settingChange)}";
         }
 
         return $"{verb} {article} {DisplayText.Listed(rows.Select(NounOf))}";
     }
 
-    private static string VerbOf(LimitLine row) => row.Finding.Move switch
+    private static string VerbOf(LimitLine row) => row.Finding.SettingChange switch
     {
         null => "reconsider",
         { Value: double.PositiveInfinity } => "remove",

@@ -70,7 +70,7 @@ internal static class AnswerTable
         }
 
         ReportCell Share(long count) => TableCells.Share(count, findings.Scenarios);
-        long Count(ProtocolVersion version, Fate fate) => findings.TotalsOf(version).CountOf(fate);
+        long Count(ProtocolVersion version, OutcomeKind kind) => findings.TotalsOf(version).CountOf(kind);
         return new()
         {
             { new ReportColumn("protocol", corner, IsNumber: false), TableCells.Version },
@@ -85,9 +85,9 @@ internal static class AnswerTable
                 "finds_primary", IfBroken(Promise.NoPrimary, "Does failover find a primary?"),
                 version => PromiseCell(findings, version, Promise.NoPrimary)
             },
-            { "recovered", "Does recovery complete?", version => Share(findings.Scenarios - Count(version, Fate.NotRecovered)) },
+            { "recovered", "Does recovery complete?", version => Share(findings.Scenarios - Count(version, OutcomeKind.NotRecovered)) },
             { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOff[version])) },
-            { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", version => Share(Count(version, Fate.CaughtUp)) },
+            { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", version => Share(Count(version, OutcomeKind.CaughtUp)) },
             {
                 "no_rebuild", hasLaterRebuilds ? "· and no later rebuild" : null,
                 version => Percent(1 - Harm.Rebuilds(findings, countsLater: true).ShareOf(version))

@@ -6,8 +6,8 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// What a <see cref="Lead"/> can be about: lost writes, unrecovered replicas, long write stops or rebuilds. Each is the share of scenarios
-/// that have the harm. Unlike a mean time, none grows with the horizon.
+/// What a <see cref="HeadlinePair"/> can be about: lost writes, unrecovered replicas, long write stops or rebuilds. Each is the share of
+/// scenarios that have the harm. Unlike a mean time, none grows with the horizon.
 /// </summary>
 /// <param name="Measure">Counts it in a sample of trials.</param>
 /// <param name="Verb">What a version does, such as "loses writes".</param>
@@ -79,7 +79,7 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
         return new(countsLater ? TrialMeasures.NoRebuild : Measure.CaughtUp, verb, Share)
         {
             NamesSuccess = true,
-            IsClearGap = (better, worse) => IsClear(findings, Share(better), Share(worse), Clearly.InLead.WideGap),
+            IsClearGap = (better, worse) => IsClear(findings, Share(better), Share(worse), Margins.InHeadline.WideGap),
         };
     }
 
@@ -111,7 +111,8 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
     {
         var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
-        return high - low >= Math.Max(Clearly.InLead.LeastStandardErrors * standardError, leastGap ?? Clearly.InLead.LeastGap(low, high));
+        return high - low >= Math.Max(
+            Margins.InHeadline.LeastStandardErrors * standardError, leastGap ?? Margins.InHeadline.LeastGap(low, high));
     }
 
     private static double BlockedLongShare(SweepFindings findings, ProtocolVersion version)
@@ -127,7 +128,7 @@ internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, 
         var (notCaughtUpInSample, sampled) = sample.CountOf(Measure.CaughtUp);
         var caughtUpInSample = sampled - notCaughtUpInSample;
         var rebuiltLaterInSample = sample.CountOf(TrialMeasures.NoRebuild).Count - notCaughtUpInSample;
-        var caughtUpShare = (double)findings.TotalsOf(version).CountOf(Fate.CaughtUp) / findings.Scenarios;
+        var caughtUpShare = (double)findings.TotalsOf(version).CountOf(OutcomeKind.CaughtUp) / findings.Scenarios;
         return caughtUpShare * rebuiltLaterInSample / Math.Max(1, caughtUpInSample);
     }
 }

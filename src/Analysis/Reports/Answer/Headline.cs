@@ -7,7 +7,7 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The first sentence of an answer, if that is not the catch-up shares of a <see cref="Lead"/>.</summary>
+/// <summary>The first sentence of an answer, if that is not the catch-up shares of a <see cref="HeadlinePair"/>.</summary>
 internal sealed record Headline(string Text)
 {
     /// <summary>A longer headline leaves its flaw to the table, because it may be the title of the first slide.</summary>
@@ -38,13 +38,14 @@ internal sealed record Headline(string Text)
         }
 
         var allTotals = findings.Versions.ConvertAll(findings.TotalsOf);
-        if (allTotals.TrueForAll(totals => totals.CountOf(Fate.NotRecovered) == totals.TrialCount))
+        if (allTotals.TrueForAll(totals => totals.CountOf(OutcomeKind.NotRecovered) == totals.TrialCount))
         {
             var isAnyCutOff = findings.Versions.Exists(findings.IsCutOff);
             return isAnyCutOff ? AskForLongerTrials(findings) : new("No replica recovers.");
         }
 
-        var isCalm = allTotals.TrueForAll(totals => totals.CountOf(Fate.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0);
+        var isCalm =
+            allTotals.TrueForAll(totals => totals.CountOf(OutcomeKind.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0);
         return isCalm ? new("No replica falls behind.") : null;
     }
 

@@ -26,10 +26,12 @@ internal sealed record ListedCandidates(List<SettingRanges> Ascending, Dictionar
         var scenarios = WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, WorkBudget.Events / candidates.Count, stop);
         SettingResult Simulate(SettingRanges candidate)
         {
-            var values = candidate.Moves.ToDictionary(move => move.Setting, ParameterSpec (move) => new ConstantSpec(move.Value));
+            var values =
+                candidate.SettingChanges.ToDictionary(change => change.Setting, ParameterSpec (change) => new ConstantSpec(change.Value));
             var set = new ScenarioSet(config.With(config.Specs.With(values), config.Durability), scenarios);
             var experiment = SettingResult.ExperimentFor(version, set, SettingChoiceTable.Measures);
-            return new(candidate.Moves.ConvertAll(move => move.Value), experiment, new ExperimentRunner(stop).Run(experiment), stop);
+            return new(candidate.SettingChanges.ConvertAll(change => change.Value), experiment, new ExperimentRunner(stop)
+                .Run(experiment), stop);
         }
 
         List<SettingRanges> ascending = [.. candidates.OrderBy(candidate => candidate.Parts.Sum(part => part.Range))];

@@ -25,7 +25,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     internal bool IsOfFourChoices { get; private init; }
 
     /// <summary>The values that it says to set.</summary>
-    internal List<Move> Moves { get; private init; } = [];
+    internal List<SettingChange> SettingChanges { get; private init; } = [];
 
     internal string Text => string.Join(' ', Effect.Prepend(Action));
 
@@ -59,37 +59,40 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     /// <summary>Null unless other values show a clear gain. The baseline is shown if the table has the version as it is.</summary>
     internal static Recommendation? ToSet(SweepFindings findings, bool isBaselineShown)
     {
-        if (findings.LimitStudy is not { Effect: { } effect, Moves: var moves } study)
+        if (findings.LimitStudy is not { Effect: { } effect, SettingChanges: var settingChanges } study)
         {
             return null;
         }
 
         List<string> sentences = [.. Describe(effect, study, isBaselineShown)];
-        if (study.DecisiveDefaults.Count > 0 && moves.Exists(move => move.Setting == VolumeParameters.RetentionBytes))
+        if (study.DecisiveDefaults.Count > 0
+            && settingChanges.Exists(settingChange => settingChange.Setting == VolumeParameters.RetentionBytes))
         {
             sentences.Add($"This assumes {LimitText.DecisiveValues(study)}.");
         }
 
         if (study.AdvisesHardware)
         {
-            var ownMoves = study.OwnHardwareMoves;
-            sentences.Add($"Without new hardware, {(ownMoves.Count > 0 ? LimitText.Instruction(ownMoves) : "keep the limits")}.");
+            var ownChanges = study.OwnHardwareChanges;
+            sentences.Add($"Without new hardware, {(ownChanges.Count > 0 ? LimitText.Instruction(ownChanges) : "keep the limits")}.");
         }
 
-        return new(SayTune(study, moves), sentences, RunWith(findings, moves, "advised")) { Moves = moves };
+        return new(SayTune(study, settingChanges), sentences, RunWith(findings, settingChanges, "advised")) { SettingChanges =
+            settingChanges };
     }
 
     /// <summary>The best of the values that a sweep compares; null unless other scenarios confirm a clear gain.</summary>
-    internal static Recommendation? ToSetAsChosen(SweepFindings findings, List<Move> moves, ExperimentRunner runner)
+    internal static Recommendation? ToSetAsChosen(SweepFindings findings, List<SettingChange> settingChanges, ExperimentRunner runner)
     {
-        var study = moves.Count > 0 ? findings.LimitStudy : null;
-        if (study?.Confirm(moves, runner.Saved, runner.Stop) is not { } effect)
+        var study = settingChanges.Count > 0 ? findings.LimitStudy : null;
+        if (study?.Confirm(settingChanges, runner.Saved, runner.Stop) is not { } effect)
         {
             return null;
         }
 
-        var action = SayTune(study, moves);
-        return new(action, [.. Describe(effect, study, isBaselineShown: false)], RunWith(findings, moves, "advised")) { Moves = moves };
+        var action = SayTune(study, settingChanges);
+        return new(action, [.. Describe(effect, study, isBaselineShown: false)],
+            RunWith(findings, settingChanges, "advised")) { SettingChanges = settingChanges };
     }
 
     /// <inheritdoc cref="LinkLoad.Warning"/>
@@ -109,7 +112,8 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             + $"with that alone, {choices.Version.Label} recovers in {recovered} of scenarios.";
     }
 
-    private static string SayTune(LimitStudy study, List<Move> moves) => $"To tune {study.Version.Label}: {LimitText.Instruction(moves)}.";
+    private static string SayTune(LimitStudy study, List<SettingChange> settingChanges) =>
+        $"To tune {study.Version.Label}: {LimitText.Instruction(settingChanges)}.";
 
     private static List<string> SayPrices(HeadToHead pair) =>
         pair.Prices.Count == 0 ? [] : [$"Price: it {VerdictText.Clauses(pair.Prices, with: "")}."];
@@ -221,17 +225,19 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     private static Func<SweepCommands, string[]> Check(ProtocolVersion version) => commands =>
         version.IsBuiltIn ? commands.Words("check", commands.Lock, "--protocols", version.Name, "--random", "400k") : [];
 
-    private static Func<SweepCommands, string[]> RunWith(SweepFindings findings, List<Move> moves, string suffix)
+    private static Func<SweepCommands, string[]> RunWith(SweepFindings findings, List<SettingChange> settingChanges, string suffix)
     {
         var version = findings.LimitStudy!.Version;
-        var isOverruled = version is Variant variant && moves.Exists(move => variant.Settings.ContainsKey(move.Setting));
+        var isOverruled = version is Variant variant
+            && settingChanges.Exists(settingChange => variant.Settings.ContainsKey(settingChange.Setting));
         if (isOverruled)
         {
-            var changed = Design.Of(version).With(moves.Select(move => move.Change));
+            var changed = Design.Of(version).With(settingChanges.Select(settingChange => settingChange.Change));
             return RunInstead(findings, version, changed.AsVariant(suffix, suffix, version.Origin), suffix);
         }
 
-        return Run(findings, moves.SelectMany(move => new[] { "--set", $"{move.Setting.SectionKey}.{move}" }), suffix);
+        return Run(findings,
+            settingChanges.SelectMany(settingChange => new[] { "--set", $"{settingChange.Setting.SectionKey}.{settingChange}" }), suffix);
     }
 
     /// <summary>The config does not know a new variant, so the command spells it out.</summary>

@@ -90,7 +90,7 @@ internal sealed record RuleWorth(string Sentence, ReportTable Table)
         /// <summary>The pair leads from the ablation to V2, so what it counts as better is worse without the rule.</summary>
         internal static Ablation From(ComparedPair pair)
         {
-            var changes = new ChangeCounts(pair.Counts.FatesOf);
+            var changes = new ChangeCounts(pair.Counts.OutcomesOf);
             var safeOnlyUnderV2 = pair.Counts.SafeOf(first: false, second: true);
             return new(pair.First, EndsWorse: changes.Better, EndsBetter: changes.Worse, safeOnlyUnderV2);
         }

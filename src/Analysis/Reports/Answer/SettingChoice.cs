@@ -32,7 +32,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
     private const double _mostLeftOutShare = 0.02;
 
     /// <summary>The chosen values. Empty if they are ranges or the defaults, or if the study of V2's limits chose them.</summary>
-    internal List<Move> Moves { get; private init; } = [];
+    internal List<SettingChange> SettingChanges { get; private init; } = [];
 
     /// <summary>Whether every value ran on the same scenarios. Otherwise each has those that the sweep drew it for.</summary>
     internal bool IsOnSameScenarios { get; private init; }
@@ -94,7 +94,8 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             ? $"{version.Label} recovers best with {choice.Settings} {choice.Name.Label}"
             : $"Choose the {choice.Settings} of {version.Label} together";
         var table = SettingChoiceTable.Build(findings, runner, version, verdict, RowsAround(choice, compared), marksBest: true);
-        return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
+        return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { SettingChanges = choice == usual
+            ? [] : choice.SettingChanges };
     }
 
     private static SettingChoice ChooseAgainstDefaults(
@@ -123,7 +124,8 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             : $"{version.Label} does better with other settings than the defaults";
         var rows = pair.Knobs.Count == 1 ? RowsAround(choice, candidates) : [.. new[] { usual, choice }.Distinct()];
         var table = SettingChoiceTable.Build(findings, runner, version, verdict, rows, marksBest: choice != usual || !defaults.IsUndecided);
-        return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { Moves = choice == usual ? [] : choice.Moves };
+        return new(choice.Definitions, sentence, table, ToJson(verdict, version)) { SettingChanges = choice == usual
+            ? [] : choice.SettingChanges };
     }
 
     /// <summary>Null if only the stored counts can judge the candidates.</summary>
@@ -134,7 +136,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         var settings = candidates[0].Definitions;
         var studied = study?.Values.FindAll(value => settings.Contains(value.Setting)) ?? [];
         var isStudied = studied.Count > 0;
-        var isChanged = isStudied && study!.Moves.Intersect(studied).Any();
+        var isChanged = isStudied && study!.SettingChanges.Intersect(studied).Any();
         var listed = isChanged ? null : ListedCandidates.Judge(findings, version, candidates, runner.Stop);
         if (listed is null)
         {
@@ -150,7 +152,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
         return new(choice.Definitions, SayBestListed(version, verdict, choice), table, ToJson(verdict, version, byCounts))
         {
             IsOnSameScenarios = true,
-            Moves = hasBest && !isDefaultAsGood && !isStudied ? choice.Moves : [],
+            SettingChanges = hasBest && !isDefaultAsGood && !isStudied ? choice.SettingChanges : [],
         };
 
         // The study has chosen. Scripts expect one of the config's own candidates as the verdict's choice, so it is the nearest.
@@ -159,7 +161,7 @@ internal sealed record SettingChoice(List<ParameterDefinition> Settings, string 
             var nearest = candidates.GroupBy(candidate => studied.Sum(candidate.FactorTo), one => one.Name).MinBy(same => same.Key)!;
             var around = Decide(candidates, candidates.Find(candidate => candidate.IsDefault), eligible: [.. nearest]).ExplainingSize();
             var sentence = isChanged
-                ? $"For {version.Label}, {LimitText.Instruction(study!.Moves)}"
+                ? $"For {version.Label}, {LimitText.Instruction(study!.SettingChanges)}"
                 : $"No {SettingNames.Of(studied[0].Setting)} is clearly best for {version.Label}";
             var rows = RowsAround(WinnerOf(around, candidates), candidates);
             var ofRows = SettingChoiceTable.Build(findings, runner, version, around, rows, marksBest: false);

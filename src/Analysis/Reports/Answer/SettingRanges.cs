@@ -28,22 +28,22 @@ internal sealed class SettingRanges(List<(Knob Knob, int Range)> parts, SettingC
     internal bool IsRange => parts.Select(part => part.Knob.Axis.RangeOf(part.Range)).Any(range => range.From < range.To);
 
     /// <summary>Empty for a range, which names no value to set.</summary>
-    internal List<Move> Moves =>
-        IsRange ? [] : parts.ConvertAll(part => new Move(part.Knob.Definition, part.Knob.Axis.RangeOf(part.Range).From));
+    internal List<SettingChange> SettingChanges =>
+        IsRange ? [] : parts.ConvertAll(part => new SettingChange(part.Knob.Definition, part.Knob.Axis.RangeOf(part.Range).From));
 
     internal bool IsDefault => parts.TrueForAll(part => part.Range == part.Knob.DefaultSetting);
 
-    /// <summary>How many times larger or smaller a move's value is than the range of its setting; 1 inside it.</summary>
-    internal double FactorTo(Move move)
+    /// <summary>How many times larger or smaller a change's value is than the range of its setting; 1 inside it.</summary>
+    internal double FactorTo(SettingChange change)
     {
-        var (knob, range) = parts.Find(part => part.Knob.Definition == move.Setting);
+        var (knob, range) = parts.Find(part => part.Knob.Definition == change.Setting);
         var (from, to) = knob.Axis.RangeOf(range);
-        if (move.Value < from)
+        if (change.Value < from)
         {
-            return from / move.Value;
+            return from / change.Value;
         }
 
-        return move.Value > to ? move.Value / to : 1;
+        return change.Value > to ? change.Value / to : 1;
     }
 
     internal bool HasRetentionAbove(double bytes) =>

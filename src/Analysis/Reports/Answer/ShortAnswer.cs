@@ -16,7 +16,7 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
     private const string _ifPrimaryFails = $"If {SafetyTest.Fault}, ";
 
     /// <summary>The first clear difference, with both numbers: in lost writes, recovered replicas, stopped writes or catch-ups.</summary>
-    internal string Title => answer.Lead is { } lead ? TitleOf(lead) : TitleWithoutRival();
+    internal string Title => answer.HeadlinePair is { } lead ? TitleOf(lead) : TitleWithoutRival();
 
     /// <summary>Warnings on safety or stopped writes, and definitions, always appear. Other sentences only fill the room left.</summary>
     internal List<string> Caption
@@ -26,8 +26,8 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
             // The page has the advice on stopped writes, and the table has the lead's shares.
             var onStops = SentencesIn([answer.StoppedWrites]);
             var needed = SentencesIn([onStops.FirstOrDefault(), .. AnswerWarnings.OnSafety(findings), OnLimits, OnRecommended]);
-            var leftOut = SentencesIn([Title, .. onStops, .. answer.Lead?.Sentences(findings) ?? []]);
-            var rival = answer.Lead?.Rival.Label;
+            var leftOut = SentencesIn([Title, .. onStops, .. answer.HeadlinePair?.Sentences(findings) ?? []]);
+            var rival = answer.HeadlinePair?.Rival.Label;
             var colours = rival is null ? null : $"Green is clearly better than {rival}, and orange is worse or unsafe.";
             var further = SentencesIn([.. answer.Sentences, .. answer.Warnings, colours]).Except(leftOut);
             return [.. needed.Union(further).Take(Math.Max(_usualSentences, needed.Count))];
@@ -65,7 +65,7 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
     private static List<string> SentencesIn(IEnumerable<string?> texts) =>
         [.. texts.OfType<string>().SelectMany(text => text.Split(". ")).Select(text => $"{text.TrimEnd('.')}.")];
 
-    private string TitleOf(Lead lead)
+    private string TitleOf(HeadlinePair lead)
     {
         // A lead weighs only the sweep's own losses and long stops, but the slide also shows those of the safety test.
         var isOnlyRebuilds = lead.Harm is null || lead.Harm.IsOfRebuilds;
@@ -77,7 +77,7 @@ internal sealed class ShortAnswer(SweepFindings findings, SweepAnswer answer)
     }
 
     /// <summary>Both versions' shares of a harm, the worse one first. Null unless they clearly differ.</summary>
-    private string? SayIfClear(Lead lead, Measure harm, string verb)
+    private string? SayIfClear(HeadlinePair lead, Measure harm, string verb)
     {
         var contrast = VersionMeasure.Compare(findings, harm, lead.Subject, lead.Rival);
         if (contrast.Weight == Weight.None)

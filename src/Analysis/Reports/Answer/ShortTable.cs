@@ -47,7 +47,7 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
     }
 
     /// <summary>Losing writes is one way never to be stuck, so only versions that lose none are compared.</summary>
-    internal static bool ShowsStuckWrites(SweepFindings findings, Lead lead) =>
+    internal static bool ShowsStuckWrites(SweepFindings findings, HeadlinePair lead) =>
         findings.Sampled[lead.Subject][TrialMeasures.Lost] == 0 && findings.Sampled[lead.Rival][TrialMeasures.Lost] == 0;
 
     private bool IsNeeded(ReportColumn column, bool quotesLaterRebuilds)
@@ -60,7 +60,7 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
 
         if (column.Name == VersionFlaws.StuckWrites(findings).Name)
         {
-            return answer.Lead is { } lead && ShowsStuckWrites(findings, lead);
+            return answer.HeadlinePair is { } lead && ShowsStuckWrites(findings, lead);
         }
 
         // With many variants, this is the only column on catch-ups.
@@ -77,7 +77,7 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
     /// <summary>Compares the answer's subject and V2 recommended with the rival, by the rule of the chart of steps.</summary>
     private ReportRow Coloured(ReportRow row)
     {
-        if (answer.Lead is not { } lead || ResultsOf(row, lead) is not { } results)
+        if (answer.HeadlinePair is not { } lead || ResultsOf(row, lead) is not { } results)
         {
             return row;
         }
@@ -97,7 +97,7 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
     }
 
     /// <summary>Null for a version that gets no colours. Only the added column of V2 recommended has no version.</summary>
-    private BothResults? ResultsOf(ReportRow row, Lead lead)
+    private BothResults? ResultsOf(ReportRow row, HeadlinePair lead)
     {
         if (row.Version is null)
         {

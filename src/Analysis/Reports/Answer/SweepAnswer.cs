@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>
 /// The fixed form that opens every report. The terminal, the page and verdict.json all show this one value. Its parts are, in order:
 /// <list type="number">
-/// <item>its sentences: a <see cref="Headline"/>, the shares of a <see cref="Reports.Lead"/>, or both;</item>
+/// <item>its sentences: a <see cref="Headline"/>, the shares of a <see cref="Reports.HeadlinePair"/>, or both;</item>
 /// <item>one table: the <see cref="AnswerTable"/>, or the rules or values that the sweep compares under one version;</item>
 /// <item>the <see cref="AnswerWarnings"/>, and notes on the table;</item>
 /// <item>the <see cref="DecidingSection"/>;</item>
@@ -23,7 +23,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
     private const int _manyBoundaries = 3;
 
     /// <summary>Null unless the answer compares versions.</summary>
-    internal Lead? Lead { get; private init; }
+    internal HeadlinePair? HeadlinePair { get; private init; }
 
     /// <summary>Null unless they differ much from the table's means.</summary>
     internal CommonMeans? CommonMeans { get; private init; }
@@ -159,13 +159,13 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
             ["verdict"] = SettingVerdict?.DeepClone() ?? VersionsJson?.DeepClone(),
             ["versions"] = SettingVerdict is null ? null : VersionsJson?.DeepClone(),
             ["recommendations"] = new JsonArray([.. Present(ToBuild?.Text, ToSet?.Text).Select(Plain)]),
-            ["advised"] = new JsonArray([.. (ToSet?.Moves ?? []).Select(move => Plain(move.ToString()))]),
+            ["advised"] = new JsonArray([.. (ToSet?.SettingChanges ?? []).Select(change => Plain(change.ToString()))]),
         };
     }
 
     private static SweepAnswer WithoutChoice(SweepFindings findings, Headline headline)
     {
-        var lead = VersionVerdict.For(findings) is { } verdict ? Lead.Find(findings, verdict) : null;
+        var lead = VersionVerdict.For(findings) is { } verdict ? HeadlinePair.Find(findings, verdict) : null;
         var shares = headline.LacksEvidence ? lead?.Sentences(findings)[0] : null;
         var answer = Assemble(findings, "How do replicas recover?", Present(headline.Text, shares), headline.LacksEvidence);
         return headline.LacksEvidence ? answer : answer with { Subjects = SubjectsOf(findings, lead) };
@@ -193,7 +193,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
             Subjects = [version],
             OtherWarnings = [.. warnings.Except([headline])],
             Mixed = MixedChoices.Find(findings.Config, [version], inTable?.Settings ?? []),
-            ToSet = Recommendation.ToSetAsChosen(findings, compared?.Moves ?? [], runner) ?? answer.ToSet,
+            ToSet = Recommendation.ToSetAsChosen(findings, compared?.SettingChanges ?? [], runner) ?? answer.ToSet,
             OwnSection = findings.Settings is not null && isAboutSetting ? SettingSection.Id : null,
             SettingVerdict = setting?.Json,
         };
@@ -202,7 +202,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
     private static SweepAnswer ForSeveralVersions(SweepFindings findings, ExperimentRunner runner, VersionVerdict verdict)
     {
         var pair = HeadToHead.IfCertain(findings, verdict);
-        var lead = Lead.Find(findings, verdict);
+        var lead = HeadlinePair.Find(findings, verdict);
         var shares = lead.Sentences(findings);
         List<string> sentences = pair?.Stance switch
         {
@@ -218,7 +218,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
         var commonMeans = pair is null ? null : CommonMeans.Find(findings, lead, runner);
         return answer with
         {
-            Lead = pair is null ? null : lead,
+            HeadlinePair = pair is null ? null : lead,
             CommonMeans = commonMeans,
             Notes = [.. answer.Notes, .. Present(commonMeans?.Sentence)],
             Subjects = pair is null ? [] : SubjectsOf(findings, lead),
@@ -262,7 +262,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
         };
     }
 
-    private static List<ProtocolVersion> SubjectsOf(SweepFindings findings, Lead? lead) =>
+    private static List<ProtocolVersion> SubjectsOf(SweepFindings findings, HeadlinePair? lead) =>
         lead is null ? findings.Versions : [.. findings.Versions.Intersect([lead.Subject, lead.Rival])];
 
     private static bool IsAboutVersions(SweepFindings findings)

@@ -114,7 +114,7 @@ internal static class ClusterSection
             [
                 ReportCell.Of(view.Map.Fault.Name), TableCells.Number(isFixed ? view.Map.RetentionBytes : double.NaN, ""),
                 TableCells.Version(panel.Version), TableCells.Count(outline.Index),
-                ReportCell.Of(kind == PointKind.CutOff ? "cut_off" : Fates.Column(PointKind.FateOf(kind))),
+                ReportCell.Of(kind == PointKind.CutOff ? "cut_off" : OutcomeKinds.Column(PointKind.OutcomeOf(kind))),
                 ReportCell.Of(PointKind.SlowsWrites(kind) ? "true" : "false"),
                 TableCells.Number(across.ValueAt(point.X), ""), TableCells.Number(up.ValueAt(point.Y), ""),
             ]);

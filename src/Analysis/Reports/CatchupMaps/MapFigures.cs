@@ -15,8 +15,8 @@ internal static class MapFigures
 {
     /// <summary>The file with the map of replicas that do not recover; none if all of them recover.</summary>
     internal static ReportFigure[] NotRecovered(SweepFindings findings, MapCounts map, string name) =>
-        FineMaps.OnOverviews(findings.Config).Any(index => findings.Summary.Protocols[index].Fates.NotRecovered > 0)
-            ? [OverviewMaps.Of(findings, map, Fate.NotRecovered).AsFile($"{name}-not-recovered")]
+        FineMaps.OnOverviews(findings.Config).Any(index => findings.Summary.Protocols[index].Outcomes.NotRecovered > 0)
+            ? [OverviewMaps.Of(findings, map, OutcomeKind.NotRecovered).AsFile($"{name}-not-recovered")]
             : [];
 
     /// <summary>The hover texts of a version's detailed map.</summary>
@@ -61,9 +61,10 @@ internal static class MapFigures
 
     /// <summary>What to say instead of drawing maps if every scenario has the same outcome under every version; otherwise null.</summary>
     internal static string? OnlyOutcome(SweepFindings findings) =>
-        Fates.All.Where(outcome => FineMaps.OnOverviews(findings.Config).Any(at => findings.Summary.Protocols[at].Fates[outcome] > 0))
+        OutcomeKinds.All.Where(outcome => FineMaps.OnOverviews(findings.Config)
+            .Any(at => findings.Summary.Protocols[at].Outcomes[outcome] > 0))
             .ToList() is [var only]
-            ? $"There is nothing to draw, because every scenario has the same outcome: {Fates.Label(only)}."
+            ? $"There is nothing to draw, because every scenario has the same outcome: {OutcomeKinds.Label(only)}."
             : null;
 
     /// <summary>Whether a map has enough scenarios to be drawn.</summary>

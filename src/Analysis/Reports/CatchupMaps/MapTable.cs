@@ -17,7 +17,7 @@ public static class MapTable
         ArgumentNullException.ThrowIfNull(config);
         ArgumentNullException.ThrowIfNull(map);
         var (x, y) = (map.Map.X.Axis, map.Map.Y.Axis);
-        var columns = new TableColumns<(int Version, int X, int Y, FateCounts Counts)>
+        var columns = new TableColumns<(int Version, int X, int Y, OutcomeCounts Counts)>
         {
             { new ReportColumn("protocol", "version", IsNumber: false), cell => TableCells.Version(config.Protocols[cell.Version]) },
             { $"from_{x.Column}", $"{x.Label} from", cell => TableCells.From(x, cell.X) },
@@ -25,8 +25,8 @@ public static class MapTable
             { $"from_{y.Column}", $"{y.Label} from", cell => TableCells.From(y, cell.Y) },
             { $"to_{y.Column}", "to", cell => TableCells.To(y, cell.Y) },
             { new ReportColumn("trials", "scenarios", BeginsGroup: true), cell => TableCells.Count(cell.Counts.Total) },
-            Fates.All.Select(outcome => (new ReportColumn(Fates.Column(outcome), Fates.Label(outcome)),
-                (Func<(int Version, int X, int Y, FateCounts Counts), ReportCell>)(cell => TableCells.Count(cell.Counts[outcome])))),
+            OutcomeKinds.All.Select(outcome => (new ReportColumn(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome)),
+                (Func<(int Version, int X, int Y, OutcomeCounts Counts), ReportCell>)(cell => TableCells.Count(cell.Counts[outcome])))),
         };
         (int PerMille, string Name, string Heading)[] quantiles =
             [(500, "median", "recovery, median"), (900, "p90", "recovery, p90"), (990, "p99", "recovery, p99")];

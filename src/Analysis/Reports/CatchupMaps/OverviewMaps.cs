@@ -12,11 +12,11 @@ namespace WalSweep.Analysis.Reports;
 internal static class OverviewMaps
 {
     /// <summary>A map of how often replicas catch up, or of how often they do not recover.</summary>
-    internal static RegionChart Of(SweepFindings findings, MapCounts map, Fate subject)
+    internal static RegionChart Of(SweepFindings findings, MapCounts map, OutcomeKind subject)
     {
         List<RegionPanel> panels = [.. FineMaps.OnOverviews(findings.Config).Select(index => PanelOf(findings, map, index, subject))];
         var worst = panels.MaxBy(panel => panel.Cells.All.NotRecovered)!;
-        var title = subject == Fate.NotRecovered ? StrandedTitle(worst) : CaughtUpTitle(findings, map);
+        var title = subject == OutcomeKind.NotRecovered ? StrandedTitle(worst) : CaughtUpTitle(findings, map);
         var drawn = new RegionMap(panels, panel => MapFigures.HoverTexts(findings, map, panel.Version)) { Subject = subject };
         return RegionChart.Of(drawn, new(title, "", RegionText.AllScenarios(findings.NameAndProgress, findings.Scenarios, panels)));
     }
@@ -53,7 +53,7 @@ internal static class OverviewMaps
         var columns = Math.Max(1, x.CellCount / (isPlane ? 2 : 4));
         var left = cells.Within(0, columns, 0, rows);
         var right = cells.Within(x.CellCount - columns, x.CellCount, 0, rows);
-        static string Share(FateCounts counts) => NumberText.Percent(counts.ShareOf(Fate.CaughtUp));
+        static string Share(OutcomeCounts counts) => NumberText.Percent(counts.ShareOf(OutcomeKind.CaughtUp));
         var ignoresAxis = isPlane && version.ReservesToBreakEven;
         if (ignoresAxis || left.Total == 0 || right.Total == 0 || Share(left) == Share(right))
         {
@@ -66,9 +66,9 @@ internal static class OverviewMaps
     }
 
     /// <summary>A small mark needs a large cell to be seen.</summary>
-    private static RegionPanel PanelOf(SweepFindings findings, MapCounts map, int version, Fate subject)
+    private static RegionPanel PanelOf(SweepFindings findings, MapCounts map, int version, OutcomeKind subject)
     {
-        var cells = subject == Fate.NotRecovered ? map.Kinds.GridOf(version) : CellsOf(findings, map, version);
+        var cells = subject == OutcomeKind.NotRecovered ? map.Kinds.GridOf(version) : CellsOf(findings, map, version);
         return new(findings.Config.Protocols[version], cells.MergedIfSparse());
     }
 
@@ -80,6 +80,7 @@ internal static class OverviewMaps
         var top = cells.Within(0, cells.X.CellCount, lowestRow, y.CellCount);
         var isMostlyAtTop = 2 * top.NotRecovered > cells.All.NotRecovered && 2 * top.Total < cells.All.Total;
         var where = isMostlyAtTop ? $", mostly where the {y.Label} is {y.Text(y.EdgeAt(lowestRow))} or more" : "";
-        return $"{panel.Version.Label} does not recover in {NumberText.Percent(cells.All.ShareOf(Fate.NotRecovered))} of scenarios{where}";
+        var share = NumberText.Percent(cells.All.ShareOf(OutcomeKind.NotRecovered));
+        return $"{panel.Version.Label} does not recover in {share} of scenarios{where}";
     }
 }

@@ -23,7 +23,7 @@ internal static class PlaneSection
         }
 
         section = section with { Tables = CatchupLimitTables.Of(findings, [plane]) };
-        var overview = OverviewMaps.Of(findings, plane, Fate.CaughtUp).OnPage("plane");
+        var overview = OverviewMaps.Of(findings, plane, OutcomeKind.CaughtUp).OnPage("plane");
         var detailed = MapFigures.Detailed(findings, plane, "plane-detail");
         ReportFigure[] figures = [overview, .. MapFigures.NotRecovered(findings, plane, "plane"), detailed];
         return MapFigures.OnlyOutcome(findings) is { } sentence

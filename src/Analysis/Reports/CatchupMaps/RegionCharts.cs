@@ -122,14 +122,14 @@ internal sealed class RegionCharts
         }
     }
 
-    private static FateCounts OutcomesOf(List<RegionPanel> panels) => FateCounts.Sum(panels.ConvertAll(panel => panel.Cells.All));
+    private static OutcomeCounts OutcomesOf(List<RegionPanel> panels) => OutcomeCounts.Sum(panels.ConvertAll(panel => panel.Cells.All));
 
     private ProtocolSummary TotalsOf(ProtocolVersion version) => _findings.Summary.Protocols[_findings.IndexOf(version)];
 
     /// <summary>The sample is the better judge, because it leaves out the scenarios without an outage.</summary>
     private bool MostlyRebuildsWithoutWal(ProtocolVersion version)
     {
-        var outcomes = _sample?.Versions.Find(one => one.Version == version)?.Outcomes ?? TotalsOf(version).Fates;
+        var outcomes = _sample?.Versions.Find(one => one.Version == version)?.Outcomes ?? TotalsOf(version).Outcomes;
         var notRebuilt = outcomes.CaughtUp + outcomes.NotRecovered;
         return version.Retention == RetentionRule.CheckpointOnly && notRebuilt < _leastShareNotRebuilt * outcomes.Total;
     }

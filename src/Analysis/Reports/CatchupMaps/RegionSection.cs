@@ -84,7 +84,7 @@ internal static class RegionSection
     private static ReportFigure[] MoreOfFirstMap(SweepFindings findings, NamedMap map)
     {
         // Over other axes than outage and write rate, the first map also has a file that is named after them.
-        ReportFigure[] named = map.Name == Id ? [] : [OverviewMaps.Of(findings, map.Counts, Fate.CaughtUp).AsFile(map.Name)];
+        ReportFigure[] named = map.Name == Id ? [] : [OverviewMaps.Of(findings, map.Counts, OutcomeKind.CaughtUp).AsFile(map.Name)];
         ReportFigure[] byRetention = RegionCharts.Of(findings)!.ByRetention() is { } chart ? [chart.AsFile("regions-by-retention")] : [];
         var detailed = MapFigures.Detailed(findings, map.Counts, $"{map.Name}-detail");
         return [.. named, .. MapFigures.NotRecovered(findings, map.Counts, map.Name), detailed, .. byRetention];

@@ -55,7 +55,7 @@ internal static class RegionTables
         return [.. Enumerable.Range(0, axis.CellCount).Select(EndsOf)];
     }
 
-    private static ReportRow Row(ProtocolVersion version, ReportCell[] place, FateCounts outcomes, params ReportCell[] last) =>
+    private static ReportRow Row(ProtocolVersion version, ReportCell[] place, OutcomeCounts outcomes, params ReportCell[] last) =>
         new([TableCells.Version(version), .. place, .. Numbers(outcomes.CaughtUp, outcomes.Rebuilt, outcomes.NotRecovered), .. last]);
 
     private static ReportTable Table(string name, string caption, string[] place, IEnumerable<ReportRow> rows, params string[] last)

@@ -66,7 +66,7 @@ internal static class PairFigures
     private static DifferenceFigureContent ContentOf(SweepFindings findings, IEnumerable<ComparedPair> pairs, MapCounts map, string name) =>
         new(name, "", MapFigures.Subtitle(findings), map,
             [
-                .. pairs.Select(pair => new DifferencePair(pair.First, pair.Second, new ChangeCounts(pair.Counts.FatesOf), pair.Index)
+                .. pairs.Select(pair => new DifferencePair(pair.First, pair.Second, new ChangeCounts(pair.Counts.OutcomesOf), pair.Index)
                 {
                     OfTimes = pair.Changes.AreOfTimes ? pair.Changes : null,
                 }),

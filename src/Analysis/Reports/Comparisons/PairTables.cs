@@ -93,21 +93,22 @@ internal static class PairTables
     /// <summary>The outcomes under one version, cross-tabulated with those under the other.</summary>
     internal static ReportTable Outcomes(IReadOnlyList<ComparedPair> pairs)
     {
-        var columns = new TableColumns<FateLine>
+        var columns = new TableColumns<OutcomeLine>
         {
-            Versions<FateLine>(line => line.Pair),
+            Versions<OutcomeLine>(line => line.Pair),
             {
                 new ReportColumn("first_fate", "baseline's outcome", IsNumber: false),
-                line => new(Fates.Label(line.First), Fates.Column(line.First))
+                line => new(OutcomeKinds.Label(line.First), OutcomeKinds.Column(line.First))
             },
         };
-        foreach (var second in Fates.All)
+        foreach (var second in OutcomeKinds.All)
         {
-            var column = new ReportColumn($"second_{Fates.Column(second)}", Fates.Label(second), BeginsGroup: second == Fates.All[0]);
-            columns.Add(column, line => TableCells.Count(line.Pair.Counts.FatesOf(line.First, second)));
+            var column = new ReportColumn(
+                $"second_{OutcomeKinds.Column(second)}", OutcomeKinds.Label(second), BeginsGroup: second == OutcomeKinds.All[0]);
+            columns.Add(column, line => TableCells.Count(line.Pair.Counts.OutcomesOf(line.First, second)));
         }
 
-        return columns.Of("fates", "How outcomes change from the baseline to the version", FateLines(pairs), line => line.Pair.Versions);
+        return columns.Of("fates", "How outcomes change from the baseline to the version", OutcomeLines(pairs), line => line.Pair.Versions);
     }
 
     private static IEnumerable<QuestionLine> QuestionLines(IReadOnlyList<ComparedPair> pairs, IEnumerable<PairQuestion> questions) =>
@@ -124,11 +125,11 @@ internal static class PairTables
         }
     }
 
-    private static IEnumerable<FateLine> FateLines(IReadOnlyList<ComparedPair> pairs)
+    private static IEnumerable<OutcomeLine> OutcomeLines(IReadOnlyList<ComparedPair> pairs)
     {
         foreach (var pair in pairs)
         {
-            foreach (var first in Fates.All)
+            foreach (var first in OutcomeKinds.All)
             {
                 yield return new(pair, first);
             }
@@ -148,5 +149,5 @@ internal static class PairTables
 
     private sealed record TimeLine(ComparedPair Pair, PairedTime Time, PairedDifferences Differences);
 
-    private sealed record FateLine(ComparedPair Pair, Fate First);
+    private sealed record OutcomeLine(ComparedPair Pair, OutcomeKind First);
 }

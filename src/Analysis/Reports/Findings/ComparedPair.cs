@@ -33,7 +33,7 @@ internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVe
             .. findings.Counts.Pairs.Select((pair, index) =>
                 new ComparedPair(index, versions[pair.First], versions[pair.Second], findings.Counts.CountsOf(index))
                 {
-                    Changes = Changes.Of(findings.Counts.CountsOf(index).FatesOf, timings?.TotalOf(index)),
+                    Changes = Changes.Of(findings.Counts.CountsOf(index).OutcomesOf, timings?.TotalOf(index)),
                 }),
         ];
     }
@@ -56,8 +56,8 @@ internal sealed record PairQuestion(string Name, string Column, int Better, Func
     /// <summary>All questions, in the order of tables.</summary>
     internal static PairQuestion[] All { get; } =
         [
-            OfOutcome(Fate.CaughtUp, 1), OfOutcome(Fate.RebuiltByDecision, 0),
-            OfOutcome(Fate.RebuiltByAccident, -1), OfOutcome(Fate.NotRecovered, -1),
+            OfOutcome(OutcomeKind.CaughtUp, 1), OfOutcome(OutcomeKind.RebuiltByDecision, 0),
+            OfOutcome(OutcomeKind.RebuiltByAccident, -1), OfOutcome(OutcomeKind.NotRecovered, -1),
             .. Verdicts,
         ];
 
@@ -69,10 +69,10 @@ internal sealed record PairQuestion(string Name, string Column, int Better, Func
             McNemar.Difference(onlySecond, onlyFirst, scenarios));
     }
 
-    private static PairQuestion OfOutcome(Fate outcome, int better) => new(
-        Fates.Label(outcome), Fates.Column(outcome), better,
-        (counts, first, second) => (from one in Fates.All
-                                    from other in Fates.All
+    private static PairQuestion OfOutcome(OutcomeKind outcome, int better) => new(
+        OutcomeKinds.Label(outcome), OutcomeKinds.Column(outcome), better,
+        (counts, first, second) => (from one in OutcomeKinds.All
+                                    from other in OutcomeKinds.All
                                     where (one == outcome) == first && (other == outcome) == second
-                                    select counts.FatesOf(one, other)).Sum());
+                                    select counts.OutcomesOf(one, other)).Sum());
 }

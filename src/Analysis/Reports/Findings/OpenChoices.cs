@@ -52,7 +52,7 @@ internal sealed record OpenChoices(
 
     /// <summary>V2 recommended with its break-even out of reach. It keeps the missed WAL, and replays whenever that can end.</summary>
     internal static Variant KeepingWal(ProtocolVersion recommended) => Design.Of(recommended)
-        .With(Move.Lifting(RecoveryParameters.BreakEvenFactor).Change)
+        .With(SettingChange.Lifting(RecoveryParameters.BreakEvenFactor).Change)
         .AsVariant("step_keep_wal", "WAL step", ProtocolVersion.V2Recommended);
 
     /// <summary>The rows that follow V2 in the table of steps.</summary>

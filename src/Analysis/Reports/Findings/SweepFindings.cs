@@ -149,7 +149,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     internal SweepCommands Commands => SweepCommands.OnPage(Config) with { Scenarios = Scenarios };
 
-    private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(Fate.NotRecovered) / Scenarios;
+    private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(OutcomeKind.NotRecovered) / Scenarios;
 }
 
 /// <summary>What the values of settings cost, under V2 or the sweep's only version (<c>Main</c>).</summary>

@@ -110,7 +110,8 @@ internal static class VersionMeasure
                 _ when samples.Count > 0 => 0,
                 { IsOfSafetyTest: true } => findings.SafetyTest?.BothHarm(measure.IsLostWrites, one, rival, ModesOf(findings)) ?? 0,
                 { Topic: Topic.Safety } => BothHarm(findings, measure, findings.IndexOf(one), findings.IndexOf(rival)),
-                { Topic: Topic.Recovery } when pair is not null => pair.Counts.FatesOf(Fate.NotRecovered, Fate.NotRecovered),
+                { Topic: Topic.Recovery } when pair is not null =>
+                    pair.Counts.OutcomesOf(OutcomeKind.NotRecovered, OutcomeKind.NotRecovered),
                 _ => 0,
             };
             var contrast = Contrast.OfCounts(measure, count, rivalCount, trials == rivalTrials ? trials : 0, both);
@@ -215,7 +216,7 @@ internal static class VersionMeasure
 
         var unrecovered = measure.IsOfSafetyTest
             ? findings.SafetyTest!.CountsOf(version, findings.Config.Durability.Modes).Failures[RareFailure.NoRecovery].Count
-            : findings.TotalsOf(version).CountOf(Fate.NotRecovered);
+            : findings.TotalsOf(version).CountOf(OutcomeKind.NotRecovered);
         if (unrecovered == 0 && _countedMeans.Contains(measure))
         {
             return null;
@@ -235,8 +236,8 @@ internal static class VersionMeasure
             _ when measure == Measure.Lost => Losses(findings, version),
             _ when measure == Measure.Leaked => (ModesOf(findings).Sum(totals.LeakCountOf), ModesOf(findings).Sum(totals.CountOf)),
             { Topic: Topic.Safety } => CountInTest(measure, Tested(findings, version)),
-            _ when measure == Measure.NotRecovered => (totals.CountOf(Fate.NotRecovered), findings.Scenarios),
-            _ when measure == Measure.CaughtUp => (findings.Scenarios - totals.CountOf(Fate.CaughtUp), findings.Scenarios),
+            _ when measure == Measure.NotRecovered => (totals.CountOf(OutcomeKind.NotRecovered), findings.Scenarios),
+            _ when measure == Measure.CaughtUp => (findings.Scenarios - totals.CountOf(OutcomeKind.CaughtUp), findings.Scenarios),
             _ => null,
         };
     }

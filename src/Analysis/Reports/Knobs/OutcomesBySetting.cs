@@ -27,15 +27,16 @@ internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
             :
             [
                 .. found.Varied.Select(settings => new Panel(settings.Knob.Axis.Label, settings, found.Main))
-                    .OrderByDescending(panel => Fates.All.Max(panel.SpreadOf)).Take(found.Varied.Min(PanelsThatFit)),
+                    .OrderByDescending(panel => OutcomeKinds.All.Max(panel.SpreadOf)).Take(found.Varied.Min(PanelsThatFit)),
             ];
         var title = found.Varied.Count == 1 ? TitleOfVersions(panels, found.Main) : TitleOfSettings(panels[0], found);
-        FateCounts CountsOf(SettingValue row) =>
-            found.Varied.First(settings => settings.Knob == row.Knob).Fates[findings.IndexOf(row.Version)][row.Setting];
+        OutcomeCounts CountsOf(SettingValue row) =>
+            found.Varied.First(settings => settings.Knob == row.Knob).Outcomes[findings.IndexOf(row.Version)][row.Setting];
         var columns = SettingValue.Keys(found.Varied);
-        foreach (var fate in Fates.All)
+        foreach (var kind in OutcomeKinds.All)
         {
-            columns.Add(Fates.Column(fate), Fates.Label(fate), row => EstimateCell.Percent((double)CountsOf(row)[fate] / row.Costs.Trials));
+            columns.Add(OutcomeKinds.Column(kind), OutcomeKinds.Label(kind), row =>
+                EstimateCell.Percent((double)CountsOf(row)[kind] / row.Costs.Trials));
         }
 
         var rows = panels.SelectMany(panel => SettingValue.All(panel.Settings, findings.Config.Protocols[panel.Version], panel.Version));
@@ -52,10 +53,10 @@ internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
     };
 
     /// <summary>The outcomes by value, empty where there are too few scenarios.</summary>
-    private static List<FateCounts> OutcomesByValue(KnobSettings settings, int version)
+    private static List<OutcomeCounts> OutcomesByValue(KnobSettings settings, int version)
     {
-        List<FateCounts> outcomes = [];
-        foreach (var counts in settings.Fates[version])
+        List<OutcomeCounts> outcomes = [];
+        foreach (var counts in settings.Outcomes[version])
         {
             outcomes.Add(counts.Total >= SettingCosts.LeastTrials ? counts : default);
         }
@@ -77,7 +78,7 @@ internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
         ];
         var newest = findings.IndexOf(OverviewMaps.NewestOf(all.Select(panel => versions[panel.Version])));
         bool IsNeeded(Panel panel) => panel.Version == main || panel.Version == newest;
-        var others = all.Where(panel => Fates.All.Any(panel.Changes))
+        var others = all.Where(panel => OutcomeKinds.All.Any(panel.Changes))
             .OrderBy(panel => !ProtocolVersion.All.Contains(versions[panel.Version]));
         var chosen = all.Where(IsNeeded).Union(others).DistinctBy(panel => IsNeeded(panel) ? panel.Name : string.Join(' ', panel.Outcomes));
         return [.. all.Intersect(chosen.Take(PanelsThatFit(settings)))];
@@ -88,23 +89,24 @@ internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
     {
         var (first, last) = (panels.Find(panel => panel.Version == main)!, panels[^1]);
         var outcome = first.MostChanged;
-        return $"As {first.Growth}, the share {Fates.Label(outcome)} {first.CourseOf(outcome)} under {first.Name}"
+        return $"As {first.Growth}, the share {OutcomeKinds.Label(outcome)} {first.CourseOf(outcome)} under {first.Name}"
             + (last == first ? "" : $", and {last.CourseOf(outcome)} under {last.Name}");
     }
 
-    private static string TitleOfSettings(Panel strongest, SettingFindings found) => Fates.All.Any(strongest.Changes)
-        ? $"Under {found.Version.Label}, {strongest.Name} matters most: as it grows, the share {Fates.Label(strongest.MostChanged)} "
+    private static string TitleOfSettings(Panel strongest, SettingFindings found) => OutcomeKinds.All.Any(strongest.Changes)
+        ? $"Under {found.Version.Label}, {strongest.Name} matters most: as it grows, the share {OutcomeKinds.Label(strongest.MostChanged)} "
             + strongest.CourseOf(strongest.MostChanged)
         : $"Under {found.Version.Label}, none of these settings clearly changes the outcomes";
 
     private sealed record Panel(string Name, KnobSettings Settings, int Version)
     {
-        public List<FateCounts> Outcomes => OutcomesByValue(Settings, Version);
+        public List<OutcomeCounts> Outcomes => OutcomesByValue(Settings, Version);
 
-        public List<FateCounts> Bars => Outcomes.FindAll(counts => counts.Total > 0);
+        public List<OutcomeCounts> Bars => Outcomes.FindAll(counts => counts.Total > 0);
 
         /// <summary>The outcome to talk about: catch-ups, unless another changes and they do not.</summary>
-        public Fate MostChanged => Changes(Fate.CaughtUp) ? Fate.CaughtUp : Fates.All.OrderByDescending(SpreadOf).FirstOrDefault(Changes);
+        public OutcomeKind MostChanged =>
+            Changes(OutcomeKind.CaughtUp) ? OutcomeKind.CaughtUp : OutcomeKinds.All.OrderByDescending(SpreadOf).FirstOrDefault(Changes);
 
         /// <summary>The setting from its first bar to its last, to follow "as".</summary>
         public string Growth
@@ -119,13 +121,13 @@ internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
             }
         }
 
-        public double SpreadOf(Fate outcome) => Bars.Max(bar => ShareOf(bar, outcome)) - Bars.Min(bar => ShareOf(bar, outcome));
+        public double SpreadOf(OutcomeKind outcome) => Bars.Max(bar => ShareOf(bar, outcome)) - Bars.Min(bar => ShareOf(bar, outcome));
 
-        public bool Changes(Fate outcome) =>
+        public bool Changes(OutcomeKind outcome) =>
             Differ(Bars.MinBy(bar => ShareOf(bar, outcome)), Bars.MaxBy(bar => ShareOf(bar, outcome)), outcome);
 
         /// <summary>What a share does from the first bar to the last.</summary>
-        public string CourseOf(Fate outcome)
+        public string CourseOf(OutcomeKind outcome)
         {
             var shares = Bars.ConvertAll(bar => ShareOf(bar, outcome));
             if (Differ(Bars[0], Bars[^1], outcome))
@@ -136,15 +138,15 @@ internal sealed record OutcomesBySetting(string Title, EstimateTable Table)
 
             return Changes(outcome)
                 ? $"varies between {NumberText.Percent(shares.Min())} and {NumberText.Percent(shares.Max())}"
-                : $"stays near {NumberText.Percent(ShareOf(FateCounts.Sum(Bars), outcome))}";
+                : $"stays near {NumberText.Percent(ShareOf(OutcomeCounts.Sum(Bars), outcome))}";
         }
 
-        private static double ShareOf(FateCounts bar, Fate outcome) => (double)bar[outcome] / bar.Total;
+        private static double ShareOf(OutcomeCounts bar, OutcomeKind outcome) => (double)bar[outcome] / bar.Total;
 
-        private static bool Differ(FateCounts one, FateCounts other, Fate outcome)
+        private static bool Differ(OutcomeCounts one, OutcomeCounts other, OutcomeKind outcome)
         {
             var (first, second) = (Proportion.Of(one[outcome], one.Total), Proportion.Of(other[outcome], other.Total));
-            return Math.Abs(ShareOf(one, outcome) - ShareOf(other, outcome)) >= Clearly.InPicture.LeastChange
+            return Math.Abs(ShareOf(one, outcome) - ShareOf(other, outcome)) >= Margins.InPicture.LeastChange
                 && (first.High < second.Low || second.High < first.Low);
         }
     }

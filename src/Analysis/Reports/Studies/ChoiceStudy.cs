@@ -100,7 +100,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
 
     private BeforeAndAfter? TryOutStream()
     {
-        if (findings.TotalsOf(_version).CountOf(Fate.NotRecovered) == 0)
+        if (findings.TotalsOf(_version).CountOf(OutcomeKind.NotRecovered) == 0)
         {
             return null;
         }

@@ -80,7 +80,9 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
 
     internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
 
-    /// <summary>Builds the answer. Its verdict simulates each listed value of a setting, and the setting that moves a trade-off.</summary>
+    /// <summary>
+    /// Builds the answer. Its verdict simulates each listed value of a setting, and the setting that changes a trade-off.
+    /// </summary>
     internal SweepAnswer Answer() => SweepAnswer.For(findings, _runner);
 
     /// <summary>The same answer with the settings that decide it.</summary>
@@ -116,13 +118,13 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     /// <summary>The steps between the two versions that the answer compares.</summary>
     internal void Steps(SweepAnswer answer)
     {
-        if (answer.Lead?.Plan is { } plan)
+        if (answer.HeadlinePair?.Plan is { } plan)
         {
             var startsWithV1 = plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
             StepRow[] before = startsWithV1 ? [StepRow.StartingAt(ProtocolVersion.V1)] : [];
             var after = findings.Choices?.Version == plan.To ? findings.Choices.Steps() : [];
             var table = StepTable.Simulate(plan, findings.First, findings.Failovers, _runner, before, after);
-            findings.Steps = new(table, answer.Lead.Harm?.Measure);
+            findings.Steps = new(table, answer.HeadlinePair.Harm?.Measure);
         }
     }
 
@@ -141,7 +143,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     }
 
     internal void MapOfChoices() => findings.RightChoice =
-        findings.LimitStudy is { } study ? RightChoice.Of(_config, study.Version, study.Moves, _saved, stop) : null;
+        findings.LimitStudy is { } study ? RightChoice.Of(_config, study.Version, study.SettingChanges, _saved, stop) : null;
 
     /// <summary>
     /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.

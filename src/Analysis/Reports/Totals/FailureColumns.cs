@@ -11,7 +11,7 @@ internal static class FailureColumns
     internal static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> Of(
         SweepSummary summary, FailureCounts? failures)
     {
-        var (lines, notRecovered) = (summary.Protocols.ToList(), Fates.Column(Fate.NotRecovered));
+        var (lines, notRecovered) = (summary.Protocols.ToList(), OutcomeKinds.Column(OutcomeKind.NotRecovered));
         foreach (var cause in Enum.GetValues<FailureCause>())
         {
             long CountOf(ProtocolSummary line) => failures?.CountOf(lines.IndexOf(line), cause) ?? 0;

@@ -23,9 +23,10 @@ internal static class SummarySection
         {
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Protocol) },
             { "trials", "scenarios", line => TableCells.Count(line.TrialCount) },
-            Fates.All.Select(outcome =>
-                (new ReportColumn(Fates.Column(outcome), Fates.Label(outcome), BeginsGroup: outcome == Fates.All[0]) { Fate = outcome },
-                    (Func<ProtocolSummary, ReportCell>)(line => Share(line, line.Fates[outcome])))),
+            OutcomeKinds.All.Select(outcome =>
+                (new ReportColumn(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome),
+                    BeginsGroup: outcome == OutcomeKinds.All[0]) { OutcomeKind = outcome },
+                    (Func<ProtocolSummary, ReportCell>)(line => Share(line, line.Outcomes[outcome])))),
             { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.ExplicitCount) },
             { "needless_rebuilds", "rebuilt needlessly (gap fits retention)", line => Share(line, line.NeedlessRebuildCount) },
             {

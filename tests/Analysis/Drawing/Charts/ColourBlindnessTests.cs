@@ -33,16 +33,17 @@ public sealed class ColourBlindnessTests
     [InlineData(false, 23.11, 7.09, 5.26, 5.65)]
     [InlineData(true, 12.94, 12.94, 4.83, 4.83)]
     public void Shades_stay_the_documented_distance_apart_for_colour_blind_readers(
-        bool isDark, double ofOutcomes, double ofFates, double ofChanges, double ofBetterAndWorse)
+        bool isDark, double ofKinds, double ofOutcomes, double ofChanges, double ofBetterAndWorse)
     {
-        var fates = Fates.All.SelectMany(fate => Shades(fate, shade => Theme.FateStyle(fate, shade), Theme.PageRules(isDark))).ToList();
-        var changes = FateChanges.Changes.SelectMany(change =>
+        var outcomes = OutcomeKinds.All.SelectMany(
+            outcomeKind => Shades(outcomeKind, shade => Theme.OutcomeStyle(outcomeKind, shade), Theme.PageRules(isDark))).ToList();
+        var changes = OutcomeChanges.Changes.SelectMany(change =>
             Shades(change, shade => DifferenceTheme.StyleOf((int)change, shade), DifferenceTheme.Rules(isDark))).ToList();
-        Assert.Equal((16, 16), (fates.Count, changes.Count));
-        Assert.Equal(ofOutcomes, Least(fates, AreOtherOutcomes), 2);
-        Assert.Equal(ofFates, Least(fates, (one, other) => one != other), 2);
+        Assert.Equal((16, 16), (outcomes.Count, changes.Count));
+        Assert.Equal(ofOutcomes, Least(outcomes, AreOtherOutcomes), 2);
+        Assert.Equal(ofKinds, Least(outcomes, (one, other) => one != other), 2);
         Assert.Equal(ofChanges, Least(changes, (one, other) => one != other), 2);
-        Assert.Equal(ofBetterAndWorse, Least(changes, (one, other) => FateChanges.IsBetter(one) != FateChanges.IsBetter(other)), 2);
+        Assert.Equal(ofBetterAndWorse, Least(changes, (one, other) => OutcomeChanges.IsBetter(one) != OutcomeChanges.IsBetter(other)), 2);
     }
 
     [Theory]
@@ -51,9 +52,10 @@ public sealed class ColourBlindnessTests
     public void The_cluster_map_has_the_same_outcome_colours_and_keeps_them_apart(bool isDark)
     {
         var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, ClusterLooks.OfPoints[kind].Fill(isDark))).ToList();
-        Assert.All(Fates.All, fate =>
-            Assert.Equal(Theme.ColourOf(fate, Theme.ShadeCount - 1, isDark), ClusterLooks.OfPoints[2 * (int)fate].Fill(isDark)));
-        Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.FateOf(one), PointKind.FateOf(other))), 25, 100);
+        Assert.All(OutcomeKinds.All, outcomeKind =>
+            Assert.Equal(
+                Theme.ColourOf(outcomeKind, Theme.ShadeCount - 1, isDark), ClusterLooks.OfPoints[2 * (int)outcomeKind].Fill(isDark)));
+        Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.OutcomeOf(one), PointKind.OutcomeOf(other))), 25, 100);
         Assert.InRange(Least(kinds, (one, other) => one != other), 14, 100);
     }
 
@@ -93,9 +95,9 @@ public sealed class ColourBlindnessTests
         Assert.Equal([53.2, 80.1, 67.2], Lab("#ff0000", "usual").Select(value => Math.Round(value, 1)));
     }
 
-    private static bool AreOtherOutcomes(Fate one, Fate other) => one != other && !(IsRebuilt(one) && IsRebuilt(other));
+    private static bool AreOtherOutcomes(OutcomeKind one, OutcomeKind other) => one != other && !(IsRebuilt(one) && IsRebuilt(other));
 
-    private static bool IsRebuilt(Fate fate) => fate is Fate.RebuiltByDecision or Fate.RebuiltByAccident;
+    private static bool IsRebuilt(OutcomeKind outcomeKind) => outcomeKind is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident;
 
     /// <summary>The shades of one kind, read from the style sheet.</summary>
     private static IEnumerable<(TKind Kind, string Colour)> Shades<TKind>(TKind kind, Func<int, string> style, string css) =>

@@ -26,40 +26,41 @@ public sealed class DifferenceFigureTests
         string[] expected = ["=IIW", "C=WW", "CB=W", "CBB="];
         const string letters = "CBIW=";
         Assert.All(
-            Fates.All,
+            OutcomeKinds.All,
             first =>
                 Assert.All(
-                    Fates.All,
+                    OutcomeKinds.All,
                     second => Assert.Equal(
-                        letters.IndexOf(expected[(int)first][(int)second], StringComparison.Ordinal), (int)FateChanges.Of(first, second))));
-        Assert.Equal([true, true, false, false], FateChanges.Changes.Select(FateChanges.IsBetter));
-        Assert.Equal([false, false, true, true], FateChanges.Changes.Select(FateChanges.IsWorse));
-        Assert.False(FateChanges.IsBetter(FateChange.Unchanged) || FateChanges.IsWorse(FateChange.Unchanged));
+                        letters.IndexOf(expected[(int)first][(int)second], StringComparison.Ordinal),
+                            (int)OutcomeChanges.Of(first, second))));
+        Assert.Equal([true, true, false, false], OutcomeChanges.Changes.Select(OutcomeChanges.IsBetter));
+        Assert.Equal([false, false, true, true], OutcomeChanges.Changes.Select(OutcomeChanges.IsWorse));
+        Assert.False(OutcomeChanges.IsBetter(OutcomeChange.Unchanged) || OutcomeChanges.IsWorse(OutcomeChange.Unchanged));
     }
 
     /// <summary>Each case gives the counts of five kinds of change, then the change shown and its count.</summary>
     [Theory]
-    [InlineData(0, 0, 0, 0, 9, FateChange.Unchanged, 0)]
-    [InlineData(5, 0, 0, 0, 9, FateChange.Unchanged, 0)]
-    [InlineData(6, 0, 0, 0, 9, FateChange.CatchesUp, 6)]
-    [InlineData(3, 3, 0, 0, 0, FateChange.CatchesUp, 6)]
-    [InlineData(3, 4, 0, 0, 0, FateChange.RebuildsBetter, 7)]
-    [InlineData(0, 0, 4, 3, 0, FateChange.RebuildsInstead, 7)]
-    [InlineData(0, 0, 1, 8, 0, FateChange.FaresWorse, 9)]
-    [InlineData(40, 40, 60, 0, 5, FateChange.Unchanged, 0)]
-    [InlineData(40, 45, 50, 0, 5, FateChange.RebuildsBetter, 85)]
-    [InlineData(0, 0, 99_999, 0, 900_001, FateChange.Unchanged, 0)]
-    [InlineData(0, 0, 100_000, 0, 900_000, FateChange.RebuildsInstead, 100_000)]
+    [InlineData(0, 0, 0, 0, 9, OutcomeChange.Unchanged, 0)]
+    [InlineData(5, 0, 0, 0, 9, OutcomeChange.Unchanged, 0)]
+    [InlineData(6, 0, 0, 0, 9, OutcomeChange.CatchesUp, 6)]
+    [InlineData(3, 3, 0, 0, 0, OutcomeChange.CatchesUp, 6)]
+    [InlineData(3, 4, 0, 0, 0, OutcomeChange.RebuildsBetter, 7)]
+    [InlineData(0, 0, 4, 3, 0, OutcomeChange.RebuildsInstead, 7)]
+    [InlineData(0, 0, 1, 8, 0, OutcomeChange.FaresWorse, 9)]
+    [InlineData(40, 40, 60, 0, 5, OutcomeChange.Unchanged, 0)]
+    [InlineData(40, 45, 50, 0, 5, OutcomeChange.RebuildsBetter, 85)]
+    [InlineData(0, 0, 99_999, 0, 900_001, OutcomeChange.Unchanged, 0)]
+    [InlineData(0, 0, 100_000, 0, 900_000, OutcomeChange.RebuildsInstead, 100_000)]
     public void A_cell_shows_its_main_change_only_if_the_lead_is_significant_and_at_least_a_tenth(
-        long up, long decided, long instead, long worse, long same, FateChange leading, long inDirection)
+        long up, long decided, long instead, long worse, long same, OutcomeChange leading, long inDirection)
     {
         var cell = new ChangeCounts((first, second) => (first, second) switch
         {
-            (Fate.NotRecovered, Fate.CaughtUp) => up,
-            (Fate.RebuiltByAccident, Fate.RebuiltByDecision) => decided,
-            (Fate.CaughtUp, Fate.RebuiltByDecision) => instead,
-            (Fate.RebuiltByDecision, Fate.RebuiltByAccident) => worse,
-            (Fate.CaughtUp, Fate.CaughtUp) => same,
+            (OutcomeKind.NotRecovered, OutcomeKind.CaughtUp) => up,
+            (OutcomeKind.RebuiltByAccident, OutcomeKind.RebuiltByDecision) => decided,
+            (OutcomeKind.CaughtUp, OutcomeKind.RebuiltByDecision) => instead,
+            (OutcomeKind.RebuiltByDecision, OutcomeKind.RebuiltByAccident) => worse,
+            (OutcomeKind.CaughtUp, OutcomeKind.CaughtUp) => same,
             _ => 0,
         });
         Assert.Equal((leading, inDirection, up + decided + instead + worse + same), (cell.Leading, cell.InDirection, cell.Total));
@@ -121,9 +122,10 @@ public sealed class DifferenceFigureTests
                     Assert.Equal(cells.TryGetValue((x, y), out var pairs), values is not null);
                     Assert.True(values is null || values.Count == grids[first].Fields.Count);
                     Assert.True(values is null || values[0] == $"{pairs!.Count}");
-                    Assert.True(values is null || values.Skip(1).SequenceEqual(Enum.GetValues<FateChange>().Select(ShareOf)));
-                    string ShareOf(FateChange change) =>
-                        NumberText.Percent((double)pairs!.Count(pair => FateChanges.Of(pair.First, pair.Second) == change) / pairs!.Count);
+                    Assert.True(values is null || values.Skip(1).SequenceEqual(Enum.GetValues<OutcomeChange>().Select(ShareOf)));
+                    string ShareOf(OutcomeChange change) =>
+                        NumberText.Percent(
+                            (double)pairs!.Count(pair => OutcomeChanges.Of(pair.First, pair.Second) == change) / pairs!.Count);
                 }
             }
         }
@@ -144,18 +146,18 @@ public sealed class DifferenceFigureTests
     }
 
     [Theory]
-    [InlineData(6, 0, 9, FateChange.CatchesUp)]
-    [InlineData(5, 0, 9, FateChange.Unchanged)]
-    [InlineData(5, 4, 4, FateChange.CatchesUp)]
-    [InlineData(4, 5, 4, FateChange.RebuildsInstead)]
+    [InlineData(6, 0, 9, OutcomeChange.CatchesUp)]
+    [InlineData(5, 0, 9, OutcomeChange.Unchanged)]
+    [InlineData(5, 4, 4, OutcomeChange.CatchesUp)]
+    [InlineData(4, 5, 4, OutcomeChange.RebuildsInstead)]
     public void The_typical_change_of_a_cell_is_the_one_shown_or_else_the_most_frequent(
-        long up, long instead, long same, FateChange expected)
+        long up, long instead, long same, OutcomeChange expected)
     {
         var cell = new ChangeCounts((first, second) => (first, second) switch
         {
-            (Fate.NotRecovered, Fate.CaughtUp) => up,
-            (Fate.CaughtUp, Fate.RebuiltByDecision) => instead,
-            (Fate.CaughtUp, Fate.CaughtUp) => same,
+            (OutcomeKind.NotRecovered, OutcomeKind.CaughtUp) => up,
+            (OutcomeKind.CaughtUp, OutcomeKind.RebuiltByDecision) => instead,
+            (OutcomeKind.CaughtUp, OutcomeKind.CaughtUp) => same,
             _ => 0,
         });
         Assert.Equal(expected, cell.Typical);
@@ -173,7 +175,7 @@ public sealed class DifferenceFigureTests
         Assert.Contains("recovers better", names);
         Assert.All(
             names,
-            name => Assert.Contains((string[])[.. FateChanges.Changes.Select(FateChanges.Label), "little net change"], label =>
+            name => Assert.Contains((string[])[.. OutcomeChanges.Changes.Select(OutcomeChanges.Label), "little net change"], label =>
                 label.Contains(name, StringComparison.Ordinal)));
     }
 
@@ -216,9 +218,9 @@ public sealed class DifferenceFigureTests
     {
         foreach (bool isDark in (bool[])[false, true])
         {
-            string[] changes = [.. FateChanges.Changes.Select(change => ColourOf(DifferenceTheme.Rules(isDark), $"d{(int)change}3"))];
-            string[] fates = [.. Fates.All.Select(fate => ColourOf(Theme.PageRules(isDark), $"f{(int)fate}3"))];
-            Assert.Equal(8, changes.Concat(fates).Distinct().Count());
+            string[] changes = [.. OutcomeChanges.Changes.Select(change => ColourOf(DifferenceTheme.Rules(isDark), $"d{(int)change}3"))];
+            string[] kinds = [.. OutcomeKinds.All.Select(kind => ColourOf(Theme.PageRules(isDark), $"f{(int)kind}3"))];
+            Assert.Equal(8, changes.Concat(kinds).Distinct().Count());
         }
     }
 
@@ -237,7 +239,7 @@ public sealed class DifferenceFigureTests
         [
             .. Enumerable.Range(0, 2)
                 .Select(pair => new DifferencePair(
-                    SyntheticSweep.Protocols[pair], SyntheticSweep.Protocols[2], new ChangeCounts(counts.CountsOf(pair).FatesOf), pair)),
+                    SyntheticSweep.Protocols[pair], SyntheticSweep.Protocols[2], new ChangeCounts(counts.CountsOf(pair).OutcomesOf), pair)),
         ];
         return new DifferenceFigureContent("differences", "A synthetic sweep", "synthetic, seed 1", counts.Maps[0], pairs);
     }
@@ -246,23 +248,24 @@ public sealed class DifferenceFigureTests
         Drawn.Alone(new DifferenceFigure(content, shape));
 
     /// <summary>The pairs of outcomes in each non-empty cell, counted from the rows.</summary>
-    private static Dictionary<(int X, int Y), List<(Fate First, Fate Second)>> Recount(int scenarios, int first)
+    private static Dictionary<(int X, int Y), List<(OutcomeKind First, OutcomeKind Second)>> Recount(int scenarios, int first)
     {
         var (x, y) = (SyntheticSweep.Outage(8), SyntheticSweep.WriteRate(6));
         return Enumerable.Range(0, scenarios)
             .Select(scenario => (First: SyntheticSweep.Row(scenario, first), Second: SyntheticSweep.Row(scenario, 2)))
             .GroupBy(rows => (x.CellOf(rows.Second.X), y.CellOf(rows.Second.Y)))
             .ToDictionary(
-                group => group.Key, group => group.Select(rows => (FateOf(rows.First.Outcome), FateOf(rows.Second.Outcome))).ToList());
+                group => group.Key, group =>
+                    group.Select(rows => (OutcomeOf(rows.First.Outcome), OutcomeOf(rows.Second.Outcome))).ToList());
     }
 
-    private static Fate FateOf(Outcome outcome) => Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit);
+    private static OutcomeKind OutcomeOf(Outcome outcome) => OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit);
 
-    private static bool IsBetter((Fate First, Fate Second) pair) => (int)pair.Second < (int)pair.First;
+    private static bool IsBetter((OutcomeKind First, OutcomeKind Second) pair) => (int)pair.Second < (int)pair.First;
 
-    private static bool IsWorse((Fate First, Fate Second) pair) => (int)pair.Second > (int)pair.First;
+    private static bool IsWorse((OutcomeKind First, OutcomeKind Second) pair) => (int)pair.Second > (int)pair.First;
 
-    private static string StyleOf(List<(Fate First, Fate Second)> pairs)
+    private static string StyleOf(List<(OutcomeKind First, OutcomeKind Second)> pairs)
     {
         int better = pairs.Count(IsBetter), worse = pairs.Count(IsWorse);
         if (McNemar.PValue(better, worse) >= 0.05 || 10 * Math.Abs(better - worse) < pairs.Count)
@@ -270,8 +273,9 @@ public sealed class DifferenceFigureTests
             return "dn";
         }
 
-        int up = pairs.Count(pair => pair.First != Fate.CaughtUp && pair.Second == Fate.CaughtUp);
-        int instead = pairs.Count(pair => pair.First == Fate.CaughtUp && (pair.Second is Fate.RebuiltByDecision or Fate.RebuiltByAccident));
+        int up = pairs.Count(pair => pair.First != OutcomeKind.CaughtUp && pair.Second == OutcomeKind.CaughtUp);
+        int instead = pairs.Count(pair => pair.First == OutcomeKind.CaughtUp
+            && (pair.Second is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident));
         int change = better > worse ? (up >= better - up ? 0 : 1) : instead >= worse - instead ? 2 : 3;
         double share = (double)Math.Abs(better - worse) / pairs.Count;
         return $"d{change}{(share < 0.25 ? 0 : share < 0.5 ? 1 : share < 0.75 ? 2 : 3)}";

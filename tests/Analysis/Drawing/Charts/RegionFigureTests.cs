@@ -53,7 +53,7 @@ public sealed class RegionFigureTests
             {
                 for (int yIndex = 0; yIndex < 6; yIndex++)
                 {
-                    FateCounts counts = accumulator.Maps[0].Kinds.CellAt(p, xIndex, yIndex);
+                    OutcomeCounts counts = accumulator.Maps[0].Kinds.CellAt(p, xIndex, yIndex);
                     Assert.Equal(counts.Total > 0, drawn.TryGetValue((xIndex, yIndex), out XElement? cell));
                     if (cell is not null)
                     {
@@ -82,7 +82,7 @@ public sealed class RegionFigureTests
             var halves = new List<(string Style, string Path)>();
             for (int cell = 0; cell < 8 * 6; cell++)
             {
-                FateCounts counts = accumulator.Maps[0].Kinds.CellAt(p, cell % 8, cell / 8);
+                OutcomeCounts counts = accumulator.Maps[0].Kinds.CellAt(p, cell % 8, cell / 8);
                 if (counts.Total > 0 && StylesOf(counts) is [_, var other])
                 {
                     var box = new BoxPx(map.X + (map.Width * (cell % 8) / 8), map.Bottom - (map.Height * ((cell / 8) + 1) / 6),
@@ -123,7 +123,7 @@ public sealed class RegionFigureTests
                 {
                     double x = map.X + (map.Width * (xIndex + 0.5) / 60);
                     double y = map.Bottom - (map.Height * (yIndex + 0.5) / 40);
-                    FateCounts counts = accumulator.Maps[0].Kinds.CellAt(p, xIndex, yIndex);
+                    OutcomeCounts counts = accumulator.Maps[0].Kinds.CellAt(p, xIndex, yIndex);
                     XElement top = rects[Array.FindLastIndex(boxes, box => box.Overlaps(new BoxPx(x - 0.01, y - 0.01, 0.02, 0.02)))];
                     Assert.Equal(counts.Total == 0 ? "nodata" : StyleOf(counts), (string?)top.Attribute("class"));
                 }
@@ -139,17 +139,18 @@ public sealed class RegionFigureTests
         XElement[] panels = [.. Panels(Draw(Content(accumulator)))];
         for (int p = 0; p < 3; p++)
         {
-            var fates = summary.Protocols[p].Fates;
-            Assert.Equal($"{SyntheticSweep.Protocols[p].Label}: {NumberText.Percent(fates.CaughtUp / 1000.0)} caught up",
+            var kinds = summary.Protocols[p].Outcomes;
+            Assert.Equal($"{SyntheticSweep.Protocols[p].Label}: {NumberText.Percent(kinds.CaughtUp / 1000.0)} caught up",
                 panels[p].Elements(_svg + "text").First().Value);
 
             // The bar above the map has the other shares.
             XElement[] bar = [.. panels[p].Elements(_svg + "g").First().Elements(_svg + "rect")];
-            Assert.Equal(Fates.All.Where(fate => fates[fate] > 0).Select(fate => $"{fates[fate]} of 1,000 {Fates.Label(fate)}"),
+            Assert.Equal(OutcomeKinds.All.Where(kind => kinds[kind] > 0)
+                .Select(kind => $"{kinds[kind]} of 1,000 {OutcomeKinds.Label(kind)}"),
                 bar.Select(part => part.Value.Replace("1,000 of", "1000 of", StringComparison.Ordinal)));
             double whole = bar.Sum(part => (double)part.Attribute("width")!);
-            Assert.All(bar.Zip(Fates.All.Where(fate => fates[fate] > 0)), part =>
-                Assert.Equal(fates[part.Second] / 1000.0, (double)part.First.Attribute("width")! / whole, 3));
+            Assert.All(bar.Zip(OutcomeKinds.All.Where(kind => kinds[kind] > 0)), part =>
+                Assert.Equal(kinds[part.Second] / 1000.0, (double)part.First.Attribute("width")! / whole, 3));
         }
     }
 
@@ -167,8 +168,8 @@ public sealed class RegionFigureTests
             {
                 string[] styles =
                 [
-                    .. Enum.GetValues<Fate>().Where(fate => Fates.Label(fate).Contains(name.Value, StringComparison.Ordinal))
-                        .Select(fate => $"f{(int)fate}"),
+                    .. Enum.GetValues<OutcomeKind>().Where(kind => OutcomeKinds.Label(kind).Contains(name.Value, StringComparison.Ordinal))
+                        .Select(kind => $"f{(int)kind}"),
                 ];
                 double halfWidth = DisplayText.WidthPx(name.Value, 11.5) / 2;
                 var box = new BoxPx((double)name.Attribute("x")! - halfWidth, (double)name.Attribute("y")! - 9, 2 * halfWidth, 11);
@@ -238,7 +239,7 @@ public sealed class RegionFigureTests
                 .Select(line => line.Select(text => text.Value).ToArray()),
         ];
         Assert.Equal(3, lines.Length);
-        Assert.Equal([.. Fates.All.Select(Fates.Label), "stronger colour: larger share", "mixed"], lines[0]);
+        Assert.Equal([.. OutcomeKinds.All.Select(OutcomeKinds.Label), "stronger colour: larger share", "mixed"], lines[0]);
         Assert.Equal(["w·T = R"], lines[1]);
         Assert.Equal("most caught up to here, with its 95 % interval", lines[2][0].Replace('\u00a0', ' '));
         Assert.Equal(StrandedSquare.Label, lines[2][^1]);
@@ -251,11 +252,11 @@ public sealed class RegionFigureTests
     public void Curve_labels_do_not_overlap_bars_or_curves(FigureShape shape)
     {
         SweepAccumulator accumulator = SyntheticSweep.Accumulate(20_000);
-        CellKinds fates = accumulator.Maps[0].Kinds;
+        CellKinds kinds = accumulator.Maps[0].Kinds;
         ReferenceCurve rising = new(
-            "T ∝ w", "a line that rises", [.. Enumerable.Range(0, 97).Select(i => (fates.X.ValueAt(i / 96.0), fates.Y.ValueAt(i / 96.0)))]);
+            "T ∝ w", "a line that rises", [.. Enumerable.Range(0, 97).Select(i => (kinds.X.ValueAt(i / 96.0), kinds.Y.ValueAt(i / 96.0)))]);
         RegionFigureContent content =
-            Content(accumulator) with { Bands = [.. Enumerable.Range(0, 3).Select(protocol => MapBoundary.BandOf(fates, protocol))] };
+            Content(accumulator) with { Bands = [.. Enumerable.Range(0, 3).Select(protocol => MapBoundary.BandOf(kinds, protocol))] };
         content = content with { Curves = [.. content.Curves, rising] };
         XElement[] panels = [.. Panels(Draw(content, shape))];
         Assert.Contains(panels, panel => Bars(panel).Any());
@@ -372,17 +373,17 @@ public sealed class RegionFigureTests
             return Math.Abs(from[0] - cell.X) < 0.02 && Math.Abs(from[1] - cell.Bottom) < 0.02;
         });
 
-    private static string StyleOf(FateCounts counts) => StylesOf(counts)[0];
+    private static string StyleOf(OutcomeCounts counts) => StylesOf(counts)[0];
 
     /// <summary>The style of a cell, or two styles in outcome order if its two most frequent outcomes may be equally likely.</summary>
-    private static string[] StylesOf(FateCounts counts)
+    private static string[] StylesOf(OutcomeCounts counts)
     {
-        Fate[] byCount = [.. Enum.GetValues<Fate>().OrderByDescending(fate => counts[fate])];
+        OutcomeKind[] byCount = [.. Enum.GetValues<OutcomeKind>().OrderByDescending(kind => counts[kind])];
         var (most, second) = (counts[byCount[0]], counts[byCount[1]]);
         bool isMixed = counts.Total >= 10 && second > 0 && CoinPValue(most, second) >= 0.05;
         double share = isMixed ? (most + second) / 2.0 / counts.Total : (double)most / counts.Total;
         int shade = counts.Total < 10 || share < 0.5 ? 0 : share < 0.75 ? 1 : share < 0.95 ? 2 : 3;
-        return [.. byCount.Take(isMixed ? 2 : 1).Order().Select(fate => $"f{(int)fate}{shade}")];
+        return [.. byCount.Take(isMixed ? 2 : 1).Order().Select(kind => $"f{(int)kind}{shade}")];
     }
 
     /// <summary>The two-sided p-value for a fair coin, from a sum of binomial coefficients.</summary>
@@ -394,7 +395,6 @@ public sealed class RegionFigureTests
             sum += term;
             term = term * (tosses - heads) / (heads + 1);
         }
-
         return Math.Min(1, Math.Exp(Math.Log(2) + BigInteger.Log(sum) - (tosses * Math.Log(2))));
     }
 }

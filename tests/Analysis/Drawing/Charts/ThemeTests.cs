@@ -62,8 +62,8 @@ public sealed partial class ThemeTests
         {
             string[] rules =
             [
-                .. Enum.GetValues<Fate>()
-                    .Select(fate => sheet.Split('\n').Single(line => line.StartsWith($".ws .f{(int)fate}3{{", StringComparison.Ordinal))),
+                .. Enum.GetValues<OutcomeKind>()
+                    .Select(kind => sheet.Split('\n').Single(line => line.StartsWith($".ws .f{(int)kind}3{{", StringComparison.Ordinal))),
             ];
             Assert.Equal(4, rules.Select(rule => rule[(rule.IndexOf('{', StringComparison.Ordinal))..]).Distinct().Count());
         }

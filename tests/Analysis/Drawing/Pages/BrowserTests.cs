@@ -215,11 +215,11 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         var (ranges, values) = PicturedMap.Parts(expected);
         string[] lines = [.. card!.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0)];
         Assert.Equal([version, .. ranges, "scenarios", values["scenarios"]], lines[..5]);
-        var fates = Fates.All.Select(Fates.Label).ToArray();
-        Assert.Equal(fates, fates.Intersect(lines));
+        var kinds = OutcomeKinds.All.Select(OutcomeKinds.Label).ToArray();
+        Assert.Equal(kinds, kinds.Intersect(lines));
         double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
-        Assert.All(fates, fate =>
-            Assert.Equal(NumberText.Percent(CountOf(fate) / CountOf("scenarios")), lines[Array.IndexOf(lines, fate) + 1]));
+        Assert.All(kinds, kind =>
+            Assert.Equal(NumberText.Percent(CountOf(kind) / CountOf("scenarios")), lines[Array.IndexOf(lines, kind) + 1]));
         Assert.Matches(@"^walsweep replay \S+ --sweep-id \S+ --scenario \d+ --protocol v2$", lines[^1]);
     }
 

@@ -105,8 +105,8 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
             for (var row = 0; row < cursor.RowCount; row++)
             {
                 double Value(int place) => cursor.Number(place, row);
-                var fate = Fates.Of((Ending)Value(5), (RecoveryPath)Value(6), Value(7) != 0);
-                trials.Add(new StoredTrial((int)Value(0), Value(1), Value(2), Value(3), Value(4), fate, Value(8) != 0, Value(9)));
+                var kind = OutcomeKinds.Of((Ending)Value(5), (RecoveryPath)Value(6), Value(7) != 0);
+                trials.Add(new StoredTrial((int)Value(0), Value(1), Value(2), Value(3), Value(4), kind, Value(8) != 0, Value(9)));
             }
         }
 
@@ -119,4 +119,4 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
 
 /// <summary>A row of a sweep. Missing values are NaN.</summary>
 internal sealed record StoredTrial(int ProtocolIndex, double OutageS, double WriteRatePerS, double CatchupRatePerS, double BacklogEntries,
-    Fate Fate, bool IsNeedlessRebuild, double RecoveryS);
+    OutcomeKind OutcomeKind, bool IsNeedlessRebuild, double RecoveryS);

@@ -57,7 +57,7 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
         var isOfDifferences = figure.StartsWith("differences", StringComparison.Ordinal);
         string[] kinds = [.. isOfDifferences
             ? ["clearly sooner", "recovers instead", "clearly later", "does not recover", "about the same"]
-            : Fates.All.Select(Fates.Label)];
+            : OutcomeKinds.All.Select(OutcomeKinds.Label)];
         Assert.Contains(kinds, values.ContainsKey);
         double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
         Assert.All(kinds, kind => Assert.Equal(NumberText.Percent(CountOf(kind) / CountOf("scenarios")), ValueOf(kind)));

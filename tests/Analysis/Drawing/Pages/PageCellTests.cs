@@ -29,10 +29,11 @@ public sealed partial class PageCellTests(CountedPage page)
                     }
 
                     Assert.Equal(cells[cell].Count(), CountIn(card["scenarios"]));
-                    Assert.All(Fates.All, fate => Assert.Equal(
-                        NumberText.Percent((double)cells[cell].Count(trial => trial.Fate == fate) / cells[cell].Count()),
-                        card[Fates.Label(fate)]));
-                    var timesS = cells[cell].Select(trial => trial.Fate == Fate.NotRecovered ? double.PositiveInfinity : trial.RecoveryS);
+                    Assert.All(OutcomeKinds.All, outcome => Assert.Equal(
+                        NumberText.Percent((double)cells[cell].Count(trial => trial.OutcomeKind == outcome) / cells[cell].Count()),
+                        card[OutcomeKinds.Label(outcome)]));
+                    var timesS = cells[cell].Select(trial => trial.OutcomeKind == OutcomeKind.NotRecovered
+                        ? double.PositiveInfinity : trial.RecoveryS);
                     double[] times = [.. timesS.Where(timeS => !double.IsNaN(timeS)).Order()];
                     Assert.Equal(times.Length > 0, card["median recovery"].Length > 0);
                     if (times.Length > 0)
@@ -94,7 +95,7 @@ public sealed partial class PageCellTests(CountedPage page)
 
     private static string ChangeOf(StoredTrial first, StoredTrial second)
     {
-        static bool IsLost(StoredTrial trial) => trial.Fate == Fate.NotRecovered;
+        static bool IsLost(StoredTrial trial) => trial.OutcomeKind == OutcomeKind.NotRecovered;
         static double TimeS(StoredTrial trial) =>
             double.IsNaN(trial.RecoveryS) ? IsLost(trial) ? double.PositiveInfinity : 0 : trial.RecoveryS;
         return TimeS(first) > (1.1 * TimeS(second)) + 2 ? IsLost(first) && !IsLost(second) ? "recovers instead" : "clearly sooner"

@@ -55,9 +55,10 @@ public sealed partial class PageFigureTests(PageFigureTests.Report report) : ICl
                     place, (map.Y.Axis.CellOf(parameters.WriteRatePerS) * map.X.Axis.CellCount) + map.X.Axis.CellOf(weather.FirstOutageS));
                 var outcome =
                     Simulation.Run(config.Protocols[protocolIndex], new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state);
-                var shares = Fates.All.Select((_, index) =>
+                var shares = OutcomeKinds.All.Select((_, index) =>
                     double.Parse(cell[1 + index].GetString()!.Trim('<', '>', '%', '\u00a0'), CultureInfo.InvariantCulture)).ToList();
-                Assert.Equal(shares.Max(), shares[Fates.All.ToList().IndexOf(Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit))]);
+                Assert.Equal(shares.Max(),
+                    shares[OutcomeKinds.All.ToList().IndexOf(OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit))]);
                 named++;
             }
         }

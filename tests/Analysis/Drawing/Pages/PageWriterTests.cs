@@ -229,12 +229,13 @@ public sealed class PageWriterTests
             Assert.Equal(9, grids[p].GetProperty("x").GetProperty("edges").GetArrayLength());
             for (int i = 0; i < cells.Length; i++)
             {
-                FateCounts counts = accumulator.Maps[0].Kinds.CellAt(p, i % 8, i / 8);
+                OutcomeCounts counts = accumulator.Maps[0].Kinds.CellAt(p, i % 8, i / 8);
                 Assert.Equal(counts.Total > 0, cells[i].ValueKind == JsonValueKind.Array);
                 if (counts.Total > 0)
                 {
                     filled++;
-                    Assert.Equal([$"{counts.Total}", .. Fates.All.Select(fate => NumberText.Percent((double)counts[fate] / counts.Total))],
+                    Assert.Equal(
+                        [$"{counts.Total}", .. OutcomeKinds.All.Select(kind => NumberText.Percent((double)counts[kind] / counts.Total))],
                         cells[i].EnumerateArray().Select(value => value.GetString()));
                 }
             }

@@ -14,7 +14,8 @@ internal static partial class SamplePages
         ["One.", "Two.", "Three."], SyntheticSweep.Protocols, [Maps(scenarios), Numbers(), Lacking()])
     {
         Finding = "What was found.",
-        Numbers = new ReportTable("few", "Few", [new("version", "version"), new("caught_up", "caught up") { Fate = Fate.CaughtUp }],
+        Numbers =
+            new ReportTable("few", "Few", [new("version", "version"), new("caught_up", "caught up") { OutcomeKind = OutcomeKind.CaughtUp }],
             [new([new("V1", "v1"), new("24 %", "") { Bar = 0.24, Detail = "24 of 100" }], "v1")])
         { IsTurned = true, IsOfPageOnly = true },
     };

@@ -22,7 +22,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
     {
         var results = InParallel.Map([.. Enumerable.Range(0, TestSample.Size(small: 20, full: 200))], Follow);
         var far = results.Where(result => !IsCloseToBestCase(result.Study)).Select(result => result.Study.Config.Seed).ToList();
-        var summary = $"{results.Count(result => result.Study.Moves.Count > 0)} of {results.Length} get changes. "
+        var summary = $"{results.Count(result => result.Study.SettingChanges.Count > 0)} of {results.Length} get changes. "
             + $"Far from the best case: {far.Count} ({string.Join(", ", far)})";
         output.WriteLine(summary);
         var faults = results.SelectMany(result => result.Faults).ToList();
@@ -47,9 +47,9 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         var config = new PlausibleConfigs(seed).Next(count: 2_000);
         config["protocols"] = new JsonArray("v2");
         var study = StudyOf(config);
-        Assert.Distinct(study.Moves.Select(move => move.Setting));
-        var faults = study.Moves.Count == 0 ? [] : Faults(config, study).Concat(FurtherRaises(config, study));
-        return (study, [.. faults.Select(fault => $"seed {seed}, {string.Join(' ', study.Moves)}: {fault}")]);
+        Assert.Distinct(study.SettingChanges.Select(settingChange => settingChange.Setting));
+        var faults = study.SettingChanges.Count == 0 ? [] : Faults(config, study).Concat(FurtherRaises(config, study));
+        return (study, [.. faults.Select(fault => $"seed {seed}, {string.Join(' ', study.SettingChanges)}: {fault}")]);
     }
 
     private static LimitStudy StudyOf(JsonNode config) => LimitStudy.For(Configs.Parse(config.ToJsonString()), new(), default)!;
@@ -57,18 +57,19 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
     private static IEnumerable<string> FurtherRaises(JsonObject config, LimitStudy study)
     {
         var advised = config.DeepClone();
-        study.Moves.ForEach(move => advised["parameters"]![move.Setting.Key] = Units.Format(move.Value, move.Setting.Unit));
+        study.SettingChanges.ForEach(settingChange => advised["parameters"]![settingChange.Setting.Key] =
+            Units.Format(settingChange.Value, settingChange.Setting.Unit));
 
         // Once the limits are right, the next advice may be new hardware, with the limits that suit it.
         var next = StudyOf(advised);
         var isNextStage = next.AdvisesHardware && !study.AdvisesHardware;
         return next.Findings.Where(found => found.Advice == LimitAdvice.Raise && !isNextStage)
-            .Select(found => $"then advises {found.Move}");
+            .Select(found => $"then advises {found.SettingChange}");
     }
 
     private static IEnumerable<string> Faults(JsonObject config, LimitStudy study)
     {
-        var (before, after) = (Run(config, []), Run(config, study.Moves));
+        var (before, after) = (Run(config, []), Run(config, study.SettingChanges));
         var isBestEffort = (string?)config["durability"] == "best_effort";
         foreach (var measure in _measures.Where(measure => !(isBestEffort && measure == Measure.Lost)))
         {
@@ -86,7 +87,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
             var allowed = measure.Topic is Topic.Safety or Topic.Recovery ? 0 : (0.15 * MeanOf(now).Mean) + LimitCost.FloorOf(measure);
 
             // Less retention is advised because a copy is faster than a replay. Fewer catch-ups are then its very purpose.
-            var isLowered = study.Findings[0].Move?.Value < study.Findings[0].Curve?.Own.Max;
+            var isLowered = study.Findings[0].SettingChange?.Value < study.Findings[0].Curve?.Own.Max;
             var isMeant = measure == Measure.WalKept || (measure == Measure.CaughtUp && isLowered);
             if (!isMeant && change > allowed + error)
             {
@@ -95,7 +96,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         }
     }
 
-    /// <summary>The mean of the values that exist, and how far chance can move it. The error is at least that of three events.</summary>
+    /// <summary>The mean of the values that exist, and how far chance can change it. The error is at least that of three events.</summary>
     private static (double Mean, double Error) MeanOf(List<double> all)
     {
         var values = all.FindAll(double.IsFinite);
@@ -103,10 +104,11 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         return (mean, _mostErrors * Math.Sqrt(3 + values.Sum(value => Math.Pow(value - mean, 2))) / values.Count);
     }
 
-    private static List<Row> Run(JsonNode config, List<Move> moves)
+    private static List<Row> Run(JsonNode config, List<SettingChange> changes)
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["config.json"], config.ToJsonString());
-        return ChartPointTests.RowsOf(folder["config.json"], ["seed=987654", .. moves.Select(move => $"parameters.{move}")], []);
+        return ChartPointTests.RowsOf(
+            folder["config.json"], ["seed=987654", .. changes.Select(settingChange => $"parameters.{settingChange}")], []);
     }
 }

@@ -18,9 +18,9 @@ public sealed class LimitChartTests
     public void A_title_credits_all_the_changes()
     {
         var study = _twoChanges.Value;
-        Assert.Equal(2, study.Moves.Count);
+        Assert.Equal(2, study.SettingChanges.Count);
         string[] titles = [RetentionRow().Title, AdviceRow.Of(study)!.Title];
-        Assert.All(titles, title => Assert.All(study.Moves, move => MessageAssert.Names(title, LimitText.ValueOf(move))));
+        Assert.All(titles, title => Assert.All(study.SettingChanges, change => MessageAssert.Names(title, LimitText.ValueOf(change))));
     }
 
     [Fact]

@@ -115,7 +115,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     {
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
         Assert.Equal("wal_capacity_bytes=48GiB max_rounds=128", string.Join(' ', study.Cure!));
-        Assert.Equal(study.Cure, study.Moves);
+        Assert.Equal(study.Cure, study.SettingChanges);
         ExperimentResult[] results = [study.Confirmed!.BestCase, study.Effect!.After, study.StreamingEffect!.After];
         Assert.Equal([1, 0, 0], results.Select(result => result[Measure.NotRecovered]));
     }
@@ -149,7 +149,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     [Fact]
     public void A_retention_on_which_the_device_depends_gets_no_advice() => Assert.Empty(
         StudyOf(""" "retention_bytes": "1GiB", "wal_capacity_bytes": { "of": "retention_bytes", "times": 4 }, "catchup_rate": "1M/s" """,
-            "\"10min\"").Moves);
+            "\"10min\"").SettingChanges);
 
     /// <summary>The outage misses 68.7 GiB, which is more than the last round size that fits the device.</summary>
     [Fact]
@@ -201,7 +201,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         });
     }
 
-    private static string Advice(LimitStudy study) => string.Join(' ', study.Moves);
+    private static string Advice(LimitStudy study) => string.Join(' ', study.SettingChanges);
 
     private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Findings.Single(found => found.Limit == limit);
 

@@ -9,9 +9,10 @@ public sealed class RaisedLimitsTests
 {
     private static readonly Design _v2 = Design.Of(ProtocolVersion.V2);
 
-    private static readonly List<Move> _lifts =
+    private static readonly List<SettingChange> _lifts =
     [
-        .. V2Limit.All.Except([V2Limit.Retention, V2Limit.Grant, V2Limit.FullDevice]).Select(limit => Move.InBestCase(limit.MovedBy!)),
+        .. V2Limit.All.Except([V2Limit.Retention, V2Limit.Grant, V2Limit.FullDevice])
+            .Select(limit => SettingChange.InBestCase(limit.ChangedBy!)),
     ];
 
     private static int Count => TestSample.Size(small: 300, full: 20_000);
@@ -31,7 +32,7 @@ public sealed class RaisedLimitsTests
     public void A_raised_limit_repeats_some_trials_and_takes_the_others(params string[] settings)
     {
         var config = Shipped("boundaries", settings);
-        var lift = _lifts.Single(move => settings[0].StartsWith($"{move.Setting.Key}=", StringComparison.Ordinal));
+        var lift = _lifts.Single(change => settings[0].StartsWith($"{change.Setting.Key}=", StringComparison.Ordinal));
         var shared = new SharedTrials();
         var kept = shared.KeepFirst(Count, config, ProtocolVersion.V2, default);
 
@@ -62,7 +63,7 @@ public sealed class RaisedLimitsTests
     public void Every_version_gets_the_trials_of_a_plain_run()
     {
         var config = Shipped("boundaries", "rebuild_reservation_bytes=256MiB", "min_write_share=0.02");
-        var lift = Move.Lifting(RecoveryParameters.RebuildReservationBytes);
+        var lift = SettingChange.Lifting(RecoveryParameters.RebuildReservationBytes);
 
         Assert.All(ProtocolVersion.All, version => AssertEqualToPlainRun(config, Design.Of(version), [lift]));
     }
@@ -70,7 +71,7 @@ public sealed class RaisedLimitsTests
     [Fact]
     public void A_variant_is_raised_from_its_own_limit()
     {
-        var variant = _v2.With(new Move(RecoveryParameters.MaxRounds, 1_000).Change);
+        var variant = _v2.With(new SettingChange(RecoveryParameters.MaxRounds, 1_000).Change);
 
         AssertEqualToPlainRun(Shipped("boundaries", "max_rounds=1"), variant, [new(RecoveryParameters.MaxRounds, 2)]);
         AssertEqualToPlainRun(Shipped("boundaries", "max_rounds=1"), variant, _lifts);
@@ -86,16 +87,16 @@ public sealed class RaisedLimitsTests
         Shipped("regions", "retention_bytes=1MiB", """reservation_bytes={"of": "retention_bytes", "times": 1}"""), _v2,
         [new(VolumeParameters.RetentionBytes, 16 * Units.MiB), new(RecoveryParameters.ReservationBytes, 2 * Units.MiB)]);
 
-    private static void AssertEqualToPlainRun(SweepConfig config, Design configured, List<Move> moves)
+    private static void AssertEqualToPlainRun(SweepConfig config, Design configured, List<SettingChange> settingChanges)
     {
-        var design = configured.With(moves.Select(move => move.Change));
+        var design = configured.With(settingChanges.Select(change => change.Change));
         var plain = new VersionTrials(config, design.AsVariant(), default);
         var scenario = 0;
         foreach (var trial in new RaisedLimits(config, configured, new(), default).First(Count, design))
         {
             var expected = plain.Finish(scenario);
             var isSame = BytesOf(expected).SequenceEqual(BytesOf(trial)) && expected.CausesSeen == trial.CausesSeen;
-            Assert.True(isSame, $"scenario {scenario} with {string.Join(' ', moves)}");
+            Assert.True(isSame, $"scenario {scenario} with {string.Join(' ', settingChanges)}");
             scenario++;
         }
 

@@ -51,7 +51,8 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
     public void The_settings_that_reports_call_unread_change_no_outcome()
     {
         var config = ConfigReader.Load(ShippedConfigs.PathOf("boundaries")).EndingAt(200);
-        var tightest = FourChoices.UnreadSettings.Select(setting => new Move(setting, setting.Unit == UnitKind.Size ? 4096 : 1).Change);
+        var tightest =
+            FourChoices.UnreadSettings.Select(setting => new SettingChange(setting, setting.Unit == UnitKind.Size ? 4096 : 1).Change);
         var tightened = Design.Of(ProtocolVersion.V2Recommended).With(tightest).AsVariant();
         Assert.Equal(Rivalry.Simulate(config, ProtocolVersion.V2Recommended), Rivalry.Simulate(config.With([tightened]), tightened));
     }

@@ -63,12 +63,14 @@ public sealed class V2BoundaryTests
         var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "2h" """);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.WalDevice, limit), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
-        Assert.Contains(setting, findings.LimitStudy!.Moves.Concat(findings.LimitStudy.Cure ?? []).Select(move => move.Setting.Key));
+        Assert.Contains(setting, findings.LimitStudy!.SettingChanges.Concat(findings.LimitStudy.Cure ?? [])
+            .Select(change => change.Setting.Key));
         Assert.EndsWith(words, verdict.Title, StringComparison.Ordinal);
         MessageAssert.InOrder(verdict.Costs[0], "does not fit", "V2 fails to recover", "100 %", "V1.5: 0 %");
         MessageAssert.InOrder(verdict.Gains[0], "does not fit", "V2 blocks writes", "0 s", "V1.5");
         Assert.Equal(
-            findings.TotalsOf(ProtocolVersion.V2).CountOf(Fate.NotRecovered), findings.Failures!.CountOf(1, FailureCause.CopyTooLong));
+            findings.TotalsOf(ProtocolVersion.V2)
+                .CountOf(OutcomeKind.NotRecovered), findings.Failures!.CountOf(1, FailureCause.CopyTooLong));
     }
 
     [Fact]
@@ -100,7 +102,7 @@ public sealed class V2BoundaryTests
     {
         var findings = Sweep($"{AnyLoad}, \"rebuild_tail\": \"streamed\"", """ "outage": "6s" """);
         MessageAssert.InOrder(Assert.Single(findings.Verdicts).Title, "V2 stops catching up", "writes");
-        Assert.Equal(0, findings.TotalsOf(ProtocolVersion.V2).CountOf(Fate.NotRecovered));
+        Assert.Equal(0, findings.TotalsOf(ProtocolVersion.V2).CountOf(OutcomeKind.NotRecovered));
         MessageAssert.InOrder(Assert.Single(UnworkableClusters.Warnings(findings.Config)), "write_rate exceeds catchup_rate", "throttle");
     }
 

@@ -30,10 +30,10 @@ public sealed class OwnClusterTests
             var kept = NumberText.Bytes(row.Number("retention_bytes"));
             var panel = map.Panels.Single(one => one.Version!.Name == row["protocol"] && one.Detail == kept);
             var kind = panel.Outlines.KindAt(map.X.FractionOf(row.Number(map.X.Column)), map.Y.FractionOf(row.Number(map.Y.Column)));
-            var stored = row["ended"] != "completed" ? Fate.NotRecovered
-                : row["path"] is "catchup" or "no_gap" ? Fate.CaughtUp
-                : row["explicit"] == "true" ? Fate.RebuiltByDecision : Fate.RebuiltByAccident;
-            return PointKind.FateOf(kind) == stored;
+            var stored = row["ended"] != "completed" ? OutcomeKind.NotRecovered
+                : row["path"] is "catchup" or "no_gap" ? OutcomeKind.CaughtUp
+                : row["explicit"] == "true" ? OutcomeKind.RebuiltByDecision : OutcomeKind.RebuiltByAccident;
+            return PointKind.OutcomeOf(kind) == stored;
         });
 
         // The wait for the control plane varies in the rows, but not on the map. It matters only at a new address.

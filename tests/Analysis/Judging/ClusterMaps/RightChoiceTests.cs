@@ -93,7 +93,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [InlineData(2, 3.1, true)]
     [InlineData(2, 2.9, false)]
     public void A_wrong_choice_takes_over_a_tenth_and_a_second_longer(double otherS, double ownS, bool isWrong) =>
-        Assert.Equal(isWrong, Clearly.InChoice.IsLonger(ownS, otherS));
+        Assert.Equal(isWrong, Margins.InChoice.IsLonger(ownS, otherS));
 
     [Theory]
     [InlineData("none", double.PositiveInfinity)]
@@ -128,7 +128,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [Fact]
     public void A_retention_that_is_advised_for_a_larger_device_is_not_drawn_on_the_configured_one()
     {
-        List<Move> advice = [new(VolumeParameters.WalCapacityBytes, 256 * _gib), new(VolumeParameters.RetentionBytes, 200 * _gib)];
+        List<SettingChange> advice = [new(VolumeParameters.WalCapacityBytes, 256 * _gib), new(VolumeParameters.RetentionBytes, 200 * _gib)];
         var map = RightChoice.Of(Shipped("regions"), ProtocolVersion.V2, advice, new(), default)!;
         Assert.Equal((false, _gib), (map.IsAdvised, map.Rows[1].Plane.KeptBytes));
     }
@@ -213,7 +213,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
 
     private static RightChoice MapOf(SweepConfig config, int advisedGiB = 0)
     {
-        List<Move> advice = advisedGiB == 0 ? [] : [new(VolumeParameters.RetentionBytes, advisedGiB * _gib)];
+        List<SettingChange> advice = advisedGiB == 0 ? [] : [new(VolumeParameters.RetentionBytes, advisedGiB * _gib)];
         return RightChoice.Of(config, ProtocolVersion.V2, advice, new(), default)!;
     }
 

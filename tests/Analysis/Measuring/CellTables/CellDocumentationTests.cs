@@ -45,7 +45,7 @@ public sealed class CellDocumentationTests
     /// <summary>Both axes share their lines, and the outcomes share one.</summary>
     private static string Line(RowColumn column, SweepMap map)
     {
-        string[] outcomes = [.. Fates.All.Select(Fates.Column)];
+        string[] outcomes = [.. OutcomeKinds.All.Select(OutcomeKinds.Column)];
         string type = RowDocumentationTests.TypeOf(column);
         return outcomes.Contains(column.Name)
             ? $"| `{string.Join("`, `", outcomes)}` | {type} | Trials with this [outcome](glossary.md#outcomes). |"

@@ -112,7 +112,7 @@ public sealed class SweepAccumulatorTests
             double[] recoveries = [.. own.Select(row => row.RecoveryS).Where(recoveryS => !double.IsNaN(recoveryS))];
             ProtocolSummary line = summary.Protocols[p];
             bool totalsAgree = line.TrialCount == own.Length
-                && line.Fates == CellOf(own)
+                && line.Outcomes == CellOf(own)
                 && line.ExplicitCount == own.Count(row => row.IsExplicit)
                 && line.NeedlessRebuildCount == own.Count(row => row.NeedlessRebuild)
                 && (line.LossCount, line.LostEntries) == (own.Count(row => row.LostEntries > 0), own.Sum(row => row.LostEntries))
@@ -151,11 +151,11 @@ public sealed class SweepAccumulatorTests
         value >= axis.EdgeAt(cellIndex) && (value < axis.EdgeAt(cellIndex + 1) || (cellIndex == axis.CellCount - 1 && value == axis.Max));
 
     /// <summary>Counts the four outcomes directly from their definitions.</summary>
-    private static FateCounts CellOf(RegionRow[] rows)
+    private static OutcomeCounts CellOf(RegionRow[] rows)
     {
         RegionRow[] recovered = [.. rows.Where(row => row.Ended == Ending.Completed && row.Path != RecoveryPath.None)];
         RegionRow[] rebuilt = [.. recovered.Where(row => row.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild)];
-        return new FateCounts(
+        return new OutcomeCounts(
             recovered.Length - rebuilt.Length, rebuilt.Count(row => row.IsExplicit), rebuilt.Count(row => !row.IsExplicit),
             rows.Length - recovered.Length);
     }

@@ -60,10 +60,10 @@ public sealed class SweepCountsTests
     [Fact]
     public void Pair_counts_match_the_outcomes_of_each_scenario()
     {
-        foreach (var (first, second) in Fates.All.SelectMany(first => Fates.All.Select(second => (first, second))))
+        foreach (var (first, second) in OutcomeKinds.All.SelectMany(first => OutcomeKinds.All.Select(second => (first, second))))
         {
-            bool Have(Outcome[] trials) => FateOf(trials[0]) == first && FateOf(trials[1]) == second;
-            Assert.Equal(_scenarios.Count(one => Have(one.Trials)), _counts.CountsOf(0).FatesOf(first, second));
+            bool Have(Outcome[] trials) => OutcomeOf(trials[0]) == first && OutcomeOf(trials[1]) == second;
+            Assert.Equal(_scenarios.Count(one => Have(one.Trials)), _counts.CountsOf(0).OutcomesOf(first, second));
             foreach (var (xIndex, yIndex) in Cells())
             {
                 Assert.Equal(_scenarios.Count(one => Have(one.Trials) && IsIn(xIndex, one.OutageS, yIndex, one.Varied[0])),
@@ -169,7 +169,7 @@ public sealed class SweepCountsTests
         _ => trial.ExposedS,
     };
 
-    private static Fate FateOf(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit);
+    private static OutcomeKind OutcomeOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
 
     private static Outcome Trial(Random random) => new()
     {

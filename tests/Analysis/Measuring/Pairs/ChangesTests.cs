@@ -18,7 +18,7 @@ public sealed class ChangesTests
 
     [Fact]
     public void A_trial_that_needed_no_recovery_is_not_mistaken_for_one_that_never_recovers() =>
-        Assert.Equal((0, Never), (Timings.TimeOf(double.NaN, Fate.CaughtUp), Timings.TimeOf(double.NaN, Fate.NotRecovered)));
+        Assert.Equal((0, Never), (Timings.TimeOf(double.NaN, OutcomeKind.CaughtUp), Timings.TimeOf(double.NaN, OutcomeKind.NotRecovered)));
 
     [Theory]
     [InlineData(900, 0, "clearly sooner")]
@@ -26,7 +26,8 @@ public sealed class ChangesTests
     [InlineData(0, 900, "clearly later")]
     public void A_rebuild_in_place_of_a_catch_up_is_judged_by_its_time(long sooner, long later, string shown)
     {
-        static bool IsRebuiltInstead(Fate first, Fate second) => (first, second) == (Fate.CaughtUp, Fate.RebuiltByDecision);
+        static bool IsRebuiltInstead(OutcomeKind first, OutcomeKind second) =>
+            (first, second) == (OutcomeKind.CaughtUp, OutcomeKind.RebuiltByDecision);
         var cell = Changes.Of(
             (first, second) => IsRebuiltInstead(first, second) ? 1000 : 0,
             (timing, first, second) => !IsRebuiltInstead(first, second) ? 0 : timing == Timing.ClearlySooner ? sooner : later);

@@ -75,8 +75,10 @@ public sealed class PairNullTests(ITestOutputHelper output)
             Add(counts, in outcome, in outcome);
         }
 
-        Assert.All(Fates.All.SelectMany(first => Fates.All.Where(second => second != first).Select(second => (first, second))), pair =>
-            Assert.Equal(0, counts.FatesOf(pair.first, pair.second)));
+        Assert.All(
+            OutcomeKinds.All.SelectMany(first => OutcomeKinds.All.Where(second => second != first).Select(second => (first, second))),
+            pair =>
+            Assert.Equal(0, counts.OutcomesOf(pair.first, pair.second)));
         foreach (var (onlyFirst, onlySecond) in new[]
         {
             (Only(counts, true), Only(counts, false)),
@@ -127,6 +129,6 @@ public sealed class PairNullTests(ITestOutputHelper output)
         counts.Add(SingleScenarios.Batch([], 0, Durability.SyncQuorum, [first, second]), new ProtocolPair(0, 1));
 
     private static long Only(PairCounts counts, bool isFirst) =>
-        Fates.All.Where(fate => fate != Fate.CaughtUp)
-            .Sum(other => isFirst ? counts.FatesOf(Fate.CaughtUp, other) : counts.FatesOf(other, Fate.CaughtUp));
+        OutcomeKinds.All.Where(kind => kind != OutcomeKind.CaughtUp)
+            .Sum(other => isFirst ? counts.OutcomesOf(OutcomeKind.CaughtUp, other) : counts.OutcomesOf(other, OutcomeKind.CaughtUp));
 }

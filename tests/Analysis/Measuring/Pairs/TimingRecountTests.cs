@@ -42,11 +42,11 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         group by x_cell, y_cell, kind
         """;
 
-    private static readonly (Timing Timing, Fate First, Fate Second)[] _kinds =
+    private static readonly (Timing Timing, OutcomeKind First, OutcomeKind Second)[] _kinds =
     [
         .. from timing in new[] { Timing.ClearlySooner, Timing.ClearlyLater }
-           from first in Fates.All
-           from second in Fates.All
+           from first in OutcomeKinds.All
+           from second in OutcomeKinds.All
            select (timing, first, second),
     ];
 
@@ -66,14 +66,14 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         SmallSweep.Audit(layout.Root, config, counted.Add);
         var timings = counted.Counts.Find<TimingCounts>()!;
 
-        IEnumerable<string> Lines(string place, Func<int, Func<Timing, Fate, Fate, long>> countsOf) =>
+        IEnumerable<string> Lines(string place, Func<int, Func<Timing, OutcomeKind, OutcomeKind, long>> countsOf) =>
             from pair in counted.Counts.Pairs.Index()
             let countOf = countsOf(pair.Index)
             from kind in _kinds
             let count = countOf(kind.Timing, kind.First, kind.Second)
             where count > 0
             select $"{place}{config.Protocols[pair.Item.First].Name} {config.Protocols[pair.Item.Second].Name} {kind.Timing} "
-                + $"{Fates.Column(kind.First)} {Fates.Column(kind.Second)} {count}";
+                + $"{OutcomeKinds.Column(kind.First)} {OutcomeKinds.Column(kind.Second)} {count}";
 
         IEnumerable<string> Cells(string name) =>
             from map in counted.Counts.Maps.Select(counts => counts.Map).Where(map => map.Name == name)

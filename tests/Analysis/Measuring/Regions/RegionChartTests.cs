@@ -149,7 +149,7 @@ public sealed class RegionChartTests
     {
         const string Rates = """ "catchup_rate": { "choice": ["100/s", "200k/s", "300k/s"] } """;
         var cells = FirstMap.Of(FindingsOf(Rates, "\"v2\"", _outages), sample: null, [ProtocolVersion.V2])!.Panels[0].Cells;
-        var squares = new RegionPicture(cells, new(0, 0, 1, 1), Fate.CaughtUp).Stranded().ConvertAll(Polyline.BoxAround);
+        var squares = new RegionPicture(cells, new(0, 0, 1, 1), OutcomeKind.CaughtUp).Stranded().ConvertAll(Polyline.BoxAround);
         Assert.InRange(squares.Sum(square => square.Width * square.Height), 0.28, 0.38);
 
         // The legend has one shape, and each version another.
@@ -175,8 +175,8 @@ public sealed class RegionChartTests
         var findings = FindingsOf(""" "catchup_rate": "5k/s", "retention_bytes": "256MiB" """, "\"v2\"", _outages);
         var score = FormulaScore.Of(findings.RegionSample!.Main.Trials);
         Assert.InRange(score.RightShare, 0.9, 1);
-        Assert.InRange(score.Fitting.ShareOf(Fate.CaughtUp), 0.5, 0.9);
-        var stranded = NumberText.Percent(findings.Summary.Protocols[0].ShareOf(Fate.NotRecovered));
+        Assert.InRange(score.Fitting.ShareOf(OutcomeKind.CaughtUp), 0.5, 0.9);
+        var stranded = NumberText.Percent(findings.Summary.Protocols[0].ShareOf(OutcomeKind.NotRecovered));
         var charts = RegionCharts.Of(findings)!;
         Assert.All([charts.Map!, charts.Cliff!], chart => MessageAssert.Fits($"…and does not recover in {stranded}", chart.Text.Title));
     }
@@ -187,7 +187,7 @@ public sealed class RegionChartTests
     [InlineData(100, 111, false)]
     public void The_formula_holds_if_nine_in_ten_of_those_that_fit_catch_up_and_few_others(int of100Fitting, int of1000Others, bool holds)
     {
-        static FateCounts Outcomes(int caughtUp, int all) => new(caughtUp, all - caughtUp, 0, 0);
+        static OutcomeCounts Outcomes(int caughtUp, int all) => new(caughtUp, all - caughtUp, 0, 0);
         Assert.Equal(holds, new FormulaScore(Outcomes(of100Fitting, 100), Outcomes(of1000Others, 1000)).Holds);
     }
 

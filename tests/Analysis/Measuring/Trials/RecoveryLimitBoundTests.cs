@@ -74,7 +74,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     private static int Scale => TestSample.IsLong ? 30 : 1;
 
     private static double LagOf(RecoveryLimit limit, in Outcome outcome) =>
-        limit.LagOf(Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit), outcome.RecoveryS - outcome.HoldS);
+        limit.LagOf(OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit), outcome.RecoveryS - outcome.HoldS);
 
     /// <summary>The first outage of replica 1, with the bursts and the outages of the control plane.</summary>
     private static Fault[] OneOutageOf(Fault[] timeline)

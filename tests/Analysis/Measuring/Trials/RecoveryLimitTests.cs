@@ -149,7 +149,7 @@ public sealed class RecoveryLimitTests
     [InlineData(Never, 1e9, true)]
     [InlineData(Never, Never, false)]
     public void Clearly_longer_means_over_10_percent_plus_2_seconds(double timeS, double thanS, bool expected) =>
-        Assert.Equal(expected, Clearly.IsLonger(timeS, thanS));
+        Assert.Equal(expected, Margins.IsLonger(timeS, thanS));
 
     private static RecoveryLimit? LimitOf(ScenarioParameters parameters, Fault[] timeline)
     {

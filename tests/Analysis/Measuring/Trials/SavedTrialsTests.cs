@@ -79,15 +79,15 @@ public sealed class SavedTrialsTests : IDisposable
     public void An_objection_and_special_numbers_survive()
     {
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
-        List<Move> moves = [.. numbers.Select(number => new Move(RecoveryParameters.MaxRounds, number))];
+        List<SettingChange> changes = [.. numbers.Select(number => new SettingChange(RecoveryParameters.MaxRounds, number))];
         var effect = new ConfirmedEffect(ExperimentResult.Empty, ExperimentResult.Empty, Gains: [Measure.Tail], Prices: []);
-        var study = new LimitStudy(1) { Moves = moves, Effect = effect };
+        var study = new LimitStudy(1) { SettingChanges = changes, Effect = effect };
         Assert.Same(study, GetAndSave(study));
 
-        var loaded = GetAndSave(study with { Moves = [], Effect = null });
+        var loaded = GetAndSave(study with { SettingChanges = [], Effect = null });
         Assert.Same(Measure.Tail, loaded.Effect!.Gains[0]);
-        Assert.Equal(moves, loaded.Moves);
-        Assert.True(double.IsNegative(loaded.Moves[3].Value));
+        Assert.Equal(changes, loaded.SettingChanges);
+        Assert.True(double.IsNegative(loaded.SettingChanges[3].Value));
     }
 
     [Fact]

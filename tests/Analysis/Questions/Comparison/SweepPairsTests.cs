@@ -31,7 +31,7 @@ public sealed class SweepPairsTests
         {
             Assert.Equal(stored.TotalsOf(version).TrialCount, pairs[version].After.TrialCount);
             Assert.Equal(stored.TotalsOf(version).RecoveryS.Mean, pairs[version].Before.RecoveryS.Mean);
-            Assert.Equal(stored.TotalsOf(version).CountOf(Fate.CaughtUp), pairs[version].Before.CountOf(Fate.CaughtUp));
+            Assert.Equal(stored.TotalsOf(version).CountOf(OutcomeKind.CaughtUp), pairs[version].Before.CountOf(OutcomeKind.CaughtUp));
 
             var (before, after) = (RecoveriesOf(a, first, version), RecoveriesOf(b, second, version + 1));
             double[] differences = [.. before.Zip(after, (one, other) => other - one).Where(double.IsFinite)];

@@ -27,7 +27,7 @@ internal static class AdviceRow
     /// <summary>Null if no change is advised.</summary>
     internal static BoundaryRow? Of(LimitStudy study)
     {
-        if (study is not { Effect: { } effect, Moves: var moves })
+        if (study is not { Effect: { } effect, SettingChanges: var changes })
         {
             return null;
         }
@@ -42,8 +42,8 @@ internal static class AdviceRow
             .Take(_mostCharts).ToList();
         string FromTo(Measure measure) => $"from {measure.Text(now[measure])} to {measure.Text(advised[measure])}";
         var gain = LimitText.Changes(now, advised, shown.Except(lessSafe).Take(1));
-        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(moves)}: {gain}";
-        var together = moves.Count > 1 ? "The bars show these changes together. " : "";
+        var title = $"If {study.Version.Label} keeps fixed limits, {LimitText.Instruction(changes)}: {gain}";
+        var together = changes.Count > 1 ? "The bars show these changes together. " : "";
         var costs = $"On average, the peak WAL goes {FromTo(Measure.WalKept)}, and the data sent {FromTo(Measure.Sent)}.";
         var baseline = MixedChoices.BaselineOf(study.Config, study.Version);
         return new(Name, title, together + costs, [], [.. shown.Select(measure => Draw(study.Version, [now, advised], measure, strands))])

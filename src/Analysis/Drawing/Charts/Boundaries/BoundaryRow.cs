@@ -85,6 +85,6 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     private static bool IsLevel(Chart chart)
     {
         var heights = chart.Series.SelectMany(curve => curve.Points).Select(point => chart.Y.Axis.DrawnAt(point.Y)).ToList();
-        return heights.Count > 0 && heights.Max() - heights.Min() < Clearly.InPicture.LeastChange;
+        return heights.Count > 0 && heights.Max() - heights.Min() < Margins.InPicture.LeastChange;
     }
 }

@@ -34,7 +34,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
     internal bool FillsDeviceFirst { get; init; }
 
     /// <summary>The advised limits that all designs have.</summary>
-    internal List<Move> Limits { get; init; } = [];
+    internal List<SettingChange> Limits { get; init; } = [];
 
     private IEnumerable<TriedBoundary> All => study.Factors.Concat(study.Retentions);
 
@@ -71,7 +71,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private bool IsTie(TriedBoundary point) => !IsSlower(point) && !IsFaster(point);
 
-    private bool Matters(TriedBoundary point) => !IsTie(point) && Math.Abs(point.ExcessS.Value) >= Clearly.InAdvice.LeastS;
+    private bool Matters(TriedBoundary point) => !IsTie(point) && Math.Abs(point.ExcessS.Value) >= Margins.InAdvice.LeastS;
 
     /// <summary>The smallest retention that is about as fast as the fastest.</summary>
     private TriedBoundary BestRetention()
@@ -86,7 +86,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var retention = $"A retention of {NumberText.Bytes(best.At)}";
         var rival = GapMatters ? "the break-even gap" : _scaled.Label;
         var strandedShare = (double)(_own.Stranded - best.Stranded) / study.Scenarios;
-        if (strandedShare > Clearly.InAdvice.LeastShare)
+        if (strandedShare > Margins.InAdvice.LeastShare)
         {
             return $"{retention} leaves {best.Stranded} scenarios unrecovered here, and {rival} {_own.Stranded}";
         }

@@ -153,7 +153,7 @@ internal sealed class RuleRows(LimitStudy study, RatioCurves curves)
     /// <summary>The progress check affects few scenarios, so even a small mean saving of WAL counts.</summary>
     private static bool ShowsGain(V2Limit limit, ExperimentResult with, ExperimentResult without, Measure gain) =>
         limit == V2Limit.Progress && gain == Measure.WalKept
-            ? Clearly.InAdvice.IsWorse(without[gain], with[gain], floor: 0)
+            ? Margins.InAdvice.IsWorse(without[gain], with[gain], floor: 0)
             : without.IsWorseThan(with, gain);
 
     /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>

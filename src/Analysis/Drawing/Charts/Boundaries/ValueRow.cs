@@ -35,14 +35,14 @@ internal static class ValueRow
         BoundaryChart Plot(Measure measure) => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points));
         var measures = MeasuresOf(curve);
         var plotted = measures.ConvertAll(Plot);
-        var others = study.OwnHardwareMoves.FindAll(move => move.Setting != curve.Setting);
+        var others = study.OwnHardwareChanges.FindAll(change => change.Setting != curve.Setting);
 
         // The title quotes one of these numbers, which nobody could read off a curve.
         Chart DrawWithValue(BoundaryChart chart, Measure measure)
         {
             var fits = measures.Count <= _mostWideCharts || measure.Statistic is null;
             var value = fits ? $": {measure.Text(curve.Advised[measure])}" : "";
-            return Draw(chart, curve, isKept: found.Move is null) with { Heading = chart.Heading + value };
+            return Draw(chart, curve, isKept: found.SettingChange is null) with { Heading = chart.Heading + value };
         }
 
         List<Chart> charts = [.. plotted.Zip(measures, DrawWithValue)];
@@ -61,8 +61,9 @@ internal static class ValueRow
     /// <summary>Such as "Raise the round limit to 128."</summary>
     internal static string Instruction(LimitFinding found) => LimitText.Advice(found).Split(' ', 2) switch
     {
-        [var verb, var value] => $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.Move is null ? "at " : "")}{value}.",
-        _ => found.Move is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
+        [var verb, var value] =>
+            $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.SettingChange is null ? "at " : "")}{value}.",
+        _ => found.SettingChange is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
     };
 
     private static bool HasMisleadingMean(ValueCurve curve, ExperimentResult point) =>

@@ -8,13 +8,13 @@ internal static class ClusterLooks
 {
     internal static IReadOnlyList<RegionLook> OfPoints { get; } =
     [
-        .. Pair(Fate.CaughtUp, "caught up", OutcomeColours.CaughtUp, OutcomeColours.CaughtUpSlowed),
-        .. Pair(Fate.RebuiltByDecision, "rebuilt", OutcomeColours.Rebuilt, OutcomeColours.RebuiltSlowed),
-        .. Pair(Fate.RebuiltByAccident, "rebuilt", OutcomeColours.RebuiltByAccident, OutcomeColours.RebuiltByAccidentSlowed),
-        new("not-recovered", Fates.Label(Fate.NotRecovered),
+        .. Pair(OutcomeKind.CaughtUp, "caught up", OutcomeColours.CaughtUp, OutcomeColours.CaughtUpSlowed),
+        .. Pair(OutcomeKind.RebuiltByDecision, "rebuilt", OutcomeColours.Rebuilt, OutcomeColours.RebuiltSlowed),
+        .. Pair(OutcomeKind.RebuiltByAccident, "rebuilt", OutcomeColours.RebuiltByAccident, OutcomeColours.RebuiltByAccidentSlowed),
+        new("not-recovered", OutcomeKinds.Label(OutcomeKind.NotRecovered),
             OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: true))
         {
-            Names = [Fates.Label(Fate.NotRecovered)],
+            Names = [OutcomeKinds.Label(OutcomeKind.NotRecovered)],
         },
         new("cut-off", PointKind.LabelOf(PointKind.CutOff), Palette.Grey, Palette.Grey) { Names = ["unknown"] },
     ];
@@ -29,9 +29,9 @@ internal static class ClusterLooks
         OfPoints[PointKind.CutOff],
     ];
 
-    private static RegionLook[] Pair(Fate fate, string briefly, string plain, string slowed)
+    private static RegionLook[] Pair(OutcomeKind kind, string briefly, string plain, string slowed)
     {
-        var (style, label) = (Fates.Column(fate).Replace('_', '-'), Fates.Label(fate));
+        var (style, label) = (OutcomeKinds.Column(kind).Replace('_', '-'), OutcomeKinds.Label(kind));
         return
         [
             new(style, label, plain, plain) { Names = [label, briefly] },

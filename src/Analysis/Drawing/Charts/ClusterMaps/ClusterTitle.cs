@@ -37,18 +37,18 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     private static ClusterTitle? OfSameOutcome(List<ClusterPanel> panels, OwnPart part)
     {
         List<ProtocolVersion> versions = [.. panels.Select(panel => panel.Version).Distinct()];
-        if (versions.Count < 2 || panels.SelectMany(part.FatesOf).Distinct().ToList() is not [var fate])
+        if (versions.Count < 2 || panels.SelectMany(part.OutcomesOf).Distinct().ToList() is not [var kind])
         {
             return null;
         }
 
         var who = versions.Count > 4 ? NumberText.Counted(versions.Count, "version")
             : DisplayText.Listed(versions.Select(one => one.Label));
-        var outcome = fate switch
+        var outcome = kind switch
         {
-            Fate.CaughtUp => "always catches up",
-            Fate.NotRecovered => "never recovers",
-            _ => $"is always {Fates.Label(fate)}",
+            OutcomeKind.CaughtUp => "always catches up",
+            OutcomeKind.NotRecovered => "never recovers",
+            _ => $"is always {OutcomeKinds.Label(kind)}",
         };
         return new($"{who} agree: the replica {outcome}", versions.Count > 4 ? [versions[^1]] : versions);
     }
@@ -67,7 +67,7 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     private static string? ClauseOf(ClusterPanel panel, OwnPart part)
     {
         var limit = part.IsWhole ? panel.Outlines.Edges.Where(PointKind.EndsCatchup).Sum(edge => Polyline.Length(edge.Points)) : 0;
-        var hasEdge = part.FatesOf(panel).Count > 1;
+        var hasEdge = part.OutcomesOf(panel).Count > 1;
         static double LengthOf(IEnumerable<NamedEdge> edges) => edges.Sum(edge => Polyline.Length(edge.Points));
         var limiting = panel.NamedEdges.Where(edge => hasEdge && edge.EndsCatchup && part.Meets(edge.Points));
         var longest = limiting.GroupBy(edge => edge.Words.Clause).MaxBy(LengthOf);
@@ -77,18 +77,18 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     /// <summary>The share that catches up. It is never rounded to all or none.</summary>
     private static string ShareOf(ClusterPanel panel, OwnPart part)
     {
-        var (fates, share) = (part.FatesOf(panel), part.SampleOf(panel).Average(fate => fate == Fate.CaughtUp ? 1.0 : 0));
-        var isMixed = fates.Count > 1 && fates.Contains(Fate.CaughtUp);
+        var (kinds, share) = (part.OutcomesOf(panel), part.SampleOf(panel).Average(kind => kind == OutcomeKind.CaughtUp ? 1.0 : 0));
+        var isMixed = kinds.Count > 1 && kinds.Contains(OutcomeKind.CaughtUp);
         return NumberText.ExactPercent(Math.Round(isMixed ? Math.Clamp(share, 0.01, 0.99) : share, 2));
     }
 
     private static ClusterTitle OfShare(ClusterPanel panel, OwnPart part)
     {
-        var fates = part.FatesOf(panel);
-        var claim = fates switch
+        var kinds = part.OutcomesOf(panel);
+        var claim = kinds switch
         {
-            [Fate.CaughtUp] => part.IsWhole ? "catches up everywhere on this map" : "always catches up",
-            _ when fates.Contains(Fate.CaughtUp) => $"catches up on about {ShareOf(panel, part)} of {NameOf(part)}",
+            [OutcomeKind.CaughtUp] => part.IsWhole ? "catches up everywhere on this map" : "always catches up",
+            _ when kinds.Contains(OutcomeKind.CaughtUp) => $"catches up on about {ShareOf(panel, part)} of {NameOf(part)}",
             _ => part.IsWhole ? "catches up nowhere on this map" : "never catches up",
         };
         return new($"{panel.Version.Label} {claim}", [panel.Version]);

@@ -18,7 +18,7 @@ internal sealed record CellLook(string Style, string? Name = null, Action<ICanva
     /// The look of a cell; null without scenarios. If chance may decide which of two outcomes leads, the cell has both
     /// colours, at the shade of their mean share. So neighbours that differ by chance look alike.
     /// </summary>
-    internal static CellLook? Of(FateCounts cell)
+    internal static CellLook? Of(OutcomeCounts cell)
     {
         if (cell.Total == 0)
         {
@@ -26,9 +26,9 @@ internal sealed record CellLook(string Style, string? Name = null, Action<ICanva
         }
 
         var dominant = cell.Dominant;
-        CellLook Coloured(Fate fate, int strength) => new(Theme.FateStyle(fate, strength), Fates.Label(fate))
+        CellLook Coloured(OutcomeKind kind, int strength) => new(Theme.OutcomeStyle(kind, strength), OutcomeKinds.Label(kind))
         {
-            StrandedShare = fate == Fate.NotRecovered ? 0 : (double)cell.NotRecovered / cell.Total,
+            StrandedShare = kind == OutcomeKind.NotRecovered ? 0 : (double)cell.NotRecovered / cell.Total,
         };
         if (cell.Total < FewScenarios)
         {
@@ -42,7 +42,7 @@ internal sealed record CellLook(string Style, string? Name = null, Action<ICanva
 
         var shade = Theme.ShadeOf(cell[dominant] + cell[contender], 2 * cell.Total);
         var (first, second) = dominant < contender ? (dominant, contender) : (contender, dominant);
-        var other = Theme.FateStyle(second, shade);
+        var other = Theme.OutcomeStyle(second, shade);
         return Coloured(first, shade) with { Name = Mixed, Mark = (canvas, box) => FillHalf(canvas, box, other) };
     }
 

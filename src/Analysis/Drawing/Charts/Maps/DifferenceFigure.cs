@@ -56,7 +56,7 @@ public sealed class DifferenceFigure : Figure
     private static string[] HeadingOf(DifferencePair pair)
     {
         var totals = pair.Changes;
-        var (losses, word) = totals.AreOfTimes ? (totals.Losses, "later") : (totals.Counts[(int)FateChange.FaresWorse], "worse");
+        var (losses, word) = totals.AreOfTimes ? (totals.Losses, "later") : (totals.Counts[(int)OutcomeChange.FaresWorse], "worse");
         var gains = $"{Share(totals.Gains, totals.Total)} {(totals.AreOfTimes ? "clearly sooner" : "better")}";
         string[] verdict = losses > 0 ? [$"{gains},", $"{Share(losses, totals.Total)} {word}"] : [gains];
         return [pair.Second.Label, $"against {pair.First.Label}:", .. verdict];
@@ -101,7 +101,7 @@ public sealed class DifferenceFigure : Figure
                     mark: (canvas, sample) => DifferenceTheme.CrossOut(canvas, kind, sample))),
             ],
             [
-                LegendItem.OfArea($"{_neutral}: under {Clearly.InPicture.LeastNetPercent}\u00a0%, or chance", DifferenceTheme.NeutralStyle),
+                LegendItem.OfArea($"{_neutral}: under {Margins.InPicture.LeastNetPercent}\u00a0%, or chance", DifferenceTheme.NeutralStyle),
                 .. hasEmptyCells ? [LegendItem.OfArea(RegionWords.NoScenarios, Theme.NoDataStyle)] : (LegendItem[])[],
                 LegendItem.Note("stronger colour: larger net change"),
             ],

@@ -48,11 +48,12 @@ public sealed class RegionFigure : Figure
         var cells = _content.Regions;
         var texts = RegionWords.Texts(version.Protocol.Label, cells, index, _content.Notes, index);
         var looks = cells.Cells.Each((x, y) => CellLook.Of(cells.CellAt(index, x, y)));
-        var caughtUp = $"{NumberText.Percent(version.ShareOf(Fate.CaughtUp))} {Fates.Label(Fate.CaughtUp)}";
-        ColourShare ShareOf(Fate fate) => new(Theme.FateStyle(fate, Theme.ShadeCount - 1), Fates.Label(fate), version.Fates[fate]);
+        var caughtUp = $"{NumberText.Percent(version.ShareOf(OutcomeKind.CaughtUp))} {OutcomeKinds.Label(OutcomeKind.CaughtUp)}";
+        ColourShare ShareOf(OutcomeKind kind) =>
+            new(Theme.OutcomeStyle(kind, Theme.ShadeCount - 1), OutcomeKinds.Label(kind), version.Outcomes[kind]);
         return new(version.Protocol.Name, [$"{version.Protocol.Label}:", caughtUp], texts, looks)
         {
-            Shares = [.. Fates.All.Select(ShareOf)],
+            Shares = [.. OutcomeKinds.All.Select(ShareOf)],
             Curves = [.. _content.Curves.Where(curve => curve.IsOver(index))],
             Band = _content.Bands.ElementAtOrDefault(index),
             Compared = _content.Compared.ElementAtOrDefault(index),
@@ -86,16 +87,16 @@ public sealed class RegionFigure : Figure
         // "Darker" would be wrong, because strong colours are bright on a dark background.
         List<LegendItem> colours =
         [
-            .. Fates.All.Select(outcome =>
-                LegendItem.OfAreas(Fates.Label(outcome), [.. Theme.Shades.Select(shade => Theme.FateStyle(outcome, shade))])),
+            .. OutcomeKinds.All.Select(outcome =>
+                LegendItem.OfAreas(OutcomeKinds.Label(outcome), [.. Theme.Shades.Select(shade => Theme.OutcomeStyle(outcome, shade))])),
             LegendItem.Note("stronger colour: larger share"),
         ];
         if (looks.Exists(look => look.Name == CellLook.Mixed))
         {
             colours.Add(new(CellLook.Mixed, 14, (canvas, sample) =>
             {
-                canvas.Rectangle(sample, Theme.FateStyle(Fate.RebuiltByDecision, 1));
-                CellLook.FillHalf(canvas, sample, Theme.FateStyle(Fate.RebuiltByAccident, 1));
+                canvas.Rectangle(sample, Theme.OutcomeStyle(OutcomeKind.RebuiltByDecision, 1));
+                CellLook.FillHalf(canvas, sample, Theme.OutcomeStyle(OutcomeKind.RebuiltByAccident, 1));
                 canvas.Outline(sample, "frame");
             }));
         }

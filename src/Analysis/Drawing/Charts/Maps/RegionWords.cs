@@ -14,7 +14,7 @@ internal static class RegionWords
 
     internal const string NoScenarios = "no scenarios";
 
-    internal static IEnumerable<FateCounts> AllCells(this CellKinds regions)
+    internal static IEnumerable<OutcomeCounts> AllCells(this CellKinds regions)
     {
         for (var version = 0; version < regions.ProtocolCount; version++)
         {
@@ -30,14 +30,14 @@ internal static class RegionWords
     /// <summary>A version's hover texts: its scenarios, the shares of the outcomes in two lines, and the notes of its panel.</summary>
     internal static CellGrid Texts(string name, CellKinds cells, int version, CellNotes? notes, int panel)
     {
-        Fate[] outcomes = [.. Fates.All];
+        OutcomeKind[] outcomes = [.. OutcomeKinds.All];
         long[] CountsAt(int x, int y)
         {
             var cell = cells.CellAt(version, x, y);
             return Array.ConvertAll(outcomes, outcome => cell[outcome]);
         }
 
-        return Texts(name, cells, Array.ConvertAll(outcomes, Fates.Label), CountsAt, notes, panel);
+        return Texts(name, cells, Array.ConvertAll(outcomes, OutcomeKinds.Label), CountsAt, notes, panel);
     }
 
     /// <summary>The same for any kinds of scenarios, with a count for each label.</summary>
@@ -73,11 +73,12 @@ internal static class RegionWords
     {
         var regions = content.Regions;
         var shares = string.Join(", ",
-            content.Summary.Protocols.Select(version => $"{version.Protocol.Label} {NumberText.Percent(version.ShareOf(Fate.CaughtUp))}"));
+            content.Summary.Protocols.Select(
+                version => $"{version.Protocol.Label} {NumberText.Percent(version.ShareOf(OutcomeKind.CaughtUp))}"));
         var ends = string.Join("; ", content.Bands.Zip(content.Summary.Protocols, (band, version) => EndsOf(band, version, regions))
             .Where(words => words.Length > 0));
         return $"{NumberText.Counted(regions.ProtocolCount, "map")} over {AxisText.Span(regions.X)} and {AxisText.Span(regions.Y)}. "
-            + $"{DisplayText.Capital(Fates.Label(Fate.CaughtUp))}: {shares}."
+            + $"{DisplayText.Capital(OutcomeKinds.Label(OutcomeKind.CaughtUp))}: {shares}."
             + (ends.Length > 0 ? $" Most catch up to {ends}." : "");
     }
 

@@ -64,7 +64,7 @@ public static class Theme
     internal static int DashesCount => _dashes.Length;
 
     /// <summary>The name of an outcome's colour.</summary>
-    public static string ColourName(Fate fate) => _colourNames[(int)fate];
+    public static string ColourName(OutcomeKind kind) => _colourNames[(int)kind];
 
     /// <summary>The shares that a shade stands for, in percent.</summary>
     public static string ShadeLabel(int shade) => _shadeLabels[shade];
@@ -72,13 +72,13 @@ public static class Theme
     internal static int StrengthOf(int shade) => _strengths[shade];
 
     /// <summary>The style of an outcome at a shade 0…<see cref="ShadeCount"/> − 1.</summary>
-    public static string FateStyle(Fate fate, int shade) => string.Create(CultureInfo.InvariantCulture, $"f{(int)fate}{shade}");
+    public static string OutcomeStyle(OutcomeKind kind, int shade) => string.Create(CultureInfo.InvariantCulture, $"f{(int)kind}{shade}");
 
-    internal static string ColourOf(Fate fate, int shade, bool isDark)
+    internal static string ColourOf(OutcomeKind kind, int shade, bool isDark)
     {
-        string[] fates =
+        string[] kinds =
             [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.NotRecovered(isDark)];
-        return OnGround(fates[(int)fate], _strengths[shade], isDark);
+        return OnGround(kinds[(int)kind], _strengths[shade], isDark);
     }
 
     /// <summary>
@@ -121,9 +121,9 @@ public static class Theme
     private static string ColourRules(bool isDark)
     {
         var (ground, ink) = (Palette.Ground(isDark), Palette.Ink(isDark));
-        var outcomes = from fate in Fates.All
+        var outcomes = from kind in OutcomeKinds.All
                        from shade in Shades
-                       select $".ws .{FateStyle(fate, shade)}{{fill:{ColourOf(fate, shade, isDark)}}}\n";
+                       select $".ws .{OutcomeStyle(kind, shade)}{{fill:{ColourOf(kind, shade, isDark)}}}\n";
         return $$"""
             .ws .ground{fill:{{ground}}}
             .ws text{fill:{{ink}}}

@@ -76,10 +76,10 @@ internal sealed class CliffFigure : Figure
         LegendItem.OfLine(curve.Label, curve.LineStyle) with { Version = curve.Version?.Name };
 
     private static string LabelOf(CliffCurve curve) =>
-        $"{curve.Source.Version.Label} ({NumberText.Percent(curve.Source.Outcomes.ShareOf(Fate.CaughtUp))} in all)";
+        $"{curve.Source.Version.Label} ({NumberText.Percent(curve.Source.Outcomes.ShareOf(OutcomeKind.CaughtUp))} in all)";
 
     private static List<ChartPoint> CaughtUp(CliffCurve curve) =>
-        curve.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.ShareOf(Fate.CaughtUp)));
+        curve.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.ShareOf(OutcomeKind.CaughtUp)));
 
     private static Series RetentionSeries(CliffCurve curve, int index, int count)
     {
@@ -104,9 +104,9 @@ internal sealed class CliffFigure : Figure
     private IEnumerable<Series> Stranded()
     {
         var worst = _byVersion.MaxBy(curve => curve.Source.Outcomes.NotRecovered)!;
-        if (worst.Points.Count > 0 && worst.Source.Outcomes.ShareOf(Fate.NotRecovered) >= RegionText.NotableShare)
+        if (worst.Points.Count > 0 && worst.Source.Outcomes.ShareOf(OutcomeKind.NotRecovered) >= RegionText.NotableShare)
         {
-            var points = worst.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.ShareOf(Fate.NotRecovered)));
+            var points = worst.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.ShareOf(OutcomeKind.NotRecovered)));
             var version = worst.Source.Version;
             yield return new($"not recovered under {version.Label}", 0, points) { Emphasis = "stranded-curve", Version = version };
         }

@@ -65,8 +65,8 @@ internal static class PanelText
         var examples = new string?[cells.X.CellCount, cells.Y.CellCount];
         foreach (var trial in panel.IsOverWriteBytes && panel.Version.IsBuiltIn ? panel.Sampled : [])
         {
-            var (x, y, fate) = trial.PlaceOn(cells.X, cells.Y);
-            if (x >= 0 && y >= 0 && examples[x, y] is null && cells[x, y].Dominant == fate)
+            var (x, y, kind) = trial.PlaceOn(cells.X, cells.Y);
+            if (x >= 0 && y >= 0 && examples[x, y] is null && cells[x, y].Dominant == kind)
             {
                 examples[x, y] = $"{trial.Scenario}";
             }

@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Charts;
 internal sealed record RegionMap(List<RegionPanel> Panels, Func<RegionPanel, CellGrid> HoverTexts)
 {
     /// <summary>The outcome that the map is about.</summary>
-    internal Fate Subject { get; init; } = Fate.CaughtUp;
+    internal OutcomeKind Subject { get; init; } = OutcomeKind.CaughtUp;
 
     /// <summary>Above 1, the first rows each show one version at this many retentions.</summary>
     internal int RetentionsInRow { get; init; } = 1;
@@ -113,7 +113,7 @@ internal sealed class RegionMapFigure : Figure
 
     private string Percent(RegionPanel panel) => NumberText.Percent(panel.Cells.All.ShareOf(_map.Subject));
 
-    private string Share(RegionPanel panel) => $"{Percent(panel)} {(_map.Subject == Fate.CaughtUp ? "catch up" : "do not recover")}";
+    private string Share(RegionPanel panel) => $"{Percent(panel)} {(_map.Subject == OutcomeKind.CaughtUp ? "catch up" : "do not recover")}";
 
     private void DrawHeading(ICanvas canvas, BoxPx box, RegionPanel panel)
     {

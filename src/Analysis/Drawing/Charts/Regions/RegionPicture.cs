@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Charts;
 /// The colours, marks and names inside one panel of outcomes, for the page, the slides and <c>explore</c>. A cell blends caught up and
 /// rebuilt. If <c>Subject</c> is "not recovered", all cells are plain, so that only the marks show.
 /// </summary>
-internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
+internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, OutcomeKind Subject)
 {
     /// <summary>Indexes of <see cref="Looks"/>. The blends lie between the first two.</summary>
     internal const int Rebuilt = 0, CaughtUp = 20, Plain = 21;
@@ -26,15 +26,15 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
 
     internal PlotArea Area => new(Box, Cells.X, Cells.Y);
 
-    internal IEnumerable<RegionLook> Legend => Subject == Fate.NotRecovered ? [Looks[Plain]] : [Looks[CaughtUp], Looks[Rebuilt]];
+    internal IEnumerable<RegionLook> Legend => Subject == OutcomeKind.NotRecovered ? [Looks[Plain]] : [Looks[CaughtUp], Looks[Rebuilt]];
 
-    internal LegendItem StrandedLegend => StrandedSquare.Item(hasSpecks: Subject == Fate.NotRecovered);
+    internal LegendItem StrandedLegend => StrandedSquare.Item(hasSpecks: Subject == OutcomeKind.NotRecovered);
 
     internal List<List<PointPx>> Stranded()
     {
         var large = Cells.WithLargeCells();
-        var hasSpecks = Subject == Fate.NotRecovered;
-        return StrandedSquare.In(new(Box, large.X, large.Y), (x, y) => large[x, y].ShareOf(Fate.NotRecovered), hasSpecks);
+        var hasSpecks = Subject == OutcomeKind.NotRecovered;
+        return StrandedSquare.In(new(Box, large.X, large.Y), (x, y) => large[x, y].ShareOf(OutcomeKind.NotRecovered), hasSpecks);
     }
 
     /// <summary>An index of <see cref="Looks"/>; null for a cell without scenarios. A cell in which nothing recovers is plain.</summary>
@@ -47,13 +47,14 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
         }
 
         var recovered = cell.CaughtUp + cell.Rebuilt;
-        return Subject == Fate.NotRecovered || recovered == 0 ? Plain : (int)Math.Round(CaughtUp * ((double)cell.CaughtUp / recovered));
+        return Subject == OutcomeKind.NotRecovered || recovered == 0
+            ? Plain : (int)Math.Round(CaughtUp * ((double)cell.CaughtUp / recovered));
     }
 
     /// <summary>Adds each region's name, as near its usual corner as there is room.</summary>
     internal void NameRegions(MapLabels labels)
     {
-        if (Subject != Fate.NotRecovered)
+        if (Subject != OutcomeKind.NotRecovered)
         {
             labels.Add(Place(new("catches up", default, new(1, 0), CaughtUp, IsOfEdge: false), labels));
             labels.Add(Place(new("rebuilds", default, new(1, 0), Rebuilt, IsOfEdge: false), labels));
@@ -101,7 +102,7 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
     }
 
     /// <summary>It is empty if a cell there has no scenarios, because white text would vanish on it.</summary>
-    private FateCounts Under(BoxPx box)
+    private OutcomeCounts Under(BoxPx box)
     {
         int ColumnAt(double x) => (int)((x - Box.X) / Box.Width * Cells.X.CellCount);
         int RowAt(double y) => (int)((Box.Bottom - y) / Box.Height * Cells.Y.CellCount);

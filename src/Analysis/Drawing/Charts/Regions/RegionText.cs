@@ -21,9 +21,9 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     internal static RegionText None { get; } = new("", "", "");
 
     /// <summary>Whether each of a picture's parts has the same outcome in nearly all of its scenarios.</summary>
-    internal static bool IsOneOutcome(List<FateCounts> parts)
+    internal static bool IsOneOutcome(List<OutcomeCounts> parts)
     {
-        bool IsEverywhere(Func<FateCounts, long> countOf) => parts.TrueForAll(part => countOf(part) >= (1 - NotableShare) * part.Total);
+        bool IsEverywhere(Func<OutcomeCounts, long> countOf) => parts.TrueForAll(part => countOf(part) >= (1 - NotableShare) * part.Total);
         return IsEverywhere(part => part.CaughtUp) || IsEverywhere(part => part.Rebuilt) || IsEverywhere(part => part.NotRecovered);
     }
 
@@ -42,22 +42,22 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     }
 
     /// <summary>Null unless many replicas do not recover.</summary>
-    internal static string? StrandedTitle(ProtocolVersion version, FateCounts outcomes)
+    internal static string? StrandedTitle(ProtocolVersion version, OutcomeCounts outcomes)
     {
-        var stranded = outcomes.ShareOf(Fate.NotRecovered);
+        var stranded = outcomes.ShareOf(OutcomeKind.NotRecovered);
         return stranded >= _strikingShare
             ? $"{CaughtUpTitle(version, outcomes)}, and does not recover in {NumberText.Percent(stranded)}"
             : null;
     }
 
     /// <summary>Null unless V1.5 has scenarios, and the two shares that catch up are far apart.</summary>
-    internal static string? TitleAgainstV15(ProtocolVersion version, FateCounts outcomes, FateCounts underV15)
+    internal static string? TitleAgainstV15(ProtocolVersion version, OutcomeCounts outcomes, OutcomeCounts underV15)
     {
-        var gap = Math.Abs(outcomes.ShareOf(Fate.CaughtUp) - underV15.ShareOf(Fate.CaughtUp));
+        var gap = Math.Abs(outcomes.ShareOf(OutcomeKind.CaughtUp) - underV15.ShareOf(OutcomeKind.CaughtUp));
         return gap >= _strikingShare ? $"{CaughtUpTitle(version, outcomes)}, and V1.5 in {CaughtUp(underV15)}" : null;
     }
 
-    internal static string CaughtUpTitle(ProtocolVersion version, FateCounts outcomes) =>
+    internal static string CaughtUpTitle(ProtocolVersion version, OutcomeCounts outcomes) =>
         $"{version.Label} catches up in {CaughtUp(outcomes)} of these scenarios";
 
     /// <summary>The cliff needs a <paramref name="summary"/> only where it replaces the map.</summary>
@@ -107,7 +107,7 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
             : $"{sweep}: a sample, the {NumberText.Count(shown)} of the first {all} that have an outage.";
     }
 
-    private static string CaughtUp(FateCounts outcomes) => NumberText.Percent(outcomes.ShareOf(Fate.CaughtUp));
+    private static string CaughtUp(OutcomeCounts outcomes) => NumberText.Percent(outcomes.ShareOf(OutcomeKind.CaughtUp));
 
     /// <summary>Such a timer lies off the axis, so the map cannot show why the version rebuilds.</summary>
     private static IEnumerable<string> TimedOut(RegionSample? sample, List<ProtocolSummary> drawn)
@@ -132,9 +132,9 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
 
     private static IEnumerable<string> Stranded(List<ProtocolSummary> drawn)
     {
-        var shares = drawn.Where(version => version.ShareOf(Fate.NotRecovered) >= NotableShare)
-            .OrderByDescending(version => version.Fates.NotRecovered).Take(_mostNamed).ToList()
-            .ConvertAll(version => $"{NumberText.Percent(version.ShareOf(Fate.NotRecovered))} under {version.Protocol.Label}");
+        var shares = drawn.Where(version => version.ShareOf(OutcomeKind.NotRecovered) >= NotableShare)
+            .OrderByDescending(version => version.Outcomes.NotRecovered).Take(_mostNamed).ToList()
+            .ConvertAll(version => $"{NumberText.Percent(version.ShareOf(OutcomeKind.NotRecovered))} under {version.Protocol.Label}");
         return shares.Count == 0 ? [] : [$"Not recovered overall: {DisplayText.Listed(shares)}."];
     }
 
@@ -150,15 +150,15 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     {
         foreach (var version in versions.Where(version => version.Protocol.Retention == RetentionRule.CheckpointOnly))
         {
-            var (label, outcomes) = (version.Protocol.Label, version.Fates);
-            var stranded = outcomes.ShareOf(Fate.NotRecovered) < NotableShare
+            var (label, outcomes) = (version.Protocol.Label, version.Outcomes);
+            var stranded = outcomes.ShareOf(OutcomeKind.NotRecovered) < NotableShare
                 ? ""
-                : $", and leaves {NumberText.Percent(outcomes.ShareOf(Fate.NotRecovered))} unrecovered";
+                : $", and leaves {NumberText.Percent(outcomes.ShareOf(OutcomeKind.NotRecovered))} unrecovered";
             yield return outcomes switch
             {
                 { CaughtUp: 0, NotRecovered: 0 } => $"{label} always rebuilds.",
                 { CaughtUp: 0 } => $"{label} never catches up{stranded}.",
-                _ => $"{label} (not drawn) catches up in {NumberText.Percent(outcomes.ShareOf(Fate.CaughtUp))}{stranded}.",
+                _ => $"{label} (not drawn) catches up in {NumberText.Percent(outcomes.ShareOf(OutcomeKind.CaughtUp))}{stranded}.",
             };
         }
     }

@@ -43,11 +43,11 @@ public sealed class MapBoundary
         map.Map.X.CountsWhatWasMissed ? new MapBoundary(map, versions, limits) : null;
 
     /// <summary>The catch-up limit of one version, row by row. The share that catches up must never rise along a row.</summary>
-    public static BoundaryBand BandOf(CellKinds fates, int protocolIndex)
+    public static BoundaryBand BandOf(CellKinds outcomes, int protocolIndex)
     {
-        var (trials, caughtUp) = Counts(fates, protocolIndex);
-        var band = BoundaryBand.Of(fates.X.CellCount, trials, caughtUp);
-        return fates.X.HasListedValues ? band.BetweenValues() : band;
+        var (trials, caughtUp) = Counts(outcomes, protocolIndex);
+        var band = BoundaryBand.Of(outcomes.X.CellCount, trials, caughtUp);
+        return outcomes.X.HasListedValues ? band.BetweenValues() : band;
     }
 
     /// <summary>One catch-up limit for all rows of the map together.</summary>
@@ -86,9 +86,9 @@ public sealed class MapBoundary
         var caughtUp = new long[trials.Length];
         for (var cell = 0; cell < trials.Length; cell++)
         {
-            var fates = kinds.CellAt(protocolIndex, cell % columns, cell / columns);
-            trials[cell] = fates.Total;
-            caughtUp[cell] = fates.CaughtUp;
+            var outcomes = kinds.CellAt(protocolIndex, cell % columns, cell / columns);
+            trials[cell] = outcomes.Total;
+            caughtUp[cell] = outcomes.CaughtUp;
         }
 
         return (trials, caughtUp);

@@ -4,7 +4,7 @@ namespace WalSweep.Analysis.Trials;
 /// The margins for "clearly worse". With many scenarios any difference is significant, so each says how large one must be to matter.
 /// They differ because they answer different questions, and released results depend on their values.
 /// </summary>
-internal static class Clearly
+internal static class Margins
 {
     private const double _times = 1.1;
     private const double _plusS = 2;
@@ -65,7 +65,7 @@ internal static class Clearly
     }
 
     /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>
-    internal static class InLead
+    internal static class InHeadline
     {
         /// <summary>A gap this wide matters, however large the shares are. Catch-ups need it, and the chart of steps marks it.</summary>
         internal const double WideGap = 0.02;

@@ -4,7 +4,7 @@ using WalSweep.Tests.Analysis.Verdicts;
 namespace WalSweep.Tests.Analysis.Reports;
 
 /// <summary>An answer leads with what its sweep found. Each sweep is checked against its rows.</summary>
-public sealed class LeadTests
+public sealed class HeadlinePairTests
 {
     private const string _neitherCatchesUp = "V2 catches up in 0 % of scenarios, and V1.5 in 0 %.";
     private const string _onlyV2CatchesUp = "V2 catches up in 100 % of scenarios, and V1.5 in 0 %.";

@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Pairs;
 
 /// <summary>How a scenario's outcome changes from the first version of a pair to the second, in legend order.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public enum FateChange : byte
+public enum OutcomeChange : byte
 {
     /// <summary>Catches up where the first did not.</summary>
     CatchesUp = 0,
@@ -26,14 +26,14 @@ public enum FateChange : byte
 
 /// <summary>Classifies and names changes of outcome.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public static class FateChanges
+public static class OutcomeChanges
 {
     /// <summary>How many there are.</summary>
     public const int Count = 5;
 
     /// <summary>All changes, in the order of legends.</summary>
-    public static ImmutableArray<FateChange> Changes { get; } =
-        [FateChange.CatchesUp, FateChange.RebuildsBetter, FateChange.RebuildsInstead, FateChange.FaresWorse];
+    public static ImmutableArray<OutcomeChange> Changes { get; } =
+        [OutcomeChange.CatchesUp, OutcomeChange.RebuildsBetter, OutcomeChange.RebuildsInstead, OutcomeChange.FaresWorse];
 
     private static readonly string[] _labels = ["catches up instead", "recovers better", "rebuilds instead", "recovers worse", "unchanged"];
 
@@ -46,27 +46,27 @@ public static class FateChanges
         "the same outcome",
     ];
 
-    /// <summary>The change from one outcome to another. <see cref="Fate"/> is ordered from good to bad.</summary>
-    public static FateChange Of(Fate first, Fate second) => second switch
+    /// <summary>The change from one outcome to another. <see cref="OutcomeKind"/> is ordered from good to bad.</summary>
+    public static OutcomeChange Of(OutcomeKind first, OutcomeKind second) => second switch
     {
-        _ when second == first => FateChange.Unchanged,
-        Fate.CaughtUp => FateChange.CatchesUp,
-        _ when second < first => FateChange.RebuildsBetter,
-        _ when first == Fate.CaughtUp && second != Fate.NotRecovered => FateChange.RebuildsInstead,
-        _ => FateChange.FaresWorse,
+        _ when second == first => OutcomeChange.Unchanged,
+        OutcomeKind.CaughtUp => OutcomeChange.CatchesUp,
+        _ when second < first => OutcomeChange.RebuildsBetter,
+        _ when first == OutcomeKind.CaughtUp && second != OutcomeKind.NotRecovered => OutcomeChange.RebuildsInstead,
+        _ => OutcomeChange.FaresWorse,
     };
 
     /// <summary>Whether a change is one for the better.</summary>
-    public static bool IsBetter(FateChange change) => change is FateChange.CatchesUp or FateChange.RebuildsBetter;
+    public static bool IsBetter(OutcomeChange change) => change is OutcomeChange.CatchesUp or OutcomeChange.RebuildsBetter;
 
     /// <summary>Whether a change is for the worse.</summary>
-    public static bool IsWorse(FateChange change) => change != FateChange.Unchanged && !IsBetter(change);
+    public static bool IsWorse(OutcomeChange change) => change != OutcomeChange.Unchanged && !IsBetter(change);
 
     /// <summary>The name in figures.</summary>
-    public static string Label(FateChange change) => _labels[(int)change];
+    public static string Label(OutcomeChange change) => _labels[(int)change];
 
     /// <summary>A longer label, for legends.</summary>
-    public static string Meaning(FateChange change) => _meanings[(int)change];
+    public static string Meaning(OutcomeChange change) => _meanings[(int)change];
 }
 
 /// <summary>How outcomes change from the first version of a pair to the second, over a set of scenarios.</summary>
@@ -78,14 +78,14 @@ public sealed class ChangeCounts
 
     /// <summary>Makes the counts from a table of outcome by outcome.</summary>
     /// <param name="countOf">Scenarios with one outcome under the first version and another under the second.</param>
-    public ChangeCounts(Func<Fate, Fate, long> countOf)
+    public ChangeCounts(Func<OutcomeKind, OutcomeKind, long> countOf)
     {
         Changes = Changes.Of(countOf, timingsOf: null);
         PValue = McNemar.PValue(Worse, Better);
     }
 
     /// <summary>Scenarios with a certain change.</summary>
-    public long this[FateChange change] => Changes.Counts[(int)change];
+    public long this[OutcomeChange change] => Changes.Counts[(int)change];
 
     /// <summary>All scenarios.</summary>
     public long Total => Changes.Total;
@@ -100,16 +100,16 @@ public sealed class ChangeCounts
     public double PValue { get; }
 
     /// <summary>
-    /// The change that a cell shows: the most frequent one in the prevailing direction, or <see cref="FateChange.Unchanged"/> if
+    /// The change that a cell shows: the most frequent one in the prevailing direction, or <see cref="OutcomeChange.Unchanged"/> if
     /// neither direction prevails significantly and by a tenth of the scenarios.
     /// </summary>
-    public FateChange Leading => (FateChange)Changes.Shown.Kind;
+    public OutcomeChange Leading => (OutcomeChange)Changes.Shown.Kind;
 
     /// <summary>The change of a typical scenario: <see cref="Leading"/> if the cell shows a change, else the most frequent one.</summary>
-    public FateChange Typical => (FateChange)Changes.Typical;
+    public OutcomeChange Typical => (OutcomeChange)Changes.Typical;
 
     /// <summary>Scenarios that change in the direction of <see cref="Leading"/>; 0 if it shows no change.</summary>
-    public long InDirection => Leading == FateChange.Unchanged ? 0 : Math.Max(Better, Worse);
+    public long InDirection => Leading == OutcomeChange.Unchanged ? 0 : Math.Max(Better, Worse);
 
     internal Changes Changes { get; }
 }

@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>The outcome of a trial, ordered from good to bad as in legends and tables.</summary>
 /// <remarks>This is what the manual calls the outcome. The type <see cref="Outcome"/> has a trial's result columns.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public enum Fate : byte
+public enum OutcomeKind : byte
 {
     /// <summary>Completed, and the first replica that left InSync replayed any WAL that it had missed.</summary>
     CaughtUp = 0,
@@ -25,13 +25,14 @@ public enum Fate : byte
 
 /// <summary>Classifies and names outcomes.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public static class Fates
+public static class OutcomeKinds
 {
     /// <summary>How many outcomes there are.</summary>
     public const int Count = 4;
 
     /// <summary>Every outcome, in the order of legends and tables.</summary>
-    public static ImmutableArray<Fate> All { get; } = [Fate.CaughtUp, Fate.RebuiltByDecision, Fate.RebuiltByAccident, Fate.NotRecovered];
+    public static ImmutableArray<OutcomeKind> All { get; } =
+        [OutcomeKind.CaughtUp, OutcomeKind.RebuiltByDecision, OutcomeKind.RebuiltByAccident, OutcomeKind.NotRecovered];
 
     private static readonly string[] _columns = ["caught_up", "rebuilt_by_decision", "rebuilt_by_accident", "not_recovered"];
 
@@ -49,30 +50,30 @@ public static class Fates
     /// The outcome of a trial, from three columns of its row. A completed trial with a backlog but no recovery is impossible; such a
     /// row counts as not recovered.
     /// </summary>
-    public static Fate Of(Ending ended, RecoveryPath path, bool isExplicit)
+    public static OutcomeKind Of(Ending ended, RecoveryPath path, bool isExplicit)
     {
         if (ended != Ending.Completed || path == RecoveryPath.None)
         {
-            return Fate.NotRecovered;
+            return OutcomeKind.NotRecovered;
         }
 
         if (path is RecoveryPath.NoGap or RecoveryPath.Catchup)
         {
-            return Fate.CaughtUp;
+            return OutcomeKind.CaughtUp;
         }
 
-        return isExplicit ? Fate.RebuiltByDecision : Fate.RebuiltByAccident;
+        return isExplicit ? OutcomeKind.RebuiltByDecision : OutcomeKind.RebuiltByAccident;
     }
 
-    internal static Fate Of(TrialRow row) =>
+    internal static OutcomeKind Of(TrialRow row) =>
         Of((Ending)(int)row[RowColumns.Ended], (RecoveryPath)(int)row[RowColumns.Path], row[RowColumns.Explicit] != 0);
 
     /// <summary>The name in data files.</summary>
-    public static string Column(Fate fate) => _columns[(int)fate];
+    public static string Column(OutcomeKind kind) => _columns[(int)kind];
 
     /// <summary>The name in figures and on the terminal.</summary>
-    public static string Label(Fate fate) => _labels[(int)fate];
+    public static string Label(OutcomeKind kind) => _labels[(int)kind];
 
     /// <summary>Explains the name in one line, for legends.</summary>
-    public static string Meaning(Fate fate) => _meanings[(int)fate];
+    public static string Meaning(OutcomeKind kind) => _meanings[(int)kind];
 }

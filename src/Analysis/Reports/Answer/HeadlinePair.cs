@@ -7,10 +7,10 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Rival">The best V1.5, or another version.</param>
 /// <param name="Harm">The worst in which they clearly differ; null if there is none.</param>
 /// <param name="Plan">The steps that the report shows; null if a program defines one of the two versions.</param>
-internal sealed record Lead(ProtocolVersion Subject, ProtocolVersion Rival, Harm? Harm, StepPlan? Plan)
+internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Rival, Harm? Harm, StepPlan? Plan)
 {
     /// <summary>Compares the best V2 with the best V1.5 if the verdict has both, and otherwise its choice with the rivals.</summary>
-    internal static Lead Find(SweepFindings findings, VersionVerdict verdict)
+    internal static HeadlinePair Find(SweepFindings findings, VersionVerdict verdict)
     {
         if (verdict.BestVariantOf(ProtocolVersion.V15) is { } older && verdict.BestVariantOf(ProtocolVersion.V2) is { } newer)
         {
@@ -35,7 +35,7 @@ internal sealed record Lead(ProtocolVersion Subject, ProtocolVersion Rival, Harm
     /// Takes the first harm in which any rival clearly differs from the subject. It names the usual rival if that is one of them, and
     /// otherwise the one that differs most.
     /// </summary>
-    private static Lead FindWorstGap(
+    private static HeadlinePair FindWorstGap(
         SweepFindings findings, ProtocolVersion subject, ProtocolVersion usualRival, List<ProtocolVersion> rivals)
     {
         foreach (var harm in Harm.In(findings))

@@ -5,17 +5,18 @@ using static WalSweep.Sweep.Space.Units;
 
 namespace WalSweep.Analysis.Advice;
 
-/// <summary>A value for a setting. A list of moves changes a config: if it has two for one setting, the later counts.</summary>
-internal sealed record Move(ParameterDefinition Setting, double Value)
+/// <summary>A new value for a setting. If a list has two for one setting, the later counts.</summary>
+internal sealed record SettingChange(ParameterDefinition Setting, double Value)
 {
     internal Change Change => Change.Tuning("", (Setting, new ConstantSpec(Value)));
 
     /// <summary>Endless rebuild attempts would take long and rarely help, so the best case has only the usual number.</summary>
-    public static Move InBestCase(ParameterDefinition setting) =>
+    public static SettingChange InBestCase(ParameterDefinition setting) =>
         setting == RebuildAttempts ? new(setting, ((ConstantSpec)setting.Default).Value) : Lifting(setting);
 
     /// <summary>Removes a limit, or raises it to its maximum if it cannot be removed.</summary>
-    public static Move Lifting(ParameterDefinition setting) => new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
+    public static SettingChange Lifting(ParameterDefinition setting) =>
+        new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
 
     /// <summary>As <c>--set</c> takes it, without the section.</summary>
     public override string ToString() => $"{Setting.Key}={Format(Value, Setting.Unit)}";

@@ -1,0 +1,47 @@
+namespace WalSweep.Tests.Analysis.Trials;
+
+public sealed class OutcomeKindTests
+{
+    [Theory]
+    [InlineData(RecoveryPath.NoGap, true, OutcomeKind.CaughtUp)]
+    [InlineData(RecoveryPath.NoGap, false, OutcomeKind.CaughtUp)]
+    [InlineData(RecoveryPath.Catchup, true, OutcomeKind.CaughtUp)]
+    [InlineData(RecoveryPath.Catchup, false, OutcomeKind.CaughtUp)]
+    [InlineData(RecoveryPath.Rebuild, true, OutcomeKind.RebuiltByDecision)]
+    [InlineData(RecoveryPath.Rebuild, false, OutcomeKind.RebuiltByAccident)]
+    [InlineData(RecoveryPath.CatchupThenRebuild, true, OutcomeKind.RebuiltByDecision)]
+    [InlineData(RecoveryPath.CatchupThenRebuild, false, OutcomeKind.RebuiltByAccident)]
+    [InlineData(RecoveryPath.None, true, OutcomeKind.NotRecovered)]
+    public void The_outcome_of_a_completed_trial_follows_from_its_path_and_whether_it_was_explicit(
+        RecoveryPath path, bool isExplicit, OutcomeKind kind) =>
+        Assert.Equal(kind, OutcomeKinds.Of(Ending.Completed, path, isExplicit));
+
+    [Fact]
+    public void A_trial_that_does_not_complete_counts_as_not_recovered()
+    {
+        foreach (Ending ended in Enum.GetValues<Ending>().Where(ended => ended != Ending.Completed))
+        {
+            Assert.All(Enum.GetValues<RecoveryPath>(), path =>
+                Assert.Equal(OutcomeKind.NotRecovered, OutcomeKinds.Of(ended, path, isExplicit: true)));
+        }
+    }
+
+    [Fact]
+    public void The_dominant_outcome_is_the_most_frequent_and_the_first_wins_a_tie()
+    {
+        Assert.Equal(OutcomeKind.NotRecovered, new OutcomeCounts(1, 2, 3, 4).Dominant);
+        Assert.Equal(OutcomeKind.RebuiltByDecision, new OutcomeCounts(2, 5, 5, 1).Dominant);
+        Assert.Equal(OutcomeKind.CaughtUp, new OutcomeCounts(5, 5, 5, 5).Dominant);
+    }
+
+    /// <summary>A split of ten tosses at least as uneven as 8 to 2 has a chance of 11 %. For 9 to 1 it is 2 %.</summary>
+    [Fact]
+    public void The_second_outcome_is_a_contender_unless_it_is_significantly_rarer()
+    {
+        Assert.Equal(OutcomeKind.RebuiltByAccident, new OutcomeCounts(0, 8, 2, 1).Contender);
+        Assert.Null(new OutcomeCounts(0, 9, 1, 1).Contender);
+        Assert.Equal(OutcomeKind.RebuiltByDecision, new OutcomeCounts(5, 5, 5, 5).Contender);
+        Assert.Null(new OutcomeCounts(3, 0, 0, 0).Contender);
+        Assert.Null(new OutcomeCounts(0, 0, 0, 0).Contender);
+    }
+}
