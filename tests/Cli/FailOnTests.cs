@@ -39,12 +39,12 @@ public sealed class FailOnTests : IDisposable
     }
 
     [Theory]
-    [InlineData(_lostPrimary, _longLease, @"writes stopped, mean +1[\d.]+ s +3[\d.]* min")]
-    [InlineData(_lostPrimary, "'of': 'v2', 'parameters': { 'lease_timeout': '1h' }", "failover +100 % +0 %")]
+    [InlineData(_lostPrimary, _longLease, @"mean write stall +1[\d.]+ s +3[\d.]* min")]
+    [InlineData(_lostPrimary, "'of': 'v2', 'parameters': { 'lease_timeout': '1h' }", "failover +100 % +none")]
     [InlineData(
-        _outages, _slowReplay, @"slowest replica, mean +\d\.\d+ s +3\d\S* s\nslowest replica, p99 +about \d\.?\d? s +about 4\d s")]
-    [InlineData(_outages, _littleWal, @"rebuilt +0 % +100 %\n(.*\n)*data sent, mean +\d+ MiB +\S+ GiB")]
-    [InlineData(_outages, "'of': 'v2', 'parameters': { 'retention_bytes': '3GiB' }", "WAL, max +2 GiB +3 GiB")]
+        _outages, _slowReplay, @"mean recovery +\d\.\d+ s +3\d\S* s\np99 recovery +about \d\.?\d? s +about 4\d s")]
+    [InlineData(_outages, _littleWal, @"rebuilt +none +100 %\n(.*\n)*mean data sent +\d+ MiB +\S+ GiB")]
+    [InlineData(_outages, "'of': 'v2', 'parameters': { 'retention_bytes': '3GiB' }", "peak WAL +2 GiB +3 GiB")]
     public void The_totals_show_a_planted_change(string weather, string change, string lines)
     {
         var (printed, _) = Expect(ExitCode.Done, "diff", Sweep(weather, change), "v2", "new");

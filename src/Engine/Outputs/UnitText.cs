@@ -9,6 +9,9 @@ internal static class UnitText
     /// <summary>Keeps a number and its unit on one line. Errors and warnings have a plain space, so that logs can be searched.</summary>
     public const string Space = "\u00a0";
 
+    /// <summary>People say 62 s and 137 s, not 1.04 min and 2.3 min.</summary>
+    public const double MinutesFromS = 180;
+
     public static readonly (double Size, string Name)[] TimeUnits =
         [(86400, "d"), (3600, "h"), (60, "min"), (1, "s"), (1e-3, "ms"), (1e-6, "µs"), (1e-9, "ns")];
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
@@ -21,8 +22,8 @@ internal static class ComparisonColumns
         columns.Add("scenarios", null, row => EstimateCell.Count(row.Result.Scenarios));
         foreach (var measure in ComparedMeasure.All)
         {
-            var interval = measure == ComparedMeasure.MostWal ? IntervalColumns.None : IntervalColumns.Last;
-            columns.Add(new(measure.Name, measure.Heading) { Interval = interval }, measure.CellOf);
+            var interval = measure.Shown == TableMeasure.PeakWal ? IntervalColumns.None : IntervalColumns.Last;
+            columns.Add(new(measure.Name, measure.Shown.Heading) { Interval = interval }, measure.CellOf);
         }
 
         columns.Add(_reason, "stated reason", ColumnRole.Remark, row => EstimateCell.Of(row.Reason, ReasonInFile(row)));

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -85,7 +86,7 @@ internal static class ComparisonNotes
     private static IEnumerable<string> OnIdleKeys(ValueComparison comparison)
     {
         static bool AreEqual(IEnumerable<ComparedRow> rows) =>
-            ComparedMeasure.All.All(measure => rows.DistinctBy(row => measure.Of(row).Value).Count() == 1);
+            ComparedMeasure.All.All(measure => rows.DistinctBy(row => row[measure.Shown]).Count() == 1);
         bool IsIdle(ComparedKey key) =>
             comparison.Rows.GroupBy(row => $"{row.Version.Name} {ComparedValue.Describe(row.Values.Except(key.Values))}").All(AreEqual);
 
@@ -120,7 +121,7 @@ internal static class ComparisonNotes
             var specs = SpecsOf(comparison, row);
             var device = VolumeParameters.WalCapacityBytes;
             var deviceBytes = specs.Support(device).Max;
-            var fillsDevice = comparison.Rows.Any(one => ComparedMeasure.MostWal.Of(one).Value >= _nearlyFullShare * deviceBytes);
+            var fillsDevice = comparison.Rows.Any(one => one[TableMeasure.PeakWal] >= _nearlyFullShare * deviceBytes);
             if (key.Parameter == VolumeParameters.RetentionBytes && specs.Support(key.Parameter).Min >= deviceBytes && fillsDevice)
             {
                 return $"{device.Key} caps them at {NumberText.Bytes(deviceBytes)}";
@@ -191,7 +192,7 @@ internal static class ComparisonNotes
                 + $"A longer timeout rides out only latency spikes ({WeatherParameters.SpikeProbability.Path}).";
         }
 
-        if (comparison.Rows.Any(row => row.Result[ComparedMeasure.Rebuilt] > 0 && HasFreeStream(row)))
+        if (comparison.Rows.Any(row => row[TableMeasure.Rebuilt] > 0 && HasFreeStream(row)))
         {
             var tail = RecoveryParameters.RebuildTail;
             var remedy = keys.Contains(tail.Key)
@@ -232,7 +233,7 @@ internal static class ComparisonNotes
             return "Lost writes are not counted, because this config leaves no time for a primary to fail.";
         }
 
-        if (comparison.Rows.All(row => ComparedMeasure.LostWrites.Of(row).Value == 0))
+        if (comparison.Rows.All(row => row[TableMeasure.LostWrites] == 0))
         {
             var even = comparison.UsesSafetyTest ? ", even if the primary fails too" : "";
             return $"No scenario loses a write{even}, so we also searched for worse faults.";

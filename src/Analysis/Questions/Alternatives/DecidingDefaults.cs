@@ -28,9 +28,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     /// <summary>Streaming is tried if at least this share does not recover.</summary>
     private const double _leastStrandedShare = 0.01;
 
-    private static readonly Measure[] _shares = [ComparedMeasure.Rebuilt, Measure.NotRecovered];
-    private static readonly ComparedMeasure[] _times =
-        [ComparedMeasure.WithoutWrites, ComparedMeasure.SlowestMean, ComparedMeasure.SlowestTail];
+    private static readonly TableMeasure[] _shares = [TableMeasure.Rebuilt, TableMeasure.NeverRecovers];
+    private static readonly TableMeasure[] _times = [TableMeasure.MeanStall, TableMeasure.MeanRecovery, TableMeasure.RecoveryP99];
 
     private static readonly Lift _streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed, "");
     private static readonly Lift _longLoss = new(WeatherParameters.PrimaryLoss, TimeSpan.SecondsPerHour, "");
@@ -61,14 +60,14 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     {
         static bool IsFarLonger(double timeS, double thanS) => timeS >= _clearFactor * thanS && timeS - thanS >= _clearTimeS;
         static bool AreFarApart(double oneS, double otherS) => IsFarLonger(oneS, otherS) || IsFarLonger(otherS, oneS);
-        return _shares.Any(share => Math.Abs(one.Result[share] - other.Result[share]) >= _clearShare)
-            || _times.Any(time => AreFarApart(time.Of(one).Value, time.Of(other).Value));
+        return _shares.Any(share => Math.Abs(one[share] - other[share]) >= _clearShare)
+            || _times.Any(time => AreFarApart(one[time], other[time]));
     }
 
     /// <summary>The versions in which a row changes clearly, or a default hides that one value recovers sooner than another.</summary>
     private static List<ProtocolVersion> ChangedVersions(List<ComparedRow> lifted, List<ComparedRow> withDefaults)
     {
-        static double MeanS(ComparedRow row) => ComparedMeasure.SlowestMean.Of(row).Value;
+        static double MeanS(ComparedRow row) => row[TableMeasure.MeanRecovery];
         bool HidesLead(int row, int rival) => lifted[row].Version == lifted[rival].Version
             && MeanS(lifted[rival]) >= Math.Max(_clearLead * MeanS(lifted[row]), MeanS(lifted[row]) + _clearTimeS)
             && MeanS(withDefaults[rival]) <= _noLead * MeanS(withDefaults[row]);

@@ -1,10 +1,8 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -163,16 +161,12 @@ internal sealed record ValueComparison(
 internal sealed record ComparedRow(
     ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result, ExperimentResult? WithFailingPrimary, CutOffTrials CutOff)
 {
-    /// <summary>An exact interval takes a search, and a table asks for each share many times.</summary>
-    private readonly ConcurrentDictionary<string, Measured> _shares = [];
-
     /// <summary>The commonest reason for a rebuild or for no recovery, in words; empty if there is none.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>A share's interval is binomial, so it has a width even if nothing happened.</summary>
-    public Measured ShareOf(Measure share) => _shares.GetOrAdd(share.Id, _ =>
-    {
-        var (count, trials) = (share.IsOfFailovers ? WithFailingPrimary! : Result).CountOf(share);
-        return new((double)count / trials, Proportion.Of(count, trials));
-    });
+    /// <summary>NaN if it is left out.</summary>
+    public double this[TableMeasure measure] => measure.ValueIn(ResultFor(measure));
+
+    public ExperimentResult ResultFor(TableMeasure measure) =>
+        measure == TableMeasure.LostWrites ? WithFailingPrimary ?? ExperimentResult.Empty : Result;
 }

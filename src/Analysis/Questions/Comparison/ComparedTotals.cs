@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -28,7 +29,7 @@ internal sealed class ComparedTotals
     {
         var columns = new TableColumns<ComparedMeasure>
         {
-            { new ReportColumn("measure", "", IsNumber: false), measure => ReportCell.Of(measure.Heading) },
+            { new ReportColumn("measure", "", IsNumber: false), measure => ReportCell.Of(measure.Shown.Heading) },
             { "first", names.Before, measure => ReportCell.Of(before.TextOf(measure)) },
             { "second", names.After, measure => ReportCell.Of(after.TextOf(measure)) },
         };
@@ -103,8 +104,8 @@ internal sealed class ComparedTotals
     private string TextOf(ComparedMeasure measure)
     {
         var value = ValueOf(measure);
-        var isRough = measure == ComparedMeasure.SlowestTail && double.IsNormal(value);
-        return isRough ? $"about {NumberText.RoughDuration(value)}" : measure.Format(value);
+        var isRough = measure.Shown == TableMeasure.RecoveryP99 && double.IsNormal(value);
+        return isRough ? $"about {NumberText.RoughDuration(value)}" : measure.Shown.Format(value);
     }
 
     private double SlowestP99S()

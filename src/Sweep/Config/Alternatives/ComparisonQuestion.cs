@@ -44,7 +44,7 @@ internal sealed record ComparedKey(string Name, IReadOnlyList<ComparedValue> Val
             return null;
         }
 
-        return new([.. Values.Select(value => ((ConstantSpec)value.Spec).Value)], [], Parameter.IsWhole);
+        return new([.. Values.Select(value => value.Number)], [], Parameter.IsWhole);
     }
 }
 
@@ -55,6 +55,9 @@ internal sealed record ComparedKey(string Name, IReadOnlyList<ComparedValue> Val
 internal sealed record ComparedValue(string Text, ParameterDefinition? Parameter, ParameterSpec Spec)
 {
     public string Key => Parameter?.Key ?? ConfigKeys.Durability;
+
+    /// <summary>In base units. Only a constant has one.</summary>
+    public double Number => ((ConstantSpec)Spec).Value;
 
     /// <summary>The same for all spellings of a value, such as 60s and 1min.</summary>
     public string Canonical => Parameter is null ? Text : ConfigLock.Write(Spec, Parameter.Unit);
@@ -68,6 +71,6 @@ internal sealed record ComparedValue(string Text, ParameterDefinition? Parameter
         string.Join(" and ", values.Select(value => $"{value.Key} {value.Text}"));
 
     private SweepConfig SetIn(SweepConfig sweep) => Parameter is null
-        ? sweep.With(sweep.Specs, new((Durability)((ConstantSpec)Spec).Value))
+        ? sweep.With(sweep.Specs, new((Durability)Number))
         : sweep.With(sweep.Specs.With(Parameter, Spec), sweep.Durability);
 }

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Experiments;
 
 namespace WalSweep.Tests.Analysis.Alternatives;
 
@@ -24,7 +25,7 @@ public sealed class ValueComparisonTests
 
         Assert.DoesNotContain("recovered", string.Concat(comparison.Table.Lines(100)), StringComparison.Ordinal);
         MessageAssert.InOrder(
-            NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stop", "the primary fails too",
+            NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stall", "the primary fails too",
             "safe? V1.5: no.", "catchup_rate moves with write_rate, because its default is 5 × write_rate.");
     }
 
@@ -56,8 +57,8 @@ public sealed class ValueComparisonTests
     public void Stuck_writes_show_their_share_instead_of_a_mean()
     {
         var comparison = Compare("replicas=1,2", "weather.address_change_probability=1", "parameters.restart_notice=1h");
-        Assert.Equal(double.NaN, ComparedMeasure.WithoutWrites.Of(comparison.Rows[0]).Value);
-        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.WithoutWrites.TextOf(comparison.Rows[0]));
+        Assert.Equal(double.NaN, comparison.Rows[0][TableMeasure.MeanStall]);
+        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.All.Single(one => one.Shown == TableMeasure.MeanStall).TextOf(comparison.Rows[0]));
     }
 
     [Fact]

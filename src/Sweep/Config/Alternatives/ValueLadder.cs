@@ -1,0 +1,60 @@
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Sweep.Config;
+
+/// <summary>Lists every two-digit value of a setting, spelled in the kind of unit that the config uses: MiB, MB or entries.</summary>
+internal static class ValueLadder
+{
+    /// <summary>0.001, 0.0011, … 1, 1.1, … 980, 990.</summary>
+    private static readonly decimal[] _numbers =
+        [.. from step in new[] { 0.0001m, 0.001m, 0.01m, 0.1m, 1, 10 } from digits in Enumerable.Range(10, 90) select digits * step];
+
+    /// <summary>Ascending, within the setting's own range. It ends with "none" if the setting allows that.</summary>
+    public static List<ComparedValue> Of(ParameterDefinition setting, SpaceSpecs specs)
+    {
+        var entryBytes = specs[VolumeParameters.EntryBytes] is ConstantSpec entry ? entry.Value : double.NaN;
+        var reader = new NumberReader(new()) { EntryBytes = entryBytes };
+        List<ComparedValue> ladder = [];
+        foreach (var text in TextsFor(setting, InConfig(setting, specs, entryBytes)))
+        {
+            var typed = new LocatedValue(ConfigChange.IsNumber(text) ? JsonKind.Number : JsonKind.Text, default, text) { Path = "" };
+            var value = reader.Read(setting, typed)!.Value;
+            if (value >= setting.Min && value <= setting.Max && (!setting.IsWhole || double.IsInteger(value)))
+            {
+                ladder.Add(new(text, setting, new ConstantSpec(value)));
+            }
+        }
+
+        return setting.AllowsNone ? [.. ladder, new(Units.None, setting, new ConstantSpec(double.PositiveInfinity))] : ladder;
+    }
+
+    private static string InConfig(ParameterDefinition setting, SpaceSpecs specs, double entryBytes) => specs[setting] switch
+    {
+        RelativeSpec multiple => InConfig(multiple.BaseParameter, specs, entryBytes),
+        AutoSpec => "",
+        var spec => string.Concat(RoundValues.Of(spec, setting.Unit, entryBytes).Select(value => value.Text)),
+    };
+
+    private static IEnumerable<string> TextsFor(ParameterDefinition setting, string inConfig)
+    {
+        var hasBytes = inConfig.Contains('B', StringComparison.Ordinal);
+        var kind = setting.Unit == UnitKind.EntryRate && hasBytes ? UnitKind.ByteRate : setting.Unit;
+        var isBinary = kind is UnitKind.Size or UnitKind.ByteRate && (!hasBytes || inConfig.Contains("iB", StringComparison.Ordinal));
+        double SizeOf(string suffix) => Units.TryParse("1", suffix, kind, out var size) ? size : 1;
+        double StartOf(string suffix) => suffix == "min" ? UnitText.MinutesFromS : SizeOf(suffix);
+
+        var suffixes = Units.Suffixes(kind).Where(one => one.Contains("iB", StringComparison.Ordinal) == isBinary || SizeOf(one) == 1);
+        var ascending = suffixes.Reverse().ToList();
+        yield return $"0{Units.BaseSuffix(kind)}";
+        foreach (var (index, suffix) in ascending.Index())
+        {
+            var size = SizeOf(suffix);
+            var start = index == 0 && size == 1 ? 0 : StartOf(suffix);
+            var end = index + 1 < ascending.Count ? StartOf(ascending[index + 1]) : double.PositiveInfinity;
+            foreach (var number in _numbers.Where(number => (double)number * size >= start && (double)number * size < end))
+            {
+                yield return number.ToString("0.####", CultureInfo.InvariantCulture) + suffix;
+            }
+        }
+    }
+}
