@@ -11,8 +11,7 @@ using WalSweep.Sweep.Scenarios;
 namespace WalSweep.Cli;
 
 /// <summary>The entry point. Turns every failure into a message and an exit code.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CommandLine
+internal static class CommandLine
 {
     /// <summary>All verbs, grouped as in the help.</summary>
     internal static readonly (string Heading, Verb[] Verbs)[] Groups =

@@ -6,8 +6,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Slides;
 
 /// <summary>How many outages end in catch-up, by how much WAL is kept.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SizingSlide
+internal static class SizingSlide
 {
     /// <summary>The axis starts where some version reaches this share; below it, all curves are flat.</summary>
     private const double _firstShare = 0.02;
@@ -115,8 +114,7 @@ public static class SizingSlide
 /// <param name="TargetShare">The share of outages that should end in catch-up, 0…1.</param>
 /// <param name="Today">The current retention; null if unknown.</param>
 /// <param name="Recommended">The retention to set; null where no retention helps.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SizingSlideContent(
+internal sealed record SizingSlideContent(
     string Title, IReadOnlyList<SizingCurve> Curves, double TargetShare, SizingMark? Today, SizingMark? Recommended)
 {
     /// <summary>The footer that names the data, such as "26 outages of outages.csv, 500 kB/s written".</summary>
@@ -129,11 +127,9 @@ public sealed record SizingSlideContent(
 /// <summary>How much WAL the outages need under one version.</summary>
 /// <param name="Label">The version's name.</param>
 /// <param name="LeastRetentionsBytes">The minimum retention for each outage to end in catch-up, ascending; ∞ if none suffices.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SizingCurve(string Label, IReadOnlyList<double> LeastRetentionsBytes);
+internal sealed record SizingCurve(string Label, IReadOnlyList<double> LeastRetentionsBytes);
 
 /// <summary>A retention to mark.</summary>
 /// <param name="Bytes">Its size.</param>
 /// <param name="Label">For example "today: 256 MiB".</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SizingMark(double Bytes, string Label);
+internal sealed record SizingMark(double Bytes, string Label);

@@ -13,8 +13,7 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Folder">Their folder.</param>
 /// <param name="Paths">Their paths.</param>
 /// <param name="Pictures">The figures among them in the wide layout.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<ReportPicture> Pictures)
+internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<ReportPicture> Pictures)
 {
     private const string _pageFile = "index.html", _verdictFile = "verdict.json";
 
@@ -148,8 +147,7 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
 /// <summary>A figure of a report as a file.</summary>
 /// <param name="SvgPath">The file.</param>
 /// <param name="WidthPx">Its width in its own pixels.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ReportPicture(string SvgPath, double WidthPx)
+internal readonly record struct ReportPicture(string SvgPath, double WidthPx)
 {
     /// <summary>The name of the same picture as PNG, beside it.</summary>
     public string PngName => PngNameOf(Path.GetFileName(SvgPath));

@@ -12,8 +12,7 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="config">The sweep.</param>
 /// <param name="scenarios">Scenarios simulated so far.</param>
 /// <param name="counts">Their counts, as from <see cref="SweepTally.CountsOf"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
+internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
     private SweepFindings? _findings;
     private Lazy<SweepAnswer>? _answer;

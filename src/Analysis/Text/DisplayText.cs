@@ -4,8 +4,7 @@ namespace WalSweep.Analysis.Text;
 /// Makes text from a config or file safe to display: one line of bounded length, without control characters or anything invalid in XML.
 /// Writers escape markup themselves. Widths are generous estimates, because the reader's font is unknown.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class DisplayText
+internal static class DisplayText
 {
     /// <summary>The default length limit, in Unicode scalar values.</summary>
     public const int MaxLength = 400;

@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.Text;
 /// Formats numbers for figures and terminals: three significant digits, a no-break space and a fitting unit, in the invariant culture.
 /// NaN is a dash.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NumberText
+internal static class NumberText
 {
     /// <summary>The time of a recovery that does not end.</summary>
     internal const string Never = "never";

@@ -1,8 +1,7 @@
 namespace WalSweep.Cli;
 
 /// <summary>The exit codes of the program.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ExitCode
+internal static class ExitCode
 {
     /// <summary>Done.</summary>
     public const int Done = 0;

@@ -13,8 +13,8 @@ namespace WalSweep.Cli;
 /// <param name="ErrorsAreTerminal">Whether <paramref name="Errors"/> is a terminal.</param>
 /// <param name="Width">Columns of the terminal.</param>
 /// <param name="NoColour">Whether NO_COLOR is set and not empty (no-color.org).</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIsTerminal, bool ErrorsAreTerminal, int Width, bool NoColour)
+internal sealed record Streams(
+    TextWriter Output, TextWriter Errors, bool OutputIsTerminal, bool ErrorsAreTerminal, int Width, bool NoColour)
 {
     private const string _noColour = "NO_COLOR";
     private const int _widthWhereUnknown = 120;

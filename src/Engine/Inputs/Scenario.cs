@@ -58,7 +58,6 @@ public readonly ref struct Scenario
 /// <param name="FaultIndex">The fault that breaks it, from 0; null if the parameters do.</param>
 /// <param name="Fault">That fault.</param>
 /// <param name="Rule">The rule or warning, as a sentence without a full stop.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct ScenarioProblem(int? FaultIndex, Fault Fault, string Rule)
 {
     /// <summary>The rule, prefixed with the fault that breaks it (counted from 1).</summary>

@@ -115,8 +115,7 @@ public enum Cause : byte
 }
 
 /// <summary>The one table that says which causes are explicit. It names no protocol.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Causes
+internal static class Causes
 {
     /// <summary>The last cause that could be a <c>reason</c> in Release 1. <see cref="Reasons"/> has them all.</summary>
     public const Cause LastReason = Cause.Horizon;

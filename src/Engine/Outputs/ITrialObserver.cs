@@ -87,8 +87,7 @@ public interface ITrialObserver
 }
 
 /// <summary>Watches nothing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct NoObserver : ITrialObserver
+internal readonly struct NoObserver : ITrialObserver
 {
     /// <inheritdoc/>
     public static bool IsWatching => false;
@@ -157,8 +156,7 @@ public readonly struct NoObserver : ITrialObserver
 /// <summary>Two observers of one trial.</summary>
 /// <typeparam name="TFirst">The first observer.</typeparam>
 /// <typeparam name="TSecond">The second observer.</typeparam>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public struct ObserverPair<TFirst, TSecond> : ITrialObserver
+internal struct ObserverPair<TFirst, TSecond> : ITrialObserver
     where TFirst : struct, ITrialObserver
     where TSecond : struct, ITrialObserver
 {

@@ -1,7 +1,7 @@
 namespace WalSweep.Engine;
 
 // Physical laws. They do not follow from the model's text, so they can find a fault that both simulators share.
-public partial struct InvariantObserver
+internal partial struct InvariantObserver
 {
     /// <summary>A trial or a term can start with too much uncommitted WAL. The head must then not advance.</summary>
     private readonly void CheckUncommittedFits(in Check check, in TrialState state)

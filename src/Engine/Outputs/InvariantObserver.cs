@@ -4,8 +4,7 @@ namespace WalSweep.Engine;
 /// Checks the simulator's invariants after every event. A violation is a bug and stops the run. Always on in tests, but optional in runs
 /// because it slows every event. Allocates only on a violation.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public partial struct InvariantObserver : ITrialObserver
+internal partial struct InvariantObserver : ITrialObserver
 {
     private double _lastTimeS;
     private double _lastHead;

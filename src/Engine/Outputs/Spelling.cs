@@ -1,8 +1,7 @@
 namespace WalSweep.Engine;
 
 /// <summary>How names from the engine are written in files and on the terminal: words joined by underscores.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Spelling
+internal static class Spelling
 {
     /// <summary>For example <c>not_retained</c> for <see cref="Cause.NotRetained"/>.</summary>
     public static string Of<TEnum>(TEnum value)

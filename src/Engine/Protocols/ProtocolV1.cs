@@ -6,8 +6,7 @@ namespace WalSweep.Engine;
 /// V1: a replica that acknowledges late once is excluded. Writes go on without it, and the control plane rebuilds it at
 /// one of its cycles.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct ProtocolV1 : IProtocol
+internal readonly struct ProtocolV1 : IProtocol
 {
     /// <summary>Excludes the replica without asking how large its gap is.</summary>
     public static LaggingTreatment CanAttemptCatchup(in ContactView view) => LaggingTreatment.Exclude;

@@ -6,8 +6,7 @@ namespace WalSweep.Engine;
 /// V1.5: WAL is kept for a replica that is behind. A background loop reconnects to its last known address, and a
 /// catch-up chases the head for as long as the WAL is there.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct ProtocolV15 : IProtocol
+internal readonly struct ProtocolV15 : IProtocol
 {
     /// <summary>A replica that answers at its last known address may catch up.</summary>
     public static LaggingTreatment CanAttemptCatchup(in ContactView view) =>

@@ -6,8 +6,7 @@ namespace WalSweep.Engine;
 /// V2.1: catch up unless the backlog exceeds what could be replayed during a copy of the volume. This is checked again at every rate
 /// change. Replicas recover one at a time. Everything else is as in V2.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct ProtocolV21 : IProtocol
+internal readonly struct ProtocolV21 : IProtocol
 {
     /// <inheritdoc cref="ProtocolV2.CanAttemptCatchup"/>
     public static LaggingTreatment CanAttemptCatchup(in ContactView view) => ProtocolV2.CanAttemptCatchup(in view);

@@ -6,8 +6,7 @@ namespace WalSweep.Sweep.Config;
 /// <param name="Changes">One sentence for each change; empty if there is none.</param>
 /// <param name="CountBefore">Scenarios of the first.</param>
 /// <param name="CountAfter">Scenarios of the second: a larger number extends a sweep.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ConfigDifference(IReadOnlyList<string> Changes, long CountBefore, long CountAfter)
+internal sealed record ConfigDifference(IReadOnlyList<string> Changes, long CountBefore, long CountAfter)
 {
     private const int _longestShown = 120;
 

@@ -4,7 +4,6 @@ namespace WalSweep.Sweep.Config;
 /// <param name="Place">Where.</param>
 /// <param name="Path">The key it concerns, such as parameters.write_rate; empty if none.</param>
 /// <param name="Message">What was expected, and what was found.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConfigError(TextPlace Place, string Path, string Message)
 {
     /// <summary>Whether it is a key, version or word that this program does not know. A newer release may know it.</summary>
@@ -24,7 +23,6 @@ public sealed record ConfigError(TextPlace Place, string Path, string Message)
 /// <param name="File">The path as given: the config, or a file that it names.</param>
 /// <param name="LineNumber">From 1; 0 for the whole file.</param>
 /// <param name="ColumnNumber">In characters, from 1; 0 for the whole line.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TextPlace(string File, int LineNumber = 0, int ColumnNumber = 0)
 {
     /// <summary>file:line:column, as editors and terminals understand it.</summary>

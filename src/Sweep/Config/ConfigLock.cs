@@ -10,8 +10,7 @@ namespace WalSweep.Sweep.Config;
 /// The resolved config in canonical form: all defaults and measured values, keys in ordinal order, and exact numbers. Equal sweeps have
 /// equal text. <see cref="ConfigReader"/> can read it back.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ConfigLock
+internal static class ConfigLock
 {
     /// <summary>Its name in a results folder.</summary>
     internal const string FileName = "config.lock.json";

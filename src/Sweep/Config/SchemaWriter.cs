@@ -345,8 +345,7 @@ internal static class SchemaWriter
 /// The JSON Schema (draft 2020-12) for configs, generated for editors. It accepts everything that <see cref="ConfigReader"/> does, but
 /// cannot check ranges with units or rules between parameters.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ConfigSchema
+internal static class ConfigSchema
 {
     /// <summary>The schema's text, with LF line ends.</summary>
     public static string Write() => SchemaWriter.WriteConfig();

@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>One column of a flat table.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Column
 {
     /// <summary>An enumeration's name limit: an index is one byte.</summary>
@@ -66,7 +65,6 @@ public sealed class Column
 }
 
 /// <summary>A column's type, which determines its physical type.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ColumnType : byte
 {
     /// <summary>INT32.</summary>
@@ -86,7 +84,6 @@ public enum ColumnType : byte
 }
 
 /// <summary>A flat table's columns, in file order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TableSchema
 {
     private readonly Dictionary<string, int> _indices = new(StringComparer.Ordinal);

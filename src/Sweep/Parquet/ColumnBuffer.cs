@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>One column's values, one per row or run, in reusable arrays. Only the array for the column's type is non-empty.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ColumnBuffer
 {
     internal ColumnBuffer(Column column, int capacity, int rowCapacity)
@@ -56,8 +55,7 @@ public sealed class ColumnBuffer
 }
 
 /// <summary>One row group, column by column. A single thread fills, writes and reuses it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RowGroupBuffer
+internal sealed class RowGroupBuffer
 {
     /// <summary>The largest row capacity.</summary>
     public const int MaxRowCapacity = Format.MaxRowsWritten;

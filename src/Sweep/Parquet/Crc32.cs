@@ -3,8 +3,7 @@ using Hashing = System.IO.Hashing;
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>CRC-32 as in GZIP and Parquet page headers: polynomial 0x04C11DB7, reflected.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Crc32
+internal static class Crc32
 {
     private const uint _polynomial = 0xEDB88320;
 

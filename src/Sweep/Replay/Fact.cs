@@ -2,8 +2,7 @@ namespace WalSweep.Sweep.Replay;
 
 /// <summary>A named number, flag or word that a hook saw or a trace reports.</summary>
 /// <remarks>Names are the JSON keys: snake_case, ending with the unit.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Fact
+internal readonly record struct Fact
 {
     /// <summary>The entry count when logs have nothing in common: the whole log.</summary>
     public const string All = "all";

@@ -7,8 +7,7 @@ namespace WalSweep.Sweep.Replay;
 /// <summary>
 /// A JSON Lines trace (docs/trace-format.md). Numbers use the shortest round-trip form; unknown, unlimited and never are null.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JsonTrace
+internal static class JsonTrace
 {
     /// <summary>The first line of a trial.</summary>
     public static string Trial(ReplaySource source, ProtocolVersion protocol)
@@ -171,8 +170,7 @@ public static class JsonTrace
 }
 
 /// <summary>How a replayed row compares with the stored one.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum StoredVerdict : byte
+internal enum StoredVerdict : byte
 {
     /// <summary>The scenario comes from a config or script, so nothing is stored.</summary>
     Nowhere,

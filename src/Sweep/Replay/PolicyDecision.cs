@@ -1,8 +1,7 @@
 namespace WalSweep.Sweep.Replay;
 
 /// <summary>A decision by one of the <see cref="PolicyHooks"/>: its one-word verdict, any reason for refusing, and its inputs.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PolicyDecision(string Hook, int Node, string Verdict, Cause? Cause, IReadOnlyList<Fact> Facts) : TraceStep(Node)
+internal sealed record PolicyDecision(string Hook, int Node, string Verdict, Cause? Cause, IReadOnlyList<Fact> Facts) : TraceStep(Node)
 {
     /// <summary>Each candidate's reported facts; only for promotions.</summary>
     public IReadOnlyList<IReadOnlyList<Fact>> Reports { get; init; } = [];
@@ -16,8 +15,7 @@ public sealed record PolicyDecision(string Hook, int Node, string Verdict, Cause
 }
 
 /// <summary>The hooks' names in traces and pictures (docs/trace-format.md).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PolicyHooks
+internal static class PolicyHooks
 {
     /// <summary>Whether a replica that is behind may try to catch up.</summary>
     public const string Contact = "can_attempt_catchup";

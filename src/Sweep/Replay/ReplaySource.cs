@@ -8,7 +8,6 @@ namespace WalSweep.Sweep.Replay;
 /// A scenario from a sweep or script, replayed event by event with invariant checks. Its rows are filled, written and read exactly as in
 /// a sweep.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class ReplaySource
 {
     private protected ReplaySource(in ScenarioParameters parameters, Fault[] timeline) => (Parameters, Timeline) = (parameters, timeline);
@@ -93,12 +92,10 @@ public abstract class ReplaySource
 }
 
 /// <summary>A trial's events and final state, which may be later than the last event.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TrialTrace(ProtocolVersion Protocol, IReadOnlyList<TraceEvent> Events, TraceState End);
 
 /// <summary>A scripted scenario.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ScriptReplay : ReplaySource
+internal sealed class ScriptReplay : ReplaySource
 {
     private readonly NamedScenario _scenario;
 

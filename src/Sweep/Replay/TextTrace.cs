@@ -144,7 +144,6 @@ public static class TextTrace
 }
 
 /// <summary>The cells of an event's line. <paramref name="HeldBack"/> says in brackets what holds back writes, if anything.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TraceCells(
     string Time, string Event, string Primary, string Head, string Tail, string Committed, IReadOnlyList<string> Nodes, string HeldBack)
 {

@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Replay;
 
 /// <summary>An event, its consequences in order, and the resulting state. Node is −1 if none is involved.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TraceEvent(EventKind Kind, int Node, Fault Fault, IReadOnlyList<TraceStep> Steps, TraceState After)
 {
     /// <summary>Its name in snake_case.</summary>

@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Replay;
 
 /// <summary>A node's log as ascending stretches, one per term; empty if nothing on disk is valid. Compared by value.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TraceLog : IEquatable<TraceLog>
 {
     private readonly TraceStretch[] _stretches;
@@ -52,5 +51,4 @@ public sealed class TraceLog : IEquatable<TraceLog>
 }
 
 /// <summary>One term's entries in a log, up to this LSN.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TraceStretch(int Term, int Epoch, double LastLsn);

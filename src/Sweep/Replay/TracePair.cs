@@ -5,8 +5,7 @@ namespace WalSweep.Sweep.Replay;
 /// They diverge at the first different event, time, verdict, state, position, commit or rate. The tail, pins, reservations and facts
 /// behind equal verdicts are ignored: versions keep WAL by different rules, so whole states would differ before the first fault.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TracePair
+internal sealed class TracePair
 {
     /// <summary>Compares two traces of one scenario.</summary>
     public TracePair(TrialTrace first, TrialTrace second)

@@ -6,7 +6,6 @@ namespace WalSweep.Sweep.Replay;
 /// are admitted at another: the durability mode blocks writes, and a full WAL device throttles them. The committed LSN advances
 /// only while committing.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TraceState(
     double TimeS, TracePrimary Primary, double HeadEntries, double TailEntries, double WindowEntries, double CommittedLsn,
     bool IsCommitting, double OfferedPerS, double AdmittedPerS, bool IsBlocked, bool IsFull,
@@ -34,7 +33,6 @@ public sealed record TraceState(
 /// The current primary. The term starts at 0 and increases with each promotion or restart in place; the epoch is the nodes' view of it. A
 /// fenced primary rejects writes because its lease expired.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TracePrimary(int Node, int Term, int Epoch, bool IsServing, bool IsFenced)
 {
     /// <summary>Under the promotion rule <c>established</c>: too few replicas have joined its epoch for it to serve.</summary>
@@ -47,7 +45,6 @@ public sealed record TracePrimary(int Node, int Term, int Epoch, bool IsServing,
 /// A node's state as the primary sees it, its session stage, and whether it gets the live stream. The position is the head for a live
 /// node or the primary, its own head for a stale primary (replaced but still writing), and the disk position for a crashed primary.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TraceNode(
     int Node, ReplicaState State, SessionStage Stage, bool IsLive, double PositionEntries, double RatePerS, bool IsPinned, TraceLog Log,
     StalePrimaryView? Stale)

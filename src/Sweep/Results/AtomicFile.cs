@@ -6,8 +6,7 @@ namespace WalSweep.Sweep.Results;
 /// A file that is complete or absent, even after a crash or power failure. It is written under a temporary name in the same folder,
 /// flushed and renamed. Then the folder is flushed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AtomicFile : IDisposable
+internal sealed class AtomicFile : IDisposable
 {
     /// <summary>Marks temporary files. Dataset readers skip such names.</summary>
     public const string TemporaryPrefix = ".";

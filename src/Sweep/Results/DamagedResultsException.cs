@@ -1,8 +1,7 @@
 namespace WalSweep.Sweep.Results;
 
 /// <summary>A file of the results has changed since it was written.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DamagedResultsException : Exception
+internal sealed class DamagedResultsException : Exception
 {
     /// <summary>Names the file and what is wrong with it.</summary>
     public DamagedResultsException(string path, Exception cause)

@@ -3,8 +3,7 @@ using System.Runtime.InteropServices;
 namespace WalSweep.Sweep.Results;
 
 /// <summary>Turns a write beyond the system's limit on the size of files (ulimit -f) into an ordinary error.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FileSizeLimit
+internal static class FileSizeLimit
 {
     // SIGXFSZ, for which the framework has no name. The number is the same on Linux and macOS.
     private const PosixSignal _fileSizeExceeded = (PosixSignal)25;

@@ -4,7 +4,6 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Sweep.Results;
 
 /// <summary>Which parts of a sweep are in a results folder.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FolderAudit
 {
     private readonly List<PartReceipt> _finished = [];

@@ -6,8 +6,7 @@ namespace WalSweep.Sweep.Results;
 /// Lists a results folder's parts and checksums. It is rebuilt from the receipts after each run, and is not needed to resume. Equal
 /// sweeps have equal manifests.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Manifest
+internal sealed record Manifest
 {
     /// <summary>What the rows depend on.</summary>
     public required SweepIdentity Sweep { get; init; }
@@ -48,8 +47,7 @@ public sealed record Manifest
 }
 
 /// <summary>A part's entry in the <see cref="Manifest"/>. Its path is relative to the results folder.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ManifestPart(string File, long FirstScenario, long Scenarios, long Rows, long Bytes, string Sha256)
+internal sealed record ManifestPart(string File, long FirstScenario, long Scenarios, long Rows, long Bytes, string Sha256)
 {
     internal static ManifestPart Of(PartReceipt receipt) =>
         new(ResultsLayout.RelativeRowsPath(receipt.Part), receipt.FirstScenario, receipt.Scenarios, receipt.Rows, receipt.Bytes,

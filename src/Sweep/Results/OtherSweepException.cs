@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Results;
 
 /// <summary>A results folder contains a different sweep. Nothing was changed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OtherSweepException : ResultsFolderException
 {
     /// <summary>Lists all differences.</summary>

@@ -10,8 +10,7 @@ namespace WalSweep.Sweep.Results;
 /// A name is added before its file is written and removed after the file is deleted, so the list survives a crash. Only one writer is
 /// allowed: see <see cref="ReportLock"/>.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class OwnFiles
+internal sealed class OwnFiles
 {
     /// <summary>The list, with one name on each line.</summary>
     public const string ListName = ".files";

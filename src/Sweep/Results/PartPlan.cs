@@ -6,7 +6,6 @@ namespace WalSweep.Sweep.Results;
 /// Splits a sweep into parts at fixed boundaries, so files do not depend on threads or interruptions. Raising the count only adds parts
 /// and completes a short last one: see <see cref="CutAs"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PartPlan
 {
     /// <summary>Scenarios of a part if all rows are stored: some 18 MB for three versions.</summary>
@@ -98,7 +97,6 @@ public sealed class PartPlan
 }
 
 /// <summary>A non-empty range of scenarios, simulated by one worker and stored in one file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Part(int Index, long FirstScenario, long ScenarioCount)
 {
     /// <summary>The exclusive end of the range.</summary>

@@ -7,7 +7,6 @@ namespace WalSweep.Sweep.Results;
 /// A finished part's checksum and tally. Reports add up tallies instead of reading rows. The receipt is written just before the part is
 /// renamed into place; a part without one does not count.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PartReceipt
 {
     /// <summary>The number of the part in the sweep, from 0.</summary>
@@ -45,7 +44,6 @@ public sealed record PartReceipt
 /// <param name="ModelVersion">Goes up when the same scenario has another outcome.</param>
 /// <param name="SchemaVersion">Goes up when the columns change.</param>
 /// <param name="TallyFormat">Names what is counted, and in which cells.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SweepIdentity(string ConfigSha256, ulong Seed, int ModelVersion, int SchemaVersion, string TallyFormat)
 {
     /// <summary>The identity of the parts of a sweep.</summary>

@@ -10,8 +10,7 @@ namespace WalSweep.Sweep.Results;
 /// Following a link would put a temporary file in an unexpected folder, and <c>/dev/stdout</c> may lead to the file that receives
 /// messages.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ReplaceableFile
+internal static class ReplaceableFile
 {
     /// <summary>Checks that a path may be replaced.</summary>
     /// <exception cref="StorageException">It may not, or the name cannot be checked.</exception>

@@ -5,8 +5,7 @@ namespace WalSweep.Sweep.Results;
 /// spoil the end of a long run.
 /// </summary>
 /// <remarks>Separate from the folder lock, so that a running sweep can be reported.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ReportLock : IDisposable
+internal sealed class ReportLock : IDisposable
 {
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(50);
 

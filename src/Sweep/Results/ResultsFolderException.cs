@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Results;
 
 /// <summary>A folder cannot be used as a results folder. Nothing in it was changed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public class ResultsFolderException : Exception
 {
     /// <summary>Creates the exception.</summary>
@@ -13,7 +12,6 @@ public class ResultsFolderException : Exception
 }
 
 /// <summary>Why a folder cannot be used as a results folder.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum FolderProblem
 {
     /// <summary>It is a file, or it cannot be created or written to.</summary>

@@ -5,7 +5,6 @@ namespace WalSweep.Sweep.Results;
 
 /// <summary>The names of the files and folders in a results folder (docs/results.md).</summary>
 /// <param name="Root">The folder.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResultsLayout(string Root)
 {
     /// <summary>Constant even in a sharded sweep: paths do not depend on who simulates a part.</summary>

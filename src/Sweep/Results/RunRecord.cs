@@ -9,7 +9,6 @@ using WalSweep.Readers.Files;
 namespace WalSweep.Sweep.Results;
 
 /// <summary>One run's time, speed and machine. Stored apart from the rows, which are machine-independent.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunRecord
 {
     /// <summary>Tells records from the files that users keep beside them.</summary>
@@ -108,7 +107,6 @@ public sealed record RunRecord
 
 /// <summary>How a run ended, unless it failed.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<RunEnding>))]
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum RunEnding
 {
     /// <summary>Every part is there.</summary>
@@ -124,7 +122,6 @@ public enum RunEnding
 /// The machine and program behind a run's speed. The processor model is empty if unknown. Processors counts the logical ones available
 /// to the process.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HostFacts(string Machine, string Processor, int Processors, string System, string Runtime, string Version)
 {
     private const string _processorFile = "/proc/cpuinfo";

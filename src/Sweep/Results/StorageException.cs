@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Results;
 
 /// <summary>A file or folder could not be read or written: the disk is full, or access is denied.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StorageException : Exception
 {
     /// <summary>Names the path and the system's reason.</summary>

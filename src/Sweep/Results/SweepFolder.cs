@@ -4,7 +4,6 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Sweep.Results;
 
 /// <summary>A results folder locked for a run. It can be reopened after a crash at any point.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SweepFolder : IDisposable
 {
     private const string _partsAreKept = "finished parts are kept.";

@@ -7,8 +7,7 @@ namespace WalSweep.Sweep.Rows;
 /// One row group. For each scenario, call <see cref="Begin"/>, then <see cref="Add"/> for each version in order. Single-threaded; filling
 /// allocates nothing.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RowBuffer
+internal sealed class RowBuffer
 {
     private readonly bool _poison;
     private readonly int _protocolCount;

@@ -3,7 +3,6 @@ using WalSweep.Sweep.Parquet;
 namespace WalSweep.Sweep.Rows;
 
 /// <summary>Declares a table column. Writing, reading, checks and documentation derive from it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RowColumn
 {
     /// <summary>The text for a missing value.</summary>
@@ -68,7 +67,6 @@ public sealed class RowColumn
 /// The column of a parameter that varies between scenarios. Members are as in <see cref="RowColumn"/>;
 /// <paramref name="IsWhole"/> stores the values as integers.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record VariedColumn(
     string Name, string Unit, string Meaning, bool IsWhole = false, double Min = double.NegativeInfinity,
     double Max = double.PositiveInfinity, IReadOnlyList<string>? Names = null)

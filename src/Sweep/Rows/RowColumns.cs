@@ -9,8 +9,7 @@ namespace WalSweep.Sweep.Rows;
 /// <remarks>
 /// Counts are integers, for exact grouping and comparison. Bytes are doubles, because WAL positions move continuously.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RowColumns
+internal static class RowColumns
 {
     /// <summary>Increases when a column is removed, moved or changes meaning, but not when one is appended or reworded.</summary>
     public const int SchemaVersion = 2;

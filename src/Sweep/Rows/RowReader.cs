@@ -3,7 +3,6 @@ using WalSweep.Sweep.Parquet;
 namespace WalSweep.Sweep.Rows;
 
 /// <summary>Reads a file of rows.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RowReader : IDisposable
 {
     private readonly TableReader _table;
@@ -64,7 +63,6 @@ public sealed class RowReader : IDisposable
 }
 
 /// <summary>Reads rows in batches, reusing its buffers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RowCursor
 {
     internal RowCursor(TableCursor table) => Table = table;

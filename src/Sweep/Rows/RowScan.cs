@@ -11,8 +11,7 @@ namespace WalSweep.Sweep.Rows;
 /// All files must belong to one sweep, and each scenario must appear once, with one row per version in order. If several files are
 /// bad, the error always names the first; sinks may already have received some of its rows.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RowScan
+internal sealed class RowScan
 {
     private readonly Func<int, RowReader> _open;
 
@@ -134,8 +133,7 @@ public sealed class RowScan
 }
 
 /// <summary>Takes the rows that one thread of a scan reads.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IRowSink
+internal interface IRowSink
 {
     /// <summary>
     /// Receives whole scenarios, with columns in the requested order. Row r belongs to version r modulo the version count. Scenarios

@@ -6,7 +6,6 @@ namespace WalSweep.Sweep.Rows;
 /// A sweep's columns: <c>scenario</c>, <c>protocol</c>, varying parameters, weather and outcome. Each scenario has one row per version,
 /// in order.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RowSchema
 {
     /// <summary>Metadata key of the schema version.</summary>

@@ -65,8 +65,7 @@ internal static class SweepColumns
 /// Metadata common to a sweep's Parquet files (docs/formats.md). It must not depend on the count, because extending a sweep keeps
 /// finished files.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SweepMetadata
+internal static class SweepMetadata
 {
     /// <summary>The start of all keys.</summary>
     public const string KeyPrefix = RowColumn.KeyPrefix;

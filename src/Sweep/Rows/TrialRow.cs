@@ -3,7 +3,6 @@ using WalSweep.Sweep.Parquet;
 namespace WalSweep.Sweep.Rows;
 
 /// <summary>One row as numbers, from a replay or from a file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TrialRow
 {
     private readonly double[] _values;

@@ -7,7 +7,6 @@ namespace WalSweep.Sweep.Running;
 /// Counts outcomes, with or without rows. A sweep saves a tally per part, and reports add them up. Counts must be order-independent,
 /// like integer sums, so that threads and interruptions cannot change the total.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ITally
 {
     /// <summary>Names what is counted, and in which cells. Counts with another name cannot be added.</summary>
@@ -42,8 +41,7 @@ internal interface IVersionedTally
 }
 
 /// <summary>Counts nothing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NoTally : ITally
+internal sealed class NoTally : ITally
 {
     /// <inheritdoc/>
     public string Format => "none";

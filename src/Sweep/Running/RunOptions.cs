@@ -3,7 +3,6 @@ using WalSweep.Sweep.Results;
 namespace WalSweep.Sweep.Running;
 
 /// <summary>How to run a sweep. None of this changes the rows.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunOptions
 {
     /// <summary>The path of the sweep's folder or config, from which a failed trial can be replayed.</summary>

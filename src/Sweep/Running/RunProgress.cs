@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Running;
 
 /// <summary>A sweep's progress: its total scenarios, those finished before and during this run, and this run's elapsed seconds.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct RunProgress(long Count, long DoneBefore, long DoneNow, double ElapsedS)
 {
     /// <summary>Scenarios done by this and earlier runs.</summary>
@@ -29,7 +28,6 @@ public readonly record struct RunProgress(long Count, long DoneBefore, long Done
 }
 
 /// <summary>Receives the progress of a sweep, on the thread that started it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public interface IProgressSink
 {
     /// <summary>The time between two reports.</summary>

@@ -6,8 +6,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Sweep.Running;
 
 /// <summary>Estimates the rows, bytes and time of a sweep's missing parts from a sample.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepEstimate
+internal sealed record SweepEstimate
 {
     // The sample takes milliseconds once the code is compiled. With long trials, the event limit keeps it under a second.
     private const int _sampleScenarios = 2048;

@@ -46,7 +46,6 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
 }
 
 /// <summary>The simulator failed, which is always a bug. Identifies the trial for replay.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TrialFailedException : Exception
 {
     /// <summary>Names the trial.</summary>

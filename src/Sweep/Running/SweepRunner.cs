@@ -5,7 +5,6 @@ using WalSweep.Sweep.Results;
 namespace WalSweep.Sweep.Running;
 
 /// <summary>Runs the missing parts of a sweep on several threads: see <see cref="Workers"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SweepRunner
 {
     private readonly SweepJob _job;

@@ -12,8 +12,7 @@ namespace WalSweep.Sweep.Sampling;
 /// Philox4x32-10: J. K. Salmon, M. A. Moraes, R. O. Dror, D. E. Shaw, "Parallel random numbers: as easy as 1, 2, 3", SC 2011.
 /// The key is the seed (low word first); the counter is (scenario low, scenario high, purpose, ordinal).
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CounterRandom
+internal static class CounterRandom
 {
     /// <summary>The smallest value <see cref="ToUniform"/> returns, 2^-53.</summary>
     public const double SmallestUniform = 1.0 / (1L << 53);
@@ -81,8 +80,7 @@ public static class CounterRandom
 /// multiplications. With AVX2, two vectors have four lanes each, with a 32-bit word in each lane's low half. Other CPUs use
 /// <see cref="NarrowPhilox"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CounterRandomBatch
+internal static class CounterRandomBatch
 {
     /// <summary>Draws made at a time.</summary>
     public const int Width = 8;

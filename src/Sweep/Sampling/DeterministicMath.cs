@@ -16,8 +16,7 @@ namespace WalSweep.Sweep.Sampling;
 /// factors at bit 27 (T. J. Dekker, Numerische Mathematik 18, 1971).
 /// </para>
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class DeterministicMath
+internal static partial class DeterministicMath
 {
     private const double _smallestNormal = 2.2250738585072014E-308; // 2^-1022
     private const double _twoTo54 = 1L << 54; // Makes any subnormal number normal.
@@ -89,7 +88,7 @@ public static partial class DeterministicMath
     internal static double TopHalf(double x) => BitConverter.Int64BitsToDouble(BitConverter.DoubleToInt64Bits(x) & (-1L << 27));
 }
 
-public static partial class DeterministicMath
+internal static partial class DeterministicMath
 {
     // Between these the exponent can be added as an integer: the result is normal, and so is its product with the small correction.
     private const double _smallestSimpleExponent = -690.0;
@@ -195,7 +194,7 @@ public static partial class DeterministicMath
     private static double TwoToThe(int n) => BitConverter.Int64BitsToDouble((long)(n + 1023) << 52);
 }
 
-public static partial class DeterministicMath
+internal static partial class DeterministicMath
 {
     /// <summary>Beyond this |y · ln x| the power is certainly 0 or ∞.</summary>
     private const double _certainExponent = 800.0;

@@ -8,8 +8,7 @@ namespace WalSweep.Sweep.Sampling;
 /// Truncation restricts the uniform to [F(min), F(max)], so no draw is rejected. Both ends are computed without cancellation, so windows
 /// far out in a tail stay accurate.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Distribution
+internal sealed class Distribution
 {
     private readonly Kind _kind;
     private readonly double _scale; // The unit: mean, scale, median, lower bound.

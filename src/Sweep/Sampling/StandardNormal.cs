@@ -1,8 +1,7 @@
 namespace WalSweep.Sweep.Sampling;
 
 /// <summary>The normal distribution with mean 0 and variance 1, bit-identical on every machine.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class StandardNormal
+internal static class StandardNormal
 {
     private const double _inverseRootOfTwoPi = 0.3989422804014327; // 1 / √(2π)
 

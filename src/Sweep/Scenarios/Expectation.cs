@@ -9,7 +9,6 @@ namespace WalSweep.Sweep.Scenarios;
 /// </param>
 /// <param name="Comparison">How the value is compared with the number.</param>
 /// <param name="Within">The tolerance for equality, in the column's unit.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Expectation(RowColumn Column, double Number, Comparison Comparison = Comparison.Equal, double Within = 0)
 {
     /// <summary>Longer signs come first, so that a prefix never matches instead.</summary>
@@ -44,7 +43,6 @@ public sealed record Expectation(RowColumn Column, double Number, Comparison Com
 }
 
 /// <summary>How a value is compared with an expected number.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum Comparison
 {
     /// <summary>Equal within a tolerance.</summary>

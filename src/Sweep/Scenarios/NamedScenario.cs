@@ -4,7 +4,6 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Sweep.Scenarios;
 
 /// <summary>A scripted scenario as its file describes it: checked, complete and immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NamedScenario
 {
     internal NamedScenario()

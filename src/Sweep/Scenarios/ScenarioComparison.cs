@@ -4,8 +4,7 @@ using WalSweep.Sweep.Rows;
 namespace WalSweep.Sweep.Scenarios;
 
 /// <summary>A scenario under each version, with its rows checked against the expectations.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ScenarioComparison
+internal sealed class ScenarioComparison
 {
     private ScenarioComparison(NamedScenario scenario, IReadOnlyList<ScenarioResult> results) => (Scenario, Results) = (scenario, results);
 
@@ -94,8 +93,7 @@ public sealed class ScenarioComparison
 /// <param name="Version">The version.</param>
 /// <param name="Row">Its row.</param>
 /// <param name="Expected">What is expected of it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ScenarioResult(ProtocolVersion Version, TrialRow Row, IReadOnlyList<Expectation> Expected)
+internal sealed record ScenarioResult(ProtocolVersion Version, TrialRow Row, IReadOnlyList<Expectation> Expected)
 {
     /// <summary>The failed expectations.</summary>
     public IEnumerable<Expectation> Failed => Expected.Where(expectation => !Holds(expectation));
@@ -114,8 +112,7 @@ public sealed record ScenarioResult(ProtocolVersion Version, TrialRow Row, IRead
 /// <param name="scenario">The scenario.</param>
 /// <param name="version">The version it was run under.</param>
 /// <param name="cause">What went wrong.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ScenarioFailedException(NamedScenario scenario, ProtocolVersion version, Exception cause)
+internal sealed class ScenarioFailedException(NamedScenario scenario, ProtocolVersion version, Exception cause)
     : Exception($"the simulator failed on scenario {scenario.Name} under {version}: {cause.Message}", cause)
 {
     /// <summary>The scenario's file, for replay.</summary>

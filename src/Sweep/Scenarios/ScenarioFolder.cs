@@ -4,8 +4,7 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Sweep.Scenarios;
 
 /// <summary>Finds and reads scenario files.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ScenarioFolder
+internal static class ScenarioFolder
 {
     /// <summary>The folder of the shipped scenarios, relative to the root of the repository.</summary>
     public const string Shipped = "configs/scenarios";

@@ -9,8 +9,7 @@ namespace WalSweep.Sweep.Scenarios;
 /// Scenario files have fixed values and a timeline instead of distributions and weather. They share units, ranges and messages with
 /// configs.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ScenarioReader
+internal sealed class ScenarioReader
 {
     /// <summary>The extension of scenario files.</summary>
     public const string Ending = ".json";

@@ -11,8 +11,7 @@ namespace WalSweep.Sweep.Scenarios;
 /// The JSON Schema (draft 2020-12) for scenario files, generated for editors. It accepts everything that <see cref="ScenarioReader"/>
 /// does, but cannot check ranges with units, rules between parameters, or the order of faults.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ScenarioSchema
+internal static class ScenarioSchema
 {
     /// <summary>The name of its file, beside the scenarios.</summary>
     public const string FileName = "scenario.schema.json";

@@ -3,8 +3,7 @@ using WalSweep.Sweep.Sampling;
 namespace WalSweep.Sweep.Space;
 
 /// <summary>A parametric family of distributions. To add one, extend <see cref="All"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DistributionFamily
+internal sealed class DistributionFamily
 {
     private static readonly FamilyArgument[] _bounds = [new("min", Otherwise: RangeEnd.Least), new("max", Otherwise: RangeEnd.Greatest)];
 
@@ -49,16 +48,14 @@ public sealed class DistributionFamily
 /// <summary>
 /// An argument of a distribution: unitless, or in the parameter's unit. An optional one defaults to an end of the parameter's range.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FamilyArgument(string Name, bool IsPure = false, RangeEnd? Otherwise = null)
+internal sealed record FamilyArgument(string Name, bool IsPure = false, RangeEnd? Otherwise = null)
 {
     /// <summary>May be left out.</summary>
     public bool IsOptional => Otherwise is not null;
 }
 
 /// <summary>An end of a parameter's own range.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RangeEnd
+internal enum RangeEnd
 {
     /// <summary>The minimum.</summary>
     Least,

@@ -3,8 +3,7 @@ using WalSweep.Sweep.Sampling;
 namespace WalSweep.Sweep.Space;
 
 /// <summary>Drawn anew in every scenario.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class DrawnSpec : ParameterSpec
+internal abstract class DrawnSpec : ParameterSpec
 {
     private protected DrawnSpec(Distribution distribution, bool whole) => Distribution = whole ? distribution.ToWhole() : distribution;
 
@@ -13,8 +12,7 @@ public abstract class DrawnSpec : ParameterSpec
 }
 
 /// <summary>Drawn from a parametric distribution.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FamilySpec : DrawnSpec
+internal sealed class FamilySpec : DrawnSpec
 {
     /// <summary>Takes the arguments in base units.</summary>
     /// <exception cref="ArgumentException">The arguments describe no distribution.</exception>
@@ -29,8 +27,7 @@ public sealed class FamilySpec : DrawnSpec
 }
 
 /// <summary>One of a few values.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ChoiceSpec : DrawnSpec
+internal sealed class ChoiceSpec : DrawnSpec
 {
     /// <summary>Takes the values in base units. Empty weights mean equal ones.</summary>
     /// <exception cref="ArgumentException">A value occurs twice, or a weight is not positive.</exception>
@@ -45,8 +42,7 @@ public sealed class ChoiceSpec : DrawnSpec
 }
 
 /// <summary>One of a list of observations, each equally likely.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class EmpiricalSpec : DrawnSpec
+internal sealed class EmpiricalSpec : DrawnSpec
 {
     /// <summary>Takes the observations in base units.</summary>
     /// <exception cref="ArgumentException">There is no value, or a whole parameter has a fraction.</exception>

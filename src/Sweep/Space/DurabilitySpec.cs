@@ -3,7 +3,6 @@ using WalSweep.Sweep.Sampling;
 namespace WalSweep.Sweep.Space;
 
 /// <summary>A sweep's durability mode: fixed, or drawn for each scenario. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DurabilitySpec
 {
     /// <summary>The column's name, if the mode is drawn.</summary>

@@ -4,7 +4,6 @@ namespace WalSweep.Sweep.Space;
 /// Everything about one parameter. Config checks, schema, reference tables, sampler and columns derive from its declaration in a
 /// …Parameters.cs file.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ParameterDefinition
 {
     internal ParameterDefinition(int purpose, string key, UnitKind unit, double min, double max) =>
@@ -90,7 +89,6 @@ public sealed class ParameterDefinition
 }
 
 /// <summary>A parameter's section in a config.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum ParameterSection
 {
     /// <summary><c>parameters</c>: the cluster and its settings.</summary>
@@ -101,7 +99,6 @@ public enum ParameterSection
 }
 
 /// <summary>How often a parameter is drawn.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum DrawnFor
 {
     /// <summary>Once per scenario.</summary>

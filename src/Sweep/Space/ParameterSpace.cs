@@ -1,8 +1,7 @@
 namespace WalSweep.Sweep.Space;
 
 /// <summary>Every parameter a sweep can vary.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ParameterSpace
+internal static class ParameterSpace
 {
     /// <summary>Unused; kept for compatibility.</summary>
     public const int LastSlot = 79;

@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Space;
 
 /// <summary>How one parameter gets its value in a scenario, in base units. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class ParameterSpec
 {
     private protected ParameterSpec()
@@ -10,23 +9,20 @@ public abstract class ParameterSpec
 }
 
 /// <summary>The same value in every scenario. <see cref="double.PositiveInfinity"/> is "none", no limit.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ConstantSpec(double value) : ParameterSpec
+internal sealed class ConstantSpec(double value) : ParameterSpec
 {
     /// <summary>The value.</summary>
     public double Value { get; } = value;
 }
 
 /// <summary>Computed from the rest of the scenario; see <see cref="ParameterDefinition.AutoMeaning"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AutoSpec : ParameterSpec
+internal sealed class AutoSpec : ParameterSpec
 {
     /// <summary>The only one.</summary>
     public static AutoSpec Instance { get; } = new();
 }
 
 /// <summary>A multiple of another parameter's value in the same scenario.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RelativeSpec(ParameterDefinition baseParameter, ParameterSpec ratio) : ParameterSpec
 {
     /// <summary>The other parameter.</summary>

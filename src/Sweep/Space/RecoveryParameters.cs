@@ -4,8 +4,7 @@ using static WalSweep.Sweep.Space.Units;
 namespace WalSweep.Sweep.Space;
 
 /// <summary>How a replica comes back, and when a trial ends (docs/model.md §8–10).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RecoveryParameters
+internal static class RecoveryParameters
 {
     // Must come first: the declarations below add to it.
     private static readonly ParameterList _all = new();

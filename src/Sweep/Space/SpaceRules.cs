@@ -8,8 +8,7 @@ namespace WalSweep.Sweep.Space;
 /// Checks that every scenario drawn from the specs passes <see cref="Scenario.Validate"/>. It checks the distributions' bounds, so no sweep
 /// fails on a bad scenario after hours.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SpaceRules
+internal sealed class SpaceRules
 {
     private readonly SpaceSpecs _specs;
     private readonly HashSet<ParameterDefinition> _unsound;
@@ -243,5 +242,4 @@ public sealed class SpaceRules
 }
 
 /// <summary>A rule that some scenario could break, and the parameters involved, likeliest culprit first.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RuleBreach(string Message, params IReadOnlyList<ParameterDefinition> Concerned);
+internal sealed record RuleBreach(string Message, params IReadOnlyList<ParameterDefinition> Concerned);

@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Space;
 
 /// <summary>One <see cref="ParameterSpec"/> for each parameter of a sweep. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SpaceSpecs
 {
     private readonly ParameterSpec[] _bySlot = new ParameterSpec[ParameterSpace.Slots];

@@ -6,8 +6,7 @@ namespace WalSweep.Sweep.Space;
 /// Reads and writes numbers with units ("30s", "64MiB", "5k/s"). The base units are seconds, bytes, entries and bytes per second. Decimal
 /// units move the decimal point before the number is read, so "0.1ms" is the double nearest to 0.0001.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Units
+internal static class Units
 {
     /// <summary>The word for "without limit".</summary>
     public const string None = "none";
@@ -174,7 +173,6 @@ public static class Units
 }
 
 /// <summary>What a parameter measures, and so which <see cref="Units"/> a config may use.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum UnitKind
 {
     /// <summary>Seconds.</summary>

@@ -3,8 +3,7 @@ using static WalSweep.Sweep.Space.Units;
 namespace WalSweep.Sweep.Space;
 
 /// <summary>The cluster, its replication and its WAL (docs/model.md §3–7).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class VolumeParameters
+internal static class VolumeParameters
 {
     // Must come first: the declarations below add to it.
     private static readonly ParameterList _all = new();

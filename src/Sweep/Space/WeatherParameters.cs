@@ -5,8 +5,7 @@ namespace WalSweep.Sweep.Space;
 /// <summary>
 /// The parameters from which <see cref="WeatherTimeline"/> lays out a scenario's faults. Other draws are in <see cref="DrawPurposes"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WeatherParameters
+internal static class WeatherParameters
 {
     /// <summary>Most outages a scenario can have.</summary>
     public const int MaxOutages = 16;

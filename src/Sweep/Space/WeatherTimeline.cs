@@ -287,7 +287,6 @@ internal ref struct WeatherTimeline
 }
 
 /// <summary>A scenario's weather, as its rows record it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public struct WeatherSummary
 {
     /// <summary>Outages of replica 1.</summary>

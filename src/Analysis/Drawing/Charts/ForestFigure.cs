@@ -12,8 +12,7 @@ namespace WalSweep.Analysis.Charts;
 /// Better is green and worse is purple, as in difference maps. Nothing depends on colour alone: better and worse are on opposite sides
 /// of zero, and an insignificant difference has a hollow mark.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ForestFigure : Figure
+internal sealed class ForestFigure : Figure
 {
     private const double _headingHeightPx = 24;
     private const double _markPx = 4.5;
@@ -158,8 +157,7 @@ public sealed class ForestFigure : Figure
 /// <param name="Version">The version that all others are compared with.</param>
 /// <param name="Measures">The measures, at least one.</param>
 /// <param name="AreShares">Whether the differences are shares, −1…1, and not times in seconds.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ForestFigureContent(
+internal sealed record ForestFigureContent(
     string Name, string Title, string Subtitle, ProtocolVersion Version, IReadOnlyList<ForestMeasure> Measures, bool AreShares)
 {
     /// <summary>Lines of context for the means.</summary>
@@ -173,8 +171,7 @@ public sealed record ForestFigureContent(
 /// <param name="Label">Its name.</param>
 /// <param name="Better">1 if more of it is better, −1 if less is, 0 if neither.</param>
 /// <param name="Lines">A line for each version compared.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ForestMeasure(string Label, int Better, IReadOnlyList<ForestLine> Lines)
+internal sealed record ForestMeasure(string Label, int Better, IReadOnlyList<ForestLine> Lines)
 {
     /// <summary>Whether any scenario differs between any two versions.</summary>
     public bool Differs => Lines.Any(line => line.Differing > 0);
@@ -190,8 +187,7 @@ public sealed record ForestMeasure(string Label, int Better, IReadOnlyList<Fores
 /// <param name="Differing">How many of them differ.</param>
 /// <param name="Difference">The difference; NaN if there is none.</param>
 /// <param name="Interval">Its 95 % interval.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ForestLine(ProtocolVersion Against, long Pairs, long Differing, double Difference, Interval Interval)
+internal sealed record ForestLine(ProtocolVersion Against, long Pairs, long Differing, double Difference, Interval Interval)
 {
     /// <summary>Whether there is enough to draw.</summary>
     public bool IsDrawn => Pairs >= Sample.Least && double.IsFinite(Difference + Interval.HalfWidth);

@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>The recovery times of one version.</summary>
 /// <param name="Protocol">The version.</param>
 /// <param name="RecoveryS">The times of first recoveries, in seconds.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram RecoveryS)
+internal sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram RecoveryS)
 {
     /// <summary>The time axis begins at the earliest 1 % quantile of any version. Before that, all curves are flat.</summary>
     private const int _firstPerMille = 10;

@@ -4,8 +4,7 @@ namespace WalSweep.Analysis.Charts;
 /// For each version, the share of first recoveries that last longer than a given time, with its band. Both axes are logarithmic, so
 /// that rare long recoveries get as much room as usual ones.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecoveryFigure : Figure
+internal sealed class RecoveryFigure : Figure
 {
     private readonly RecoveryFigureContent _content;
 
@@ -39,5 +38,4 @@ public sealed class RecoveryFigure : Figure
 /// <param name="Title">Heading.</param>
 /// <param name="Subtitle">The origin of the data: sweep, scenarios, seed, config.</param>
 /// <param name="Curves">One for each version, in the order of the sweep.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RecoveryFigureContent(string Name, string Title, string Subtitle, IReadOnlyList<RecoveryCurve> Curves);
+internal sealed record RecoveryFigureContent(string Name, string Title, string Subtitle, IReadOnlyList<RecoveryCurve> Curves);

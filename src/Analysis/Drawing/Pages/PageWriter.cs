@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Pages;
 /// Writes a report as one self-contained HTML file. Equal pages give equal bytes. Figures are included in both layouts, which
 /// share their hover texts; CSS shows one.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PageWriter
+internal static class PageWriter
 {
     private static readonly string _script = Read("commands.js") + Read("page.js") + Read("cluster-map.js");
 

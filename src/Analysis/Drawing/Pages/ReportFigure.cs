@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Pages;
 /// <summary>A figure of a page, which is also a file.</summary>
 /// <param name="Wide">The layout for desktops.</param>
 /// <param name="Narrow">The layout for phones, with the same grids in the same order; null to use the wide one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
+internal sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
 {
     /// <summary>Whether it is a detail. The page only links to its file.</summary>
     public bool IsFolded { get; init; }

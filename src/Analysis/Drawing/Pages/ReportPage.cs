@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Pages;
 /// <param name="Opening">Remarks on <see cref="Finding"/> and its numbers, a sentence each.</param>
 /// <param name="Versions">The versions that the reader can switch on and off.</param>
 /// <param name="Sections">What follows, in order.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportPage(
+internal sealed record ReportPage(
     string Title,
     string Note,
     string Origin,

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Pages;
 /// <summary>A section of a page. Its content appears in the order of the members.</summary>
 /// <param name="Id">Its unique anchor: lower-case letters, digits, hyphens.</param>
 /// <param name="Heading">Its heading.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportSection(string Id, string Heading)
+internal sealed record ReportSection(string Id, string Heading)
 {
     /// <summary>Its anchor.</summary>
     public string Id { get; } = PlainName.Require(Id, "A section's name");
@@ -86,8 +85,7 @@ internal enum SectionDisplay
 /// <summary>What a sweep lacks for a section.</summary>
 /// <param name="Lack">The open question, or what is missing as a sentence without a full stop.</param>
 /// <param name="Config">A shipped config that has it, such as configs/quickstart.json.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MissingData(string Lack, string Config)
+internal sealed record MissingData(string Lack, string Config)
 {
     /// <summary><see cref="Lack"/> with a full stop, unless it is a question.</summary>
     internal string Question => Lack.EndsWith('?') ? Lack : $"{Lack}.";
@@ -110,5 +108,4 @@ internal sealed record ReportVerdict(ReportFigure Chart, string Text);
 /// <summary>A command that can be typed.</summary>
 /// <param name="Purpose">What it is good for, in a few words.</param>
 /// <param name="Line">The command.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportCommand(string Purpose, string Line);
+internal sealed record ReportCommand(string Purpose, string Line);

@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.Pages;
 /// <param name="Caption">What it is.</param>
 /// <param name="Columns">Its columns. The first one names the row.</param>
 /// <param name="Rows">Its rows.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportTable(string Name, string Caption, IReadOnlyList<ReportColumn> Columns, IReadOnlyList<ReportRow> Rows)
+internal sealed record ReportTable(string Name, string Caption, IReadOnlyList<ReportColumn> Columns, IReadOnlyList<ReportRow> Rows)
 {
     /// <summary>Names the file.</summary>
     public string Name { get; } = PlainName.Require(Name, "A table's name");
@@ -78,8 +77,7 @@ public sealed record ReportTable(string Name, string Caption, IReadOnlyList<Repo
 /// <param name="IsNumber">Whether its values are numbers, which are aligned right.</param>
 /// <param name="BeginsGroup">Whether it is set apart from the one before.</param>
 /// <param name="Version">The name of its version, with which the page hides it; null for none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportColumn(string Name, string? Heading, bool IsNumber = true, bool BeginsGroup = false, string? Version = null)
+internal sealed record ReportColumn(string Name, string? Heading, bool IsNumber = true, bool BeginsGroup = false, string? Version = null)
 {
     /// <summary>The outcome that it counts, which gives its colour; null for none.</summary>
     public OutcomeKind? OutcomeKind { get; init; }
@@ -94,14 +92,12 @@ public sealed record ReportColumn(string Name, string? Heading, bool IsNumber = 
 /// <summary>A row of a table.</summary>
 /// <param name="Cells">One for each column.</param>
 /// <param name="Version">The name of its version, with which the page hides it; null for none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReportRow(IReadOnlyList<ReportCell> Cells, string? Version = null);
+internal sealed record ReportRow(IReadOnlyList<ReportCell> Cells, string? Version = null);
 
 /// <summary>A cell of a table.</summary>
 /// <param name="Text">What the page shows.</param>
 /// <param name="Value">What the file has: all digits, no units; empty where there is no value.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ReportCell(string Text, string Value)
+internal readonly record struct ReportCell(string Text, string Value)
 {
     /// <summary>The interval or count behind the text, shown on hover; null for none.</summary>
     public string? Detail { get; init; }

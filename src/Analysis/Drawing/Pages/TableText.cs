@@ -5,8 +5,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Pages;
 
 /// <summary>Tables of a report as text: for a terminal, as Markdown, as JSON lines. Does not escape control characters.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class TableText
+internal static partial class TableText
 {
     /// <summary>For people: aligned columns under their headings.</summary>
     public static IEnumerable<string> Aligned(ReportTable table) => Aligned(table, int.MaxValue);

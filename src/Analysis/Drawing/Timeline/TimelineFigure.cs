@@ -10,8 +10,7 @@ namespace WalSweep.Analysis.Timeline;
 /// Below, on the same time axis, are the positions of head, tail, commit and replicas, and how far each is behind the head.
 /// A list explains the numbers.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TimelineFigure : Figure
+internal sealed class TimelineFigure : Figure
 {
     private const double _leftPx = 100;
     private const double _rightPx = 124;

@@ -3,8 +3,7 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Knobs;
 
 /// <summary>Finds efficient choices: those that no other choice beats. Each choice has several costs, given as intervals.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Frontier
+internal static class Frontier
 {
     /// <summary>
     /// Whether some cost is clearly lower and none clearly higher, meaning that the intervals do not touch. A missing end is unbounded.

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Knobs;
 /// The choices of values for one or two settings under one version, with their costs. A choice is efficient if no other is shown to
 /// beat it (<see cref="SettingComparison.Beats"/>).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KnobPair
+internal sealed class KnobPair
 {
     private readonly SettingCosts[,] _costs;
     private readonly SettingComparison _comparison;
@@ -183,8 +182,7 @@ public sealed class KnobPair
 /// <param name="Setting">The choice that contains all defaults.</param>
 /// <param name="IsEfficient">Whether no other choice is shown to beat it.</param>
 /// <param name="Instead">An alternative; null if only the defaults are efficient.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DefaultsVerdict((int X, int Y) Setting, bool IsEfficient, SettingInstead? Instead)
+internal sealed record DefaultsVerdict((int X, int Y) Setting, bool IsEfficient, SettingInstead? Instead)
 {
     /// <summary>How many other choices might beat the defaults, given more scenarios.</summary>
     internal int UndecidedCount { get; private init; }
@@ -217,5 +215,4 @@ public sealed record DefaultsVerdict((int X, int Y) Setting, bool IsEfficient, S
 /// <param name="Setting">The choice from <see cref="KnobPair.NearestInsteadOf"/>.</param>
 /// <param name="IsEfficient">Whether no other beats it.</param>
 /// <param name="ClearlyLess">The costs that are clearly lower than with the defaults.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SettingInstead((int X, int Y) Setting, bool IsEfficient, IReadOnlyList<string> ClearlyLess);
+internal sealed record SettingInstead((int X, int Y) Setting, bool IsEfficient, IReadOnlyList<string> ClearlyLess);

@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Knobs;
 /// <summary>The costs of each range of one setting, over all values of the others.</summary>
 /// <param name="Knob">The setting.</param>
 /// <param name="Costs">The costs, by version and range.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<SettingCosts>> Costs)
+internal sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<SettingCosts>> Costs)
 {
     /// <summary>Scenarios in no range, because either setting of the map has an extreme value.</summary>
     public long LeftOut { get; init; }
@@ -90,8 +89,7 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
 /// <summary>A setting that varies in a sweep. In member names, "setting" means one range of its values: a cell of its axis.</summary>
 /// <param name="Axis">Its values, divided into ranges.</param>
 /// <param name="Definition">The parameter.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Knob(Axis Axis, ParameterDefinition Definition)
+internal sealed record Knob(Axis Axis, ParameterDefinition Definition)
 {
     /// <summary>Its default; NaN if that depends on other parameters.</summary>
     public double Default => Definition.Default is ConstantSpec constant ? constant.Value : double.NaN;

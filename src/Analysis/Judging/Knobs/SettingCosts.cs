@@ -19,8 +19,7 @@ namespace WalSweep.Analysis.Knobs;
 /// choice would look fast when only easy recoveries succeed. If they are the majority, it is ∞.
 /// </param>
 /// <param name="RecoveryBand">The median's 95 % interval. An end is NaN if there are too few trials.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct SettingCosts(long Trials, long CaughtUp, long NeedlessRebuilds, long Aborted, long NotRecovered,
+internal readonly record struct SettingCosts(long Trials, long CaughtUp, long NeedlessRebuilds, long Aborted, long NotRecovered,
     double PinnedByteS, Interval PinnedBand, double RecoveryS, Interval RecoveryBand)
 {
     /// <summary>Choices with fewer trials are neither drawn nor compared.</summary>

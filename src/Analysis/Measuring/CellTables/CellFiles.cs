@@ -11,8 +11,7 @@ namespace WalSweep.Analysis.CellTables;
 /// Writes each map's counts as three tables, or two if no versions are compared. They cover all scenarios, even if only every k-th has
 /// rows.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CellFiles
+internal static class CellFiles
 {
     /// <summary>Goes up when a column is added, removed or changes its meaning.</summary>
     public const int Version = 1;

@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Counting;
 /// One protocol's totals: outcomes, causes, safety, times and costs. Saved counts add exactly, in any order. Counting allocates
 /// nothing.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ProtocolTotals : CountGroup
+internal sealed class ProtocolTotals : CountGroup
 {
     // Larger than the number of reasons, and fixed so that saved counts stay readable.
     private const int _causeCount = 34;

@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.Counting;
 /// Sums the counts in the receipts of finished parts. The sum is the same after a resume or an extension, and covers scenarios without
 /// stored rows too.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
+internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 {
     /// <summary>Tally bytes to collect before adding them in parallel: about 40 parts of <c>quickstart</c>.</summary>
     private const int _bytesPerRound = 16 << 20;

@@ -11,8 +11,7 @@ namespace WalSweep.Analysis.Counting;
 /// matter.
 /// <para>The counting loops use AggressiveOptimization, because one call per batch is too few for prompt tiering.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SweepAccumulator : CountGroup
+internal sealed class SweepAccumulator : CountGroup
 {
     private readonly ProtocolTotals[] _totals;
     private readonly PairCounts[] _pairs;

@@ -9,8 +9,7 @@ using WalSweep.Sweep.Rows;
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>Counts a sweep's stored rows. The result must equal that of <see cref="SweepTally"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SweepRows
+internal static class SweepRows
 {
     /// <summary>Counts all columns that a report needs.</summary>
     public static SweepAccumulator Count(SweepConfig config, RowScan scan, int threads, CancellationToken cancel = default)
@@ -26,8 +25,7 @@ public static class SweepRows
 }
 
 /// <summary>The fastest way from rows to one map: it reads only the columns for outcomes and recovery times.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MapRows
+internal static class MapRows
 {
     /// <summary>Counts the rows.</summary>
     /// <returns>The map, without needless rebuilds, aborts, costs or pairs.</returns>

@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Counting;
 /// <summary>The totals of a sweep, with one line for each protocol in the order of the sweep.</summary>
 /// <param name="Protocols">The lines.</param>
 /// <param name="HasFailover">Whether primaries can be lost in the sweep.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepSummary(IReadOnlyList<ProtocolSummary> Protocols, bool HasFailover = false)
+internal sealed record SweepSummary(IReadOnlyList<ProtocolSummary> Protocols, bool HasFailover = false)
 {
     /// <summary>Whether to show lost and leaked entries: if primaries can be lost, or if there are any.</summary>
     public bool TellsSafety => HasFailover || Protocols.Any(protocol => protocol.LossCount > 0 || protocol.LeakCount > 0);
@@ -27,8 +26,7 @@ public sealed record SweepSummary(IReadOnlyList<ProtocolSummary> Protocols, bool
 /// <param name="RecoveryMedianS">Median, within <see cref="Statistics.LogHistogram.RelativeError"/>.</param>
 /// <param name="RecoveryP99S">99th percentile, within the same error.</param>
 /// <param name="RecoveryMaxS">The longest, exact.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProtocolSummary(
+internal sealed record ProtocolSummary(
     ProtocolVersion Protocol,
     long TrialCount,
     OutcomeCounts Outcomes,

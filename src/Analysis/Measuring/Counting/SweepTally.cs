@@ -14,8 +14,7 @@ namespace WalSweep.Analysis.Counting;
 /// Counts everything that the report needs while a sweep runs, and saves it in each part's receipt. That slows the sweep slightly, but
 /// recounting rows would not work for sweeps that store only some of them.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
+internal sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 {
     /// <summary>Increase when released counts change in content, order or meaning.</summary>
     private const int _version = 13;

@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Maps;
 /// <para>Edges and positions come from bisection with square roots, which every machine rounds alike. Logarithms differ between
 /// machines, and equal rows must give equal maps.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Axis
+internal sealed class Axis
 {
     /// <summary>The most cells an axis may have.</summary>
     public const int MaxCellCount = 256;
@@ -357,8 +356,7 @@ public sealed class Axis
 }
 
 /// <summary>How values are spread along an axis.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AxisScale : byte
+internal enum AxisScale : byte
 {
     /// <summary>Equal steps have equal differences.</summary>
     Linear,

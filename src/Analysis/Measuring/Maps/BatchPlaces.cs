@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Maps;
 /// <summary>
 /// Computes once per batch what all maps need: each trial's cell on each axis, its recovery-time slot, and its pinned WAL.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BatchPlaces
+internal sealed class BatchPlaces
 {
     private readonly MapQuantity[] _quantities;
     private readonly int[][] _places;

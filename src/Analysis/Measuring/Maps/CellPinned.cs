@@ -13,8 +13,7 @@ namespace WalSweep.Analysis.Maps;
 /// </summary>
 /// <param name="cellCount">How many cells.</param>
 /// <param name="hasSquares">Whether to sum squares too: 24 bytes per cell and about 3 ns per trial.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
+internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
 {
     /// <summary>The unit of the sums: 64 KiB for one second.</summary>
     public const double UnitByteS = 65536;

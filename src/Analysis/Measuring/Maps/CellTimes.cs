@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Maps;
 /// A time histogram per cell, in 588 bytes each. Each doubling between 8 ms and 17 years has four slots, so a quantile is off by at
 /// most <see cref="RelativeError"/>. Shorter, longer and missing times have one slot each.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CellTimes : CountGroup
+internal sealed class CellTimes : CountGroup
 {
     /// <summary>The largest relative error of a quantile: half a slot at the start of a doubling.</summary>
     public const double RelativeError = 1.0 / 8;

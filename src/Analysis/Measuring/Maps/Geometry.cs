@@ -5,8 +5,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>A point in the figure's own pixels, y downwards.</summary>
 /// <param name="X">From the left.</param>
 /// <param name="Y">From the top.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct PointPx(double X, double Y)
+internal readonly record struct PointPx(double X, double Y)
 {
     /// <summary>As a direction: a quarter turn from the x axis towards the y axis.</summary>
     internal PointPx Turned => new(-Y, X);
@@ -23,8 +22,7 @@ public readonly record struct PointPx(double X, double Y)
 /// <param name="Y">Top.</param>
 /// <param name="Width">Width.</param>
 /// <param name="Height">Height.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct BoxPx(double X, double Y, double Width, double Height)
+internal readonly record struct BoxPx(double X, double Y, double Width, double Height)
 {
     /// <summary>Right end.</summary>
     public double Right => X + Width;

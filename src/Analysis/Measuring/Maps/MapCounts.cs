@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Maps;
 /// The counts of one map: outcomes, recovery times and pinned WAL by protocol and cell, and paired outcomes by pair and cell. All are
 /// integers, so order does not matter. Adding allocates nothing.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MapCounts : CountGroup
+internal sealed class MapCounts : CountGroup
 {
     private const int _fatePairCount = OutcomeKinds.Count * OutcomeKinds.Count;
 
@@ -109,8 +108,7 @@ public sealed class MapCounts : CountGroup
 /// Counts trials by protocol, cell and kind: outcome, needless rebuild and abort. Takes 64 bytes per cell and protocol; adding
 /// allocates nothing.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CellKinds : CountGroup
+internal sealed class CellKinds : CountGroup
 {
     /// <summary>The most protocols on one map.</summary>
     public const int MaxProtocolCount = 64;
@@ -209,8 +207,7 @@ public sealed class CellKinds : CountGroup
 /// <summary>
 /// Numbers a map's cells by protocol, then row by row from the bottom. Each protocol has one extra number, for trials outside the map.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CellNumbers(Axis x, Axis y)
+internal sealed class CellNumbers(Axis x, Axis y)
 {
     private readonly int _perRow = x.CellCount;
 
@@ -253,8 +250,7 @@ public sealed class CellNumbers(Axis x, Axis y)
 /// <param name="RebuiltByDecision">Count of <see cref="OutcomeKind.RebuiltByDecision"/>.</param>
 /// <param name="RebuiltByAccident">Count of <see cref="OutcomeKind.RebuiltByAccident"/>.</param>
 /// <param name="NotRecovered">Count of <see cref="OutcomeKind.NotRecovered"/>.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecision, long RebuiltByAccident, long NotRecovered)
+internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecision, long RebuiltByAccident, long NotRecovered)
 {
     /// <summary>All of them.</summary>
     public long Total => CaughtUp + RebuiltByDecision + RebuiltByAccident + NotRecovered;

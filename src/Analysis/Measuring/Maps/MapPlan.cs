@@ -5,8 +5,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>Chooses a sweep's maps from its config. A map needs two varying quantities.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MapPlan
+internal sealed class MapPlan
 {
     /// <summary>The map over outage and write rate.</summary>
     public const string OutageByWriteRate = "outage-write-rate";

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Maps;
 /// What a map axis measures: the first outage, a parameter, a ratio of two parameters, or backlog ÷ retention. It uses only values that
 /// rows store, so a running sweep and its rows give the same map.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MapQuantity
+internal sealed class MapQuantity
 {
     private readonly Kind _kind;
     private readonly ParameterValue _above;
@@ -124,8 +123,7 @@ public sealed class MapQuantity
 /// <summary>Where to find the value of a parameter: among the varying values, or as a constant.</summary>
 /// <param name="VariedIndex">Its place among them; −1 if it does not vary.</param>
 /// <param name="Constant">Its value if constant.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ParameterValue(int VariedIndex, double Constant)
+internal readonly record struct ParameterValue(int VariedIndex, double Constant)
 {
     /// <summary>No parameter: a factor of 1.</summary>
     internal static ParameterValue None => new(-1, 1);
@@ -147,8 +145,7 @@ public readonly record struct ParameterValue(int VariedIndex, double Constant)
 /// <param name="Name">Names its files: lower-case letters, digits, hyphens.</param>
 /// <param name="X">Horizontal.</param>
 /// <param name="Y">Vertical.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SweepMap(string Name, MapQuantity X, MapQuantity Y)
+internal sealed record SweepMap(string Name, MapQuantity X, MapQuantity Y)
 {
     /// <summary>Whether its axes are settings.</summary>
     public bool IsOfKnobs => Name.StartsWith(MapPlan.KnobsPrefix, StringComparison.Ordinal);

@@ -5,8 +5,7 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Pairs;
 
 /// <summary>How a scenario's outcome changes from the first version of a pair to the second, in legend order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum OutcomeChange : byte
+internal enum OutcomeChange : byte
 {
     /// <summary>Catches up where the first did not.</summary>
     CatchesUp = 0,
@@ -25,8 +24,7 @@ public enum OutcomeChange : byte
 }
 
 /// <summary>Classifies and names changes of outcome.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class OutcomeChanges
+internal static class OutcomeChanges
 {
     /// <summary>How many there are.</summary>
     public const int Count = 5;
@@ -70,8 +68,7 @@ public static class OutcomeChanges
 }
 
 /// <summary>How outcomes change from the first version of a pair to the second, over a set of scenarios.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ChangeCounts
+internal sealed class ChangeCounts
 {
     /// <summary>Better and worse differ significantly below this p-value.</summary>
     public const double Significance = 0.05;

@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Pairs;
 /// Compares two protocols on the same scenarios: outcomes, explicitness, safety and time differences. All counts are integers, so order
 /// does not matter. Adding allocates nothing.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PairCounts : CountGroup
+internal sealed class PairCounts : CountGroup
 {
     private readonly long[] _kinds = new long[TrialKind.Count * TrialKind.Count];
 
@@ -80,8 +79,7 @@ public sealed class PairCounts : CountGroup
 }
 
 /// <summary>A time that is compared between two versions in the same scenario, in table order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum PairedTime : byte
+internal enum PairedTime : byte
 {
     /// <summary>The first recovery.</summary>
     Recovery = 0,
@@ -100,8 +98,7 @@ public enum PairedTime : byte
 }
 
 /// <summary>All times that are compared, and their names.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class PairedTimes
+internal static class PairedTimes
 {
     /// <summary>All of them, in the order of tables.</summary>
     public static ImmutableArray<PairedTime> All { get; } = [.. Enum.GetValues<PairedTime>()];
@@ -134,8 +131,7 @@ public static class PairedTimes
 /// <summary>Two protocols of a sweep that are compared scenario by scenario. Differences are second minus first.</summary>
 /// <param name="First">The index of the baseline.</param>
 /// <param name="Second">The index of the protocol compared with it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ProtocolPair(int First, int Second)
+internal readonly record struct ProtocolPair(int First, int Second)
 {
     /// <summary>
     /// The index of the protocol that all others without a named partner are compared with: V2 if present, else the last of them.

@@ -10,8 +10,7 @@ namespace WalSweep.Analysis.Statistics;
 /// relative error is below 3·10⁻¹¹ up to 2·10⁴ trials and below 2·10⁻⁸ at 10¹¹, where a tail takes 2 ms.</para>
 /// <para>Source: C. Loader, "Fast and Accurate Computation of Binomial Probabilities", 2000.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class BinomialTails
+internal static class BinomialTails
 {
     /// <summary>Summing stops at a term this small, relative to the sum.</summary>
     private const double _negligible = 1e-18;

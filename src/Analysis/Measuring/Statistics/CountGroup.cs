@@ -5,8 +5,7 @@ using WalSweep.Sweep.Rows;
 namespace WalSweep.Analysis.Statistics;
 
 /// <summary>A group of counts that are cleared, saved and added together. Counting itself bypasses the interface, for speed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class CountGroup : ICounts
+internal abstract class CountGroup : ICounts
 {
     /// <summary>The group's counts, in saved order.</summary>
     protected abstract IReadOnlyList<ICounts> Parts { get; }
@@ -106,8 +105,7 @@ public abstract class CountGroup : ICounts
 }
 
 /// <summary>Counts that can be saved and added to those of other trials, in any order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ICounts
+internal interface ICounts
 {
     /// <summary>Resets all counts to 0.</summary>
     void Clear();
@@ -124,8 +122,7 @@ public interface ICounts
 /// A table of counters. They use 32 bits, so twice as many fit in the CPU caches, and move to 64 bits before one could overflow. Sums do
 /// not depend on the order.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CountTable(int length) : ICounts
+internal sealed class CountTable(int length) : ICounts
 {
     private readonly int[] _beingAdded = new int[length];
     private long[] _added = [];

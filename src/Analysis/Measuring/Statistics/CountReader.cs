@@ -4,8 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Analysis.Statistics;
 
 /// <summary>Reads what <see cref="CountWriter"/> wrote, in the same order. The bytes need not be trusted.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public ref struct CountReader(ReadOnlySpan<byte> bytes)
+internal ref struct CountReader(ReadOnlySpan<byte> bytes)
 {
     private ReadOnlySpan<byte> _rest = bytes;
     private ulong _zeros;

@@ -10,8 +10,7 @@ namespace WalSweep.Analysis.Statistics;
 /// Encodes counts compactly, since most are 0 and the rest are small. A positive count is a ULEB128 number. A run of n zeros is a 0
 /// byte followed by n as ULEB128.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class CountWriter
+internal sealed class CountWriter
 {
     private const int _mostVarintBytes = 10;
 

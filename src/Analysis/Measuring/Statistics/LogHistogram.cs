@@ -10,8 +10,7 @@ namespace WalSweep.Analysis.Statistics;
 /// <para>Between <see cref="Lowest"/> and <see cref="Highest"/> a quantile is off by at most <see cref="RelativeError"/>. Larger
 /// numbers share one slot, and a quantile or mean that depends on them is ∞.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LogHistogram : ICounts
+internal sealed class LogHistogram : ICounts
 {
     /// <summary>The largest relative error of a quantile: half a slot at the start of a doubling.</summary>
     public const double RelativeError = 1.0 / 128;
@@ -286,15 +285,13 @@ public sealed class LogHistogram : ICounts
 /// <param name="End">Its upper end; for the last slot, the largest number.</param>
 /// <param name="Count">How many numbers it has.</param>
 /// <param name="Beyond">How many numbers lie beyond its upper end.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct HistogramSlot(double Start, double End, long Count, long Beyond);
+internal readonly record struct HistogramSlot(double Start, double End, long Count, long Beyond);
 
 /// <summary>
 /// The share of numbers above t, as a function of t, with a confidence interval at each point. The curve stops where fewer than
 /// <see cref="FewestBeyond"/> numbers remain. Points lie at slot ends, where counts are exact.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SurvivalCurve
+internal sealed class SurvivalCurve
 {
     /// <summary>The fewest numbers that lie beyond any point of a curve.</summary>
     public const long FewestBeyond = 10;
@@ -341,5 +338,4 @@ public sealed class SurvivalCurve
 /// <param name="Beyond">How many numbers lie beyond.</param>
 /// <param name="Share">Their share.</param>
 /// <param name="Band">The 95 % interval of that share, for this point alone.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct SurvivalPoint(double At, long Beyond, double Share, Interval Band);
+internal readonly record struct SurvivalPoint(double At, long Beyond, double Share, Interval Band);

@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.Statistics;
 /// <para>Sources: Q. McNemar, Psychometrika 12, 1947, with the exact distribution instead of the normal one; T. Tango, Statistics in
 /// Medicine 17, 1998, for the difference of shares.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class McNemar
+internal static class McNemar
 {
     private const int _mostSteps = 200;
 

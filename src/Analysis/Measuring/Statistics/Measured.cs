@@ -1,8 +1,7 @@
 namespace WalSweep.Analysis.Statistics;
 
 /// <summary>The minimum sample size for drawing, comparing or describing a result.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Sample
+internal static class Sample
 {
     /// <summary>
     /// With fewer trials, the interval of a mean is unreliable, and that of a share near one half is over 19 points wide.

@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Statistics;
 /// <para>Differences are summed as whole microseconds, so order does not matter, for up to 10¹¹ pairs. Each scenario and pair of
 /// versions has five differences, so only sums are stored (64 bytes, 3 ns each), and there are no quantiles.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PairedDifferences : ICounts
+internal sealed class PairedDifferences : ICounts
 {
     /// <summary>
     /// The largest difference that can be added, 10⁹ s. Then the sum of 10¹¹ differences stays below 2¹²⁷ µs, and that

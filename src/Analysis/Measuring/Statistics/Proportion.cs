@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Statistics;
 /// <para>Sources: C. J. Clopper and E. S. Pearson, Biometrika 26, 1934; E. B. Wilson, JASA 22, 1927; on which to use: L. D. Brown, T.
 /// T. Cai and A. DasGupta, Statistical Science 16, 2001.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Proportion
+internal static class Proportion
 {
     /// <summary>
     /// With fewer successes or failures, the exact interval is used. 40 gives at least 94 % coverage for every share; 10 would give

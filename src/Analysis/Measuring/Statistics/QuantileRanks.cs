@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Statistics;
 /// </summary>
 /// <param name="Low">Rank of the lower end; 0 if the sample is too small.</param>
 /// <param name="High">Rank of the upper end; count + 1 if the sample is too small.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct QuantileRanks(long Low, long High)
+internal readonly record struct QuantileRanks(long Low, long High)
 {
     /// <summary>Rounding tolerance when a tail is compared with the error.</summary>
     private const double _rounding = 1e-12;

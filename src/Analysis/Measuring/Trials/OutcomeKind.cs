@@ -5,8 +5,7 @@ namespace WalSweep.Analysis.Trials;
 
 /// <summary>The outcome of a trial, ordered from good to bad as in legends and tables.</summary>
 /// <remarks>This is what the manual calls the outcome. The type <see cref="Outcome"/> has a trial's result columns.</remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum OutcomeKind : byte
+internal enum OutcomeKind : byte
 {
     /// <summary>Completed, and the first replica that left InSync replayed any WAL that it had missed.</summary>
     CaughtUp = 0,
@@ -24,8 +23,7 @@ public enum OutcomeKind : byte
 }
 
 /// <summary>Classifies and names outcomes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class OutcomeKinds
+internal static class OutcomeKinds
 {
     /// <summary>How many outcomes there are.</summary>
     public const int Count = 4;

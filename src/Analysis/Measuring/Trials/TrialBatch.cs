@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Trials;
 /// Scenarios and their trials, stored by column. Counting a column at a time is twice as fast as a trial at a time.
 /// <para>Protocol p of scenario s is at index s × protocols + p. Filling allocates nothing.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TrialBatch
+internal sealed class TrialBatch
 {
     /// <summary>Scenarios per batch. A running sweep uses larger batches.</summary>
     public const int Capacity = 512;
@@ -302,8 +301,7 @@ public sealed class TrialBatch
 }
 
 /// <summary>Packs a trial's outcome and four flags into one byte, so that one counter per value counts all five at once.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TrialKind
+internal static class TrialKind
 {
     /// <summary>Number of different values.</summary>
     public const int Count = 1 << 6;
@@ -340,8 +338,7 @@ public static class TrialKind
 }
 
 /// <summary>Finds the durability mode of a scenario.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ModeOfScenario(SweepConfig config)
+internal sealed class ModeOfScenario(SweepConfig config)
 {
     /// <summary>A drawn mode is the last varying value; −1 if the mode is constant.</summary>
     private readonly int _index = config.Durability.IsDrawn ? config.Specs.VariedCount(config.Durability) - 1 : -1;

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Comparison;
 /// <summary>
 /// Comparisons as CSV (RFC 4180, but with \n): a line for each scenario, version and column, with numbers at full precision.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ComparisonCsv
+internal static class ComparisonCsv
 {
     /// <summary>The header line, without its line end.</summary>
     public const string Header = "scenario,protocol,column,unit,value,expected,holds";

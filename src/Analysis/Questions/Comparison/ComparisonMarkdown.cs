@@ -4,8 +4,7 @@ using WalSweep.Sweep.Scenarios;
 namespace WalSweep.Analysis.Comparison;
 
 /// <summary>Comparisons as a Markdown page: for each scenario its table and its note.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ComparisonMarkdown
+internal static class ComparisonMarkdown
 {
     /// <summary>Writes the page, with \n line ends.</summary>
     public static void Write(IReadOnlyList<ScenarioComparison> comparisons, TextWriter output)

@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Comparison;
 /// The lines around a comparison's table: what failed, and what was not checked, so that a file without expectations does not look like
 /// a success.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ComparisonSummary
+internal static class ComparisonSummary
 {
     /// <summary>A sentence on how many expectations are met or fail.</summary>
     public static string Totals(IReadOnlyList<ScenarioComparison> comparisons)

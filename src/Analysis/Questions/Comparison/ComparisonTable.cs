@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.Comparison;
 /// <summary>One column of one version's row, as people read it.</summary>
 /// <param name="Text">The value, and whether it is as expected.</param>
 /// <param name="Holds">Whether the expectation is met; null if nothing is expected.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ComparisonCell(string Text, bool? Holds)
+internal sealed record ComparisonCell(string Text, bool? Holds)
 {
     /// <summary>Marks a value that is as expected.</summary>
     public const string Held = "✓";
@@ -59,8 +58,7 @@ public sealed record ComparisonCell(string Text, bool? Holds)
 /// <summary>A question that a comparison answers, and the columns that answer it.</summary>
 /// <param name="Question">The question.</param>
 /// <param name="Columns">Its columns, in the order in which they are shown.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> Columns)
+internal sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> Columns)
 {
     private static readonly ComparisonGroup[] _asked =
     [

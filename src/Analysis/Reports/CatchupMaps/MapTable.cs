@@ -6,8 +6,7 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>The cells of one map as a table: outcomes and recovery times, a row for each cell and version with trials.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MapTable
+internal static class MapTable
 {
     /// <summary>The table.</summary>
     /// <param name="config">The sweep.</param>

@@ -1,8 +1,7 @@
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>What an axis measures, which decides how its values are written.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AxisUnit : byte
+internal enum AxisUnit : byte
 {
     /// <summary>A count or a ratio.</summary>
     None,

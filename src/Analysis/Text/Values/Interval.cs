@@ -5,8 +5,7 @@ namespace WalSweep.Analysis.Statistics;
 /// <summary>A closed interval. An end that is NaN leaves that side unbounded.</summary>
 /// <param name="Low">Lower end, or NaN.</param>
 /// <param name="High">Upper end, or NaN.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Interval(double Low, double High)
+internal readonly record struct Interval(double Low, double High)
 {
     /// <summary>The confidence of all intervals, unless stated otherwise.</summary>
     public const double DefaultConfidence = 0.95;

@@ -6,7 +6,6 @@ namespace WalSweep.Engine;
 /// The content of a node's log: an ascending list of (term, last LSN). An entry belongs to the first term whose last LSN is not below its
 /// own. Unused without failover, when there is only one term.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public struct LogContent
 {
     private Parts _parts;

@@ -3,8 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>A quantity that is linear in time between two events: a WAL position in entries, or bytes copied.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public struct Motion
+internal struct Motion
 {
     /// <summary>Its value at <see cref="SinceS"/>.</summary>
     public double Value;
@@ -47,8 +46,7 @@ public struct Motion
 /// <para>Frequent syncs can change the rate hundreds of times within a timeout. Of older motions, a few starting points are kept, ever
 /// further apart, and the head is taken to move evenly between them.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public struct HeadHistory
+internal struct HeadHistory
 {
     private const int _capacity = 64;
 

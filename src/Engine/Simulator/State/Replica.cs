@@ -6,7 +6,6 @@ namespace WalSweep.Engine;
 /// What the simulator keeps about one node as a replica of the primary. Times are in seconds, positions in entries.
 /// "Never" and "not yet" are +∞, "unknown" is NaN.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public struct Replica
 {
     internal static readonly Replica AlwaysInSync = InSyncAtStart();
@@ -233,7 +232,6 @@ public struct Replica
 }
 
 /// <summary>What the primary and a replica that is not in sync are doing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public enum SessionStage : byte
 {
     /// <summary>Nothing.</summary>
@@ -282,8 +280,7 @@ internal enum Hindrances : byte
 /// The nodes of a volume, by number. The primary's slot is not used as a replica, and the last slot is <see cref="Commit"/>.
 /// </summary>
 [InlineArray(ScenarioParameters.MaxReplicas + 2)]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public struct Replicas
+internal struct Replicas
 {
     /// <summary>
     /// The number of a pseudo-replica. While commits are stalled it stays at the committed LSN, and its pin keeps the WAL that no other

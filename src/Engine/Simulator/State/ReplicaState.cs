@@ -37,8 +37,7 @@ public enum ReplicaState : byte
 }
 
 /// <summary>The legal transitions between replica states. The simulator checks every one against it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Transitions
+internal static class Transitions
 {
     private const int _inSyncBit = 1 << (int)ReplicaState.InSync;
     private const int _laggingBit = 1 << (int)ReplicaState.Lagging;

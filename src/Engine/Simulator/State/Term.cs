@@ -10,8 +10,7 @@ namespace WalSweep.Engine;
 /// A restart in place begins a new term even if the epoch stays. Otherwise the entries lost in the crash and those
 /// written afterwards with the same LSNs could not be told apart.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public struct Term
+internal struct Term
 {
     /// <summary>The most terms of a trial; needing one more ends it like running out of events.</summary>
     public const int Most = 64;
@@ -61,8 +60,7 @@ internal struct Terms
 /// <summary>The entries in (AfterLsn, LastLsn]. The default is empty.</summary>
 /// <param name="AfterLsn">The last entry before it.</param>
 /// <param name="LastLsn">Its last entry.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Stretch(double AfterLsn, double LastLsn)
+internal readonly record struct Stretch(double AfterLsn, double LastLsn)
 {
     /// <summary>How many entries it has.</summary>
     public double Entries => Branchless.Max(0, LastLsn - AfterLsn);

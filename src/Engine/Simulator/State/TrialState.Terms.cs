@@ -146,5 +146,4 @@ public partial struct TrialState
 /// <param name="RatePerS">How fast that moves, in entries per second.</param>
 /// <param name="LimitEntries">How far it may go without an acknowledgement; +∞ while it is not limited.</param>
 /// <param name="CommittedLsn">What it has acknowledged to its clients.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct StalePrimaryView(int Epoch, double HeadEntries, double RatePerS, double LimitEntries, double CommittedLsn);

@@ -1,7 +1,6 @@
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>A file's footer, in file order. The schema lacks enumeration names, which come with the data.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FileMetadata(
     TableSchema Schema, long RowCount, IReadOnlyList<RowGroupInfo> RowGroups, IReadOnlyList<KeyValuePair<string, string>> Metadata)
 {
@@ -10,11 +9,9 @@ public sealed record FileMetadata(
 }
 
 /// <summary>A row group, with its chunks in schema order. <paramref name="FirstRow"/> is 0-based within the file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RowGroupInfo(long FirstRow, long RowCount, IReadOnlyList<ChunkInfo> Columns);
 
 /// <summary>A column chunk's statistics and size in the file.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ChunkInfo(ChunkStatistics Statistics, long StoredBytes)
 {
     internal long Offset { get; init; }
@@ -29,5 +26,4 @@ public sealed record ChunkInfo(ChunkStatistics Statistics, long StoredBytes)
 /// A chunk's statistics. Min and Max are <see cref="int"/>, <see cref="long"/>, <see cref="double"/>, <see cref="bool"/> or
 /// <see cref="string"/>, depending on the column; null if all rows are NULL.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ChunkStatistics(long NullCount, object? Min, object? Max);

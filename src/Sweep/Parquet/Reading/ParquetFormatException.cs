@@ -3,7 +3,6 @@ namespace WalSweep.Sweep.Parquet;
 /// <summary>
 /// A file is truncated, damaged, not Parquet, or not written by walsweep. The message gives file, position and expectation.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ParquetFormatException : Exception
 {
     /// <summary>Replaces unprintable characters in the message.</summary>

@@ -4,8 +4,7 @@ namespace WalSweep.Sweep.Parquet;
 /// Reads walsweep's Parquet files with Parquet.Net; damaged or foreign ones throw <see cref="ParquetFormatException"/>. Whatever a file
 /// claims, a page has at most 4 MiB, and each column holds one row group of at most 131,072 values.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TableReader : IDisposable
+internal sealed class TableReader : IDisposable
 {
     private readonly ByteSource _source;
     private readonly TableDecoder _decoder;
@@ -81,8 +80,7 @@ public sealed class TableReader : IDisposable
 }
 
 /// <summary>Reads selected columns in batches, reusing its buffers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TableCursor
+internal sealed class TableCursor
 {
     /// <summary>The maximum batch size.</summary>
     public const int BatchRows = 4096;

@@ -7,8 +7,7 @@ namespace WalSweep.Sweep.Parquet;
 /// Each column chunk is one uncompressed version 1 data page, which all readers support, after a dictionary page if that saves
 /// space. Checksums on pages and footer, and size checks, catch any flipped bit that matters. Allocates nothing after warm-up.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ParquetTableWriter : ITableWriter
+internal sealed class ParquetTableWriter : ITableWriter
 {
     private readonly TableSchema _schema;
     private readonly ColumnEncoder _encoder;
@@ -92,8 +91,7 @@ public sealed class ParquetTableWriter : ITableWriter
 /// <summary>
 /// Writes tables one at a time: <see cref="Begin"/>, any number of <see cref="WriteRowGroup"/>, <see cref="End"/>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ITableWriter
+internal interface ITableWriter
 {
     /// <summary>Creates a single-threaded writer for one schema.</summary>
     static ITableWriter For(TableSchema schema) => new ParquetTableWriter(schema);

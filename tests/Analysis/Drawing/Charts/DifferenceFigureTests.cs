@@ -10,7 +10,7 @@ public sealed class DifferenceFigureTests
     [Theory]
     [InlineData(FigureShape.Wide, "differences.svg")]
     [InlineData(FigureShape.Narrow, "differences-narrow.svg")]
-    public void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
+    internal void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
         Golden.Check($"tests/Analysis/Drawing/Charts/golden/{fileName}", Draw(Content(4000), shape));
 
     [Theory]
@@ -51,7 +51,7 @@ public sealed class DifferenceFigureTests
     [InlineData(40, 45, 50, 0, 5, OutcomeChange.RebuildsBetter, 85)]
     [InlineData(0, 0, 99_999, 0, 900_001, OutcomeChange.Unchanged, 0)]
     [InlineData(0, 0, 100_000, 0, 900_000, OutcomeChange.RebuildsInstead, 100_000)]
-    public void A_cell_shows_its_main_change_only_if_the_lead_is_significant_and_at_least_a_tenth(
+    internal void A_cell_shows_its_main_change_only_if_the_lead_is_significant_and_at_least_a_tenth(
         long up, long decided, long instead, long worse, long same, OutcomeChange leading, long inDirection)
     {
         var cell = new ChangeCounts((first, second) => (first, second) switch
@@ -150,7 +150,7 @@ public sealed class DifferenceFigureTests
     [InlineData(5, 0, 9, OutcomeChange.Unchanged)]
     [InlineData(5, 4, 4, OutcomeChange.CatchesUp)]
     [InlineData(4, 5, 4, OutcomeChange.RebuildsInstead)]
-    public void The_typical_change_of_a_cell_is_the_one_shown_or_else_the_most_frequent(
+    internal void The_typical_change_of_a_cell_is_the_one_shown_or_else_the_most_frequent(
         long up, long instead, long same, OutcomeChange expected)
     {
         var cell = new ChangeCounts((first, second) => (first, second) switch

@@ -10,7 +10,7 @@ public sealed class ForestFigureTests
     [Theory]
     [InlineData(FigureShape.Wide, "forest.svg")]
     [InlineData(FigureShape.Narrow, "forest-narrow.svg")]
-    public void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
+    internal void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
         Golden.Check($"tests/Analysis/Drawing/Charts/golden/{fileName}", Draw(Times(), shape));
 
     [Theory]
@@ -115,7 +115,7 @@ public sealed class ForestFigureTests
     [Theory]
     [InlineData(FigureShape.Wide)]
     [InlineData(FigureShape.Narrow)]
-    public void Axis_labels_do_not_overlap_and_marks_stay_inside_at_any_magnitude(FigureShape shape)
+    internal void Axis_labels_do_not_overlap_and_marks_stay_inside_at_any_magnitude(FigureShape shape)
     {
         foreach (bool areShares in new[] { false, true })
         {

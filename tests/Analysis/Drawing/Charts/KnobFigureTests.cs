@@ -21,7 +21,7 @@ public sealed class KnobFigureTests
     [Theory]
     [InlineData(FigureShape.Wide, "")]
     [InlineData(FigureShape.Narrow, "-narrow")]
-    public void Small_figures_match_their_golden_files(FigureShape shape, string suffix)
+    internal void Small_figures_match_their_golden_files(FigureShape shape, string suffix)
     {
         Golden.Check($"tests/Analysis/Drawing/Charts/golden/knobs{suffix}.svg", Drawn.Alone(new KnobFigure(_content, shape)));
         Golden.Check($"tests/Analysis/Drawing/Charts/golden/frontier{suffix}.svg", Drawn.Alone(new FrontierFigure(_efficient, shape)));
@@ -32,7 +32,7 @@ public sealed class KnobFigureTests
     [Theory]
     [InlineData(FigureShape.Wide)]
     [InlineData(FigureShape.Narrow)]
-    public void Each_pair_of_knobs_has_a_map_that_marks_efficient_settings_and_outlines_the_defaults(FigureShape shape)
+    internal void Each_pair_of_knobs_has_a_map_that_marks_efficient_settings_and_outlines_the_defaults(FigureShape shape)
     {
         var content = _pairs;
         var svg = Parse(Drawn.Alone(new PairsFigure(content, shape)));

@@ -10,7 +10,7 @@ public sealed class RecoveryFigureTests
     [Theory]
     [InlineData(FigureShape.Wide, "recovery.svg")]
     [InlineData(FigureShape.Narrow, "recovery-narrow.svg")]
-    public void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
+    internal void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
         Golden.Check($"tests/Analysis/Drawing/Charts/golden/{fileName}", Draw(Content(), shape));
 
     [Theory]

@@ -12,7 +12,7 @@ public sealed class RegionFigureTests
     [Theory]
     [InlineData(FigureShape.Wide, "regions.svg")]
     [InlineData(FigureShape.Narrow, "regions-narrow.svg")]
-    public void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
+    internal void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
         Golden.Check($"tests/Analysis/Drawing/Charts/golden/{fileName}", Draw(Content(SyntheticSweep.Accumulate(400, 8, 6)), shape));
 
     [Theory]
@@ -249,7 +249,7 @@ public sealed class RegionFigureTests
     [Theory, Heavy]
     [InlineData(FigureShape.Wide)]
     [InlineData(FigureShape.Narrow)]
-    public void Curve_labels_do_not_overlap_bars_or_curves(FigureShape shape)
+    internal void Curve_labels_do_not_overlap_bars_or_curves(FigureShape shape)
     {
         SweepAccumulator accumulator = SyntheticSweep.Accumulate(20_000);
         CellKinds kinds = accumulator.Maps[0].Kinds;
@@ -302,7 +302,7 @@ public sealed class RegionFigureTests
     [Theory]
     [InlineData(FigureShape.Wide)]
     [InlineData(FigureShape.Narrow)]
-    public void Row_labels_do_not_overlap_the_axis_title(FigureShape shape)
+    internal void Row_labels_do_not_overlap_the_axis_title(FigureShape shape)
     {
         var retention = new Axis("retention_bytes", "retention bytes", AxisUnit.Bytes, AxisScale.Logarithmic, 1 << 22, 1L << 32, 18);
         var accumulator = SyntheticSweep.Accumulator(SyntheticSweep.Outage(), retention, 1);

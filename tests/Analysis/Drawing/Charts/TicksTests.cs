@@ -30,7 +30,7 @@ public sealed class TicksTests
     [InlineData(AxisUnit.Seconds, AxisScale.Linear, 0, 100, "0 s|30 s|60 s|90 s")]
     [InlineData(AxisUnit.None, AxisScale.Linear, 1000, 1004, "1000|1001|1002|1003|1004")]
     [InlineData(AxisUnit.Seconds, AxisScale.Logarithmic, 3.1, 4.2, "3.1 s|4.2 s")]
-    public void Ticks_fall_on_round_values(AxisUnit unit, AxisScale scale, double min, double max, string expected)
+    internal void Ticks_fall_on_round_values(AxisUnit unit, AxisScale scale, double min, double max, string expected)
     {
         var axis = new Axis("c", "c", unit, scale, min, max, 10);
         IReadOnlyList<Tick> ticks = Ticks.Choose(axis, 360, 11, isVertical: false);

@@ -4,7 +4,7 @@ namespace WalSweep.Tests.Analysis.Counting;
 /// Rows that resemble a sweep's without running one. Outcomes follow rough rules for each version plus noise, so maps have regions,
 /// mixed borders and empty cells. Each row is a pure IEEE function of scenario and protocol, so pictures can be compared byte for byte.
 /// </summary>
-public static class SyntheticSweep
+internal static class SyntheticSweep
 {
     public static SweepAccumulator Accumulator(Axis x, Axis y, int protocolCount) =>
         new([new SweepMap("synthetic", MapQuantity.FirstOutage(x), MapQuantity.Parameter(y, new ParameterValue(0, double.NaN)))],

@@ -80,7 +80,7 @@ public sealed class AxisTests
     [InlineData(AxisScale.Linear, 1, 1.0000000000000004)]
     [InlineData(AxisScale.Linear, -1e99, 1e99)]
     [InlineData(AxisScale.Linear, 0, 1e-320)]
-    public void Extremely_wide_and_narrow_axes_find_the_right_cell(AxisScale scale, double min, double max)
+    internal void Extremely_wide_and_narrow_axes_find_the_right_cell(AxisScale scale, double min, double max)
     {
         var axis = new Axis("c", "c", AxisUnit.None, scale, min, max, Axis.MaxCellCount);
         var values = Enumerable.Range(0, axis.CellCount + 1).Select(axis.EdgeAt)
@@ -104,7 +104,8 @@ public sealed class AxisTests
     [InlineData(AxisScale.Logarithmic, 0, 2, 5, "positive minimum", "0")]
     [InlineData(AxisScale.Linear, 0, 2, 0, "1 to 256 cells", "0")]
     [InlineData(AxisScale.Linear, 0, 2, 257, "1 to 256 cells", "257")]
-    public void An_invalid_axis_is_rejected_with_its_name(AxisScale scale, double min, double max, int cellCount, string rule, string found)
+    internal void An_invalid_axis_is_rejected_with_its_name(
+        AxisScale scale, double min, double max, int cellCount, string rule, string found)
     {
         ArgumentException error = Assert.Throws<ArgumentException>(() => new Axis("r", "r", AxisUnit.None, scale, min, max, cellCount));
         MessageAssert.InOrder(error.Message, "Axis r", rule, found);

@@ -36,7 +36,7 @@ public sealed class RoundEdgesTests
     [InlineData(AxisUnit.Bytes, AxisScale.Logarithmic, 4 << 20, 4L << 30)]
     [InlineData(AxisUnit.PerSecond, AxisScale.Logarithmic, 100, 50_000)]
     [InlineData(AxisUnit.None, AxisScale.Linear, 0, 1)]
-    public void The_edges_of_a_map_have_two_digits_and_stay_near_even_ones(AxisUnit unit, AxisScale scale, double min, double max)
+    internal void The_edges_of_a_map_have_two_digits_and_stay_near_even_ones(AxisUnit unit, AxisScale scale, double min, double max)
     {
         var even = new Axis("a", "a", unit, scale, min, max, 24);
         var axis = RoundEdges.OfMap(even);

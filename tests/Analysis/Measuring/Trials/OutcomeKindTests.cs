@@ -12,7 +12,7 @@ public sealed class OutcomeKindTests
     [InlineData(RecoveryPath.CatchupThenRebuild, true, OutcomeKind.RebuiltByDecision)]
     [InlineData(RecoveryPath.CatchupThenRebuild, false, OutcomeKind.RebuiltByAccident)]
     [InlineData(RecoveryPath.None, true, OutcomeKind.NotRecovered)]
-    public void The_outcome_of_a_completed_trial_follows_from_its_path_and_whether_it_was_explicit(
+    internal void The_outcome_of_a_completed_trial_follows_from_its_path_and_whether_it_was_explicit(
         RecoveryPath path, bool isExplicit, OutcomeKind kind) =>
         Assert.Equal(kind, OutcomeKinds.Of(Ending.Completed, path, isExplicit));
 

@@ -35,7 +35,7 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     [Theory]
     [InlineData("outage", AxisScale.Logarithmic, 0.1, 30)]
     [InlineData("parameters.control_cycle", AxisScale.Linear, 1, 60)]
-    public void An_axis_has_the_scale_of_the_config_and_ends_where_the_filter_does(string key, AxisScale scale, double min, double max)
+    internal void An_axis_has_the_scale_of_the_config_and_ends_where_the_filter_does(string key, AxisScale scale, double min, double max)
     {
         var axis = sweep.Count(new() { Across = key, Where = ["outage<30s", "outage>0"] }).Plan.Across.Axis;
         Assert.Equal((scale, min, max), (axis.Scale, axis.Min, axis.Max));

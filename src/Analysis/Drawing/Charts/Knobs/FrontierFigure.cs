@@ -5,8 +5,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>All choices of two settings: a map of which are efficient, and scatter plots of each other cost against pinned WAL.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FrontierFigure : Figure
+internal sealed class FrontierFigure : Figure
 {
     private const double _efficientPx = 9;
     private const double _beatenPx = 5;
@@ -174,5 +173,4 @@ public sealed class FrontierFigure : Figure
 /// <param name="Title">Heading.</param>
 /// <param name="Subtitle">The origin of the data: sweep, scenarios, seed, config.</param>
 /// <param name="Panel">The settings.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FrontierFigureContent(string Name, string Title, string Subtitle, SettingsPanel Panel);
+internal sealed record FrontierFigureContent(string Name, string Title, string Subtitle, SettingsPanel Panel);

@@ -3,8 +3,7 @@ using WalSweep.Analysis.Knobs;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>What each setting costs: bars for listed values, and curves for ranges.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class KnobFigure : Figure
+internal sealed class KnobFigure : Figure
 {
     private readonly bool _hasBars;
     private readonly KnobFigureContent _content;
@@ -62,6 +61,5 @@ public sealed class KnobFigure : Figure
 /// <param name="Versions">The versions, in the order of the costs.</param>
 /// <param name="Main">The index of the version whose settings these are. Its lines are the strongest.</param>
 /// <param name="Knobs">The settings, at least one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record KnobFigureContent(
+internal sealed record KnobFigureContent(
     string Name, string Title, string Subtitle, IReadOnlyList<ProtocolVersion> Versions, int Main, IReadOnlyList<KnobSettings> Knobs);

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Charts;
 /// A small map for each pair of settings, to show where the defaults are beaten. Colour is the share that catches up, and a solid square
 /// the share that does not recover. A hollow square marks an efficient choice, and a frame marks the defaults.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PairsFigure : Figure
+internal sealed class PairsFigure : Figure
 {
     private readonly PairsFigureContent _content;
 
@@ -77,5 +76,4 @@ public sealed class PairsFigure : Figure
 /// <param name="Title">Heading.</param>
 /// <param name="Subtitle">The origin of the data: sweep, scenarios, seed, config.</param>
 /// <param name="Panels">One for each pair of settings, all of one version; at least one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PairsFigureContent(string Name, string Title, string Subtitle, IReadOnlyList<SettingsPanel> Panels);
+internal sealed record PairsFigureContent(string Name, string Title, string Subtitle, IReadOnlyList<SettingsPanel> Panels);

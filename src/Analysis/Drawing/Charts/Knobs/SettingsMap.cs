@@ -102,5 +102,4 @@ internal static class SettingsMap
 /// <param name="Version">The version whose settings these are.</param>
 /// <param name="Pair">The settings.</param>
 /// <param name="Notes">More lines about choices, as for the cells of panel 0; null if none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SettingsPanel(ProtocolVersion Version, KnobPair Pair, CellNotes? Notes = null);
+internal sealed record SettingsPanel(ProtocolVersion Version, KnobPair Pair, CellNotes? Notes = null);

@@ -10,8 +10,7 @@ namespace WalSweep.Analysis.Charts;
 /// A map for each pair of versions. A cell takes the colour of the change that it shows, if any, shaded by the net share of its scenarios.
 /// The changes are those of recovery time where the counts have them, and otherwise those of outcome.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class DifferenceFigure : Figure
+internal sealed class DifferenceFigure : Figure
 {
     private const string _neutral = "little net change";
 
@@ -115,8 +114,8 @@ public sealed class DifferenceFigure : Figure
 /// <param name="Subtitle">The origin of the data: sweep, scenarios, seed, config.</param>
 /// <param name="Map">The counts.</param>
 /// <param name="Pairs">The pairs to show, at least one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DifferenceFigureContent(string Name, string Title, string Subtitle, MapCounts Map, IReadOnlyList<DifferencePair> Pairs)
+internal sealed record DifferenceFigureContent(
+    string Name, string Title, string Subtitle, MapCounts Map, IReadOnlyList<DifferencePair> Pairs)
 {
     /// <summary>More lines about cells, by the index of their pair; null if none.</summary>
     public CellNotes? Notes { get; init; }
@@ -133,8 +132,7 @@ public sealed record DifferenceFigureContent(string Name, string Title, string S
 /// <param name="Second">The version in question.</param>
 /// <param name="Totals">The changes of all scenarios.</param>
 /// <param name="PairIndex">The index of the pair in the counts.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DifferencePair(ProtocolVersion First, ProtocolVersion Second, ChangeCounts Totals, int PairIndex)
+internal sealed record DifferencePair(ProtocolVersion First, ProtocolVersion Second, ChangeCounts Totals, int PairIndex)
 {
     /// <summary>The changes of all scenarios by time; null if the counts lack them.</summary>
     internal Changes? OfTimes { get; init; }

@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Charts;
 /// <param name="Label">A short label, such as "backlog = retention".</param>
 /// <param name="Meaning">One line that says what is beyond the curve; the tooltip of the curve.</param>
 /// <param name="Points">Its points in order, in the units of the axes. Parts outside the axes are not drawn.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReferenceCurve(string Label, string Meaning, IReadOnlyList<(double X, double Y)> Points)
+internal sealed record ReferenceCurve(string Label, string Meaning, IReadOnlyList<(double X, double Y)> Points)
 {
     private const int _segmentCount = 96;
 

@@ -10,8 +10,7 @@ namespace WalSweep.Analysis.Charts;
 /// A map for each version over the same two axes. A cell has the colour of its most frequent outcome, and its shade is
 /// the share of that outcome. A square shows the share that does not recover.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RegionFigure : Figure
+internal sealed class RegionFigure : Figure
 {
     private readonly RegionFigureContent _content;
 
@@ -114,8 +113,7 @@ public sealed class RegionFigure : Figure
 /// <param name="Regions">The counts.</param>
 /// <param name="Summary">Totals for the headings, one for each version in the counts.</param>
 /// <param name="Curves">Limits to draw on the maps.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RegionFigureContent(
+internal sealed record RegionFigureContent(
     string Name,
     string Title,
     string Subtitle,

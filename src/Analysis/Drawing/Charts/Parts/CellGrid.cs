@@ -12,8 +12,7 @@ namespace WalSweep.Analysis.Charts;
 /// <see cref="CellField.Otherwise"/> appears.
 /// </param>
 /// <param name="NothingToTell">The text for a cell without data.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CellGrid(
+internal sealed record CellGrid(
     string Name,
     Axis X,
     Axis Y,
@@ -64,8 +63,7 @@ public sealed record CellGrid(
 /// <param name="After">Text after each value.</param>
 /// <param name="IsCommand">Whether it is a command, to be shown as code.</param>
 /// <param name="Otherwise">Text in place of an empty value; if empty too, the line is left out.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CellField(string Label, string Before = "", string After = "", bool IsCommand = false, string Otherwise = "")
+internal sealed record CellField(string Label, string Before = "", string After = "", bool IsCommand = false, string Otherwise = "")
 {
     /// <summary>Whether it continues the line before. The first field then continues the heading.</summary>
     internal bool JoinsLine { get; init; }
@@ -74,5 +72,4 @@ public sealed record CellField(string Label, string Before = "", string After = 
 /// <summary>Extra lines for the hover texts of cells.</summary>
 /// <param name="Fields">The lines of a panel.</param>
 /// <param name="ValuesAt">A value for each line, by panel, column and row; an empty value leaves its line out.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CellNotes(Func<int, IReadOnlyList<CellField>> Fields, Func<int, int, int, IReadOnlyList<string>> ValuesAt);
+internal sealed record CellNotes(Func<int, IReadOnlyList<CellField>> Fields, Func<int, int, int, IReadOnlyList<string>> ValuesAt);

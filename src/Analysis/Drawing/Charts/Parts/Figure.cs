@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Charts;
 /// Lays out and draws a heading, rows of panels, a legend and a note, from top to bottom. To add a figure, derive from this class,
 /// build the panels and call <c>Show</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class Figure : IFigure
+internal abstract class Figure : IFigure
 {
     internal const double MarginPx = 16;
     internal const double NoteStepPx = 15;
@@ -113,8 +112,7 @@ internal sealed record FigureFrame(string Name, double WidthPx, double? HeightPx
 }
 
 /// <summary>A figure that can be drawn on a canvas.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IFigure
+internal interface IFigure
 {
     /// <summary>The file name and prefix of ids: lower-case letters, digits, hyphens.</summary>
     string Name { get; }
@@ -143,8 +141,7 @@ public interface IFigure
 /// A wide layout scaled to a phone would have 5 px text, and drawing by script would fail without JavaScript. So a page contains both
 /// layouts, and CSS shows one.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum FigureShape : byte
+internal enum FigureShape : byte
 {
     /// <summary>900 px: panels side by side, for a page or a slide.</summary>
     Wide,

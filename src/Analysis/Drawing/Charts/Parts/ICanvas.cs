@@ -4,8 +4,7 @@ namespace WalSweep.Analysis.Charts;
 /// The surface that a figure draws on. A style is a CSS class of <see cref="Theme"/>, which defines the colours for light, dark and
 /// print. The canvas escapes all text.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ICanvas
+internal interface ICanvas
 {
     /// <summary>
     /// Whether the canvas shows the texts of a <see cref="Grid"/> on hover. Figures then omit the tooltips of cells, and may merge
@@ -82,8 +81,7 @@ public interface ICanvas
 }
 
 /// <summary>Which part of a text sits at its position.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum Anchor : byte
+internal enum Anchor : byte
 {
     /// <summary>Left-aligned.</summary>
     Start,

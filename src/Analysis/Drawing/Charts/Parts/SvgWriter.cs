@@ -11,8 +11,7 @@ namespace WalSweep.Analysis.Charts;
 /// No charting package does this. ScottPlot, for one, cannot give an element the class, title or data attribute that themes, hovering
 /// and screen readers need. It also silently drops all text if no font is installed.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SvgWriter
+internal static class SvgWriter
 {
     /// <summary>The file extension.</summary>
     public const string Extension = ".svg";

@@ -7,8 +7,7 @@ namespace WalSweep.Analysis.Charts;
 /// distance between any shades of caught up, rebuilt and not recovered is at least 23.1 on white and 12.9 on dark
 /// (ColourBlindnessTests). Rules avoid CSS variables, which PNG and PDF converters do not support.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Theme
+internal static class Theme
 {
     /// <summary>The name of the palette.</summary>
     public const string PaletteName = "Okabe–Ito";

@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>
 /// Chooses the ticks of an axis: familiar values (1 ms, 1 min, 10k/s, 64 MiB), few enough that labels do not touch.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Ticks
+internal static class Ticks
 {
     private const int _enough = 4;
     private const double _tolerance = 1e-9;
@@ -121,5 +120,4 @@ public static class Ticks
 /// <param name="Label">The label; empty if it has no room.</param>
 /// <param name="AtPx">The distance from the lower end of the axis.</param>
 /// <param name="LabelAtPx">The same for the middle of the label. Near an end, the label may be beside its tick.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Tick(double Value, string Label, double AtPx, double LabelAtPx);
+internal readonly record struct Tick(double Value, string Label, double AtPx, double LabelAtPx);

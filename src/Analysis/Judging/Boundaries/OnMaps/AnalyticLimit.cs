@@ -12,8 +12,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// The limit's lowest and highest position over all scenarios between two vertical values. All scenarios left of this range are within
 /// the limit, and all right of it are beyond.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AnalyticLimit(
+internal sealed record AnalyticLimit(
     string Label, string Meaning, Func<double, double> XOf, Func<double, double, (double Low, double High)> RangeOver)
 {
     /// <summary>How many limits there are.</summary>

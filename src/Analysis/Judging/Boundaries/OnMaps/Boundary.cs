@@ -25,8 +25,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="EstimateCells">The estimate, in cells from the start of the axis (<see cref="IsotonicShare"/>); NaN without trials.</param>
 /// <param name="LowEdge">The first edge that is not excluded; 0 without a band.</param>
 /// <param name="HighEdge">The last edge that is not excluded; <paramref name="CellCount"/> without a band.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Boundary(bool HasBand, int CellCount, long Trials, double EstimateCells, int LowEdge, int HighEdge)
+internal readonly record struct Boundary(bool HasBand, int CellCount, long Trials, double EstimateCells, int LowEdge, int HighEdge)
 {
     /// <summary>Rounding tolerance when a tail is compared with the error.</summary>
     private const double _rounding = 1e-12;

@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// The catch-up limits of all rows of a map, with simultaneous bands: the error is split evenly among the rows (Bonferroni). Rows with too
 /// few trials get no band and no share. Only their trial counts decide that, never their results.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BoundaryBand
+internal sealed class BoundaryBand
 {
     private BoundaryBand(IReadOnlyList<Boundary> rows, double confidence)
     {

@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// row. Limits at the medians would report false disagreements. The drawback is that few cells are compared when much varies.</para>
 /// </summary>
 /// <param name="Rows">One for each row of cells.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BoundaryComparison(IReadOnlyList<ComparedRow> Rows)
+internal sealed record BoundaryComparison(IReadOnlyList<ComparedRow> Rows)
 {
     /// <summary>How many cells were compared.</summary>
     public int ComparedCount => Rows.Sum(row => row.ComparedCount);
@@ -112,6 +111,5 @@ public sealed record BoundaryComparison(IReadOnlyList<ComparedRow> Rows)
 /// <param name="AnalyticHigh">Its highest position.</param>
 /// <param name="ComparedCount">How many of its cells were compared.</param>
 /// <param name="Disagreeing">The cells that disagree.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ComparedRow(
+internal sealed record ComparedRow(
     int Index, Boundary Boundary, double AnalyticLow, double AnalyticHigh, int ComparedCount, IReadOnlyList<int> Disagreeing);

@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <para>Source: R. E. Barlow, D. J. Bartholomew, J. M. Bremner and H. D. Brunk, Statistical Inference under Order Restrictions, 1972,
 /// sections 1.2 and 2.2.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class IsotonicShare
+internal static class IsotonicShare
 {
     /// <summary>A run of cells with one share. The first and the last cell have trials.</summary>
     private readonly record struct Pool(int First, int Last, long Trials, long Hits)

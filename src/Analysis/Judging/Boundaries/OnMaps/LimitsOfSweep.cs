@@ -11,8 +11,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <para>They assume that one replica is away once while writes continue. There are none if the durability mode blocks those writes, or
 /// if the outage ends before it is detected. Bursts, spikes, new addresses and other outages are ignored.</para>
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class LimitsOfSweep
+internal sealed class LimitsOfSweep
 {
     private const double _minuteS = 60, _hourS = 3600;
 

@@ -5,8 +5,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>
 /// For each version on a map, the catch-up limit: where most replicas stop catching up. It is compared with the calculated limits.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MapBoundary
+internal sealed class MapBoundary
 {
     private MapBoundary(MapCounts map, IReadOnlyList<ProtocolVersion> versions, LimitsOfSweep limits)
     {
