@@ -5,17 +5,18 @@ namespace WalSweep.Tests.Cli;
 /// <summary><c>size</c>: its answers for an outage, a log and a config, and what it refuses.</summary>
 public sealed class SizeVerbTests
 {
-    private const string Then = "Then 783 MiB is enough for an outage of 40 s. The size includes 1 s to reconnect.";
-    private const string Fails = "A copy fails too, so the replica never recovers.";
+    private const string Then = "Then 783 MiB of WAL is enough for an outage of 40 s.";
+    private const string Margin = "Sizes include 1 s to reconnect.";
+    private const string Fails = "A rebuild fails too, so the replica never recovers.";
 
     [Fact]
     public void One_outage_gets_a_short_answer() => AssertAnswer(
-        """
-        Raise the retention from 256 MiB to 801 MiB to get through an outage of 40 s without copying the volume.
-        The size includes 1 s to reconnect. The catch-up takes 11.2 s.
-        The 256 MiB you keep lasts 12.1 s: a longer outage may need a full copy.
+        $"""
+        Raise the retention from 256 MiB to 801 MiB to avoid a rebuild after an outage of 40 s.
+        The catch-up takes 11.2 s.
+        Today's 256 MiB covers an outage of up to 12.1 s.
 
-        Assumed: 20.5 MB/s written (5k entries of 4 KiB a second), steadily; replay 5 × as fast (a guess: --catchup-rate).
+        Assumed: steady writes of 20.5 MB/s (5k entries of 4 KiB a second). Replay runs at 103 MB/s (a guess: --catchup-rate). {Margin}
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
         """,
         "--write-rate", "5k/s", "--outage", "40s", "--retention", "256MiB");
@@ -23,20 +24,19 @@ public sealed class SizeVerbTests
     [Fact]
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         $"""
-        More WAL does not help V2: the replica replays 22 MB/s while 20 MB/s is written. {Fails}
+        More WAL does not help V2. The replica replays 22 MB/s while 20 MB/s is written. {Fails}
         Raise max_rounds from 32 to 85. {Then} The catch-up takes 6.84 min. Also set reservation_ttl to 6.92min (default 5min).
         With max_rounds at 32, replay has to reach 25.8 MB/s. {Then} The catch-up takes 2.37 min.
 
-        Assumed: 20 MB/s written (4.88k entries of 4 KiB a second), steadily; replay 1.1 × as fast.
+        Assumed: steady writes of 20 MB/s (4.88k entries of 4 KiB a second). Replay runs at 22 MB/s. {Margin}
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
         """,
         "--write-rate", "20MB/s", "--outage", "40s", "--catchup-rate", "22MB/s");
 
-    /// <summary>People write 2M, 1m and 40 as they do elsewhere.</summary>
     [Fact]
-    public void Units_are_read_as_people_type_them() =>
-        Assert.Equal(Answer("--write-rate", "2MB/s", "--outage", "1min", "--retention", "2GiB"),
-            Answer("--write-rate", "2MB", "--outage", "60", "--retention", "2G"));
+    public void Units_are_read_as_in_files_and_configs() =>
+        Assert.Equal(Answer("--write-rate", "2MB/s", "--outage", "90s", "--retention", "2GiB"),
+            Answer("--write-rate", "2 MB/s", "--outage", "0:01:30", "--retention", "2Gi"));
 
     /// <summary>What the program prints can be typed.</summary>
     [Fact]
@@ -44,23 +44,22 @@ public sealed class SizeVerbTests
         Assert.Equal(Answer("--write-rate", "2MB/s", "--outage", "4020s"), Answer("--write-rate", "2MB/s", "--outage", "1h07m"));
 
     [Fact]
-    public void A_short_log_gets_a_size_and_a_warning_that_it_is_short()
+    public void A_short_log_gets_a_size_and_the_share_that_it_is_sure_to_cover()
     {
         using var folder = new TemporaryFolder();
         string log = Log(folder, [20, 30, 40, 600]);
         var (exitCode, output, errors) =
             TestCli.Run("size", "--write-rate", "1MB/s", "--outages", log, "--retention", "100MB", "--per-month", "8");
         Assert.Equal(ExitCode.Done, exitCode);
-        const string Confidence = "with 95 % confidence at least 47 % of future ones are no longer than the longest here";
         Assert.StartsWith(
-            $"""
-            Raise the retention from 100 MB to 602 MB: all 4 outages in log.csv then end in catch-up.
+            """
+            Raise the retention from 100 MB to 602 MB to avoid a rebuild after any of the 4 outages in log.csv.
             The log has 4 outages: the median lasts 40 s, and the longest 10 min.
-            The size includes 1 s to reconnect. The catch-up takes up to 2.52 min.
-            One outage of 10 min needs that; 41.1 MB is enough for the other 3.
-            4 outages cannot establish 99 %: {Confidence}. 99 % needs 299 outages.
-            At 8 outages a month that leaves up to 4.24 rebuilds.
-            The 100 MB you keep is enough for 3 of 4. That makes 2 rebuilds a month.
+            The catch-up takes up to 2.52 min.
+            Without the longest outage, 41.1 MB of WAL is enough.
+            With 95 % confidence, this size covers at least 47 % of future outages. A reliable size for 99 % needs a log of 299 outages.
+            At 8 outages a month, expect up to 4.24 rebuilds a month.
+            Today's 100 MB covers 3 of 4 outages. That means 2 rebuilds a month.
             """,
             output.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("Read 4 outages, beginning with \"20\" (20 s), \"30\" (30 s), \"40\" (40 s).", errors, StringComparison.Ordinal);
@@ -72,8 +71,8 @@ public sealed class SizeVerbTests
         using var folder = new TemporaryFolder();
         string log = Log(folder, Enumerable.Range(1, 1000));
         string output = TestCli.Run("size", "--write-rate", "1MB/s", "--outages", log, "--retention", "1GB").Output;
-        Assert.Contains("Only 992 MB is needed: 990 of 1,000 outages in log.csv then end in catch-up.\n", output, StringComparison.Ordinal);
-        Assert.Contains("\nAll 1,000 need 1.01 GB.\n", output, StringComparison.Ordinal);
+        Assert.Contains("992 MB is needed to avoid a rebuild after 990 of the 1,000 outages in log.csv.\n", output, StringComparison.Ordinal);
+        Assert.Contains("\nFor all 1,000 outages, you need 1.01 GB.\n", output, StringComparison.Ordinal);
     }
 
     /// <summary>The saved config is complete, and its sweep gets through.</summary>
@@ -98,11 +97,11 @@ public sealed class SizeVerbTests
         Assert.Equal(ExitCode.Done, exitCode);
         Assert.StartsWith(
             """
-            Keep 244 MiB of WAL: 2 of 3 outages in log.csv then end in catch-up.
+            Keep 244 MiB of WAL to avoid a rebuild after 2 of the 3 outages in log.csv.
             The log has 3 outages: the median lasts 50 s, and the longest 1.66 h.
-            The size includes 1 s to reconnect. The catch-up takes up to 13.7 s.
-            More WAL does not help V2.1: after an outage of more than 4.34 min it copies the volume, because that looks faster.
-            At 3 outages a month that leaves 1 rebuild.
+            The catch-up takes up to 13.7 s.
+            More WAL does not help V2.1. After an outage of more than 4.34 min it rebuilds, because it expects that to be faster.
+            At 3 outages a month, expect 1 rebuild a month.
             """,
             output.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("\"retention_bytes\": \"244MiB\"", File.ReadAllText(config), StringComparison.Ordinal);
@@ -115,8 +114,21 @@ public sealed class SizeVerbTests
         using var folder = new TemporaryFolder();
         string output = TestCli.Run("size", "--write-rate", "5MB/s", "--outages",
             Log(folder, Enumerable.Range(1, 25).Select(index => index * index / 3)), "--protocol", "v2_1").Output;
-        Assert.Contains("put 99 % at ", output, StringComparison.Ordinal);
-        Assert.Contains(" and more than any size.", output, StringComparison.Ordinal);
+        Assert.Matches(@"Extrapolating from this log, you need at least [\d.]+ \w+ for 99 % of future outages\.", output);
+    }
+
+    /// <summary>10 MB/s × (35 min + 5 s) × 1.1 is 22096MB. Both fitted distributions put 99 % beyond 30 days.</summary>
+    [Fact]
+    public void A_log_with_a_few_very_long_outages_says_what_they_cost()
+    {
+        using var folder = new TemporaryFolder();
+        int[] minutes = [3, 4, 4, 5, 6, 7, 7, 8, 9, 9, 10, 11, 11, 12, 13, 15, 21, 35, 1900, 14_000, 27_000];
+        MessageAssert.InOrder(
+            TestCli.Run("size", "--system", "postgres", "--write-rate", "10MB/s", "--outages", Log(folder, minutes.Select(one => 60 * one)))
+                .Output,
+            "room for 16.3 TiB",
+            "Without the 3 longest outages, 22096MB is enough.",
+            "Extrapolating from this log, no size covers 99 % of future outages.");
     }
 
     /// <summary>V2 has no more rounds for a long outage. Copying is not faster then, and more rounds would help.</summary>
@@ -125,8 +137,8 @@ public sealed class SizeVerbTests
     {
         string answer = Answer("--write-rate", "20MB/s", "--outage", "1h", "--catchup-rate", "26MB/s");
         Assert.StartsWith(
-            "More WAL does not help V2: after an outage of more than 54.9 s it copies the volume, "
-                + "because replay gains too little on the writes to close the gap within max_rounds.\nRaise max_rounds from 32 to ",
+            "More WAL does not help V2. After an outage of more than 54.9 s it rebuilds, "
+                + "because the catch-up needs more rounds than max_rounds allows.\nRaise max_rounds from 32 to ",
             answer,
             StringComparison.Ordinal);
     }

@@ -173,19 +173,18 @@ class Galera(Pair):
 
     def paste(self, line):
         """Merges the line with the options that each node has, and restarts both. A replica that needs a copy gets it now."""
-        options = re.fullmatch(r'wsrep_provider_options="(.+)"', line)[1]
         with self._writing:
             self._client.communicate(timeout=60)
             self._primary.query("truncate app.writes")
             self._bytes_before_restart = self.position()
             for node in (self._replica, self._primary):
-                node.options.update(option.strip().split("=") for option in options.split(";"))
+                node.options.update([line.split("=")])
                 node.stop()
             self._primary.start()
             self._replica.start(joins=self._primary)
             self._connect()
         in_force = self._primary.query("select @@wsrep_provider_options").replace(" ", "").split(";")
-        assert set(options.replace(" ", "").split(";")) <= set(in_force), f"{line}: the primary has {in_force}"
+        assert line in in_force, f"{line}: the primary has {in_force}"
 
     def read_counter(self):
         return str(self._bytes_in(self._primary.status()))

@@ -46,13 +46,16 @@ public sealed class QuantityTests
     }
 
     [Theory]
-    [InlineData("160Mb/s", "Warning: --write-rate 160Mb/s…bytes…160Mbit/s…\n")]
-    [InlineData("160Mbit/s", "")]
-    public void A_rate_that_may_be_in_bits_gets_a_warning(string rate, string warning)
+    [InlineData("--write-rate", "write_rate", "160Mb/s")]
+    [InlineData("--write-rate", "write_rate", "2MB")]
+    [InlineData("--volume", "volume_bytes", "256M")]
+    [InlineData("--volume", "volume_bytes", "20gb")]
+    public void An_option_refuses_what_a_config_refuses(string option, string key, string text)
     {
-        var (exitCode, _, errors) = TestCli.Run("size", "--write-rate", rate, "--outage", "1s");
-        Assert.Equal(ExitCode.Done, exitCode);
-        MessageAssert.Fits(warning, errors);
+        var change = new ConfigChange("--set", ParameterSpace.Find(key)!.Path, text);
+
+        Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(Golden.PathOf("configs/quickstart.json"), [change]));
+        MessageAssert.Names(TestCli.Expect(ExitCode.Usage, "size", option, text, "--outage", "1s").Errors, $"{option}: ", text);
     }
 
     [Fact]

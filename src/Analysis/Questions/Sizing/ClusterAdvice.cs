@@ -49,6 +49,9 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     /// <summary>The longest outage that can be asked about.</summary>
     public double LongestS => Math.Min(WeatherParameters.Outage.Max, trials.Cluster.History?.SpanS ?? double.PositiveInfinity);
 
+    public string CopyRate => trials.Cluster.TypedRebuildRate?.Text(trials.Parameters.RebuildRateBytesPerS)
+        ?? $"{SizeText.Exact(trials.Parameters.RebuildRateBytesPerS)}/s";
+
     /// <summary>Rates are shown in bytes, because entry sizes vary.</summary>
     public static string Rate(double bytesPerS) => SizeText.RoundedUp(bytesPerS, isDecimal: true) + "/s";
 
@@ -106,17 +109,19 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     public double WithMargin(double outageS) =>
         Math.Min(WeatherParameters.Outage.Max, (_roundsMargin * (outageS + trials.ReconnectS)) - trials.ReconnectS);
 
-    /// <summary>What the size includes, and how long the catch-up takes. A real server's other settings are lines to paste.</summary>
+    /// <summary>How long the catch-up takes, and what else has to be set. A real server's other settings are lines to paste.</summary>
     public string Details(SizedOutage outage, bool isOneOfMany) =>
         System is null ? CatchUp(outage, isOneOfMany) : CatchUpTime(outage, isOneOfMany);
 
-    /// <summary>A size as a clause, for a case that is not the advice: "1 GiB is enough".</summary>
-    public string EnoughClause(double bytes) => $"{(trials.SizesDevice ? "a WAL device of " : "")}{unit.Text(bytes)} is enough";
+    /// <summary>A size as a clause, for a case that is not the advice: "1 GiB of WAL is enough".</summary>
+    public string EnoughClause(double bytes) => trials.SizesDevice
+        ? $"a WAL device of {unit.Text(bytes)} is enough"
+        : $"{unit.Text(bytes)}{(System is null ? " of WAL" : "")} is enough";
 
     /// <summary>Today's size as the subject of a sentence.</summary>
-    public string Subject(KeptToday today) => trials.SizesDevice ? $"A WAL device of {today.Text}" : $"The {today.Text} you keep";
+    public string Subject(KeptToday today) => $"Today's {(trials.SizesDevice ? "WAL device of " : "")}{today.Text}";
 
-    /// <summary>What the size includes, how long the catch-up takes, and what else has to be set.</summary>
+    /// <summary>The same as <see cref="Details"/>, for an outage that has no lines to paste.</summary>
     public string CatchUp(SizedOutage outage, bool isOneOfMany)
     {
         var settings = SettingsFor(outage).Select(setting => $"{setting.Name} to {setting.Value} ({setting.Before})").ToList();
@@ -131,80 +136,71 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         ? unit.Text(bytes)
         : SizeText.RoundedUp(bytes, isDecimal || (trials.Cluster.VolumeSize is { } volume && SizeText.IsDecimal(volume)));
 
-    /// <summary>How long today's retention lasts, and whether it covers <paramref name="neededBytes"/>.</summary>
+    /// <summary>The longest outage that today's size covers. A time limit is named if the size covers the need.</summary>
     public string Lasts(KeptToday today, double? neededBytes)
     {
         var kept = Kept(today);
         var lastsS = LongestWith(kept);
-        var window = System is null && kept > today.Bytes
-            ? $" That is thanks to the checkpoint window of {SizeText.Exact(kept)}, which is always kept (--checkpoint-window)."
-            : "";
-        var time = $"{(lastsS == LongestS ? "at least " : "")}{SizeText.Duration(lastsS)}";
+        if (lastsS == 0)
+        {
+            return $"{Subject(today)} is too little for even a brief outage.";
+        }
+
+        var covers = $"{Subject(today)} covers an outage of {(lastsS == LongestS ? "at least" : "up to")} {SizeText.Duration(lastsS)}";
         if (System?.TimeLimit is var (limit, defaultS) && lastsS > (System.TimeLimitTodayS ?? defaultS))
         {
-            var when = System.TimeLimitTodayS is { } todayS
-                ? $" after {SizeText.Duration(todayS)}"
-                : $", by default after {SizeText.Duration(defaultS)}";
-            return $"{Subject(today)} lasts {time} while another replica is connected. Otherwise {limit} frees it{when}.";
+            return $"{covers} while another replica is connected. With none connected, {limit} frees the backlog after "
+                + $"{SizeText.Duration(System.TimeLimitTodayS ?? defaultS)}{(System.TimeLimitTodayS is null ? " by default" : "")}.";
         }
 
         if (trials.Cluster.Settings.ReliesOnSlots && System?.SlotTimeoutS is { } timeoutS && lastsS > timeoutS)
         {
-            return $"{Subject(today)} would last {time}, but {SystemProfile.SlotTimeoutSetting} invalidates the slot after "
-                + $"{SizeText.Duration(timeoutS)}.";
+            return $"{covers}, but {SystemProfile.SlotTimeoutSetting} invalidates the slot after {SizeText.Duration(timeoutS)}.";
         }
 
         string[] timeLimits = [VolumeParameters.RetentionTime.Key, RecoveryParameters.ReservationTtl.Key];
-        if (kept >= neededBytes && lastsS > 0 && SettingsFor(Worst(lastsS)).Find(other => timeLimits.Contains(other.Name)) is { } tooShort)
+        if (kept >= neededBytes && SettingsFor(Worst(lastsS)).Find(other => timeLimits.Contains(other.Name)) is { } tooShort)
         {
-            time += $" if {tooShort.Name} is at least {tooShort.Value}";
+            covers += $" if {tooShort.Name} is at least {tooShort.Value}";
         }
 
-        var setting = trials.SizesDevice ? "a WAL device" : "a retention";
-        return lastsS == 0 ? $"With {setting} of {today.Text}, even a brief outage may need a full copy."
-            : kept >= neededBytes || lastsS == LongestS ? $"{Subject(today)} lasts {time}.{window}"
-            : $"{Subject(today)} lasts {time}: a longer outage may need a full copy.{window}";
+        return System is null && kept > today.Bytes
+            ? $"{covers}. That is thanks to the checkpoint window of {SizeText.Exact(kept)}, which is always kept (--checkpoint-window)."
+            : $"{covers}.";
     }
 
-    /// <summary>The assumptions about writes, and which system the answer applies to.</summary>
-    public IEnumerable<string> Assumptions()
+    /// <summary>Two lines: the rates and margins behind the answer, and which system it applies to.</summary>
+    public string[] Assumptions()
     {
-        var guess = trials.Cluster.CatchupRate is null ? " (a guess: --catchup-rate)" : "";
-        var entries =
-            $"{NumberText.Plain(trials.Parameters.WriteRatePerS)} entries of {NumberText.Bytes(trials.Parameters.EntryBytes)} a second";
-        var writes = trials.Cluster.History is { } history
+        static string Guess(string? given, string option) => given is null ? $" (a guess: {option})" : "";
+        var (cluster, parameters) = (trials.Cluster, trials.Parameters);
+        var entries = $" ({NumberText.Plain(parameters.WriteRatePerS)} entries of {NumberText.Bytes(parameters.EntryBytes)} a second)";
+        var rates = cluster.History is { } history
             ? $"Read {history.Reading}: {SizeText.Duration(history.SpanS)} from {history.TimeAt(0)}, "
-                + $"with its peak for {SizeText.Duration(history.Peak.LengthS)} from {history.TimeAt(history.Peak.StartS)}. "
-                + $"Replay at {LogRate(trials.ReplayBytesPerS)}{guess}."
-            : $"Assumed: {LogRate(trials.WriteBytesPerS)} written{(System is null ? $" ({entries})" : "")}, steadily; "
-                + $"replay {NumberText.Plain(trials.ReplayBytesPerS / trials.WriteBytesPerS)} × as fast{guess}.";
-        var (volume, copyBytesPerS) = (SizeText.Exact(trials.Parameters.VolumeBytes), trials.Parameters.RebuildRateBytesPerS);
-        var copyRate = trials.Cluster.TypedRebuildRate?.Text(copyBytesPerS) ?? $"{SizeText.Exact(copyBytesPerS)}/s";
-        if (Copy is not null && !trials.SizesDevice)
+                + $"with its peak for {SizeText.Duration(history.Peak.LengthS)} from {history.TimeAt(history.Peak.StartS)}."
+            : $"Assumed: steady writes of {LogRate(trials.WriteBytesPerS)}{(System is null ? entries : "")}.";
+        rates += $" Replay runs at {LogRate(trials.ReplayBytesPerS)}{Guess(cluster.CatchupRate, "--catchup-rate")}.";
+        if (Copy is not null || trials.SizesDevice)
         {
-            var (volumeGuess, rateGuess) = (trials.Cluster.VolumeSize is null ? " (a guess: --volume)" : "",
-                trials.Cluster.RebuildRate is null ? " (a guess: --rebuild-rate)" : "");
-            writes += $" A copy moves {volume}{volumeGuess} at {copyRate}{rateGuess}.";
+            rates += $" A rebuild copies {SizeText.Exact(parameters.VolumeBytes)}{Guess(cluster.VolumeSize, "--volume")} "
+                + $"at {CopyRate}{Guess(cluster.RebuildRate, "--rebuild-rate")}.";
         }
 
-        string[] reserves = trials.SizesDevice
-            ? [$"{Name} reserves WAL by itself, beyond its retention. A copy moves {volume} (--volume) at {copyRate} (--rebuild-rate)."]
-            : [];
-        return System is not { } system
-            ? [writes, .. reserves, $"This is for WalSweep's {Version.Label}. For a real server, add --system {SystemProfiles.Names}."]
-            : trials.Cluster.History is null ? [system.NoHelp, $"{writes} To measure the rate of the log, leave out --write-rate."]
-            : [system.NoHelp, writes];
+        var headroom = System is null ? "" : $" and {NumberText.ExactPercent(System.Headroom)} headroom";
+        rates += $" Sizes include {SizeText.Duration(trials.ReconnectS)} to reconnect{headroom}.";
+        return [rates, System?.NoHelp ?? $"This is for WalSweep's {Version.Label}. For a real server, add --system {SystemProfiles.Names}."];
     }
 
     private string CatchUpTime(SizedOutage outage, bool isOneOfMany)
     {
-        var headroom = System is { } system ? $" and {NumberText.ExactPercent(system.Headroom)} headroom" : "";
-        var includes = System is null && outage.Bytes <= trials.Parameters.CheckpointWindowBytes
-            ? "The size is the checkpoint window, which is always kept (--checkpoint-window)."
-            : $"The size includes {SizeText.Duration(trials.ReconnectS)} to reconnect{headroom}.";
-        var time = $"{includes} The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.";
+        var time = $"The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.";
+        if (System is null && outage.Bytes <= trials.Parameters.CheckpointWindowBytes)
+        {
+            return $"The checkpoint window, which is always kept, is enough (--checkpoint-window). {time}";
+        }
+
         return trials.SizesDevice && outage.HeldBackS > 0
-            ? $"{time} Meanwhile writes are slowed, as much as by a full stop of {SizeText.Duration(outage.HeldBackS)}."
+            ? $"{time} It slows writes, which costs as much as a write stall of {SizeText.Duration(outage.HeldBackS)}."
             : time;
     }
 }

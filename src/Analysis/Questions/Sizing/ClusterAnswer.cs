@@ -12,7 +12,7 @@ internal sealed class ClusterAnswer
     /// <summary>Whether the first of the sentences has the details of a size.</summary>
     private readonly bool _hasDetails;
 
-    /// <summary>What the size is for, as the end of a sentence.</summary>
+    /// <summary>What the size is for, such as "to add a new standby".</summary>
     private readonly string _purpose;
 
     /// <summary>For a question about outages.</summary>
@@ -29,7 +29,7 @@ internal sealed class ClusterAnswer
 
     private ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, SizeAnswer? outages, KeptToday? today)
     {
-        (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? " to add a new standby.");
+        (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? "to add a new standby");
         _hasDetails = outages?.Deciding is not null;
         var (settings, free) = (advice.Trials.Cluster.Settings, advice.Trials.Cluster.DiskBytes);
         DiskAdvice? DiskWith(KeptToday? kept) => free is null ? null : new(advice, free.Value, kept);
@@ -65,6 +65,10 @@ internal sealed class ClusterAnswer
         var fillsDisk = Disk?.IsFilledToday == true || (Slots?.FillsDisk == true && (settings.ReliesOnSlots || settings.IsAmbiguous));
         var isTodayMoot = fillsDisk || ForSystem?.SlotTimesOut == true;
         _sentences = outages?.Today is { } covered && !isTodayMoot ? [.. sentences, covered] : sentences;
+        if (outages is null && fillsDisk)
+        {
+            _sentences = [];
+        }
     }
 
     public ClusterAdvice Advice { get; }
@@ -91,7 +95,7 @@ internal sealed class ClusterAnswer
     /// <summary>What was understood of the user's files. It follows the size, where a misreading is seen at once.</summary>
     public string? Understood { get; init; }
 
-    private string Setting => Advice.System?.Setting ?? (Advice.Trials.SizesDevice ? "the size of the WAL device" : "the retention");
+    private string Setting => Advice.System?.Setting ?? (Advice.Trials.SizesDevice ? "the WAL device's size" : "the retention");
 
     private double RoomBytes => Disk?.RoomBytes ?? double.PositiveInfinity;
 
@@ -135,10 +139,10 @@ internal sealed class ClusterAnswer
 
         actions.AddRange(otherLines);
         prose.InsertRange(0, Understood is null ? [] : [Understood]);
-        prose.AddRange(HasTwoCases ? [$"For one answer, name your setting, as in --retention {Setting}=1GB."] : []);
+        prose.AddRange(HasTwoCases ? [$"To get one answer, say which it is, as in --retention {Setting}={_today!.Text}."] : []);
 
-        string[] assumed = [.. Advice.Assumptions()];
-        assumed[^1] += Disk?.Assumption;
+        var assumed = Advice.Assumptions();
+        assumed[0] += Disk?.Assumption;
 
         // A second setting adds its own lines. After a faster copy, the rest is only about the slower way.
         var mostLines = AdvisesCopy ? _shortLines : _mostLines + (Slots is null ? 0 : 2);
@@ -164,8 +168,8 @@ internal sealed class ClusterAnswer
 
     private string FasterCopyLine(FasterCopy faster) => faster.Times(Advice) + Decision?.Action switch
     {
-        SizeAction.Raise => " You need the size below only to avoid the copy.",
-        SizeAction.Keep when !ForSystem!.SlotTimesOut => " While the log is kept, the server replays it, so start the copy yourself.",
+        SizeAction.Raise => " You need the size below only to avoid the rebuild.",
+        SizeAction.Keep when !ForSystem!.SlotTimesOut => " The server replays the log as long as it has it, so start the rebuild yourself.",
         _ => "",
     };
 
@@ -218,39 +222,32 @@ internal sealed class ClusterAnswer
     {
         var needed = Advice.Unit.Text(decision.NeededBytes);
         return decision.Action == SizeAction.NoSize
-            ? $"Avoiding the copy takes {needed}, and {Disk!.TooLittleFor(decision.Bytes)}"
-            : $"To avoid the copy anyway, keep {needed}.";
+            ? $"To avoid the rebuild anyway, {Disk!.AddFor(decision.Bytes)}, and keep {needed}."
+            : $"To avoid the rebuild anyway, keep {needed}.";
     }
 
-    private string ActionForOutageAlone(SizeDecision decision)
-    {
-        var needed = Advice.Unit.Text(decision.NeededBytes);
-        return decision.Action switch
-        {
-            SizeAction.Keep => $"For the outage alone, {Today} is enough. Only {needed} is needed{_purpose}",
-            _ when Advice.Trials.SizesDevice => $"For the outage alone, it must hold {needed}{_purpose}",
-            _ => $"For the outage alone, keep {needed} of WAL{_purpose}",
-        };
-    }
+    private string ActionForOutageAlone(SizeDecision decision) => decision.Action == SizeAction.Keep
+        ? $"For the outage alone, {Today} is enough. Only {Advice.Unit.Text(decision.NeededBytes)} is needed {_purpose}."
+        : $"For the outage alone, {Advice.EnoughClause(decision.NeededBytes)} {_purpose}.";
 
     private string Action(SizeDecision decision)
     {
         var (size, needed) = (Advice.Unit.Text(decision.Bytes), Advice.Unit.Text(decision.NeededBytes));
         var subject = new SettingSubject(Setting, HasTwoCases ? _today!.Text : null);
         var floor = decision.Bytes > decision.NeededBytes && Advice.System is { } system
-            ? $" Only {needed} is needed, but less than {system.HighestDefault.Name} is not advised."
+            ? $" Only {needed} is needed, but do not go below {system.HighestDefault.Name}."
             : "";
         return decision.Action switch
         {
-            SizeAction.NoSize => subject.Say($"no size will do: {Disk!.TooLittleFor(decision.Bytes)} It takes {size}{_purpose}{floor}"),
-            SizeAction.Lower => $"Lower {Setting} to {size}: {Today} can fill {Disk!.Space}. At least {needed} is needed{_purpose}",
-            SizeAction.Keep when HasTwoCases => $"{subject.Do("keep")}. Only {needed} is needed{_purpose}",
-            SizeAction.Keep => $"Keep {Setting} as it is: {Today} is enough. Only {needed} is needed{_purpose}",
-            _ when HasTwoCases => $"{subject.Do("raise")} to {size}{_purpose}",
-            _ when _today is not null => $"Raise {Setting} from {_today.Text} to {size}{_purpose}{floor}",
-            _ when Advice.System is not null => $"Raise {Setting} to {size}{_purpose}{floor} If yours is higher already, leave it.",
-            _ when Advice.Trials.SizesDevice => $"The WAL device must hold {size}{_purpose}",
-            _ => $"Keep {size} of WAL{_purpose}",
+            SizeAction.NoSize => subject.Say($"{Disk!.AddFor(decision.Bytes)}. You need {size} {_purpose}.{floor}"),
+            SizeAction.Lower => $"Lower {Setting} to {size}: {Today} can fill {Disk!.Space}. At least {needed} is needed {_purpose}.",
+            SizeAction.Keep when HasTwoCases => $"{subject.Do("keep")}. Only {needed} is needed {_purpose}.",
+            SizeAction.Keep => $"Keep {Setting} as it is: {Today} is enough. Only {needed} is needed {_purpose}.",
+            _ when HasTwoCases => $"{subject.Do("raise")} to {size} {_purpose}.",
+            _ when _today is not null => $"Raise {Setting} from {_today.Text} to {size} {_purpose}.{floor}",
+            _ when Advice.System is not null => $"Raise {Setting} to {size} {_purpose}.{floor} If yours is already higher, leave it.",
+            _ when Advice.Trials.SizesDevice => $"The WAL device must hold {size} {_purpose}.",
+            _ => $"Keep {size} of WAL {_purpose}.",
         };
     }
 }

@@ -52,7 +52,7 @@ internal sealed class CopyAdvice
 
     private bool IsStreamed => _trials.Cluster.Version.CopiesLive;
 
-    private string WithLessRoom => $"With less room, {_advice.Name} slows writes during the copy, or refuses it.";
+    private string WithLessRoom => $"With less room, {_advice.Name} slows writes during the rebuild, or refuses it.";
 
     /// <summary>Without --disk, the device is taken to be a config's default, or to hold today's size.</summary>
     public bool ExceedsDevice(double bytes) => Disk is null && bytes > Math.Max(new ScenarioParameters().WalCapacityBytes, TodayBytes);
@@ -76,24 +76,24 @@ internal sealed class CopyAdvice
         var (needed, disk) = (_advice.Unit.Text(DeviceBytes), ExceedsDisk ? $" That does not fit in {Disk!.Space}." : "");
         if (_trials.SizesDevice)
         {
-            return $"A copy needs {needed} on the WAL device{Breakdown}.{disk} {WithLessRoom}";
+            return $"A rebuild needs {needed} on the WAL device{Breakdown}.{disk} {WithLessRoom}";
         }
 
         if (RetentionBytes is null)
         {
-            return $"A copy needs {needed} on the WAL device{Breakdown}, which {_advice.Name} reserves beyond its retention.{disk}";
+            return $"A rebuild needs {needed} on the WAL device{Breakdown}, which {_advice.Name} reserves beyond its retention.{disk}";
         }
 
         var than = decision is { Action: SizeAction.Raise } ? "the outage needs" : KeptName(decision);
         var device = ExceedsDevice(DeviceBytes) ? " The WAL device must be larger still." : "";
-        return $"A copy needs {needed} of WAL, which is more than {than}.{disk}{device} "
-            + "With less, a server that trims its log during a copy starts the copy over and over.";
+        return $"A rebuild needs {needed} of WAL, which is more than {than}.{disk}{device} "
+            + "With less, a system that trims its WAL during the copy restarts the rebuild over and over.";
     }
 
     /// <summary>How long a copy takes, and what it needs unless the answer has opened with that.</summary>
     public string Line(SizeDecision? decision, bool isNeedSaid)
     {
-        var takes = $"A copy of the volume takes {SizeText.Duration(_copy.TimeS)}";
+        var takes = $"Copying the volume takes {SizeText.Duration(_copy.TimeS)}";
         if (IsStreamed)
         {
             return $"{takes}, and keeps no WAL. {FourChoices.Condition}";
@@ -107,27 +107,27 @@ internal sealed class CopyAdvice
     /// <summary>What is kept once the advice is followed.</summary>
     private double KeptBytes(SizeDecision? decision) => decision is { SetsSize: true } ? decision.Bytes : TodayBytes;
 
-    private string KeptName(SizeDecision? decision) => decision is { SetsSize: true } ? "the advised size" : $"the {_today?.Text} you keep";
+    private string KeptName(SizeDecision? decision) => decision is { SetsSize: true } ? "the advised size" : $"today's {_today?.Text}";
 
     private string? FindObstacle()
     {
         if (!_trials.CopySucceeds(_copy))
         {
             return _advice.RoundsForCopy is { } rounds
-                ? FormattableString.Invariant($"The replay after it needs a max_rounds of {rounds}.")
+                ? FormattableString.Invariant($"The replay after the copy needs a max_rounds of {rounds}.")
                 : "Even with that much WAL, the replica cannot catch up after the copy.";
         }
 
         // A version that sizes the device slows writes until the replay keeps up.
         var isReplayTooSlow = !_trials.SizesDevice && _trials.WriteBytesPerS >= _trials.ReplayBytesPerS;
-        return isReplayTooSlow ? "The replay after it cannot keep up with the writes." : null;
+        return isReplayTooSlow ? "The replay after the copy cannot keep up with the writes." : null;
     }
 
     private string WhatToKeep(SizeDecision? decision)
     {
         if (RetentionBytes is { } least && least > KeptBytes(decision))
         {
-            return $"If your system trims its log during a copy, copies repeat unless you keep {_advice.Unit.Text(least)}.";
+            return $"If your system trims its WAL during the copy, keep {_advice.Unit.Text(least)}, or the rebuild restarts.";
         }
 
         var headroom = RetentionBytes is null ? $", plus {Headroom}," : "";

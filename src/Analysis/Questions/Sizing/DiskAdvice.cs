@@ -19,9 +19,9 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
         get
         {
             var origin = advice.Trials.Cluster.MaxWalBytes is not null ? ""
-                : MaxWalBytes > _gibibyte ? ", twice the most WAL between your checkpoints (a guess: --max-wal-size)"
-                : ", the default (a guess: --max-wal-size)";
-            var inUse = MaxWalBytes > _gibibyte ? " Add to --disk whatever pg_wal holds of that today." : "";
+                : MaxWalBytes > _gibibyte ? " (a guess from your checkpoints: --max-wal-size)"
+                : " (the default: --max-wal-size)";
+            var inUse = MaxWalBytes > _gibibyte ? " If pg_wal holds part of that today, add it to --disk." : "";
             return MaxWalBytes > 0 ? $" The disk must also hold a max_wal_size of {MaxWalText}{origin}.{inUse}" : "";
         }
     }
@@ -57,13 +57,12 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
         ? FormattableString.Invariant($"{MaxWalBytes / _gibibyte:0}GB")
         : FormattableString.Invariant($"{MaxWalBytes / (1 << 20):0}MB");
 
-    private string Besides => MaxWalBytes > 0 ? $", counting {MaxWalText} for max_wal_size" : "";
-
     /// <summary>What a real server has on its disk already.</summary>
     private double UsedBytes => advice.System is not null && today is not null ? advice.Kept(today) : 0;
 
-    /// <summary>The end of a sentence about a size that is too large.</summary>
-    public string TooLittleFor(double bytes) => $"{Space} is too little{Lacks(bytes)}";
+    /// <summary>The clause that says how to make room for a size.</summary>
+    public string AddFor(double bytes) =>
+        $"add at least {SizeText.RoundedUp(bytes - RoomBytes, SizeText.IsDecimal(freeBytes))} to {Space}";
 
     /// <summary>
     /// A limit on slots that protects the disk, and covers <paramref name="neededBytes"/> if that fits. Null if it would be below
@@ -86,25 +85,25 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
     /// <summary><paramref name="standbyBytes"/> is what a new standby needs, if that is more than the advised size.</summary>
     public string Line(SizeDecision? decision, double? standbyBytes, CopyAdvice? copy)
     {
-        var tooLarge = IsFilledToday ? $" {advice.Subject(today!)} can fill it: at most {SizeText.Exact(RoomBytes)} fits." : "";
+        var tooLarge = IsFilledToday ? $" {advice.Subject(today!)} is too large for the disk." : "";
         var fit = decision?.Action switch
         {
             SizeAction.NoSize when copy is { ExceedsDisk: true } && double.IsFinite(decision.Bytes) && copy.DeviceBytes < decision.Bytes =>
-                $"{tooLarge} The WAL written during a copy{copy.Breakdown} does not fit either.",
+                $"{tooLarge} The WAL for a rebuild{copy.Breakdown} does not fit either.",
             _ when copy is { ExceedsDisk: true } =>
-                $"{tooLarge} The WAL written during a copy{copy.Breakdown} does not fit{Lacks(copy.DeviceBytes)}",
-            SizeAction.NoSize when standbyBytes > RoomBytes => $" A new standby needs even more{Lacks(standbyBytes.Value)}",
+                $"{tooLarge} The WAL for a rebuild{copy.Breakdown} does not fit, so {AddFor(copy.DeviceBytes)}.",
+            SizeAction.NoSize when standbyBytes > RoomBytes => $" For a new standby, {AddFor(standbyBytes.Value)}.",
             null or SizeAction.NoSize => tooLarge,
-            _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",
-            _ when standbyBytes is not null => $" The size for the new standby fits{Besides}.",
+            _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit, so {AddFor(standbyBytes.Value)}.",
+            _ when standbyBytes is not null => " The size for the new standby fits.",
             SizeAction.Raise when advice.System?.Store == LogStore.Segments && !advice.Trials.Cluster.Settings.ReliesOnSlots =>
-                $" Raising {advice.System.Setting} takes {NumberText.Percent((decision.Bytes - UsedBytes) / freeBytes)} of it for good.",
+                $" Raising {advice.System.Setting} permanently takes {NumberText.Percent((decision.Bytes - UsedBytes) / freeBytes)} of that space.",
             _ when advice.System?.Store == LogStore.Segments => "",
             SizeAction.Keep => " Today's size fits.",
             _ => " The advised size fits.",
         };
         var used = UsedBytes > 0 && advice.System is { Store: LogStore.Segments } system
-            ? $" Assumed: a {system.Setting} of {today!.Text} is in pg_wal already."
+            ? $" A {system.Setting} of {today!.Text} is assumed to be in pg_wal already."
             : "";
         return HowSoonItFills(decision) + fit + used;
     }
@@ -134,19 +133,14 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             return $"If nothing limits the WAL, an absent replica fills {Space} in {time}.";
         }
 
-        var shared = MaxWalBytes > _gibibyte ? $" Checkpoints may need {MaxWalText} of that space." : "";
-        var holds = $"{DisplayText.Capital(Space)} holds {time} of writes.{shared}";
         if (system.SlotSetting is null || advice.Trials.Cluster.Settings.SlotLimit is not null)
         {
-            return holds;
+            return $"{DisplayText.Capital(Space)} holds {time} of writes.";
         }
 
         var cure = SlotLimit(decision?.NeededBytes ?? 0) is { } limit
-            ? $"A {system.SlotSetting} of {system.ValueFor(limit)} prevents that."
-            : "There is too little space for a safe limit.";
-        return $"An unlimited slot, the default, can fill the disk. {cure} {holds}";
+            ? $"If you use slots, limit {system.SlotSetting} to {system.ValueFor(limit)}."
+            : "There is too little space for a safe limit on slots.";
+        return $"{cure} An unlimited slot, the default, fills {Space} in {time}.";
     }
-
-    private string Lacks(double bytes) =>
-        $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, SizeText.IsDecimal(freeBytes))}.";
 }

@@ -61,12 +61,9 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         return isFaster ? new(caughtUp, recoveryS, afterCopy.Bytes, KeepsToday: false) : null;
     }
 
-    public string Times(ClusterAdvice advice)
-    {
-        var guess = advice.Trials.Cluster.RebuildRate is null ? ", if the guess of --rebuild-rate is right" : "";
-        return $"A copy is faster than a catch-up{guess}: after an outage of {SizeText.Duration(Outage.LengthS)}, "
-            + $"the replica is back in {SizeText.Duration(RecoveryS)} instead of {SizeText.Duration(Outage.CatchUpS)}.";
-    }
+    public string Times(ClusterAdvice advice) =>
+        $"A rebuild at {advice.CopyRate} is faster than a catch-up. After an outage of {SizeText.Duration(Outage.LengthS)}, "
+        + $"the replica is back in {SizeText.Duration(RecoveryS)} instead of {SizeText.Duration(Outage.CatchUpS)}.";
 
     /// <summary>The two times, and then what to keep.</summary>
     public string[] Lines(ClusterAdvice advice, CopyAdvice copy, KeptToday? today)
@@ -77,7 +74,7 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
             null => $"So keep only {best} of WAL.",
             _ when KeepsToday => "So keep the retention as it is.",
             _ when copy.TodayBytes < BestBytes => $"So raise the retention only to {best}.",
-            _ => $"To get the copy, lower the retention to {best}.",
+            _ => $"To get the rebuild, lower the retention to {best}.",
         };
         var deviceBytes = Math.Max(copy.DeviceBytes, KeepsToday ? 0 : CopyAdvice.DeviceMargin * BestBytes);
         var device = $" The WAL device must hold {advice.Unit.Text(deviceBytes)} for that, including {CopyAdvice.Headroom}.";

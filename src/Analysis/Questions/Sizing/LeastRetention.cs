@@ -116,7 +116,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         }
 
         // The backlog when the replica came back, plus what is written until it is found.
-        var missed = Math.Max(0, outcome.BacklogEntries) * parameters.EntryBytes;
+        var missed = double.MaxNumber(0, outcome.BacklogEntries) * parameters.EntryBytes;
         return (missed, missed + (parameters.WriteRatePerS * parameters.ReconnectIntervalS * parameters.EntryBytes));
     }
 

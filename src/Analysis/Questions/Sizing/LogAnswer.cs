@@ -8,6 +8,7 @@ namespace WalSweep.Analysis.Sizing;
 internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IReadOnlyList<double> outagesS, string file)
 {
     private const double _error = 0.05;
+    private const int _fewAreOneIn = 5;
 
     private readonly RetentionCurve _curve = outages.Curve;
 
@@ -25,19 +26,19 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
         return outagesS.Count(outageS => outageS > WeatherParameters.Outage.Max) switch
         {
             0 => [],
-            1 => [$"One outage of {longest} counts as a rebuild: nothing covers more than {limit}."],
-            var count => [$"{NumberText.Count(count)} outages of up to {longest} count as rebuilds: nothing covers more than {limit}."],
+            1 => [$"One outage of {longest} counts as a rebuild, because the limit for sizing is {limit}."],
+            var count =>
+                [$"{NumberText.Count(count)} outages of up to {longest} count as rebuilds, because the limit for sizing is {limit}."],
         };
     }
 
-    public static string TooFew(int count, double target) =>
-        $"{NumberText.Counted(count, "outage")} cannot establish {NumberText.ExactPercent(target)}; "
-            + $"that needs {NumberText.Count(OutagesFor(target))}.";
+    public static string TooFew(double target) =>
+        $"A reliable size for {NumberText.ExactPercent(target)} needs a log of {NumberText.Count(OutagesFor(target))} outages.";
 
     public static string Rebuilds(double number) => NumberText.Plain(number) is "1" ? "1 rebuild" : $"{NumberText.Plain(number)} rebuilds";
 
     public static string Monthly(double perMonth, string rebuilds) =>
-        $"At {NumberText.Plain(perMonth)} outages a month that leaves {rebuilds}.";
+        $"At {NumberText.Plain(perMonth)} outages a month, expect {rebuilds} a month.";
 
     /// <summary>The size for the target share; +∞ if none is enough. With too few outages, it covers them all if possible.</summary>
     public double SizeFor(double target) => _curve.SizeFor(HasEnoughOutagesFor(target) || _curve.MostShare < 1 ? target : 1);
@@ -56,10 +57,10 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
                 ? advice.Obstacles.WhyNot(uncovered)
                 : advice.Obstacles.CopiesInstead(),
             .. TooLong(outagesS),
-            .. isForAll ? Longest(needed).Concat(Unsure(target))
+            .. isForAll ? Longest().Concat(Unsure(target))
                 : !isReached ? []
                 : HasEnoughOutagesFor(target) ? Spread(target)
-                : [TooFew(Count, target)],
+                : [TooFew(target)],
         ];
         if (perMonth is { } count)
         {
@@ -75,15 +76,15 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
     private string Purpose(double needed)
     {
         var (within, all) = (_curve.Within(needed), NumberText.Count(Count));
-        var which = Count == 1 ? "the outage" : within == Count ? $"all {all} outages" : $"{NumberText.Count(within)} of {all} outages";
-        return $": {which} in {file} then {(Count == 1 ? "ends" : "end")} in catch-up.";
+        var which = Count == 1 ? "the outage" : $"{(within == Count ? "any" : NumberText.Count(within))} of the {all} outages";
+        return $"to avoid a rebuild after {which} in {file}";
     }
 
     private string Today(KeptToday today, double? perMonth)
     {
         var kept = advice.Kept(today);
-        var rebuilds = perMonth is { } count ? $" That makes {Rebuilds(count * RebuiltShare(kept))} a month." : "";
-        return $"{advice.Subject(today)} is enough for {NumberText.Count(_curve.Within(kept))} of {NumberText.Count(Count)}.{rebuilds}";
+        var rebuilds = perMonth is { } count ? $" That means {Rebuilds(count * RebuiltShare(kept))} a month." : "";
+        return $"{advice.Subject(today)} covers {NumberText.Count(_curve.Within(kept))} of {NumberText.Counted(Count, "outage")}.{rebuilds}";
     }
 
     private double RebuiltShare(double kept) => double.IsPositiveInfinity(kept) ? 1 : 1 - _curve.ShareWithin(kept);
@@ -91,39 +92,46 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
     /// <summary>What a small sample supports, and an extrapolation beyond it.</summary>
     private IEnumerable<string> Unsure(double target)
     {
-        var share = NumberText.ExactPercent(target);
-        yield return $"{NumberText.Counted(Count, "outage")} cannot establish {share}: with 95 % confidence at least "
-            + $"{NumberText.Percent(ConfidentShare)} of future ones are no longer than the longest here. "
-            + $"{share} needs {NumberText.Count(OutagesFor(target))} outages.";
+        yield return $"With 95 % confidence, this size covers at least {NumberText.Percent(ConfidentShare)} of future outages. "
+            + TooFew(target);
         if (TailGuess.Of(outagesS, target) is var (shorterS, longerS))
         {
-            yield return $"A guess beyond the log: two fitted distributions put {share} at {Guess(shorterS)} and {Guess(longerS)}.";
+            yield return $"Extrapolating from this log, {Need(target, advice.Worst(shorterS).Bytes, advice.Worst(longerS).Bytes)}.";
         }
     }
 
-    /// <summary>Points out a single outage that dominates the size.</summary>
-    private IEnumerable<string> Longest(double needed)
+    /// <summary>Points out the few outages that dominate the size, if the others need less than half as much as any of them.</summary>
+    private IEnumerable<string> Longest()
     {
-        if (Count > 1 && _curve.Sizes[^2] * 2 < needed)
+        double Step(int count) => _curve.Sizes[^count] / _curve.Sizes[^(count + 1)];
+        var few = Count == 1 ? 0 : Enumerable.Range(1, Math.Max(1, Count / _fewAreOneIn)).MaxBy(Step);
+        if (few > 0 && Step(few) > 2)
         {
-            var others = Count == 2 ? "" : $" {NumberText.Count(Count - 1)}";
-            yield return $"One outage of {SizeText.Duration(outagesS.Max())} needs that; "
-                + $"{Size(_curve.Sizes[^2])} is enough for the other{others}.";
+            var longest = few == 1 ? "longest outage" : $"{NumberText.Count(few)} longest outages";
+            yield return $"Without the {longest}, {advice.EnoughClause(_curve.Sizes[^(few + 1)])}.";
         }
     }
 
     private IEnumerable<string> Spread(double target)
     {
         var interval = _curve.IntervalFor(target);
-        yield return $"For {NumberText.ExactPercent(target)} of future outages you need between {Size(interval.Low)} and "
-            + $"{Size(interval.High)} (95 % confidence), if they are like these.";
-        if (_curve.Sizes[^1] > interval.High && _curve.TooLong == 0)
+        yield return $"With 95 % confidence, {Need(target, interval.Low, interval.High)}.";
+        if (_curve.Sizes[^1] > interval.High && _curve.MostShare == 1)
         {
-            yield return $"All {NumberText.Count(Count)} need {Size(_curve.Sizes[^1])}.";
+            yield return $"For all {NumberText.Count(Count)} outages, you need {advice.Unit.Text(_curve.Sizes[^1])}.";
         }
     }
 
-    private string Guess(double outageS) => Size(advice.Worst(outageS).Bytes);
+    /// <summary>The clause for a range of sizes. An end is +∞ where no size is enough.</summary>
+    private string Need(double target, double lowBytes, double highBytes)
+    {
+        var outages = $"{NumberText.ExactPercent(target)} of future outages";
+        if (double.IsInfinity(lowBytes))
+        {
+            return $"no size covers {outages}";
+        }
 
-    private string Size(double bytes) => advice.Unit.Text(bytes);
+        var low = advice.Unit.Text(lowBytes);
+        return $"you need {(double.IsFinite(highBytes) ? $"{low} to {advice.Unit.Text(highBytes)}" : $"at least {low}")} for {outages}";
+    }
 }

@@ -35,7 +35,7 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     /// <summary>When such a version copies however large the device is.</summary>
     public IEnumerable<string> CopiesInstead()
     {
-        var copies = $"{advice.Name} may copy the volume instead, because that looks faster.";
+        var copies = $"{advice.Name} may rebuild instead, because it expects that to be faster.";
         if (CopiesAfter is var (outageS, needsReplicaInSync))
         {
             yield return needsReplicaInSync
@@ -49,12 +49,12 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     {
         if (_trials.Cluster.Version.Retention == RetentionRule.CheckpointOnly)
         {
-            yield return $"{advice.Name} copies the volume after every outage, however much WAL you keep. All later versions can catch up.";
+            yield return $"{advice.Name} rebuilds after every outage, however much WAL you keep. All later versions can catch up.";
             yield break;
         }
 
         var isByChoice = IsCopiedByChoice(outage);
-        yield return $"More WAL does not help {advice.Name}: {Result(outage, isByChoice)}";
+        yield return $"More WAL does not help {advice.Name}. {Result(outage, isByChoice)}";
         if (isByChoice)
         {
             yield break;
@@ -86,7 +86,7 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
 
     private static string Reason(Cause obstacle) => obstacle switch
     {
-        Cause.BudgetRounds => "replay gains too little on the writes to close the gap within max_rounds",
+        Cause.BudgetRounds => "the catch-up needs more rounds than max_rounds allows",
         Cause.NotRetained or Cause.HistoryLostMidway => "it needs more WAL than can be kept",
         _ => CauseWords.Of(obstacle),
     };
@@ -101,21 +101,21 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
             : null;
         var outcome = _trials.Run(outage);
         var recovers = outcome.Ended == Ending.Completed;
-        var failure = outcome.Rebuilds > 0 ? "A copy fails too, so the replica never recovers." : "The replica never recovers.";
+        var failure = outcome.Rebuilds > 0 ? "A rebuild fails too, so the replica never recovers." : "The replica never recovers.";
         if (when is not null)
         {
-            var reason = isByChoice ? "that looks faster" : Reason(outage.Obstacle);
+            var reason = isByChoice ? "it expects that to be faster" : Reason(outage.Obstacle);
             return recovers
-                ? $"after an outage {when} it copies the volume, because {reason}."
-                : $"after an outage {when} it cannot catch up, because {Reason(outage.Obstacle)}. {failure}";
+                ? $"After an outage {when} it rebuilds, because {reason}."
+                : $"After an outage {when} it cannot catch up, because {Reason(outage.Obstacle)}. {failure}";
         }
 
         var ending = _trials.Cluster.ChasesHead ? "It never catches up."
             : _trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
-            : recovers ? "It gives up and copies the volume."
+            : recovers ? "The catch-up is aborted, and a rebuild follows."
             : failure;
         var (replayed, written) = (advice.LogRate(_trials.ReplayBytesPerS), advice.LogRate(_trials.WriteBytesPerS));
-        return $"the replica replays {replayed} while {written} is written. {ending}";
+        return $"The replica replays {replayed} while {written} is written. {ending}";
     }
 
     /// <summary>Today's rounds can be all that asks for a high rate. Null if more of them hardly lower it.</summary>

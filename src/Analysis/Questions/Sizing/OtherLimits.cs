@@ -15,7 +15,7 @@ internal sealed record NeededSetting(string Name, string Value, string Default)
     public string? Reason { get; init; }
 
     /// <summary>What to do if the server's value is above the default.</summary>
-    public string IfHigher { get; init; } = "Skip that line if yours is higher already.";
+    public string IfHigher { get; init; } = "Skip that line if yours is higher or unlimited (0).";
 }
 
 /// <summary>Finds the settings whose defaults would defeat an advised retention.</summary>
@@ -58,7 +58,7 @@ internal static class OtherLimits
             var setting = new NeededSetting(limit.Setting, value, before)
             {
                 Reason = exceedsHard ? null : " because of its soft limit",
-                IfHigher = "Keep a higher or unlimited hard limit, but turn off the soft limit.",
+                IfHigher = "If your hard limit is higher or 0, keep it as the first number.",
             };
             yield return limit.Today is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }

@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Sizing;
 /// <param name="Lines">The details of the answer, without its action and its assumptions.</param>
 /// <param name="Deciding">The outage that decides the size; null if no size helps.</param>
 /// <param name="Share">The share of the outages that the size is for.</param>
-/// <param name="Purpose">What the size is for, as the end of a sentence such as "Keep 1 GiB of WAL".</param>
+/// <param name="Purpose">What the size is for, such as "to avoid a rebuild after an outage of 40 s".</param>
 internal sealed record SizeAnswer(IReadOnlyList<string> Lines, SizedOutage? Deciding, double Share, string Purpose = "")
 {
     /// <summary>How well today's size does; null if it is unknown.</summary>
@@ -23,7 +23,7 @@ internal static class OutageAnswer
     public static SizeAnswer For(ClusterAdvice advice, SizedOutages outages, double outageS, double share, KeptToday? today)
     {
         var (bytes, length) = (outages.Curve.SizeFor(share), SizeText.Duration(outageS));
-        var kept = today is null ? null : share == 1 ? advice.Lasts(today, bytes) : Covers(advice, outages, today, "starts");
+        var kept = today is null ? null : share == 1 ? advice.Lasts(today, bytes) : Covers(advice, outages, today, "start times");
         if (double.IsPositiveInfinity(bytes))
         {
             var whyNot = advice.Obstacles.WhyNot(outages.LongestUncovered!.Value);
@@ -32,11 +32,11 @@ internal static class OutageAnswer
 
         var deciding = outages.Deciding(bytes);
         var history = advice.Trials.Cluster.History;
-        var purpose = history is null ? " without copying the volume."
-            : share == 1 ? $" at the worst start, {history.TimeAt(deciding.StartS)}."
-            : $" at {NumberText.ExactPercent(share)} of the starts. {WorstOf(advice, outages)}";
-        string[] lines = [advice.Details(deciding, isOneOfMany: history is not null), .. advice.Obstacles.CopiesInstead()];
-        return new(lines, deciding, share, $" to get through an outage of {length}{purpose}") { Today = kept };
+        var (starts, worst) = history is null ? ("", "")
+            : share == 1 ? (", whenever it starts", $" The worst start is {history.TimeAt(deciding.StartS)}.")
+            : ($", for {NumberText.ExactPercent(share)} of the start times", $" {WorstOf(advice, outages)}");
+        string[] lines = [advice.Details(deciding, isOneOfMany: history is not null) + worst, .. advice.Obstacles.CopiesInstead()];
+        return new(lines, deciding, share, $"to avoid a rebuild after an outage of {length}{starts}") { Today = kept };
     }
 
     /// <summary>For the outages of a log, each of which may begin at any moment of a history.</summary>
@@ -50,8 +50,8 @@ internal static class OutageAnswer
         if (deciding is { } outage)
         {
             var percent = share == target ? NumberText.ExactPercent(share) : NumberText.Percent(share);
-            purpose = $" for {percent} of the outages, at any start time. {WorstOf(advice, outages)}";
-            lines.Add(advice.Details(outage, isOneOfMany: true));
+            purpose = $"to avoid a rebuild after {percent} of the outages";
+            lines.Add($"{advice.Details(outage, isOneOfMany: true)} {WorstOf(advice, outages)}");
         }
 
         lines.AddRange(share < target && outages.LongestUncovered is { } uncovered
@@ -60,10 +60,10 @@ internal static class OutageAnswer
         lines.AddRange(LogAnswer.TooLong(outagesS));
         if (outagesS.Count(outageS => outageS > history.SpanS) is > 0 and var longer)
         {
-            lines.Add($"The history is too short for {NumberText.Counted(longer, "outage")}. It is repeated for those.");
+            lines.Add($"Assumed: the history repeats, because it is shorter than {NumberText.Counted(longer, "outage")}.");
         }
 
-        lines.AddRange(outagesS.Count < LogAnswer.OutagesFor(target) ? [LogAnswer.TooFew(outagesS.Count, target)] : []);
+        lines.AddRange(outagesS.Count < LogAnswer.OutagesFor(target) ? [LogAnswer.TooFew(target)] : []);
         lines.AddRange(perMonth is { } count ? [LogAnswer.Monthly(count, LogAnswer.Rebuilds(count * (1 - share)))] : []);
         return new(lines, deciding, share, purpose) { Today = today is null ? null : Covers(advice, outages, today, "outages") };
     }
@@ -81,7 +81,7 @@ internal static class OutageAnswer
     {
         if (outages.Curve.MostShare is > 0 and var share)
         {
-            yield return $"For {NumberText.Percent(share)} of the starts, {advice.EnoughClause(outages.Curve.SizeFor(share))}.";
+            yield return $"For {NumberText.Percent(share)} of the start times, {advice.EnoughClause(outages.Curve.SizeFor(share))}.";
         }
         else if (advice.LongestWith(LeastRetention.MostBytes) is > 0 and var longestS)
         {

@@ -63,7 +63,7 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
     /// <summary>Where wal_keep_size is known, that covers the outage, with or without a slot.</summary>
     private bool MustCoverOutage => _settings.ReliesOnSlots || _settings.IsAmbiguous;
 
-    /// <summary>The action and its reason; null if there is nothing to say. <paramref name="purpose"/> ends a sentence.</summary>
+    /// <summary>The action and its reason; null if there is nothing to say. The purpose is that of the size.</summary>
     public string? Sentence(string purpose)
     {
         var decision = Decision;
@@ -73,15 +73,15 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
         var hasOutage = neededBytes < double.PositiveInfinity;
 
         // Otherwise the sentence about wal_keep_size has said it.
-        var need = _settings.ReliesOnSlots && hasOutage ? $" It takes {needed}{purpose}" : "";
+        var need = _settings.ReliesOnSlots && hasOutage ? $" You need {needed} {purpose}." : "";
         var includes = !MustCoverOutage && _settings.Size is { Bytes: > 0 } floor ? $" That includes the {floor.Text} kept today." : "";
         return decision.Action switch
         {
             SizeAction.Lower => $"{subject.Do("lower")} to {size}: {danger}.{need}{includes}",
             SizeAction.Raise when disk is not null => $"{subject.Do("raise")} to {size}, which fits in {disk.Space}.{need}",
-            SizeAction.Raise => $"{subject.Do("raise")} to {size}{(_settings.ReliesOnSlots ? purpose : ".")}",
-            SizeAction.NoSize when FillsDisk => subject.Say($"add disk space: {danger}, and no safe limit on slots fits.{need}"),
-            SizeAction.NoSize when hasOutage => subject.Say($"no size will do: {disk!.TooLittleFor(decision.Bytes)}{need}"),
+            SizeAction.Raise => $"{subject.Do("raise")} to {size}{(_settings.ReliesOnSlots ? $" {purpose}" : "")}.",
+            SizeAction.NoSize when FillsDisk => subject.Say($"add disk space: {danger}. No safe limit on slots fits in it.{need}"),
+            SizeAction.NoSize when hasOutage => subject.Say($"{disk!.AddFor(decision.Bytes)}.{need}"),
             SizeAction.Keep when IsUnlimited =>
                 $"{subject.Do("keep")} for now. An unlimited slot can fill the disk, so add --disk to get a limit that fits.{need}",
             SizeAction.Keep when need.Length > 0 => $"{subject.Do("keep")} as it is: today's {Today.Text} is enough.{need}",
@@ -99,8 +99,8 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
             if (hasOutage && MustCoverOutage && decision.Bytes < decision.NeededBytes)
             {
                 var time = SizeText.Duration(advice.LongestWith(decision.Bytes));
-                yield return $"That limit keeps the primary running, but lasts only {time}. "
-                    + $"For the whole outage, {disk!.TooLittleFor(decision.NeededBytes)}";
+                yield return $"That limit keeps the primary running, but covers an outage of only {time}. "
+                    + $"For the whole outage, {disk!.AddFor(decision.NeededBytes)}.";
             }
 
             yield return "A slot that falls further behind than the limit is invalidated, even a logical one.";
@@ -130,8 +130,8 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
 
         if (_system.SlotTimeoutS is null && hasOutage && decision.Action != SizeAction.NoSize)
         {
-            yield return $"Since PostgreSQL 18, {SystemProfile.SlotTimeoutSetting} can also invalidate an absent standby's slot. "
-                + $"It is off by default. If you set it, add it, as in --retention {SystemProfile.SlotTimeoutSetting}=1d.";
+            yield return $"Since PostgreSQL 18, {SystemProfile.SlotTimeoutSetting} can also invalidate the slot. "
+                + "It is off by default. If you use it, give it with --retention.";
         }
     }
 

@@ -104,7 +104,9 @@ internal sealed class SystemAdvice(
     {
         if (decision is { SetsSize: true } && system.Store == LogStore.RingFile)
         {
-            yield return "Merge the line with your other wsrep_provider_options, and restart each node in turn.";
+            yield return "Put that inside the quotes of wsrep_provider_options in my.cnf, with a semicolon between options. "
+                + "Galera reads only the last such line, so do not add a second one. Then restart the nodes one at a time."
+                + (RoomBytes is null ? $" Each needs {SizeText.RoundedUp(decision.Bytes, isDecimal: false)} of disk for its cache." : "");
         }
 
         if (Change is not null && !system.CountsSegments && today?.IsInSegments == true)
@@ -121,23 +123,26 @@ internal sealed class SystemAdvice(
         if (system.Store == LogStore.Segments && !Settings.IsAmbiguous && SafeChanges is [_, ..] changes)
         {
             // Patroni drops an absent member's slot. wal_keep_size works in every version, and needs no member names.
-            var action = "run this instead";
-            if (Slots?.FloorWithoutSlot is { } floorBytes)
+            var floorBytes = Change is null ? Slots?.FloorWithoutSlot : decision!.Bytes;
+            var condition = "";
+            if (Change is null && floorBytes is not null)
             {
-                changes.Insert(0, (system.Setting, system.ValueFor(floorBytes)));
-                action = $"use this command, but leave out {system.Setting} if yours is higher";
+                changes.Insert(0, (system.Setting, system.ValueFor(floorBytes.Value)));
+                condition = $", but leave out {system.Setting} if yours is higher";
             }
 
-            var setsFloor = changes[0].Name == system.Setting;
-            var cost = setsFloor ? $"PostgreSQL always keeps {system.Setting} on the disk, for standbys with or without a slot. " : "";
+            var cost = floorBytes is { } bytes && RoomBytes is null
+                ? $"PostgreSQL always keeps {system.Setting} on the disk, so check that pg_wal has room for "
+                    + $"{SizeText.RoundedUp(bytes, isDecimal: false)}. "
+                : "";
             var options = string.Concat(changes.Select(change => $" --pg {change.Name}={change.Value}"));
-            yield return $"{cost}Under Patroni, {(setsFloor ? action : "set the slot limit with")}: patronictl edit-config{options}";
+            yield return $"{cost}Under Patroni, run this instead{condition}: patronictl edit-config{options}";
         }
 
         if (MoreMemoryBytes is { } more)
         {
             yield return $"The backlog is kept in memory, so the machine needs {system.ValueFor(more)} of free RAM for it. "
-                + $"If you set a limit, raise maxmemory by {system.ValueFor(more)}, or keys may be evicted and writes refused.";
+                + $"If you limit memory, raise maxmemory by {system.ValueFor(more)} first, or keys may be evicted and writes refused.";
         }
 
         if (OtherSettings.Count > 0)
@@ -161,12 +166,12 @@ internal sealed class SystemAdvice(
     {
         if (advice.Copy is var (bytes, timeS))
         {
-            var copy = $"A copy of the volume takes {SizeText.Duration(timeS)}, and {advice.CopySize(bytes)} is written meanwhile.";
+            var copy = $"Copying the volume takes {SizeText.Duration(timeS)}. Meanwhile the log grows by {advice.CopySize(bytes)}.";
             yield return system.Store switch
             {
-                LogStore.Segments => $"{copy} pg_basebackup streams that itself. {NewStandby(bytes / advice.Trials.ReplayBytesPerS)}",
+                LogStore.Segments => $"{copy} pg_basebackup streams that WAL itself. {NewStandby(bytes / advice.Trials.ReplayBytesPerS)}",
                 LogStore.Memory => $"{copy} {InMemory(bytes)}",
-                _ => $"{copy} The joining node queues that, so it needs that space on its own disk.",
+                _ => $"{copy} The joining node needs that much free disk to queue those writes.",
             };
         }
     }
@@ -181,8 +186,8 @@ internal sealed class SystemAdvice(
 
     /// <summary>The opening for <see cref="SizeFinding.SlotTimesOut"/>.</summary>
     public string SlotTimesOutLine() =>
-        $"Raise {SystemProfile.SlotTimeoutSetting}: it invalidates the slot after {SizeText.Duration(system.SlotTimeoutS!.Value)}, "
-        + $"so an outage of {SizeText.Duration(outages!.Deciding!.Value.LengthS)} needs a copy, whatever the slot's size.";
+        $"Raise {SystemProfile.SlotTimeoutSetting}. It invalidates the slot after {SizeText.Duration(system.SlotTimeoutS!.Value)}, "
+        + $"so an outage of {SizeText.Duration(outages!.Deciding!.Value.LengthS)} ends in a rebuild.";
 
     private static string WhyNeeded(NeededSetting setting)
     {
@@ -209,13 +214,12 @@ internal sealed class SystemAdvice(
         var overflows = OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes).Any();
         if (bytes <= KeptBytes)
         {
-            var risk = overflows ? $", but {limit} can still make the copy start over" : "";
-            return $"That fits in {(Change is null ? "today's" : "the advised")} backlog{risk}.";
+            var risk = overflows ? $" But {limit} can still restart the rebuild." : "";
+            return $"That fits in {(Change is null ? "today's" : "the advised")} backlog.{risk}";
         }
 
-        return overflows
-            ? $"That waits in memory beyond maxmemory, and the copy starts over if it exceeds {system.BufferLimit.Setting}."
-            : $"That waits in memory beyond maxmemory, within {limit}.";
+        return "The primary buffers that in RAM, on top of maxmemory. "
+            + (overflows ? $"The rebuild restarts if it exceeds {system.BufferLimit.Setting}." : $"It stays within {limit}.");
     }
 
     private string NewStandby(double replayS)
@@ -230,11 +234,11 @@ internal sealed class SystemAdvice(
         {
             _ when needed > RoomBytes => "",
             SizeAction.NoSize => "",
-            _ when LargerStandbyBytes is not null => ": raise the size to that before you copy",
-            SizeAction.Keep when today is not null => $": {Today} is enough",
+            _ when LargerStandbyBytes is not null => $" Raise {system.Setting} to that before you start the copy.",
+            SizeAction.Keep when today is not null => $" For that, {Today} is enough.",
             _ => "",
         };
-        return $"The new standby replays it for {SizeText.Duration(replayS)} before it connects, "
-            + $"which needs {system.TextFor(needed)} on the primary{verdict}.";
+        return $"The new standby replays it for {SizeText.Duration(replayS)} before it connects. "
+            + $"The primary must keep {system.TextFor(needed)} until then.{verdict}";
     }
 }

@@ -40,7 +40,7 @@ internal static class SystemProfiles
         TimeLimit = ("repl-backlog-ttl", 3600),
         BufferLimit = new("client-output-buffer-limit replica", 256 * _miB, 64 * _miB, 60),
         NoHelp = "No size helps a replica that is killed without a recent RDB dump. "
-            + "With appendonly yes, a replica is copied in full after every restart, even a clean one.",
+            + "With appendonly yes, a replica is rebuilt after every restart, even a clean one.",
         Measure = (MeasuringLines.Redis("redis-cli"), PowerShellLines.Redis("redis-cli")),
         ZeroRateCause = "Probably no replica has connected yet, so the offset stands still, or your command could not log in.",
     };
@@ -61,14 +61,14 @@ internal static class SystemProfiles
         Label = "Galera",
         Store = LogStore.RingFile,
         Setting = "gcache.size",
-        LineFormat = "wsrep_provider_options=\"{0}={1}\"",
+        LineFormat = "{0}={1}",
         ReconnectS = 6, // Measured.
         Headroom = 0.2, // Includes the cache's header of 24 B for each write set.
         DefaultBytes = 128 * _miB,
         StaysAtDefault = true,
         Units = [("M", _miB), ("K", _kiB), ("", 1), ("G", _giB), ("T", 1024 * _giB)],
         NoHelp = "No size helps a node that lost its data, or that skips --wsrep-recover after kill -9. "
-            + "Check that gcache.recover is yes: otherwise a restart of the whole cluster forces full copies.",
+            + "Check that gcache.recover is yes, or a restart of the whole cluster forces rebuilds (SST).",
         Measure = (MeasuringLines.Galera, PowerShellLines.Galera),
         ZeroRateCause = "The cluster was probably idle, or this node is not connected to it.",
     };

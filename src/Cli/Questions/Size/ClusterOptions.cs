@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Sizing;
-using WalSweep.Readers;
 using WalSweep.Readers.Files;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
@@ -21,7 +21,7 @@ internal sealed partial class ClusterOptions
     private readonly Option<string?> _volume =
         TextOption("--volume", "SIZE", "Volume size. Shows how much WAL a rebuild needs. [default: 10GiB]");
     private readonly Option<string?> _rebuildRate =
-        TextOption("--rebuild-rate", "RATE", "How fast the volume is copied. [default: 200MiB/s]");
+        TextOption("--rebuild-rate", "RATE", "How fast a rebuild copies the volume. [default: 200MiB/s]");
     private readonly Option<string?> _disk = TextOption("--disk", "SIZE", "Free space for the log. Shows how soon it fills.");
     private readonly Option<string?> _maxWal =
         TextOption("--max-wal-size", "SIZE", "PostgreSQL's max_wal_size, which --disk must also hold. [default: 1GB, or from a log]");
@@ -80,8 +80,8 @@ internal sealed partial class ClusterOptions
             Settings = profile is null ? new() : SettingsReader.Read(profile, retentions),
             DiskBytes = SizeValues.Typed(result, _disk, UnitKind.Size)?.Value,
             MaxWalBytes = ReadMaxWal(result, profile),
-            WriteRate = SizeValues.Typed(result, WriteRate, UnitKind.EntryRate, UnitKind.ByteRate)?.Text,
-            CatchupRate = SizeValues.Typed(result, _catchupRate, UnitKind.EntryRate, UnitKind.ByteRate)?.Text,
+            WriteRate = SizeValues.Typed(result, WriteRate, UnitKind.EntryRate)?.Text,
+            CatchupRate = SizeValues.Typed(result, _catchupRate, UnitKind.EntryRate)?.Text,
             EntrySize = SizeValues.Typed(result, _entrySize, UnitKind.Size)?.Text,
             CheckpointWindow = ReadWindow(result),
             VolumeSize = SizeValues.Typed(result, _volume, UnitKind.Size)?.Text,
@@ -95,8 +95,8 @@ internal sealed partial class ClusterOptions
 
         return cluster with
         {
-            TypedLogRate = AsTyped(result, WriteRate, cluster.WriteRate) ?? AsTyped(result, _catchupRate, cluster.CatchupRate),
-            TypedRebuildRate = AsTyped(result, _rebuildRate, cluster.RebuildRate),
+            TypedLogRate = TypedRate.Parse(result.GetValue(WriteRate)) ?? TypedRate.Parse(result.GetValue(_catchupRate)),
+            TypedRebuildRate = TypedRate.Parse(result.GetValue(_rebuildRate)),
         };
     }
 
@@ -128,11 +128,13 @@ internal sealed partial class ClusterOptions
             return (new(sizeBytes, SizeText.Exact(sizeBytes)), RetentionUnit.OfBytes(SizeText.IsDecimal(size)), SizeText.IsDecimal(size));
         }
 
-        if (!DurationText.TryParse(text.Trim(), CellFormat.Any, null, out var seconds))
+        if (!Quantity.TryParse(text.Trim(), UnitKind.Duration, out var seconds))
         {
             throw new UsageException(
                 $"--retention: expected a size such as 256MiB, a time such as 3d, or '10000 entries'; found {QuotedText.Of(text)}"
-                + (text.Contains('=', StringComparison.Ordinal) ? ". To name a server's setting, add --system." : ""));
+                + (text.Contains('=', StringComparison.Ordinal)
+                    ? ". To name a server's setting, add --system."
+                    : SizeValues.Hint(text, UnitKind.Size)));
         }
 
         var today = new KeptToday(seconds * trials.WriteBytesPerS, SizeText.Duration(seconds), TimeS: seconds);
@@ -140,14 +142,6 @@ internal sealed partial class ClusterOptions
             ? (today, RetentionUnit.OfTime(trials.WriteBytesPerS), false)
             : throw new UsageException(
                 "--retention: a time does not depend on the writes. Give a size, or --write-rate in place of --writes.");
-    }
-
-    /// <summary>A unit that had to be corrected, such as 20mb, is repeated as it was read. So is Mb/s, which is read as bytes.</summary>
-    private static TypedRate? AsTyped(ParseResult result, Option<string?> option, string? asRead)
-    {
-        var typed = TypedRate.Parse(result.GetValue(option)?.Trim());
-        var looksLikeBits = typed?.Unit.Contains("b/", StringComparison.Ordinal) == true;
-        return typed is null || looksLikeBits ? TypedRate.Parse(asRead) : typed;
     }
 
     private static bool IsInEntries(string? rate) => rate is not null && Units.TryParse(rate, UnitKind.EntryRate, out _);

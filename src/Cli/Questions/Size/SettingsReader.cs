@@ -21,6 +21,11 @@ internal static partial class SettingsReader
             return (withTimeout, Array.FindAll(lines, line => !ofSlots.Contains(line)));
         }
 
+        if (system?.Store == LogStore.RingFile)
+        {
+            return (system, Array.ConvertAll(lines, line => CacheSizeIn(system, line)));
+        }
+
         if (system is not { BufferLimit: not null, TimeLimit.Setting: var timeSetting })
         {
             return (system, lines);
@@ -71,6 +76,15 @@ internal static partial class SettingsReader
         }
 
         return settings;
+    }
+
+    /// <summary>Picks the size out of Galera's list of options. As in Galera, a list without it means the default.</summary>
+    private static string CacheSizeIn(SystemProfile system, string line)
+    {
+        var options = line.Split('#')[0];
+        return CacheSize().Matches(options) is [.., var last] ? last.Value
+            : OptionList().IsMatch(options) ? system.ValueFor(system.DefaultBytes)
+            : line;
     }
 
     /// <summary>redis.conf has a line for each class of clients. Only that of replicas matters.</summary>
@@ -157,6 +171,12 @@ internal static partial class SettingsReader
 
     [GeneratedRegex(@"\b(replica|slave)\s+(?<all>(?<hard>\S+)\s+(?<soft>\S+)\s+(?<seconds>[0-9]{1,10}))(\s|$)", RegexOptions.IgnoreCase)]
     private static partial Regex ReplicaLimits();
+
+    [GeneratedRegex(@"\bgcache\.size\s*=[^;]*")]
+    private static partial Regex CacheSize();
+
+    [GeneratedRegex("wsrep[_-]provider[_-]options|=.*;", RegexOptions.IgnoreCase)]
+    private static partial Regex OptionList();
 
     [GeneratedRegex("^(?<count>[0-9]{1,10}) ?segments?$", RegexOptions.IgnoreCase)]
     private static partial Regex Segments();

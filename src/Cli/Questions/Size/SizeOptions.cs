@@ -45,7 +45,7 @@ internal sealed class SizeOptions
     /// <summary>Validates the options. No file is read yet.</summary>
     public SizeRequest Read(ParseResult result)
     {
-        var (config, outage) = (result.GetValue(_config), SizeValues.Typed(result, _outage, UnitKind.Duration));
+        var (config, outage) = (result.GetValue(_config), SizeValues.Outage(result, _outage));
         var request = new SizeRequest
         {
             ConfigPath = config is null ? null : ShippedConfigs.FindFile(config) ?? config,
@@ -72,6 +72,15 @@ internal sealed class SizeOptions
             AsJson = result.GetValue(_json),
             Threads = SweepArguments.OrAllProcessors(result.GetValue(_threads)),
         };
+        if (request is { Cluster.Settings: { Today: null, SlotLimit: not null }, OutageText: null, Log: null })
+        {
+            // Without an outage, a slot limit of -1 says only what the answer assumes anyway.
+            request = request.Cluster.DiskBytes is null && !_cluster.AsksAboutRebuild(result)
+                ? throw new UsageException(
+                    $"A {request.Cluster.System!.SlotSetting} of -1 sets no limit, so a slot can fill the disk. Add --disk to get a limit.")
+                : request with { Cluster = request.Cluster with { Settings = new() } };
+        }
+
         var hasOnlyBufferLimit = request.Cluster is { System.BufferLimit: not null, Settings.Size: null };
         var hasSize = request.Retention is not null && !hasOnlyBufferLimit;
         RequireOneQuestion(request, hasSize || request.Cluster.DiskBytes is not null || _cluster.AsksAboutRebuild(result));

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
@@ -46,80 +47,63 @@ internal static class SizeValues
         : double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) && number > 0 ? number
         : throw new UsageException($"--per-month: expected a number of outages, found \"{text}\"");
 
-    /// <summary>Parses a number and unit leniently, accepting 256M and 1m. Returns the text in config syntax.</summary>
-    public static (string Text, double Value)? Typed(ParseResult result, Option<string?> option, params UnitKind[] kinds)
+    /// <summary>Parses an outage's length as a cell of a log is parsed. Returns the text in config syntax.</summary>
+    public static (string Text, double Value)? Outage(ParseResult result, Option<string?> option)
     {
-        if (result.GetValue(option) is not { } text)
+        if (result.GetValue(option)?.Trim() is not { } text)
         {
             return null;
         }
 
-        if (kinds[0] == UnitKind.Duration)
+        bool TryParse(bool? isMinutesFirst, out double seconds) => DurationText.TryParse(text, new('.', isMinutesFirst), null, out seconds);
+        if (!TryParse(isMinutesFirst: null, out var lengthS))
         {
-            // A bare number means seconds.
-            var (min, max) = (WeatherParameters.Outage.Min, WeatherParameters.Outage.Max);
-            return !DurationText.TryParse(text.Trim(), CellFormat.Any, new("s"), out var seconds)
-                    ? throw new UsageException($"{option.Name}: expected {Units.Describe(kinds[0])}, found \"{text}\"")
-                : seconds >= min && seconds <= max ? (Units.FormatExact(seconds, UnitKind.Duration), seconds)
-                : throw new UsageException(
-                    $"{option.Name}: must lie between {SizeText.Duration(min)} and {SizeText.Duration(max)}, found \"{text}\"");
+            throw TryParse(isMinutesFirst: true, out var shortS) && TryParse(isMinutesFirst: false, out var longS)
+                ? new UsageException($"{option.Name}: {QuotedText.Of(text)} can be minutes and seconds, or hours and minutes. "
+                    + $"Write {Units.Format(shortS, UnitKind.Duration)} or {Units.Format(longS, UnitKind.Duration)}.")
+                : Refusal(option.Name, text, UnitKind.Duration);
         }
 
-        var read = Parse(text, kinds) ?? throw new UsageException($"{option.Name}: expected {Units.Describe(kinds[0])}, found \"{text}\"");
-        if (text.Split('/') is [[.., 'k' or 'K' or 'M' or 'G', 'b'] amount, var time])
-        {
-            // Most people mean bits by Mb/s, but released versions read it as bytes.
-            result.InvocationConfiguration.Error.WriteLine(
-                $"Warning: {option.Name} {text} is read as bytes. For bits, write {amount}it/{time}.");
-        }
-
-        return read;
+        var (min, max) = (WeatherParameters.Outage.Min, WeatherParameters.Outage.Max);
+        return lengthS >= min && lengthS <= max
+            ? (Units.FormatExact(lengthS, UnitKind.Duration), lengthS)
+            : throw new UsageException(
+                $"{option.Name}: must lie between {SizeText.Duration(min)} and {SizeText.Duration(max)}, found {QuotedText.Of(text)}");
     }
 
-    /// <summary>Parses a positive value as the first kind that fits; null if none does.</summary>
-    public static (string Text, double Value)? Parse(string text, params UnitKind[] kinds)
+    /// <summary>An option's size or rate; null if it is not given.</summary>
+    public static (string Text, double Value)? Typed(ParseResult result, Option<string?> option, UnitKind kind) =>
+        result.GetValue(option) is { } text ? Parse(text, kind) ?? throw Refusal(option.Name, text, kind) : null;
+
+    /// <summary>Parses a positive value as a config does; null if it is none. The text has one of a config's basic units.</summary>
+    public static (string Text, double Value)? Parse(string text, UnitKind kind)
     {
-        var guessed = Guess(text, kinds);
-        foreach (var kind in kinds)
+        foreach (var writtenAs in Units.WrittenAs(kind))
         {
-            if (Quantity.TryParse(text, kind, out var value))
+            if (Quantity.TryParse(text.Trim(), writtenAs, out var value) && value > 0)
             {
-                // The guess keeps the unit that was typed, which the answer then uses too.
-                return value == 0 ? null : value == guessed?.Value ? guessed : (Units.FormatExact(value, kind), value);
-            }
-        }
-
-        return guessed;
-    }
-
-    /// <summary>Completes and corrects units: 256M, 20mb/s, 100gb/day.</summary>
-    private static (string Text, double Value)? Guess(string text, UnitKind[] kinds)
-    {
-        if (kinds[0] != UnitKind.Size && !text.EndsWith("/s", StringComparison.Ordinal) && Quantity.PeriodOf(text) is { } periodS)
-        {
-            if (Parse($"{text.Split('/')[0].Trim()}/s", kinds) is not var (perS, value))
-            {
-                return null;
-            }
-
-            var found = kinds.First(kind => Units.TryParse(perS, kind, out _));
-            return (Units.FormatExact(value / periodS, found), value / periodS);
-        }
-
-        // A unit may be abbreviated, but 5min is not a size and 1MB/sprint is not a rate.
-        var mayBeShort = text.Contains('/', StringComparison.Ordinal) ? text.EndsWith("/s", StringComparison.OrdinalIgnoreCase)
-            : !DurationText.TryParse(text, CellFormat.Any, null, out _) || text[^1] is 'm' or 'M';
-        foreach (var candidate in (string?[])[text, .. kinds.Select(kind => mayBeShort ? Units.Nearest(text, kind) : null)])
-        {
-            foreach (var kind in kinds)
-            {
-                if (candidate is not null && Units.TryParse(candidate, kind, out var value) && value > 0)
-                {
-                    return (candidate, value);
-                }
+                return (Units.TryParse(text, writtenAs, out _) ? text : Units.Format(value, writtenAs), value);
             }
         }
 
         return null;
+    }
+
+    /// <summary>The sentence that offers a valid spelling, with a leading full stop; empty if there is none.</summary>
+    public static string Hint(string text, UnitKind kind)
+    {
+        var nearest = Units.WrittenAs(kind).Select(writtenAs => Units.Nearest(text, writtenAs)).OfType<string>().FirstOrDefault();
+        return nearest is null || nearest == text ? "" : $". Did you mean {nearest}?";
+    }
+
+    private static UsageException Refusal(string option, string text, UnitKind kind)
+    {
+        if (text.Split('/') is [[.. var amount, 'b'], var time] && Parse($"{amount}bit/{time}", kind) is not null)
+        {
+            var upper = amount.ToUpperInvariant().Replace('I', 'i');
+            return new($"{option}: {QuotedText.Of(text)} can be bits or bytes. Write {upper}bit/{time} or {upper}B/{time}.");
+        }
+
+        return new($"{option}: expected {Units.Describe(kind)}, found {QuotedText.Of(text)}{Hint(text, kind)}");
     }
 }

@@ -39,6 +39,10 @@ public sealed class AdviceTests
     [InlineData("postgres", "WAL_KEEP_SIZE='2GB'\t#in_megabytes", 2L << 30)]
     [InlineData("postgres", "max_slot_wal_keep_size=512", 512 << 20)]
     [InlineData("galera", "gcache.size=1G", 1 << 30)]
+    [InlineData("galera", "wsrep_provider_options=\"gcache.size=2G\"", 2L << 30)]
+    [InlineData("galera", "wsrep_provider_options='gcache.page_size=1G;gcache.size=300M;gcache.recover=yes'#gcache.size=9G", 300 << 20)]
+    [InlineData("galera", "base_port\t=\t4567;\tgcache.size\t=\t1G;\tgcs.fc_limit\t=\t16", 1 << 30)]
+    [InlineData("galera", "wsrep-provider-options=\"gcache.page_size=1G\"", 128 << 20)]
     [InlineData("redis", "repl-backlog-size\t1mb", 1 << 20)]
     [InlineData("redis", "1M", 1_000_000)]
     [InlineData("redis", "1048576", 1 << 20)]
@@ -47,18 +51,18 @@ public sealed class AdviceTests
 
     /// <summary>PostgreSQL keeps whole segments, so 31MB is 16. Redis has no checkpoint window.</summary>
     [Theory]
-    [InlineData("--system postgres --write-rate 1MB/s --retention 31MB", "The 31MB you keep lasts 10.2 s:")]
-    [InlineData("--system postgres --write-rate 1MB/s --retention 0 --outage 1s", "With a retention of 0, even a brief outage")]
-    [InlineData("--system redis --write-rate 200kB/s --retention 1mb --outage 8s", "The 1mb you keep lasts 3.36 s:")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention 31MB", "Today's 31MB covers an outage of up to 10.2 s.")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention 0 --outage 1s", "Today's 0 is too little for even a brief outage")]
+    [InlineData("--system redis --write-rate 200kB/s --retention 1mb --outage 8s", "1mb covers an outage of up to 3.36 s.")]
     [InlineData("--system redis --write-rate 1kB/s --outage 2h", "\nrepl-backlog-ttl 8642\n")]
     [InlineData("--system redis --write-rate 1MB/s --outage 10min", "\nclient-output-buffer-limit replica 1376mb 0 0\n")]
     [InlineData("--system redis --write-rate 1kB/s --outage 1s", "No size helps a replica that is killed without a recent RDB dump")]
-    [InlineData("--system valkey --write-rate 1kB/s --outage 1s", "With appendonly yes, a replica is copied in full after every restart")]
-    [InlineData("--system redis --write-rate 50kB/s --outage 1s --retention 2gb", "repl-backlog-ttl frees it, by default after")]
+    [InlineData("--system valkey --write-rate 1kB/s --outage 1s", "With appendonly yes, a replica is rebuilt after every restart")]
+    [InlineData("--system redis --write-rate 50kB/s --outage 1s --retention 2gb", "repl-backlog-ttl frees the backlog after 1 h by")]
     [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s", "thanks to the checkpoint window of 4 MiB")]
-    [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s --checkpoint-window 4KiB", "The 1 MB you keep lasts 3.96 s:")]
+    [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s --checkpoint-window 4KiB", "1 MB covers an outage of up to 3.96 s.")]
     [InlineData("--write-rate 1MB/s --outage 8s", "This is for WalSweep's V2.")]
-    [InlineData("--write-rate 1MB/s --retention 10GB", "The 10 GB you keep lasts 2.77 h:")]
+    [InlineData("--write-rate 1MB/s --retention 10GB", "Today's 10 GB covers an outage of up to 2.77 h.")]
     [InlineData("--write-rate 100GB/day --outage 6h --retention 3d", "Only 6.01 h is needed")]
     [InlineData("--write-rate 8Mbit/s --outage 98s --retention 1GB", "Only 99.1 MB is needed")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s", "Also set reservation_ttl to 1.03h")]
@@ -67,9 +71,9 @@ public sealed class AdviceTests
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "today's 9,000 entries is enough")]
     [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default 5min)")]
     [InlineData(
-        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "A copy needs 55 GB on the WAL device")]
+        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "A rebuild needs 55 GB on the WAL device")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s",
-        "because replay gains too little on the writes to close the gap within max_rounds.")]
+        "because the catch-up needs more rounds than max_rounds allows.")]
     public void The_answer_states_sizes_times_and_settings_in_the_units_of_the_question(string options, string expected)
     {
         var words = options.Split(' ').Select(word => word.Replace('_', ' ')).ToArray();
@@ -88,6 +92,14 @@ public sealed class AdviceTests
     [InlineData("--system postgres --write-rate 1MB/s --retention wal_keep_size=-1", "expected a value of wal_keep_size")]
     [InlineData("--system postgres --write-rate 1MB/s --retention 1GB --retention 2GB", "each once")]
     [InlineData("--write-rate 1MB/s --retention 1GB --retention 2GB", "Give --retention once")]
+    [InlineData("--write-rate 1MB/s --outage 1:30", "or hours and minutes. Write 90s or 90min.")]
+    [InlineData("--write-rate 1MB/s --outage 40", "--outage: expected a duration")]
+    [InlineData("--write-rate 100Mb/s --outage 1s", "can be bits or bytes. Write 100Mbit/s or 100MB/s.")]
+    [InlineData("--write-rate 1MB/s --outage 1s --rebuild-rate 2gb/h", "Write 2Gbit/h or 2GB/h.")]
+    [InlineData("--write-rate 2MB --outage 1s", "Did you mean 2MB/s?")]
+    [InlineData("--write-rate 1MB/s --retention 256M", "Did you mean 256MiB?")]
+    [InlineData("--system galera --write-rate 1MB/s --retention wsrep_provider_options=gcache.size=big", "a value of gcache.size")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention -1", "Add --disk to get a limit.")]
     [InlineData("--write-rate 1MB/sprint --outage 1s", "--write-rate: expected")]
     [InlineData("--write-rate 1MB/s --outage 1s --retention 5000", "--retention: expected a size")]
     public void Invalid_input_is_refused_with_a_message_that_names_the_mistake(string options, string expected) =>

@@ -20,10 +20,10 @@ public sealed class ConsistentAdviceTests
 
     [Theory]
     [InlineData("1GB --outage 1h", $"{_floor}=3968MB --pg {_ceiling}=3968MB", $"leave out {_floor} if yours is higher")]
-    [InlineData("-1 --outage 1h --disk 41GiB", $"{_floor}=3968MB --pg {_ceiling}=30720MB", $"always keeps {_floor} on the disk")]
+    [InlineData("-1 --outage 1h --disk 41GiB", $"{_floor}=3968MB --pg {_ceiling}=30720MB", "9.5 % of the free space permanently")]
     [InlineData("16MB --outage 30s", $"{_floor}=128MB --pg {_ceiling}=48MB", $"set {_floor} to at least 128MB")]
     [InlineData("1GB --outage 1h --disk 5GiB", $"{_floor}=3968MB --pg {_ceiling}=3968MB", "of the free space permanently")]
-    [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "set the slot limit with")]
+    [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "Under Patroni, run this instead:")]
     [InlineData("-1 --outage 1h --disk 3GiB", $"{_ceiling}=1536MB", "the disk has too little room")]
     public void The_Patroni_command_covers_the_outage_without_a_slot_if_that_fits(string options, string settings, string caveat) =>
         MessageAssert.InOrder(
@@ -64,7 +64,7 @@ public sealed class ConsistentAdviceTests
 
     [Theory]
     [InlineData("--outage 2min --retention 5GB", "110 GB on the WAL device (100 GB plus 10 % headroom)")]
-    [InlineData("--disk 105GB", "(100 GB plus 10 % headroom) does not fit: add at least 5 GB.")]
+    [InlineData("--disk 105GB", "(100 GB plus 10 % headroom) does not fit, so add at least 5 GB to")]
     [InlineData("--outage 8h --disk 105GB", "(100 GB plus 10 % headroom) does not fit either.")]
     [InlineData("--outage 2min --disk 115GB", "needs 100 GB of WAL. The WAL device must hold that, plus 10 % headroom, until")]
     [InlineData("--outage 3d --catchup-rate 10MB/s", "for that, including 10 % headroom.")]
@@ -90,7 +90,7 @@ public sealed class ConsistentAdviceTests
     [Fact]
     public void A_soft_limit_must_go_even_if_the_hard_limit_is_high_enough() => MessageAssert.InOrder(
         Answer($"{_redisCopy} --system redis --outage 5min"),
-        "because of its soft limit", "but turn off the soft limit", "That fits in the advised backlog, but the default");
+        "because of its soft limit", "keep it as the first number", "That fits in the advised backlog. But the default");
 
     [Fact]
     public void The_buffer_limit_has_one_value_for_a_copy_and_for_the_longest_outage()
@@ -99,7 +99,7 @@ public sealed class ConsistentAdviceTests
         var values = Regex.Matches(answer, @"\d+mb 0 0").Select(match => match.Value).Distinct();
 
         Assert.Equal(["6144mb 0 0"], values);
-        Assert.StartsWith("The 3gb you keep lasts", answer, StringComparison.Ordinal);
+        Assert.StartsWith("Today's 3gb covers", answer, StringComparison.Ordinal);
     }
 
     [Theory]

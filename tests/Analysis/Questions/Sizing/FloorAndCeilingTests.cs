@@ -44,12 +44,27 @@ public sealed class FloorAndCeilingTests
         line => Assert.Equal($"{_ceiling} = 30720MB", line));
 
     [Theory]
+    [InlineData($"{_floor}=0", "check that pg_wal has room for 3.88 GiB.")]
     [InlineData("-1", "add --disk to get a limit")]
     [InlineData($"{_floor}=0 --retention {_ceiling}=8GB", $"So {_floor} matters only for a standby without a slot")]
-    [InlineData($"{_floor}=0 --disk 7936MiB", "of it for good")]
-    [InlineData($"{_floor}=8GB --disk 100MB", "An unlimited slot, the default, can fill the disk.")]
+    [InlineData($"{_floor}=0 --disk 7936MiB", "permanently takes 50 % of that space")]
+    [InlineData($"{_floor}=8GB --disk 100MB", "An unlimited slot, the default, fills the 100 MB of free space")]
     public void The_answer_names_the_cost_and_the_risk(string retention, string expected) =>
         Assert.Contains(expected, Answer($"{_server} --retention {retention}"), StringComparison.Ordinal);
+
+    /// <summary>Three quarters of what is left of 20 GB after 1GB for max_wal_size.</summary>
+    [Fact]
+    public void An_unlimited_slot_needs_no_outage_to_get_a_limit()
+    {
+        const string Options = "--system postgres --write-rate 10GB/day --disk 20GB";
+
+        Assert.Equal(Answer(Options), Answer($"{Options} --retention {_ceiling}=-1"));
+        MessageAssert.InOrder(Lines(Options)[0], $"{_ceiling} to 13552MB", "fills the 20 GB of free space in 2 d");
+    }
+
+    [Fact]
+    public void A_limit_that_fills_the_disk_is_not_said_to_cover_an_outage() => Assert.DoesNotContain(
+        "covers", Answer($"--system postgres --write-rate 10GB/day --disk 20GB --retention {_ceiling}=50GB"), StringComparison.Ordinal);
 
     [Fact]
     [Sampled]

@@ -44,7 +44,7 @@ public sealed partial class HarmlessAdviceTests
         var (answer, json) = (Answer(cluster.Options), Json(cluster.Options));
         var story = $"size {cluster.Options}\n{answer}";
         string advice = answer.Split('\n')[(string?)json["finding"] == "copy_is_faster" ? 1 : 0];
-        string action = advice.Split(' ')[0] switch { "No" or "More" => "no_size", var verb => verb.ToLowerInvariant() };
+        string action = advice.Split(' ')[0] switch { "Add" or "More" => "no_size", var verb => verb.ToLowerInvariant() };
         Assert.True(action == (string?)json["action"] && answer.Split('\n').All(line => line.Length < 300), story);
 
         // Every value that could be pasted counts, also in a command for Patroni.

@@ -17,24 +17,24 @@ public sealed class OpeningTests
 
     [Theory]
     [InlineData($"{_slowReplay} --retention 500MB", "copy_is_faster", "instead of 2 h.", "So keep the retention as it is.")]
-    [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "To get the copy, lower the retention to ")]
+    [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "To get the rebuild, lower the retention to ")]
     [InlineData($"{_slowReplay} --retention 5MB", "copy_is_faster", "instead of 2 h.", "So raise the retention only to ")]
     [InlineData($"{_slowReplay} --disk 1GB", "copy_is_faster", "instead of 2 h.", "So keep only ")]
     [InlineData($"{_fewRounds} --volume 400GB --rebuild-rate 200MB/s", "copy_is_faster", "instead of 16 h.", "So keep only ")]
     [InlineData(_fewRounds, "no_size_helps", "More WAL does not help", "Raise max_rounds")]
-    [InlineData($"{_longCopy} --retention 3h", "copy_needs_more", "4.01 h of WAL, which is more than the 3 h you", "today's 3 h is")]
+    [InlineData($"{_longCopy} --retention 3h", "copy_needs_more", "4.01 h of WAL, which is more than today's 3 h", "today's 3 h is")]
     [InlineData($"{_longCopy} --retention 1min", "copy_needs_more", "more than the outage needs.", "Also set retention_time")]
-    [InlineData($"{_longCopy} --retention 5h", "enough", "Keep the retention as it is", "The size includes")]
-    [InlineData($"{_longCopy} --retention 40GB --disk 35GB", "fills_disk", "Lower the retention to 28.9 GB", "The size includes")]
+    [InlineData($"{_longCopy} --retention 5h", "enough", "Keep the retention as it is", "The catch-up takes")]
+    [InlineData($"{_longCopy} --retention 40GB --disk 35GB", "fills_disk", "Lower the retention to 28.9 GB", "The catch-up takes")]
     [InlineData($"{_longCopy} --retention 3h --disk 10GB", "fills_disk", "Lower the retention", "That does not fit in the 10 GB")]
-    [InlineData($"{_v2Copy} --retention 1GB", "copy_needs_more", "A copy needs 31.7 GB on the WAL device", "today's 1 GB is enough")]
-    [InlineData($"{_v2Copy} --disk 10GB", "copy_needs_more", "That does not fit in the 10 GB", "For the outage alone, keep 603 MB")]
+    [InlineData($"{_v2Copy} --retention 1GB", "copy_needs_more", "A rebuild needs 31.7 GB on the WAL device", "today's 1 GB is enough")]
+    [InlineData($"{_v2Copy} --disk 10GB", "copy_needs_more", "That does not fit in the 10 GB", "For the outage alone, 603 MB of WAL")]
     [InlineData($"{_v2Copy} --protocol v2_2",
-        "copy_needs_more", "A copy needs 29.6 GiB on the WAL device (26.9 GiB", "alone, it must hold")]
+        "copy_needs_more", "A rebuild needs 29.6 GiB on the WAL device (26.9 GiB", "alone, a WAL device of")]
     [InlineData($"{_longCopy} --retention 10GB", "copy_needs_more", "The WAL device must be larger still.", "today's 10 GB is enough")]
-    [InlineData($"{_v2Copy} --disk 50GB", "outage_needs_more", "Keep 603 MB", "The size includes")]
-    [InlineData("--write-rate 1MB/s --outage 2h --disk 1GB", "does_not_fit", "add at least 6.21 GB. It takes 7.21 GB", "The size includes")]
-    [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h", "outage_needs_more", "Keep 6.71 GiB", "The size includes")]
+    [InlineData($"{_v2Copy} --disk 50GB", "outage_needs_more", "Keep 603 MB", "The catch-up takes")]
+    [InlineData("--write-rate 1MB/s --outage 2h --disk 1GB", "does_not_fit", "6.21 GB to the 1 GB of free space. You need 7.21 GB", "catch-up")]
+    [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h", "outage_needs_more", "Keep 6.71 GiB", "The catch-up takes")]
     [InlineData("--system postgres --write-rate 9MB/s --outage 1min --retention wal_keep_size=1GB --volume 2TB",
         "copy_needs_more", "which is more than today's 1GB.", "For the outage alone, today's 1GB is enough.")]
     public void The_first_finding_that_applies_opens_the_answer(string options, string finding, string first, string second)
@@ -53,8 +53,8 @@ public sealed class OpeningTests
         Answer("--write-rate 3MB/s --catchup-rate 2MB/s --outage 6h"));
 
     [Theory]
-    [InlineData("--write-rate 100GB/h --catchup-rate 25MB/s --outage 2h", "replays 90 GB/h while 100 GB/h", "Assumed: 100 GB/h written")]
-    [InlineData("--write-rate 12.345MiB/s --outage 1s --rebuild-rate 100GB/h", "Assumed: 12.345 MiB/s written", "at 100 GB/h.")]
+    [InlineData("--write-rate 100GB/h --catchup-rate 25MB/s --outage 2h", "replays 90 GB/h while 100 GB/h", "writes of 100 GB/h")]
+    [InlineData("--write-rate 12.345MiB/s --outage 1s --rebuild-rate 100GB/h", "steady writes of 12.345 MiB/s", "at 100 GB/h.")]
     [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 90min", "takes 1.5 h.", "reservation_ttl to 1.52h")]
     [InlineData("--protocol v2 --write-rate 1MB/s --retention 1h --volume 240GB --rebuild-rate 120GB/h", "needs 2 h of WAL")]
     [InlineData("--write-rate 1MB/s --outage 1min --volume 240GB", "Keep 58.3 MiB", "needs 1.07 GiB of WAL")]
@@ -105,8 +105,8 @@ public sealed class OpeningTests
         const string Size = @"([\d.]+ ?[kMGT]i?B)";
         (string Key, string Pattern)[] settings =
         [
-            ("retention_bytes", $"(?:retention from .*? to|retention (?:only )?to|A copy needs|keep only|alone, keep|Then) {Size}(?! on)"),
-            ("wal_capacity_bytes", $"(?:wal_capacity_bytes to|device must hold|A copy needs) {Size}(?! of WAL)"),
+            ("retention_bytes", $"(?:retention from .*? to|retention (?:only )?to|A rebuild needs|keep only|alone,|Then) {Size}(?! on)"),
+            ("wal_capacity_bytes", $"(?:wal_capacity_bytes to|device must hold|A rebuild needs) {Size}(?! of WAL)"),
             ("catchup_rate", @"(?:has to reach|A replay of) ([\d.]+ \w+/s)"), ("max_rounds", @"max_rounds from \d+ to (\d+)"),
             ("reservation_ttl", @"reservation_ttl to (\S+)"), ("retention_time", @"retention_time to (\S+)"),
         ];

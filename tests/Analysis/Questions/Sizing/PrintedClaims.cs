@@ -65,33 +65,33 @@ internal sealed class PrintedClaims
     /// <summary>In a pattern, # stands for a number with its unit.</summary>
     private (string Pattern, Func<string[], bool> Holds)[] Claims =>
     [
-        ("(?:to|hold|[Kk]eep|Only) # (?:of WAL |is needed )?to get through", said => IsLeastSize(Bytes(said[0]))),
-        ("^To avoid the copy anyway, keep #", said => IsLeastSize(Bytes(said[0]))),
-        ("^A copy is faster.* back in # instead of #", said =>
+        ("(?:to|hold|Keep|Only|alone,(?: a WAL device of)?) # (?:of WAL )?(?:is needed |is enough )?to avoid", said => IsLeastSize(Bytes(said[0]))),
+        ("^To avoid the rebuild anyway, keep #", said => IsLeastSize(Bytes(said[0]))),
+        ("^After an outage .* back in # instead of #", said =>
             IsBackByCopy(Number(said[0])) && IsNear(Run(_cluster).WorstRecoveryS, Number(said[1]))),
         ("^So keep the retention as it is", _ => IsFasterThanReplay(_todayBytes)),
-        ("(?:^So keep only|retention only to|copy, lower the retention to) #", said => IsFasterThanReplay(Bytes(said[0]))),
-        ("(?:device must hold|A copy needs) # (?:for that|on the WAL device)", said => IsCopiedOnDevice(Bytes(said[0]))),
+        ("(?:^So keep only|retention only to|rebuild, lower the retention to) #", said => IsFasterThanReplay(Bytes(said[0]))),
+        ("(?:device must hold|A rebuild needs) # (?:for that|on the WAL device)", said => IsCopiedOnDevice(Bytes(said[0]))),
         ("alone, today's", _ => CatchesUp(Advised(), _todayBytes, _outageS)),
-        ("^Then (?:a WAL device of )?# is enough", said => IsLeastSize(Bytes(said[0]))),
+        ("^Then (?:a WAL device of )?# (?:of WAL )?is enough", said => IsLeastSize(Bytes(said[0]))),
         ("^Keep .* as it is", _ => CatchesUp(Advised(), _todayBytes > 0 ? _todayBytes : 128 << 20, _outageS)),
         ("^Raise (?!max_rounds).* from", _ => _isServer || !CatchesUp(_cluster, _todayBytes, _outageS)),
         ("^The catch-up takes #", said => IsNear(Run(_cluster).WorstRecoveryS, Number(said[0]))),
-        ("full stop of #", said => IsNear(Run(_cluster).BlockedS, Number(said[0]))),
+        ("write stall of #", said => IsNear(Run(_cluster).BlockedS, Number(said[0]))),
         ("set retention_time to #", said => Number(said[0]) > _todayS),
         ("wal_capacity_bytes to #", said => Bytes(said[0]) > _advisedBytes),
-        ("lasts #", said => IsLongest(_cluster, _todayBytes, Number(said[0]))),
-        (@"lasts # if \w+ is at least #", said =>
+        ("covers an outage of up to #", said => IsLongest(_cluster, _todayBytes, Number(said[0]))),
+        (@"up to # if \w+ is at least #", said =>
             CatchesUp(_cluster with { RetentionTimeS = Number(said[1]), ReservationTtlS = Number(said[1]) }, _todayBytes, Number(said[0]))),
         ("even a brief outage", _ => !CatchesUp(_cluster, _todayBytes, 1)),
         ("^More WAL does not help|^It never catches up|^Slowing writes", _ => !CatchesUp(_cluster, _ample, _outageS)),
-        ("^V1 copies", _ => Run(_cluster).Rebuilds > 0),
-        ("(?:it|and) copies the volume", _ => Run(_cluster) is { Ended: Ending.Completed, Rebuilds: > 0 }),
+        ("^V1 rebuilds", _ => Run(_cluster).Rebuilds > 0),
+        ("it rebuilds|a rebuild follows", _ => Run(_cluster) is { Ended: Ending.Completed, Rebuilds: > 0 }),
         ("never recovers", _ => Run(_cluster).Ended != Ending.Completed),
-        ("^A copy fails too", _ => Run(_cluster).Rebuilds > 0),
-        ("within max_rounds", _ => CatchesUp(_cluster with { MaxRounds = _none }, _ample, _outageS)),
+        ("^A rebuild fails too", _ => Run(_cluster).Rebuilds > 0),
+        ("more rounds than max_rounds", _ => CatchesUp(_cluster with { MaxRounds = _none }, _ample, _outageS)),
         ("outage of more than #", said => IsLongest(_cluster, _ample, Number(said[0]))),
-        ("more than #.* looks faster", said => ChoosesCopy(_cluster, 1.02 * Number(said[0]))),
+        ("more than #.* that to be faster", said => ChoosesCopy(_cluster, 1.02 * Number(said[0]))),
         ("in sync and the outage exceeds #", said => IsLongest(_cluster with { Replicas = 2 }, _ample, Number(said[0]))
             && ChoosesCopy(_cluster with { Replicas = 2 }, 1.02 * Number(said[0])) && CatchesUp(_cluster, _ample, 2 * Number(said[0]))),
         ("^For outages of up to #, (?:a WAL device of )?#", said => CatchesUp(_cluster, Bytes(said[1]), Number(said[0]))),
@@ -102,20 +102,21 @@ internal sealed class PrintedClaims
             && Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096, MaxRounds = Number(said[1]) })),
         ("has to reach #/s$", said => Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 })
             && !CatchesUp(_cluster with { CatchupRatePerS = 0.97 * _cluster.CatchupRatePerS }, _ample, _outageS)),
-        ("^A copy of the volume takes # and needs #", said => IsCopy(Number(said[0]), Bytes(said[1]))),
+        ("^Copying the volume takes # and needs #", said => IsCopy(Number(said[0]), Bytes(said[1]))),
         ("^The WAL device must hold that", _ => IsCopied(_cluster)),
         ("^Even with|cannot keep up", _ => Copy(_cluster, _ample) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("^With less room", _ => IsCopied(_cluster) && Copy(_cluster, 0.9 * _copyBytes) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("needs a max_rounds of #", said =>
             IsCopied(_cluster with { MaxRounds = Number(said[0]) }) && !IsCopied(_cluster with { MaxRounds = Number(said[0]) - 3 })),
-        (@"^A copy of the volume takes #\.?$", said => IsCopy(Number(said[0]), Number(said[0]) * _asked.WriteRatePerS * 4096)),
-        ("(?:^A copy needs(?=.* of WAL)|copies repeat unless you keep) #", said =>
+        (@"^Copying the volume takes #\.?$", said => IsCopy(Number(said[0]), Number(said[0]) * _asked.WriteRatePerS * 4096)),
+        ("(?:^A rebuild needs(?=.* of WAL)|during the copy, keep) #", said =>
             IsCopied(_cluster with { RebuildTail = RebuildTail.Rolling }, Bytes(said[0]))
             && Copy(_cluster with { RebuildTail = RebuildTail.Rolling }, 0.98 * Bytes(said[0])).Rebuilds > 1),
 
         // These state no outcome of their own. The other settings are tried together with the size.
-        ("^(Also set|The size i|All later|If yours|Merge|PostgreSQL always|Under Patroni|wal_keep_size =|wsrep)|not advised", _ => true),
-        ("^With less, a server|must be larger still", _ => true),
+        ("^(Also set|The checkpoint|All later|If yours|PostgreSQL always|Under Patroni|wal_keep_size =|gcache)|not go below", _ => true),
+        ("^(Put that|Galera reads|Then restart|Each needs|A rebuild at|The replica replays)", _ => true),
+        ("^With less, a system|must be larger still", _ => true),
     ];
 
     /// <summary>The sentences that do not hold; null if all do.</summary>
@@ -123,11 +124,11 @@ internal sealed class PrintedClaims
     {
         const string Quantity = @"(\d+(?:[.,]\d+)*(?: ?(?:entries|[kKMGT]i?B?|B|ms|min|s|h|d)\b)?)";
         var lines = SizeCalls.Lines(_options).TakeWhile(line => !Regex.IsMatch(line, "^($|Assumed|No size helps)")).ToList();
-        var details = lines.Find(line => line.Contains("The size ", StringComparison.Ordinal)) ?? "";
+        var details = lines.Find(line => line.Contains("catch-up takes", StringComparison.Ordinal)) ?? "";
         var wrong = new List<string>();
         foreach (var line in lines)
         {
-            (_cluster, _details) = (_asked, line.Contains("The size ", StringComparison.Ordinal) ? line : details);
+            (_cluster, _details) = (_asked, line.Contains("catch-up takes", StringComparison.Ordinal) ? line : details);
             foreach (var sentence in line.Split(". "))
             {
                 var found = Claims

@@ -40,13 +40,13 @@ public sealed class SimulatedAdviceTests
     {
         const string Options = "--protocol v1_5 --write-rate 300/s --outage 1min --retention 5000 --volume 2GB --rebuild-rate 10MB/s";
 
-        Assert.Matches(@"^A copy needs 60,\d{3} entries of WAL, which is more than the outage needs\.", Answer(Options));
+        Assert.Matches(@"^A rebuild needs 60,\d{3} entries of WAL, which is more than the outage needs\.", Answer(Options));
         Assert.Equal(60_000, (double)Json(Options)["copy"]!["wal_entries"]!);
     }
 
     [Theory]
-    [InlineData("", "= 76032MB", "max_wal_size of 1GB, the default (a guess: --max-wal-size).")]
-    [InlineData(" --max-wal-size 60GB", "= 30720MB", "max_wal_size of 60GB.", "Checkpoints may need 60GB")]
+    [InlineData("", "= 76032MB", "max_wal_size of 1GB (the default: --max-wal-size).")]
+    [InlineData(" --max-wal-size 60GB", "= 30720MB", "max_wal_size of 60GB.", "add it to --disk")]
     public void The_ceiling_leaves_room_for_max_wal_size(string option, params string[] facts) =>
         MessageAssert.Names(Answer($"{_slots} --write-rate 1MB/s{option}"), facts);
 
@@ -58,7 +58,7 @@ public sealed class SimulatedAdviceTests
             $"2026-05-04 02:{5 * index}:00.000 UTC [7] LOG:  checkpoint complete: wrote 40 buffers (0.2%); write=9.1 s, sync=0.1 s, "
             + $"total=10.000 s; sync files=3; distance={(index == 5 ? 10 : 6)}400000 kB, estimate=7 kB"));
 
-        MessageAssert.Names(Answer(_slots, "--writes", folder["server.log"]), "= 61440MB", "max_wal_size of 20GB, twice");
+        MessageAssert.Names(Answer(_slots, "--writes", folder["server.log"]), "= 61440MB", "max_wal_size of 20GB (a guess from your checkpoints");
     }
 
     [Theory]

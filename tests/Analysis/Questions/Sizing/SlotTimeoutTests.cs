@@ -21,7 +21,7 @@ public sealed class SlotTimeoutTests
     {
         var answer = Answer($"{_slot} --outage 5h --retention", $"{_timeout} = {value}");
         Assert.StartsWith($"Raise {_timeout}", answer, StringComparison.Ordinal);
-        MessageAssert.InOrder(answer, "after 2 h", "an outage of 5 h needs a copy", $"\n{_timeout} = 19806s\n");
+        MessageAssert.InOrder(answer, "after 2 h", "an outage of 5 h ends in a rebuild", $"\n{_timeout} = 19806s\n");
         MessageAssert.InOrder(Answer($"{_slot} --outage 5h --json --retention", $"{_timeout}={value}"), "slot_times_out", "19806s");
     }
 
@@ -33,14 +33,14 @@ public sealed class SlotTimeoutTests
 
     [Fact]
     public void The_timeout_limits_how_long_a_slot_lasts() =>
-        MessageAssert.InOrder(Answer($"{_slot} --retention {_timeout}=2h"), "would last", "invalidates the slot after 2 h");
+        MessageAssert.InOrder(Answer($"{_slot} --retention {_timeout}=2h"), "covers an outage of up to", "invalidates the slot after 2 h");
 
     [Fact]
     public void With_enough_WAL_kept_anyway_only_the_slot_is_lost()
     {
         var answer = Answer($"{_postgres} --outage 5h --retention wal_keep_size=100GB --retention {_timeout}=2h");
         MessageAssert.InOrder(answer, "Keep wal_keep_size", $"Your {_timeout} (2 h) is too low");
-        Assert.DoesNotContain("needs a copy", answer, StringComparison.Ordinal);
+        Assert.DoesNotContain("ends in a rebuild", answer, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -15,9 +15,9 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("postgres --write-rate 20MB/s --outage 40s", "wal_keep_size = 960MB")]
     [InlineData("postgres --write-rate 20kB/s --outage 40s", "wal_keep_size = 128MB")]
     [InlineData("postgres --write-rate 20MB/s --outage 40s --retention wal_keep_segments=8", "wal_keep_segments = 60")]
-    [InlineData("galera --write-rate 2MB/s --outage 10min", "wsrep_provider_options=\"gcache.size=1388M\"")]
+    [InlineData("galera --write-rate 2MB/s --outage 10min", "gcache.size=1388M")]
     [InlineData("valkey --write-rate 2MB/s --outage 40s", "repl-backlog-size 94mb")]
-    [InlineData("galera --write-rate 10kB/s --outage 30s --retention 64K", "wsrep_provider_options=\"gcache.size=128M\"")]
+    [InlineData("galera --write-rate 10kB/s --outage 30s --retention 64K", "gcache.size=128M")]
     [InlineData("valkey --write-rate 1kB/s --outage 30s --retention 16kb", "repl-backlog-size 10mb")]
     [InlineData("redis --write-rate 100kB/s --outage 1h",
         "repl-backlog-size 413mb", "client-output-buffer-limit replica 826mb 0 0", "repl-backlog-ttl 4322")]
@@ -38,9 +38,9 @@ public sealed class SystemAdviceTests : IDisposable
 
     [Theory]
     [InlineData("redis --write-rate 1MB/s --volume 1GB", "within the default client-output-buffer-limit replica.")]
-    [InlineData("valkey --write-rate 1MB/s --outage 1s", "To measure the rate of the log, leave out --write-rate.")]
-    [InlineData("galera --write-rate 2MB/s --outage 10min", "Merge the line with your other wsrep_provider_options, and restart")]
-    [InlineData("galera --write-rate 10kB/s --outage 30s --retention 64K", "and restart each node")]
+    [InlineData("valkey --write-rate 1MB/s --outage 1s", "Sizes include 1 s to reconnect and 20 % headroom.")]
+    [InlineData("galera --write-rate 2MB/s --outage 10min", "inside the quotes of wsrep_provider_options in my.cnf")]
+    [InlineData("galera --write-rate 10kB/s --outage 30s --retention 64K", "restart the nodes one at a time")]
     [InlineData("galera --write-rate 2MB/s --outage 10s", "Check that gcache.recover is yes")]
     [InlineData("redis --write-rate 2MB/s --outage 40s", "needs 95mb of free RAM")]
     [InlineData("redis --write-rate 1kB/s --outage 2h", "The default of repl-backlog-ttl (3600) is too low")]
@@ -48,9 +48,9 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("postgres --write-rate 20MB/s --outage 40s --retention 8segments", "There, set wal_keep_segments to 60.")]
     [InlineData("postgres --write-rate 2MB/s --volume 40GB", "at 200 MiB/s (a guess: --rebuild-rate).")]
     [InlineData("redis --write-rate 2MB/s --rebuild-rate 50MB/s", "10 GiB (a guess: --volume) at 50 MB/s.")]
-    [InlineData("galera --write-rate 1MiB/s --retention 1G", "The 1G you keep lasts 14.1 min")]
+    [InlineData("galera --write-rate 1MiB/s --retention 1G", "Today's 1G covers an outage of up to 14.1 min")]
     [InlineData("galera --write-rate 2MB/s --outage 10s", "skips --wsrep-recover")]
-    [InlineData("postgres --write-rate 20kB/s --outage 40s", "Only 16MB is needed, but less than Patroni's default is not advised.")]
+    [InlineData("postgres --write-rate 20kB/s --outage 40s", "Only 16MB is needed, but do not go below Patroni's default.")]
     public void The_answer_names_the_caveats_and_assumptions_for_each_server(string options, string expected) =>
         Assert.Contains(expected, Answer($"--system {options}"), StringComparison.Ordinal);
 
@@ -64,7 +64,7 @@ public sealed class SystemAdviceTests : IDisposable
     {
         var lines = Lines($"--system {options}");
         Assert.Contains($" as it is: {current} is enough. Only {needed} is needed to ", lines[0], StringComparison.Ordinal);
-        Assert.DoesNotMatch("raise |restart each|patronictl", string.Join('\n', lines));
+        Assert.DoesNotMatch("raise |restart the nodes|patronictl", string.Join('\n', lines));
         var json = Json($"--system {options}");
         Assert.Equal((true, "keep", inJson), ((bool)json["already_enough"]!, (string?)json["action"], (string?)json["setting"]!["value"]));
         Assert.Empty(json["lines"]!.AsArray());
@@ -72,7 +72,7 @@ public sealed class SystemAdviceTests : IDisposable
 
     [Theory]
     [InlineData("redis --write-rate 100B/s --outage 2h", "\nrepl-backlog-ttl 8642\n")]
-    [InlineData("postgres --write-rate 20MB/s --outage 40s --retention 2GB --volume 1TB", "raise the size")]
+    [InlineData("postgres --write-rate 20MB/s --outage 40s --retention 2GB --volume 1TB", "before you start the copy")]
     public void A_sufficient_size_does_not_hide_another_change(string options, string change) =>
         Assert.All([" is enough. Only ", change], words => Assert.Contains(words, Answer($"--system {options}"), StringComparison.Ordinal));
 
@@ -96,9 +96,9 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("postgres --write-rate 20MB/s --outage 40s --volume 1TB --disk 20GB", false, "add at least 2.18 GB")]
     [InlineData("postgres --write-rate 20MB/s --outage 40s --volume 1TB --disk 2GB", false, "add at least 20.2 GB")]
     [InlineData("postgres --write-rate 20MB/s --outage 40s --volume 1TB --disk 23GB", true, "The size for the new standby fits")]
-    [InlineData("postgres --write-rate 2MB/s --outage 1h --disk 8GB", false, "max_wal_size: add at least 1.01 GB")]
+    [InlineData("postgres --write-rate 2MB/s --outage 1h --disk 8GB", false, "Add at least 1.01 GB")]
     [InlineData("galera --write-rate 2MB/s --outage 1h --retention 8G --disk 2GB", true, "The advised size fits")]
-    [InlineData("galera --write-rate 2MB/s --outage 1h --retention 8G --disk 50MB", false, "add at least 15.1 MB")]
+    [InlineData("galera --write-rate 2MB/s --outage 1h --retention 8G --disk 50MB", false, "Add at least 15.1 MB")]
     [InlineData("galera --write-rate 10kB/s --outage 30s --disk 50MB", true, "Today's size fits")]
     public void The_disk_must_hold_all_that_the_advice_adds(string options, bool fits, string expected)
     {
@@ -136,15 +136,15 @@ public sealed class SystemAdviceTests : IDisposable
 
     /// <summary>The copy streams 100 GB, whose replay takes 1,000 s. Meanwhile 20 MB/s × 1,005 s × 1.1 is needed.</summary>
     [Theory]
-    [InlineData("", "Raise wal_keep_size to 21088MB", "on the primary.")]
-    [InlineData(" --outage 40s", "Raise wal_keep_size to 960MB", "raise the size to that before you copy.")]
+    [InlineData("", "Raise wal_keep_size to 21088MB", "until then.")]
+    [InlineData(" --outage 40s", "Raise wal_keep_size to 960MB", "Raise wal_keep_size to that before you start the copy.")]
     [InlineData(" --retention 30GB", "Keep wal_keep_size as it is", "today's 30GB is enough.")]
     public void A_new_standby_needs_the_wal_written_while_it_replays(string more, string first, string ending)
     {
         var options = $"--system postgres --write-rate 20MB/s --volume 1TB --rebuild-rate 200MB/s{more}";
         var (lines, copy) = (Lines(options), Json(options)["copy"]!);
         Assert.StartsWith(first, lines[0], StringComparison.Ordinal);
-        var standby = Assert.Single(lines, line => line.Contains("needs 21088MB", StringComparison.Ordinal));
+        var standby = Assert.Single(lines, line => line.Contains("must keep 21088MB", StringComparison.Ordinal));
         Assert.EndsWith(ending, standby, StringComparison.Ordinal);
         Assert.Equal((100e9, 21088L << 20), ((double)copy["wal_bytes"]!, (long)copy["retention_bytes"]!));
     }
@@ -158,10 +158,10 @@ public sealed class SystemAdviceTests : IDisposable
         StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("--system postgres --outage 2h", true, "A max_slot_wal_keep_size of 151168MB prevents that.")]
-    [InlineData("--system galera --outage 3h", false, "the 200 GB of free space is too little: add at least 59.4 GB.")]
+    [InlineData("--system postgres --outage 2h", true, "limit max_slot_wal_keep_size to 151168MB.")]
+    [InlineData("--system galera --outage 3h", false, "Add at least 59.4 GB to the 200 GB of free space.")]
     [InlineData("--outage 3h", false, "an absent replica fills the 200 GB of free space in 2.77 h.\n")]
-    [InlineData("--system postgres", null, "holds 2.77 h of writes.\n")]
+    [InlineData("--system postgres", null, "fills the 200 GB of free space in 2.77 h.\n")]
     public void The_disk_fills_at_the_write_rate(string question, bool? fits, string expected)
     {
         var options = $"--write-rate 20MB/s --disk 200GB {question}";
@@ -193,8 +193,8 @@ public sealed class SystemAdviceTests : IDisposable
         Assert.InRange(Bytes("--outage 1min --writes", History(spike: 20)), 80e6, 81e6);
 
     [Theory]
-    [InlineData("v2_1", "The 1 GB you keep lasts 4")]
-    [InlineData("v2_2", "A WAL device of 1 GB lasts 48.9 s")]
+    [InlineData("v2_1", "Today's 1 GB covers an outage of up to 4")]
+    [InlineData("v2_2", "Today's WAL device of 1 GB covers an outage of up to 48.9 s")]
     public void The_retention_is_judged_even_when_no_size_helps(string protocol, string expected)
     {
         var lines = Lines($"--protocol {protocol} --write-rate 20MB/s --outage 2h --retention 1GB");
@@ -215,7 +215,7 @@ public sealed class SystemAdviceTests : IDisposable
         var lines = Lines(options, _folder["outages.csv"]);
         Assert.InRange(lines.Length, 8, 10);
         Assert.All(
-            [expected, "cannot establish", "a month", "A copy of the volume"],
+            [expected, "needs a log of 299", "a month", "Copying the volume"],
             words => Assert.Contains(words, string.Join('\n', lines), StringComparison.Ordinal));
     }
 

@@ -17,8 +17,8 @@ public sealed class SystemCopyTests
     public void A_faster_copy_comes_first(string system)
     {
         var options = $"--system {system} --write-rate 4MB/s --catchup-rate 6MB/s --outage 2h --rebuild-rate 100MB/s --volume";
-        Assert.StartsWith("A copy is faster than a catch-up:", Answer(options, "3GB"), StringComparison.Ordinal);
-        Assert.DoesNotContain("A copy is faster", Answer(options, "1TB"), StringComparison.Ordinal);
+        Assert.StartsWith("A rebuild at 100 MB/s is faster than a", Answer(options, "3GB"), StringComparison.Ordinal);
+        Assert.DoesNotContain("is faster", Answer(options, "1TB"), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -61,14 +61,14 @@ public sealed class SystemCopyTests
         const string Options = "--system postgres --write-rate 4MB/s --catchup-rate 6MB/s --outage 2h --volume 3GB --disk 90GB";
         var answer = Answer(Options, "--retention", "-1");
         Assert.StartsWith("Lower max_slot_wal_keep_size", answer, StringComparison.Ordinal);
-        MessageAssert.Names(answer, "A copy is faster");
+        MessageAssert.Names(answer, "is faster");
     }
 
     [Fact]
     public void A_faster_copy_promises_no_size_if_none_fits_the_disk()
     {
         var answer = Answer("--system postgres --write-rate 4MB/s --catchup-rate 6MB/s --outage 2h --volume 3GB --disk 10GB");
-        MessageAssert.InOrder(answer, "A copy is faster", "No size will do");
+        MessageAssert.InOrder(answer, "is faster", "Add at least");
         Assert.DoesNotContain("the size below", answer, StringComparison.Ordinal);
     }
 

@@ -56,7 +56,7 @@ public sealed class WriteHistoryTests : IDisposable
         using var files = new Readers.SizeFiles();
         var log = files.Save(Readers.SizeFiles.Table("duration_s", 200, row => $"{(row == 0 ? 40_000_000 : 100)}"));
         var lines = Lines("--threads 1", "--outages", log, "--writes", Write(Table("time,wal (B/s)", _ => "500000")));
-        Assert.EndsWith("for 99 % of the outages, at any start time. No size covers the worst 0.5 %.", lines[0], StringComparison.Ordinal);
+        MessageAssert.InOrder(string.Join('\n', lines), "after 99 % of the outages.\n", "No size covers the worst 0.5 %.");
     }
 
     [Fact]
@@ -64,10 +64,10 @@ public sealed class WriteHistoryTests : IDisposable
     {
         var path = Write(Table("time,wal (B/s)", hour => hour == 30 ? "20000000" : "500000"));
         var lines = Lines("--outage 1h --retention 10GB --out", _folder["slide"], "--writes", path);
-        Assert.Equal(
-            "Raise the retention from 10 GB to 72.1 GB to get through an outage of 1 h at the worst start, 2026-03-03 06:00:00.", lines[0]);
+        Assert.Equal("Raise the retention from 10 GB to 72.1 GB to avoid a rebuild after an outage of 1 h, whenever it starts.", lines[0]);
+        Assert.EndsWith("The worst start is 2026-03-03 06:00:00.", lines[2], StringComparison.Ordinal);
         Assert.Equal("The history has writes of 907 kB/s on average, and 20 MB/s at the peak.", lines[1]);
-        Assert.StartsWith("The 10 GB you keep lasts 8.31 min", lines[3], StringComparison.Ordinal);
+        Assert.StartsWith("Today's 10 GB covers an outage of up to 8.31 min", lines[3], StringComparison.Ordinal);
         Assert.StartsWith(
             "Read \"wal (B/s)\" as rates: 2 d from 2026-03-02 00:00:00, with its peak for 1 h from 2026-03-03 06:00:00.",
             lines[5],
@@ -128,7 +128,7 @@ public sealed class WriteHistoryTests : IDisposable
         var path = Write(Table("time,wal (B/s)", hour => $"{_nightly[hour]}"));
         Assert.InRange(Bytes("--protocol v1_5 --outage 10min --catchup-rate 10MB/s --writes", path), 41.9e9, 42.1e9);
         Assert.InRange(Bytes("--protocol v1_5 --outage 10min --writes", path), 12e9, 12.03e9);
-        Assert.Contains("More WAL does not help V2: after an outage of 10 min from 2026-03-0",
+        Assert.Contains("More WAL does not help V2. After an outage of 10 min from 2026-03-0",
             Answer("--outage 10min --catchup-rate 10MB/s --writes", path), StringComparison.Ordinal);
     }
 
