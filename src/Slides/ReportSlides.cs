@@ -12,7 +12,7 @@ internal static class ReportSlides
     private const int _mostInReview = 12;
 
     private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
-    private const string _knobs = "slide-knobs.png", _steps = "slide-steps.png", _rightChoice = "slide-right-choice.png";
+    private const string _steps = "slide-steps.png", _rightChoice = "slide-right-choice.png";
     private const string _limits = "slide-limits.png";
 
     /// <summary>These are tables, which only the PDF has.</summary>
@@ -25,7 +25,7 @@ internal static class ReportSlides
         new(_regions, report => MapSlide.OfSweep(report.Findings())),
         new(_rightChoice, report => MapSlide.OfChoices(report.Findings().RightChoice)),
         new("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
-        new(_knobs, StorySlides.Settings), new(_limits, StorySlides.Limits),
+        new(_limits, StorySlides.Limits),
         new("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
         new(_changes, StorySlides.Changes), new(_rare, StorySlides.Rare),
     ];
@@ -85,9 +85,7 @@ internal static class ReportSlides
         Slide?[] itsBoundaries = [map, First(_limits), .. Drawn(rows.Except(examples).Except(breakEven)), First(_rightChoice)];
         Slide?[] whatWeWouldAdd = [First(_changes), .. Drawn(breakEven), First(_rare)];
 
-        // A sweep about settings ends with them, if there is room.
-        var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
-        Slide?[] story = [.. whyV2IsBetter, .. itsBoundaries, .. whatWeWouldAdd, ofSettings];
+        Slide?[] story = [.. whyV2IsBetter, .. itsBoundaries, .. whatWeWouldAdd];
         return [.. story.OfType<Slide>().Take(_mostInReview)];
     }
 

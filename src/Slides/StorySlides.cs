@@ -47,10 +47,6 @@ internal static class StorySlides
     internal static Slide? Limits(SweepReport report) =>
         LimitOverview.Of(report.Findings()) is { } limits ? LimitsSlide.Of(limits.Summary) : null;
 
-    internal static Slide? Settings(SweepReport report) => OutcomesBySetting.Of(report.Findings()) is { } outcomes
-        ? EstimateSlide.Of(outcomes.Title, MapFigures.Subtitle(report.Findings()), outcomes.Table)
-        : null;
-
     internal static Slide? Loss(SweepReport report) => report.Findings().Safety.Loss is { } loss
         ? new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
         { Caption = loss.Caption }

@@ -35,7 +35,7 @@ public sealed class ConfigArgumentsTests
     {
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Stormy(folder, 100);
-        foreach (string verb in (string[])["run", "plan", "settings"])
+        foreach (string verb in (string[])["run", "plan"])
         {
             var (exitCode, output, errors) = TestCli.Run([verb, config, .. options]);
             Assert.Equal((ExitCode.Usage, ""), (exitCode, output));

@@ -37,20 +37,6 @@ public sealed class OneJudgeTests : IDisposable
             """));
 
     [Fact]
-    public void Settings_counts_discarded_writes_that_come_back()
-    {
-        var config = ConfigFiles.Write(_folder, """
-            {
-              "name": "leaks", "count": 300, "protocols": ["v1_5"], "parameters": { "fsync": { "choice": ["100us", "20ms"] } },
-              "weather": { "outages": 0, "primary_losses": 1, "primary_loss": "1s", "isolation_probability": 0 }
-            }
-            """);
-        var output = TestCli.Expect(ExitCode.Done, "settings", config, "--csv", _folder["table.csv"]).Output;
-        Assert.Equal([false, true], StoredRows.OfCsv(File.ReadAllText(_folder["table.csv"])).Select(row => row.Number("leaks") > 0));
-        Assert.Matches(@"brings\s+discarded\s+writes\s+back", output);
-    }
-
-    [Fact]
     public void The_safety_test_lets_replicas_drop_out_apart()
     {
         var config = Sweep.Config.Configs.With(""" "weather": { "outage": "2min", "correlated_probability": 1 } """).EndingAt(500);

@@ -58,18 +58,6 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png"], Pictures);
     }
 
-    [Theory]
-    [Heavy]
-    [NightlyData("knobs", 60, false)]
-    [InlineData("retention", 60, false)]
-    [InlineData("retention", 3000, true)]
-    [Sampled]
-    public void The_settings_slide_is_drawn_only_if_there_are_bars_to_compare(string config, int count, bool isDrawn)
-    {
-        Expect(ExitCode.Done, "run", config, "--count", $"{count}", "--set", "protocols=[\"v2\"]", "--out", _folder["out"]);
-        Assert.Equal(isDrawn, Pictures.Contains("slide-knobs.png"));
-    }
-
     [PosixFact]
     [Nightly]
     public void No_space_for_the_slides_keeps_the_old_deck_and_exits_with_3()

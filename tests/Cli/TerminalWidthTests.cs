@@ -20,7 +20,7 @@ public sealed partial class TerminalWidthTests
         string[][] commands =
         [
             run, ["status", folder["out"]], ["analyze", folder["out"]], ["analyze", folder["out"], "--table"], ["configs"],
-            ["diff", folder["out"], folder["out"]], ["settings", "probing", "--count", "50"],
+            ["diff", folder["out"], folder["out"]],
             ["compare", "flapping", "--protocols", string.Join(',', ProtocolVersion.All)], ["server", "server", "--count", "2"],
         ];
         Assert.All(commands, command =>
@@ -67,7 +67,6 @@ public sealed partial class TerminalWidthTests
     [Heavy]
     [InlineData("configs")]
     [InlineData("compare", "flapping")]
-    [InlineData("settings", "probing", "--count", "50")]
     [InlineData("server", "server", "--count", "2")]
     [InlineData("diff", "flapping", "v1_5", "v2")]
     public void Tables_fit_a_narrow_terminal_and_keep_their_numbers(params string[] command)

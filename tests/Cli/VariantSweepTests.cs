@@ -244,13 +244,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    public void Settings_says_that_it_keeps_its_own_value() => MessageAssert.Names(
-        TestCli.Expect(
-            ExitCode.Done, "settings", Config(Variant("v1_5", _tuned)), "--set", """parameters.retention_time={"choice":["1s","1h"]}""")
-            .Errors,
-        "My own has its own retention_time");
-
-    [Fact]
     public void Explore_counts_it_as_a_run_does_and_draws_no_map_over_values_that_it_lacks()
     {
         string config = Config(Variant("v1_5", _tuned));

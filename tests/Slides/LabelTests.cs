@@ -13,7 +13,6 @@ public sealed class LabelTests
     [NightlyData("overnight", 12_000)]
     [InlineData("quickstart", 3000)]
     [NightlyData("retention", 3000)]
-    [NightlyData("knobs", 3000)]
     [NightlyData("failover", 1000)]
     [NightlyData("ablations", 1000)]
     [Heavy]

@@ -97,18 +97,6 @@ public sealed class ReviewTests
         Assert.DoesNotContain(map, ReportSlides.InReview(report, all));
     }
 
-    [Fact]
-    [Heavy]
-    public void A_sweep_about_settings_ends_with_its_own_advice_and_claims_nothing_about_rules()
-    {
-        var report = ReportOf("knobs", 2000);
-        var pages = PagesOf(ReviewOf(report));
-        Assert.InRange(pages.Count, 3, 12);
-        Assert.DoesNotContain(pages, page => page.Contains(Packed("three rules"), StringComparison.Ordinal));
-        Assert.Contains(Packed("caught up"), pages[^1], StringComparison.Ordinal);
-        CheckBrevity(report);
-    }
-
     /// <summary>The version that catches up more often here takes a day longer.</summary>
     [Fact]
     [Heavy]

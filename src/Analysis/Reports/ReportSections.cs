@@ -26,7 +26,7 @@ internal static class ReportSections
     [
         DecidingSection.Of, StepSection.Of, PromiseSection.Of, ChangeSection.Of,
         ClusterSection.Build, RegionSection.Build, BoundarySection.Build, RecoverySection.Build, SafetySection.Build,
-        SafetyTestSection.Build, RareSection.Build, SettingSection.Build, AblationSection.Build,
+        SafetyTestSection.Build, RareSection.Build, AblationSection.Build,
         PairSection.Build, PlaneSection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build, RightChoiceSection.Build,
     ];
 
@@ -72,7 +72,7 @@ internal static class ReportSections
 
         Add(study: null, CostSection.Build, SummarySection.Build, CauseSection.Build, SafetySection.Build, RecoverySection.Build);
         Add(study: null, PairSection.Build, AblationSection.Build);
-        Add(studies.Maps, PlaneSection.Build, SettingSection.Build, RegionSection.Build);
+        Add(studies.Maps, PlaneSection.Build, RegionSection.Build);
         Add(studies.Versions, SafetyTestSection.Build);
         Add(() => studies.RunAll(withClusterMaps: false), BoundarySection.Build, RareSection.Build, StepSection.Of, DecidingSection.Of);
         if (hasMap)
@@ -85,14 +85,14 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Follows the order of the slides. A sweep about settings or rules has its <paramref name="own"/> section instead. The first
+    /// Follows the order of the slides. A sweep about rules has its <paramref name="own"/> section instead. The first
     /// picture moves up below the headline. The other sections come last, and most are only links to their files.
     /// </summary>
     internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, string? own)
     {
         ReportSection? Drawn(string? id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
         var map = Drawn(RegionSection.Id) ?? Drawn(ClusterSection.Id);
-        var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
+        var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "ablation-questions") ?? map?.Figures[0];
         var rare = sections.FirstOrDefault(section => section.Id == RareSection.Id && section.Remarks.Count > 0);
         List<string?> story = own is null
             ? [ExamplesId, PromiseSection.Id, StepSection.Id, BoundarySection.Id, RightChoiceSection.Id, ChangeSection.Id, rare?.Id]

@@ -31,9 +31,6 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>Null if the command has no <c>--compare</c>.</summary>
     public CompareOption? Compare { get; init; }
 
-    /// <summary>The group of shipped configs that wins if several have the name.</summary>
-    public string PreferredGroup { get; init; } = ShippedConfigs.Sweeps;
-
     /// <summary>The option <c>--protocols</c>. Its names are checked later, because a file may define variants.</summary>
     public static Option<string?> ProtocolsOption(string ifAbsent)
     {
@@ -69,7 +66,7 @@ internal sealed class ConfigArguments(Argument<string> path)
     public string PathIn(ParseResult call)
     {
         string word = WordIn(call);
-        return ShippedConfigs.FindFile(word, PreferredGroup) ?? word;
+        return ShippedConfigs.FindFile(word) ?? word;
     }
 
     /// <summary>Reads the config, applies the overrides and prints warnings.</summary>

@@ -48,7 +48,6 @@ internal static class PathSuggestion
 
     private static string VerbFor(string file) =>
         ScenarioReader.IsScenario(file) ? "compare"
-        : Path.GetFileName(Path.GetDirectoryName(file)) == ShippedConfigs.Questions ? "settings"
         : Path.GetFileNameWithoutExtension(file) == ShippedConfigs.Server ? "server"
         : "run";
 

@@ -19,7 +19,7 @@ internal static class ShippedConfigs
     private const string _folder = "configs";
     private const string _ending = ".json";
 
-    /// <summary>In lookup order: <c>retention</c> is the sweep, unless a command prefers the questions.</summary>
+    /// <summary>In lookup order: <c>retention</c> is the sweep, and not the question.</summary>
     private static readonly string[] _groups = [Sweeps, Scripts, Incidents, WeakSpots, Questions];
 
     /// <summary>The user's config folder, then the shipped one.</summary>
@@ -28,17 +28,15 @@ internal static class ShippedConfigs
     /// <summary>
     /// Resolves a path or a shipped name, such as <c>quickstart</c> or <c>configs/quickstart.json</c>; null if not found.
     /// </summary>
-    public static string? Find(string word) => Find(word, Path.Exists, Sweeps);
+    public static string? Find(string word) => Find(word, Path.Exists);
 
     /// <summary>Finds only files, so a results folder cannot hide a config of the same name.</summary>
-    /// <param name="word">A path or a name.</param>
-    /// <param name="preferred">The group that wins if several have the name.</param>
-    public static string? FindFile(string word, string preferred = Sweeps) => Find(word, File.Exists, preferred);
+    public static string? FindFile(string word) => Find(word, File.Exists);
 
     /// <summary>Passes over empty files. For <c>configs quickstart &gt; quickstart.json</c>, the shell has just made one.</summary>
-    public static string? FindFilled(string word) => Find(word, path => File.Exists(path) && !BoundedFile.HasNoLength(path), Sweeps);
+    public static string? FindFilled(string word) => Find(word, path => File.Exists(path) && !BoundedFile.HasNoLength(path));
 
-    private static string? Find(string word, Func<string, bool> exists, string preferred)
+    private static string? Find(string word, Func<string, bool> exists)
     {
         if (exists(word))
         {
@@ -53,7 +51,7 @@ internal static class ShippedConfigs
 
         // A word that starts with the folder already says where the config is.
         bool hasFolder = name.StartsWith($"{_folder}/", StringComparison.Ordinal);
-        return (hasFolder ? Candidates(name[(_folder.Length + 1)..], Sweeps) : Candidates(name, preferred)).FirstOrDefault(exists);
+        return Candidates(hasFolder ? name[(_folder.Length + 1)..] : name).FirstOrDefault(exists);
     }
 
     /// <summary>Falls back to the word itself, so that error messages quote it.</summary>
@@ -99,10 +97,6 @@ internal static class ShippedConfigs
     public static IEnumerable<string> Names(params string[] groups) =>
         All().Where(one => groups.Contains(one.Group)).Select(one => one.Name);
 
-    /// <summary>The names that <c>settings</c> takes. It prefers this group, so none needs its folder.</summary>
-    public static IEnumerable<string> QuestionNames() =>
-        Names(Questions).Select(name => Path.GetFileName(name)).Order(StringComparer.Ordinal);
-
     public static IEnumerable<string> ScenarioNames() => Names(Scripts, Incidents, WeakSpots);
 
     private static IEnumerable<ShippedConfig> In(string group)
@@ -122,14 +116,13 @@ internal static class ShippedConfigs
         return first == group ? name : $"{group}/{name}";
     }
 
-    private static IEnumerable<string> Candidates(string name, string preferred)
+    private static IEnumerable<string> Candidates(string name)
     {
         yield return name + _ending;
-        string[] preferredFirst = [.. _groups.Where(group => group == preferred), .. _groups.Where(group => group != preferred)];
         foreach (string folder in Folders)
         {
             yield return Path.Combine(folder, name);
-            foreach (string group in preferredFirst)
+            foreach (string group in _groups)
             {
                 yield return Path.Combine(folder, group, name + _ending);
             }

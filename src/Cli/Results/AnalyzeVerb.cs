@@ -19,14 +19,14 @@ internal sealed class AnalyzeVerb : Verb
     private static readonly string[] _sectionsForPeople =
     [
         "summary", "causes", SafetySection.Id, SafetyTestSection.Id, DecidingSection.Id, BoundarySection.Id, "costs", RecoverySection.Id,
-        SettingSection.Id, "pairs", AblationSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, ClusterSection.Id,
+        "pairs", AblationSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, ClusterSection.Id,
         RegionSection.Id, "plane", "reproduce",
     ];
 
     /// <summary>This order never changes, because programs may read the output by position.</summary>
     private static readonly string[] _sectionsForPrograms =
     [
-        "regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "knobs", "ablations", "reproduce",
+        "regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "ablations", "reproduce",
         "v2-boundaries", SafetyTestSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, DecidingSection.Id,
     ];
 

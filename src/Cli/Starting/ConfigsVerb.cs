@@ -13,7 +13,7 @@ internal sealed class ConfigsVerb : Verb
     private static readonly (string Group, string Purpose, string Verb)[] _groups =
     [
         (ShippedConfigs.Sweeps, "Sweeps", "run"),
-        (ShippedConfigs.Questions, "Which value of a setting is best", "settings"),
+        (ShippedConfigs.Questions, "Which value of a setting is best", "run"),
         (ShippedConfigs.Server, "A server with many volumes", "server"),
         (ShippedConfigs.Scripts, "Scripted scenarios", "compare"),
         (ShippedConfigs.Incidents, "Incidents from public reports", "compare"),

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
@@ -81,27 +80,6 @@ public sealed class ListedValuesAnswerTests
         MessageAssert.InOrder(sweep.Text, $"Mean time to first recovery {usual} {quick}");
         MessageAssert.InOrder(sweep.Text, "build V2 recommended", "But quick recovers much sooner here.");
         Assert.Empty(sweep.Faults());
-    }
-
-    /// <summary>A long lease avoids failovers and the recoveries after them, but writes wait longer.</summary>
-    [Fact]
-    [Heavy]
-    public void Run_and_settings_choose_the_same_values_on_the_same_scenarios()
-    {
-        using var sweep = Sweep("""
-            "protocols": ["v2"], "parameters": { "lease_timeout": { "choice": ["4s", "5s", "50s"] } },
-            "weather": { "outages": 0, "primary_losses": 1, "primary_loss": { "log_uniform": ["2s", "4min"] } }
-            """);
-        var study = SettingStudy.Run(sweep.Findings.Config, "lease.json", threads: 1);
-        MessageAssert.InOrder(Assert.Single(SettingAdvice.For(study)), "set the lease timeout to 4 s or 5 s");
-        MessageAssert.InOrder(sweep.Text, "take 4 s or 5 s as the lease timeout");
-        Assert.Null(sweep.Opening.Mixed);
-
-        var table = sweep.Opening.Table!;
-        var column = table.Columns.ToList().FindIndex(one => one.Name == Measure.WithoutWrites.Name);
-        var times = study.Results.Select(result => NumberText.Duration(result.Sample[Measure.WithoutWrites]));
-        Assert.Equal(times, table.Rows.Select(row => row.Cells[column].Text));
-        Assert.Equal(["best", "best", ""], table.Rows.Select(row => row.Cells[^1].Text));
     }
 
     /// <summary>Under sync_all, a new primary cannot commit until the old one is back. A later promotion only renames that wait.</summary>

@@ -48,8 +48,7 @@ public sealed partial class MissingDataTests
         Assert.Equal(MadeMissing().Count(all), Missing().Count(all));
         string[] classes = [.. Named.Select(row => (string)row[0])];
         Assert.Equal(
-            ["AblationSection", "BoundarySection", "PairSection", "PlaneSection", "RecoverySection", "RegionSection",
-                "SettingSection"],
+            ["AblationSection", "BoundarySection", "PairSection", "PlaneSection", "RecoverySection", "RegionSection"],
             classes.Distinct().Order(StringComparer.Ordinal));
         string[] configs = [.. Configurations().Matches(all).Select(match => match.Value).Distinct()];
         Assert.Contains("configs/retention.json", configs);

@@ -29,28 +29,6 @@ public sealed partial class OpeningTests
         Assert.Equal("ablations", opening.OwnSection);
     }
 
-    /// <summary>Under V2 half catch up with the default and all with the largest retention.</summary>
-    [Fact]
-    public void A_sweep_of_the_retention_opens_with_how_many_catch_up()
-    {
-        var config =
-            Configs.Parse(
-                """
-                { "name": "wal", "count": 8000, "protocols": ["v2"],
-                  "parameters": { "retention_bytes": { "log_uniform": ["16MiB", "4GiB"] } }, "weather": { "outage": "10s" } }
-                """);
-        var counts = SweepTally.CountsOf(config);
-        for (var index = 0; index < 8_000; index++)
-        {
-            var bytes = (16 << 20) * Math.Pow(256, (index + 0.5) / 8_000);
-            counts.Add([bytes], 10, Durability.SyncQuorum,
-                [(bytes < 1 << 30 && index % 2 == 0 ? _byRule : _caughtUp).Outcome]);
-        }
-
-        var opening = Studied.Answer(SimulatedFindings.In(counts, config, 8_000, hasFailover: false));
-        MessageAssert.InOrder(TextOf(opening.Table!), "16 MiB – 32 MiB 100 % 50 %", "2 GiB – 4 GiB 100 % 100 %");
-    }
-
     [Fact]
     public void Rules_that_change_no_outcome_are_reported_as_such()
     {

@@ -239,7 +239,7 @@ public sealed partial class OpeningTests
             sections.Select(section => section.Id));
         Assert.Equal(
             [
-                "configs/retention.json", "configs/regions.json", "configs/knobs.json",
+                "configs/retention.json", "configs/regions.json", 
                 "configs/ablations.json",
             ],
             sections[^2].Commands.Select(command => command.Line["walsweep run ".Length..]));

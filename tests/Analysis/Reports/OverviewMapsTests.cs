@@ -91,7 +91,6 @@ public sealed class OverviewMapsTests
         var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels;
         var written = RegionTables.OfCells(panels).Rows.SelectMany(row => row.Cells.TakeLast(3));
         Assert.Equal(findings.Scenarios, written.Sum(cell => long.Parse(cell.Value, CultureInfo.InvariantCulture)));
-        Assert.Equal(findings.Settings!.Varied[0].Outcomes[2], panels.Select(panel => panel.Cells.All));
     }
 
     [Fact]
@@ -126,9 +125,6 @@ public sealed class OverviewMapsTests
     [Fact]
     public void The_titles_of_the_slides_quote_the_shares_that_they_draw()
     {
-        var shares = _findings.Settings!.Varied[0].Outcomes[2].Select(bar => NumberText.Percent((double)bar.CaughtUp / bar.Total)).ToList();
-        MessageAssert.InOrder(
-            OutcomesBySetting.Of(_findings)!.Title, "64 MiB to 1 GiB", $"rises from {shares[0]} to {shares[^1]} under V2");
         var times = new SimulatedFindings(ConfigOf(Choice), 2000);
         var late = times.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && !double.IsNaN(trial.Outcome.RecoveryS))
             .Average(trial => trial.Outcome.RecoveryS > 60 ? 1.0 : 0);

@@ -20,9 +20,9 @@ public sealed class TwoHorizonsTests : IDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    public void Each_mean_is_the_same_although_its_value_in_files_grows(int primaryLosses)
+    public void Each_mean_leaves_out_the_trials_that_grow_with_the_horizon(int primaryLosses)
     {
-        List<Measure> grown = [];
+        List<Measure> partial = [];
         foreach (var version in ProtocolVersion.Generations)
         {
             ExperimentResult Run(string horizon) => new ExperimentRunner(default)
@@ -30,10 +30,10 @@ public sealed class TwoHorizonsTests : IDisposable
             var (first, second) = (Run(_short), Run(_long));
             Measure[] measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack];
             Assert.All(measures, measure => Assert.Equal(first.Estimate(measure), second.Estimate(measure)));
-            grown.AddRange(measures.Where(measure => second[measure.InFiles] > 2 * first[measure.InFiles]));
+            partial.AddRange(measures.Where(second.Omits));
         }
 
-        Assert.All([Measure.Blocked, Measure.WithoutWrites, Measure.Sent], measure => Assert.Contains(measure, grown));
+        Assert.All([Measure.Blocked, Measure.WithoutWrites, Measure.Sent], measure => Assert.Contains(measure, partial));
     }
 
     [Fact]
@@ -43,10 +43,6 @@ public sealed class TwoHorizonsTests : IDisposable
     [Fact]
     [Nightly]
     public void A_report_on_failovers_shows_the_same() => AssertSame(horizon => ShownInReport(Write(horizon, primaryLosses: 1)));
-
-    [Fact]
-    [Heavy]
-    public void Settings_prints_the_same() => AssertSame(horizon => Printed("settings", Write(horizon, primaryLosses: 1)));
 
     [Fact]
     [Nightly]
@@ -64,8 +60,7 @@ public sealed class TwoHorizonsTests : IDisposable
         var config = ConfigReader.Load(path);
         var report = new SweepReport(config, _scenarios, new SimulatedFindings(config, _scenarios).Findings.Counts);
 
-        // Like the CSV files, the extra entries have the released means up to the horizon.
-        var verdict = JudgedSweep.WithoutExtras(report.Answer().Json());
+        var verdict = report.Answer().Json();
         List<string> texts = [.. report.Answer().Lines(300, isTerminal: false), verdict.ToJsonString()];
         string[] story = [RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, RareSection.Id];
         foreach (var section in report.Page().Sections.Where(section => story.Contains(section.Id)))

@@ -43,7 +43,6 @@ public sealed class SweepEstimateTests
 
     [Theory]
     [InlineData("quickstart")]
-    [InlineData("knobs")]
     public void The_size_estimate_is_well_below_the_threshold_for_ample_space(string name)
     {
         var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));

@@ -29,14 +29,6 @@ internal static class FourChoices
     private static readonly Change _breakEven =
         new("break-even", ChangeKind.Rule) { Rules = [(Rule.Retention, Behaviour.BreakEven), (Rule.Convergence, Behaviour.BreakEven)] };
 
-    /// <summary>The limits that the break-even gap replaces.</summary>
-    internal static IReadOnlyList<ParameterDefinition> UnreadSettings { get; } =
-    [
-        VolumeParameters.RetentionBytes, VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl,
-        RecoveryParameters.ReservationBytes, RecoveryParameters.MaxRounds, RecoveryParameters.NoProgressRounds,
-        RecoveryParameters.MaxSessions, RecoveryParameters.MaxCatchupEntries, RecoveryParameters.MaxCatchupTime,
-    ];
-
     /// <summary>V2 recommended. It is a variant if the version differs from V2, or the sweep uses that name for another.</summary>
     internal static ProtocolVersion MadeBy(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep)
     {

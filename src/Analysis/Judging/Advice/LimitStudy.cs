@@ -81,17 +81,6 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>Whether the cure or the advice saves replicas that are stranded now.</summary>
     internal bool RecoversMore => Cure?.Count > 0 || Confirmed?.SavesReplicas == true;
 
-    /// <summary>A value for each setting that it studied: the advised one, or else the config's lowest.</summary>
-    internal List<SettingChange> Values
-    {
-        get
-        {
-            var curves = Findings.Select(finding => finding.Curve).OfType<ValueCurve>();
-            return [.. SettingChanges.UnionBy(
-                curves.Select(curve => new SettingChange(curve.Setting, curve.Own.Min)), change => change.Setting)];
-        }
-    }
-
     internal bool AdvisesHardware => SettingChanges.Exists(change => change.Setting == WalCapacityBytes || change.Setting == CatchupRate);
 
     internal Design Recommended => Design.Of(FourChoices.MadeBy(Version, sweep: []));
@@ -136,14 +125,6 @@ internal sealed record LimitStudy(int Scenarios)
         var settingChanges = finding.Limit == V2Limit.Grant ? withDevice : OwnHardwareChanges;
         var moveOfLimit = settingChanges.Find(change => change.Setting == finding.Limit.ChangedBy);
         return moveOfLimit is null ? [] : [moveOfLimit, .. settingChanges.Except([moveOfLimit])];
-    }
-
-    /// <summary>The effect of values that were chosen elsewhere; null without a clear gain, or if they fill a WAL device.</summary>
-    public ConfirmedEffect? Confirm(List<SettingChange> settingChanges, SavedTrials saved, CancellationToken stop)
-    {
-        var confirming = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop).HeldOut().ForEffects();
-        var (now, changed) = (confirming.Simulate([]), confirming.Simulate(settingChanges));
-        return LimitCost.IsWorthChanging(now, changed) && !confirming.FillsDevice(settingChanges) ? ConfirmedEffect.Of(now, changed) : null;
     }
 
     /// <summary>V2 itself, or else its first variant, or else the version that the sweep compares the others with.</summary>

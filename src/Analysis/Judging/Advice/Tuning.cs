@@ -11,8 +11,7 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
 {
     private const long _mostEventsPerScenario = 500;
 
-    private static readonly Measure[] _measures =
-        Measure.WithFileForms([.. Measure.OfTrials, Measure.Sent, Measure.HeldBack, Measure.Endless, Measure.WithoutPrimary.InFiles]);
+    private static readonly Measure[] _measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack, Measure.Endless];
 
     /// <summary>The config's parameters, with the version's own settings.</summary>
     public SpaceSpecs Specs { get; } = Scenarios.Config.Specs.With(Configured.Settings);

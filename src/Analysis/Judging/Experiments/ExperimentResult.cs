@@ -18,6 +18,12 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
 
     public double MostWalBytes { get; init; }
 
+    /// <summary>Whether any trial spends time without a primary.</summary>
+    public bool LosesPrimary { get; init; }
+
+    /// <summary>Whether any trial never settles.</summary>
+    public bool HasUnsettled { get; init; }
+
     /// <summary>The commonest reason among the trials that rebuild or do not recover; null if there are none. It is not saved.</summary>
     internal Cause? CommonestReason { get; init; }
 
@@ -26,8 +32,6 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
 
     /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
     internal bool Strands => this[Measure.NotRecovered] > Margins.InAdvice.LeastShare;
-
-    internal bool LosesPrimary => this[Measure.WithoutPrimary.InFiles] > 0;
 
     /// <summary>NaN if most first recoveries never end, because the mean of the others would mislead.</summary>
     internal double MeanRecoveryS
@@ -50,7 +54,7 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
     public (long Count, long Trials) CountOf(Measure share) => ((long)SumsOf(share).Sum, (long)SumsOf(share).Count);
 
     /// <summary>Whether a mean leaves out trials that never settle.</summary>
-    public bool Omits(Measure measure) => SumsOf(measure).Count < SumsOf(measure.InFiles).Count;
+    public bool Omits(Measure measure) => measure.SkipsUnsettled && HasUnsettled;
 
     /// <summary>The result without its trials, small enough for a finding.</summary>
     public ExperimentResult AsPoint(double at = 0) => this with { At = at, Trials = null };
@@ -61,7 +65,7 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
 
     /// <summary>Whether every scenario went the same way. The WAL that was kept may differ.</summary>
     public bool IsSameAs(ExperimentResult other) => Trials!.Outcomes.SequenceEqual(other.Trials!.Outcomes)
-        && IsSameIn(Measure.WithFileForms([.. Measure.OfSafety, Measure.Mean, Measure.Blocked, Measure.WithoutWrites]), other);
+        && IsSameIn([.. Measure.OfSafety, Measure.Mean, Measure.Blocked, Measure.WithoutWrites], other);
 
     /// <summary>One measure against a rival on the same scenarios. The test is sharper if both keep their trials.</summary>
     public Contrast Against(ExperimentResult rival, Measure measure)

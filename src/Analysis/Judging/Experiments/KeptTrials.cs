@@ -26,7 +26,7 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
         _values[index]?.Add(value);
         if (value > 0 && _bits[index].Length > 0)
         {
-            _bits[index][OutcomeKinds.Count / _bitsPerWord] |= 1UL << (OutcomeKinds.Count % _bitsPerWord);
+            _bits[index][Outcomes.Count / _bitsPerWord] |= 1UL << (Outcomes.Count % _bitsPerWord);
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
     public int CountLaterThan(KeptTrials rival)
     {
         var (ownS, rivalS) = (ValuesOf(Measure.Mean)!, rival.ValuesOf(Measure.Mean)!);
-        return Enumerable.Range(0, OutcomeKinds.Count).Count(index => Margins.IsLonger(TimeAt(ownS, index), rival.TimeAt(rivalS, index)));
+        return Enumerable.Range(0, Outcomes.Count).Count(index => Margins.IsLonger(TimeAt(ownS, index), rival.TimeAt(rivalS, index)));
     }
 
     /// <summary>They come from a histogram, as a sweep's do, so that both give the same number. Null if no times are kept.</summary>
@@ -64,9 +64,9 @@ internal sealed class KeptTrials(Measure[] measures, IReadOnlyList<Measure> kept
 
         var times = new LogHistogram();
         times.AddEvery(1, CollectionsMarshal.AsSpan(recoveryS));
-        var all = new AllRecoveries(times.Count, BitsOf(Measure.NotRecovered).Sum(BitOperations.PopCount), OutcomeKinds.Count)
+        var all = new AllRecoveries(times.Count, BitsOf(Measure.NotRecovered).Sum(BitOperations.PopCount), Outcomes.Count)
         {
-            WithoutTime = Enumerable.Range(0, OutcomeKinds.Count).Count(index => double.IsPositiveInfinity(TimeAt(recoveryS, index))),
+            WithoutTime = Enumerable.Range(0, Outcomes.Count).Count(index => double.IsPositiveInfinity(TimeAt(recoveryS, index))),
         };
         Measured Quantile(int perMille) => new(all.Quantile(perMille, times), all.QuantileInterval(perMille, times));
         return (Quantile(perMille: 500), Quantile(perMille: 990));

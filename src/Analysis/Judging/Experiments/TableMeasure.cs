@@ -31,13 +31,16 @@ internal sealed record TableMeasure(string Key, string Heading, Measure Counted,
         new("failover", "failover", Measure.Unweighed("failover", trial => trial.Outcome.Promotions > 0 ? 1 : 0));
 
     public static TableMeasure MeanStall { get; } =
-        new("write_stall_mean", "mean write stall", Measure.WithoutWrites.InFiles, AxisUnit.Seconds) { Endless = Measure.Stuck };
+        new("write_stall_mean", "mean write stall", Measure.Unweighed("stall_s", trial => trial.WithoutWritesS), AxisUnit.Seconds)
+        {
+            Endless = Measure.Stuck,
+        };
 
     public static TableMeasure MeanRecovery { get; } =
         new("recovery_mean", "mean recovery", TrialMeasures.Slowest, AxisUnit.Seconds) { Endless = Measure.NotRecovered };
 
     public static TableMeasure MeanSent { get; } =
-        new("sent_mean", "mean data sent", Measure.Sent.InFiles, AxisUnit.Bytes) { Endless = Measure.NotRecovered };
+        new("sent_mean", "mean data sent", Measure.Sent, AxisUnit.Bytes) { Endless = Measure.NotRecovered };
 
     /// <summary>The columns of the answer's table, in order.</summary>
     public static IReadOnlyList<TableMeasure> OfAnswer { get; } = [NoRebuild, NeverRecovers, WriteStall, LostWrites, RecoveryP99, PeakWal];

@@ -66,11 +66,10 @@ internal static class TrialMeasures
     ];
 
     /// <summary>Everything that a report asks about a design, so that all its parts can use one result.</summary>
-    public static Measure[] OfReport { get; } = Measure.WithFileForms(
+    public static Measure[] OfReport { get; } =
     [
-        .. OfSteps, .. Measure.OfTrials, LongerStop, LeftWithoutPrimary, NeverResumes, Measure.Sent, WritePause,
-        ReadPause, CountedMean,
-    ]);
+        .. OfSteps.Union(Measure.OfTrials), LongerStop, LeftWithoutPrimary, NeverResumes, Measure.Sent, WritePause, ReadPause, CountedMean,
+    ];
 
     private static Measure Pause(string what, Func<FinishedTrial, double> pauseS) => Measure.Median with
     {

@@ -19,6 +19,7 @@ internal sealed class TrialTally
     private readonly ExactP99? _slowestS;
     private readonly KeptTrials? _kept;
     private double _mostWalBytes;
+    private bool _losesPrimary, _hasUnsettled;
 
     /// <summary>It takes at most as many trials as the experiment has scenarios.</summary>
     public TrialTally(Experiment experiment)
@@ -59,6 +60,8 @@ internal sealed class TrialTally
 
         _reasons[(int)trial.Outcome.Reason] += trial.Outcome.Rebuilds > 0 || trial.OutcomeKind == OutcomeKind.NotRecovered ? 1 : 0;
         _mostWalBytes = Math.Max(_mostWalBytes, trial.Outcome.WalPeakBytes);
+        _losesPrimary |= !isSkipped && trial.Outcome.UnavailableS > 0;
+        _hasUnsettled |= !trial.IsSettled;
         _slowestS?.Add(trial.SlowestRecoveryS);
         _kept?.Outcomes.Add(trial.OutcomeKind);
         Count++;
@@ -75,6 +78,8 @@ internal sealed class TrialTally
         }
 
         _mostWalBytes = Math.Max(_mostWalBytes, later._mostWalBytes);
+        _losesPrimary |= later._losesPrimary;
+        _hasUnsettled |= later._hasUnsettled;
         Count += later.Count;
         return this;
     }
@@ -101,6 +106,8 @@ internal sealed class TrialTally
         return new(Count, [.. measures.Select(measure => measure.Id)], [.. estimates], _sums)
         {
             MostWalBytes = _mostWalBytes,
+            LosesPrimary = _losesPrimary,
+            HasUnsettled = _hasUnsettled,
             CommonestReason = _reasons.Max() == 0 ? null : (Cause)Array.IndexOf(_reasons, _reasons.Max()),
             Trials = _kept,
         };

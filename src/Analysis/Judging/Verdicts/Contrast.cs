@@ -3,7 +3,7 @@ using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Verdicts;
 
-/// <summary>One of the things that are compared: a version, a range of retentions, or a value of a setting.</summary>
+/// <summary>One of the things that are compared: a version or a design.</summary>
 /// <param name="Name">Its name in files.</param>
 /// <param name="Label">Its name for people.</param>
 internal sealed record Alternative(string Name, string Label);
@@ -23,7 +23,7 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// <summary>Whether either mean leaves out trials that never settle.</summary>
     internal bool OmitsTrials { get; init; }
 
-    /// <summary>The measure's name in JSON. A released name stands for the mean of all trials.</summary>
+    /// <summary>The measure's name in JSON.  It says if a mean leaves trials out.</summary>
     internal string Name => OmitsTrials ? $"{Measure.Name}_settled" : Measure.Name;
 
     internal bool IsGain => Value < RivalValue && !IsCatch;

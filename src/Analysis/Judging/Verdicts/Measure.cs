@@ -31,7 +31,7 @@ internal enum Topic
 }
 
 /// <summary>
-/// Something by which alternatives are compared. Less is better. The report, <c>settings</c> and <c>rules</c> all take their measures from
+/// Something by which alternatives are compared. Less is better. The report and <c>rules</c> take their measures from
 /// <see cref="All"/>, so a new one needs no change elsewhere.
 /// </summary>
 /// <param name="Name">Its name in verdict.json and in the first table.</param>
@@ -150,7 +150,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>A trial that reaches the horizon counts with the share at its end, as an ever longer horizon would have it.</summary>
     internal static Measure HeldBack { get; } =
         new Measure("held_back_share", "writes held back", Topic.Writes, "holds fewer writes back", "holds more writes back")
-        { InTrial = BlockedShare }.ShownAs(trial => trial.ReachesHorizon ? trial.HeldBackAtEnd : BlockedShare(trial));
+        { InTrial = trial => trial.ReachesHorizon ? trial.HeldBackAtEnd : BlockedShare(trial) };
 
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
@@ -175,19 +175,13 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>For a measure that comes from a histogram: its value in one trial, or NaN.</summary>
     internal Func<FinishedTrial, double>? InHistogram { get; init; }
 
-    /// <summary>Names its result in an experiment. A twin for the safety test has the same id, and the form in files another.</summary>
-    internal string Id
-    {
-        get => field ?? (IsOfSafetyTest ? Name["test_".Length..] : Name) + (UpToHorizon is null ? "" : "_settled");
-        init;
-    }
+    /// <summary>Names its result in an experiment. A twin for the safety test has the same id.</summary>
+    internal string Id { get => field ?? (IsOfSafetyTest ? Name["test_".Length..] : Name); init; }
 
-    /// <summary>The measure as released files define it: over all trials, up to the horizon. Do not show it to people.</summary>
-    internal Measure InFiles => UpToHorizon ?? this;
+    /// <summary>Whether it leaves out the trials that never settle, because their values grow with the horizon.</summary>
+    internal bool SkipsUnsettled { get; private init; }
 
-    private Measure? UpToHorizon { get; init; }
-
-    /// <summary>Whether the main tables of the report, <c>settings</c> and <c>rules</c> end with it.</summary>
+    /// <summary>Whether the main tables of the report and <c>rules</c> end with it.</summary>
     private bool IsInEveryTable { get; init; }
 
     /// <summary>What to write before a time or a size; null for a share.</summary>
@@ -213,9 +207,6 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>A mean or share that no verdict weighs, and that therefore needs no words.</summary>
     internal static Measure Unweighed(string name, Func<FinishedTrial, double> inTrial) =>
         new(name, name, Topic.Recovery, "", "") { InTrial = inTrial };
-
-    /// <summary>Some measures, and then the forms in which files have them.</summary>
-    internal static Measure[] WithFileForms(params Measure[] measures) => [.. measures.Union(measures.Select(measure => measure.InFiles))];
 
     /// <summary>How often a promise is broken; null for a missing primary, which counts as time without writes.</summary>
     internal static Measure? For(Promise promise, bool isInSafetyTest = false) => promise switch
@@ -284,10 +275,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         return isLarge ? Weight.Large : Weight.Small;
     }
 
-    /// <summary>Leaves out the trials that never settle, because their values grow with the horizon.</summary>
-    private Measure IfSettled() => ShownAs(trial => trial.IsSettled ? InTrial!(trial) : double.NaN);
-
-    private Measure ShownAs(Func<FinishedTrial, double> inTrial) => this with { UpToHorizon = this, InTrial = inTrial };
+    private Measure IfSettled() => this with { SkipsUnsettled = true, InTrial = trial => trial.IsSettled ? InTrial!(trial) : double.NaN };
 
     private static double BlockedShare(FinishedTrial trial) => trial.Outcome.BlockedS / trial.Outcome.EndS;
 

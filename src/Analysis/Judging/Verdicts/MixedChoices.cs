@@ -33,12 +33,11 @@ internal sealed record MixedChoices(List<string> Keys, List<string> KeysToCompar
         ? $"values of {Keys.Count} parameters"
         : $"{DisplayText.Listed(Keys.Select(NameOf))} values";
 
-    /// <summary>Null if nothing is mixed. A choice does not count if the result separates its values, or no version uses them.</summary>
-    internal static MixedChoices? Find(
-        SweepConfig config, IReadOnlyList<ProtocolVersion> versions, params IEnumerable<ParameterDefinition> separated)
+    /// <summary>Null if nothing is mixed.  A choice does not count if no version uses its values.</summary>
+    internal static MixedChoices? Find(SweepConfig config, IReadOnlyList<ProtocolVersion> versions)
     {
         List<string> keys = config.Durability is { Modes.Count: > 1, Weights.Count: 0 } ? [DurabilitySpec.Column] : [];
-        foreach (var parameter in ParameterSpace.All.Except(separated))
+        foreach (var parameter in ParameterSpace.All)
         {
             var isOverruled = versions.All(version => version is Variant variant && variant.Settings.ContainsKey(parameter));
             if (ListsAlternatives(config.Specs[parameter]) && !isOverruled)

@@ -27,11 +27,10 @@ internal sealed class Verdict
     /// <param name="alternatives">The one to prefer among equals comes first.</param>
     /// <param name="compare">All measures of an alternative against a rival.</param>
     /// <param name="cheapestFirst">Whether later ones cost more, as sizes do. Then the first that nothing beats is the answer.</param>
-    /// <param name="usual">The default, if there is one. Sentences prefer it as the rival.</param>
     /// <param name="eligible">Those that may be chosen; null for all. The others still count as rivals.</param>
     internal Verdict(
         IReadOnlyList<Alternative> alternatives, Func<Alternative, Alternative, IEnumerable<Contrast>> compare, bool cheapestFirst = false,
-        Alternative? usual = null, IReadOnlyList<Alternative>? eligible = null)
+        IReadOnlyList<Alternative>? eligible = null)
     {
         Alternatives = alternatives;
         _compare = compare;
@@ -56,7 +55,7 @@ internal sealed class Verdict
         else
         {
             Kind = Equal.Count > 1 ? VerdictKind.Tie : VerdictKind.Winner;
-            Rival = RivalToName(cheapestFirst, usual);
+            Rival = RivalToName(cheapestFirst);
         }
 
         Gains = Rival is null ? [] : GainsOf(Choice, Rival);
@@ -73,10 +72,10 @@ internal sealed class Verdict
     internal List<Alternative> Equal { get; }
 
     /// <summary>The one that the gains are measured against, such as the other side of a trade-off; null if there is none.</summary>
-    internal Alternative? Rival { get; private set; }
+    internal Alternative? Rival { get; }
 
     /// <summary>What the choice does better than <see cref="Rival"/>, by topic. The first decides.</summary>
-    internal List<Contrast> Gains { get; private set; }
+    internal List<Contrast> Gains { get; }
 
     /// <summary>What any other does better than the choice, by topic.</summary>
     internal List<Contrast> Prices { get; }
@@ -100,54 +99,6 @@ internal sealed class Verdict
         var contrasts = _compare(alternative, gain.Rival);
         var later = contrasts.FirstOrDefault(contrast => contrast.Measure == Measure.Later && contrast.Value >= _manyLater);
         return later is null ? null : later with { Rival = gain.Rival, IsCatch = true };
-    }
-
-    /// <summary>
-    /// The verdict on sizes, with a gain that explains why a smaller size is not enough. The gain over the worst size may be one that the
-    /// next smaller size has too. A gain over a larger size stays, because it explains why more is not better.
-    /// </summary>
-    internal Verdict ExplainingSize()
-    {
-        List<Alternative> smaller = [.. Alternatives.TakeWhile(size => size != Choice)];
-        if (!smaller.Contains(Rival!))
-        {
-            return this;
-        }
-
-        var nextSmaller = smaller.FindLast(size => Beats(Choice, size));
-        if (nextSmaller is null)
-        {
-            return this;
-        }
-
-        var gains = Differences(Choice, nextSmaller).FindAll(contrast => contrast.IsGain);
-        var isExplainedAlready = gains.Exists(gain => gain.Measure == Gains[0].Measure);
-        if (gains.Count == 0 || isExplainedAlready)
-        {
-            return this;
-        }
-
-        // A size is there to let replicas catch up, so that is the plainest reason, unless another size does it better.
-        var plainest = gains.Where(gain => gain.Measure == Measure.CaughtUp && Prices.Count == 0);
-        return WithRival(nextSmaller, [.. plainest.Union(Heaviest(gains))]);
-    }
-
-    /// <summary>
-    /// The verdict with the rival of its price as the rival of its gain too, if that one loses as much in the deciding measure. Two rivals
-    /// in one sentence are hard to follow.
-    /// </summary>
-    internal Verdict AgainstOneRival()
-    {
-        if (Gains.Count == 0 || Prices.Count == 0)
-        {
-            return this;
-        }
-
-        var deciding = Gains[0];
-        var rivalOfPrice = Prices[0].Rival;
-        var gains = GainsOf(Choice, rivalOfPrice);
-        var losesAsMuch = gains.Count > 0 && gains[0].Measure == deciding.Measure && gains[0].Weight >= deciding.Weight;
-        return losesAsMuch ? WithRival(rivalOfPrice, gains) : this;
     }
 
     /// <summary>What one alternative does better than some rivals: the heaviest difference of each topic, heaviest first.</summary>
@@ -223,16 +174,8 @@ internal sealed class Verdict
     private static bool Covers(Contrast named, Contrast other) =>
         named.Measure.Topic == other.Measure.Topic && named.Weight >= other.Weight;
 
-    private Verdict WithRival(Alternative rival, List<Contrast> gains)
-    {
-        var copy = (Verdict)MemberwiseClone();
-        copy.Rival = rival;
-        copy.Gains = gains;
-        return copy;
-    }
-
-    /// <summary>The default if the choice clearly beats it. Otherwise the runner-up, or for sizes the one that does worst.</summary>
-    private Alternative? RivalToName(bool cheapestFirst, Alternative? usual)
+    /// <summary>The runner-up, or for sizes the one that does worst.</summary>
+    private Alternative? RivalToName(bool cheapestFirst)
     {
         List<Alternative> beaten = [.. Alternatives.Where(rival => Beats(Choice, rival))];
         var gains = GainsOf(Choice, beaten);
@@ -241,20 +184,9 @@ internal sealed class Verdict
             return null;
         }
 
-        var heaviest = gains[0];
-        if (usual is not null && beaten.Contains(usual))
-        {
-            var beatsDefaultClearly = GainsOf(Choice, usual)[0].Weight > Weight.TieBreak;
-            var beatsNoneClearly = heaviest.Weight == Weight.TieBreak;
-            if (beatsDefaultClearly || beatsNoneClearly)
-            {
-                return usual;
-            }
-        }
-
         if (cheapestFirst)
         {
-            return heaviest.Rival;
+            return gains[0].Rival;
         }
 
         // Keeping less WAL than one version does not explain why it is worth keeping more than another.

@@ -7,22 +7,6 @@ namespace WalSweep.Analysis.Verdicts;
 /// <summary>A <see cref="Verdict"/> as sentences for people, and as JSON for scripts.</summary>
 internal static class VerdictText
 {
-    /// <summary>What a version gains and pays with the chosen value, such as "recovers faster than with 1 GiB (…)".</summary>
-    internal static string OfValues(Verdict verdict)
-    {
-        const string With = "with ";
-        var gain = Clauses(verdict.Gains.Take(1), With);
-        var prices = Clauses(verdict.Prices, With, verdict.Rival);
-        return (verdict.Gains, verdict.Prices) switch
-        {
-            ([], []) => "",
-            ([], _) => $"does about as well overall as with any other, but {prices}",
-            (_, []) => gain,
-            (_, [_]) => $"{gain}, but {prices}",
-            _ => $"{gain}. But it {prices}",
-        };
-    }
-
     /// <summary>Differences against a rival that needs no name, such as "recovers faster (median 1 s vs 4 s)".</summary>
     internal static string Clauses(IEnumerable<Contrast> differences) =>
         DisplayText.Listed(differences.Select(contrast => Clause(contrast, than: "")));
@@ -43,46 +27,22 @@ internal static class VerdictText
         return all.Count == 1 ? all[0] : $"{string.Join(", ", all.SkipLast(1))} or {all[^1]}";
     }
 
-    /// <summary><paramref name="extra"/> has the same choice, judged by the measures that earlier releases weighed.</summary>
-    internal static JsonObject Json(Verdict verdict, Verdict? extra) => new()
+    internal static JsonObject Json(Verdict verdict) => new()
     {
         ["kind"] = JsonNamingPolicy.SnakeCaseLower.ConvertName(verdict.Kind.ToString()),
         ["alternatives"] = Names(verdict.Alternatives),
         ["choice"] = verdict.Choice.Name,
         ["equal"] = Names(verdict.Equal),
-        ["gains"] = Json(verdict.Gains, extra?.Gains ?? []),
-        ["prices"] = Json(verdict.Prices, extra?.Prices ?? []),
+        ["gains"] = Json(verdict.Gains),
+        ["prices"] = Json(verdict.Prices),
     };
 
-    internal static JsonArray Json(List<Contrast> weighed, List<Contrast> extra) => Json(weighed, extra, ContrastJson);
+    internal static JsonArray Json(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(ContrastJson)];
 
-    /// <summary>Scripts look for the measures that earlier releases weighed, so those follow the ones that decide today.</summary>
-    internal static JsonArray Json(List<Contrast> weighed, List<Contrast> extra, Func<Contrast, JsonObject> toJson)
+    /// <summary>Each difference with its rival, two to a sentence.</summary>
+    internal static string ClausesWithRivals(IEnumerable<Contrast> differences)
     {
-        JsonArray list = [.. weighed.Select(toJson)];
-        foreach (var contrast in extra.ExceptBy(weighed.Select(one => one.Name), one => one.Name))
-        {
-            var json = toJson(contrast);
-            json["extra"] = true;
-            list.Add((JsonNode)json);
-        }
-
-        return list;
-    }
-
-    /// <summary>Two clauses to a sentence. A rival that was just <paramref name="named"/> is not named again.</summary>
-    internal static string Clauses(IEnumerable<Contrast> differences, string with, Alternative? named = null)
-    {
-        List<string> clauses = [];
-        var namesRivals = named is null;
-        foreach (var contrast in differences)
-        {
-            // Once another rival has come up, every clause names its own.
-            namesRivals |= contrast.Rival != named;
-            var than = namesRivals ? $" than {with}{contrast.Rival.Label}" : "";
-            clauses.Add(Clause(contrast, than));
-        }
-
+        var clauses = differences.Select(contrast => Clause(contrast, $" than {contrast.Rival.Label}"));
         return string.Join(". It also ", clauses.Chunk(2).Select(DisplayText.Listed));
     }
 

@@ -92,7 +92,7 @@ internal sealed class MapPlan
     }
 
     /// <summary>The settings that an operator chooses, in report order.</summary>
-    public static IReadOnlyList<ParameterDefinition> Knobs { get; } = [.. OperatorSetting.All.Select(setting => setting.Parameter)];
+    public static IReadOnlyList<ParameterDefinition> Knobs { get; } = OperatorSetting.All;
 
     /// <summary>The maps, the most important first. None if only one quantity varies and it is not a setting.</summary>
     public IReadOnlyList<SweepMap> Maps { get; }

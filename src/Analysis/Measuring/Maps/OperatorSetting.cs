@@ -2,47 +2,42 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Maps;
 
-/// <summary>A parameter that an operator chooses. The report shows what its values cost.</summary>
-internal sealed record OperatorSetting(ParameterDefinition Parameter, SettingPrice? Price = null)
+/// <summary>The parameters that an operator chooses. A sweep counts maps of those that it varies, for <c>cells/</c>.</summary>
+internal static class OperatorSetting
 {
-    /// <summary>The first five are compared in every sweep, the rest only in sweeps of a single version.</summary>
+    /// <summary>The first five are counted in every sweep, the rest only in sweeps of a single version.</summary>
     internal const int OfEverySweep = 5;
 
-    /// <summary>In report order. A new setting only needs a line here.</summary>
-    internal static IReadOnlyList<OperatorSetting> All { get; } =
+    /// <summary>Receipts depend on this order.</summary>
+    internal static IReadOnlyList<ParameterDefinition> All { get; } =
     [
-        new(VolumeParameters.RetentionBytes, new("retention")),
-        new(RecoveryParameters.ReservationTtl),
-        new(RecoveryParameters.ReservationBytes),
-        new(RecoveryParameters.MaxRounds),
-        new(RecoveryParameters.PromotionHold),
+        VolumeParameters.RetentionBytes,
+        RecoveryParameters.ReservationTtl,
+        RecoveryParameters.ReservationBytes,
+        RecoveryParameters.MaxRounds,
+        RecoveryParameters.PromotionHold,
 
-        new(RecoveryParameters.NoProgressRounds),
-        new(RecoveryParameters.MaxSessions),
-        new(RecoveryParameters.MaxCatchupEntries),
-        new(RecoveryParameters.MaxCatchupTime),
-        new(RecoveryParameters.ReconnectInterval, new("attempts to reconnect", FallsWithValue: true)),
-        new(RecoveryParameters.ProbeFromRate),
-        new(RecoveryParameters.RebuildReservationTtl),
-        new(RecoveryParameters.RebuildReservationBytes),
-        new(RecoveryParameters.RebuildAttempts),
-        new(RecoveryParameters.RebuildBackoff),
-        new(RecoveryParameters.ControlCycle, new("control cycles", FallsWithValue: true)),
-        new(RecoveryParameters.HeartbeatDelay),
-        new(RecoveryParameters.RegistrationDelay),
-        new(RecoveryParameters.PlanDelay),
-        new(RecoveryParameters.LeaseTimeout),
-        new(VolumeParameters.BarrierInterval, new("idle barriers", FallsWithValue: true)),
-        new(VolumeParameters.BarrierTimeout),
-        new(VolumeParameters.BarrierEntries),
-        new(VolumeParameters.InflightEntries),
-        new(VolumeParameters.CheckpointWindow, new("checkpoint window")),
-        new(VolumeParameters.RetentionTime),
-        new(VolumeParameters.WalCapacityBytes, new("WAL capacity")),
+        RecoveryParameters.NoProgressRounds,
+        RecoveryParameters.MaxSessions,
+        RecoveryParameters.MaxCatchupEntries,
+        RecoveryParameters.MaxCatchupTime,
+        RecoveryParameters.ReconnectInterval,
+        RecoveryParameters.ProbeFromRate,
+        RecoveryParameters.RebuildReservationTtl,
+        RecoveryParameters.RebuildReservationBytes,
+        RecoveryParameters.RebuildAttempts,
+        RecoveryParameters.RebuildBackoff,
+        RecoveryParameters.ControlCycle,
+        RecoveryParameters.HeartbeatDelay,
+        RecoveryParameters.RegistrationDelay,
+        RecoveryParameters.PlanDelay,
+        RecoveryParameters.LeaseTimeout,
+        VolumeParameters.BarrierInterval,
+        VolumeParameters.BarrierTimeout,
+        VolumeParameters.BarrierEntries,
+        VolumeParameters.InflightEntries,
+        VolumeParameters.CheckpointWindow,
+        VolumeParameters.RetentionTime,
+        VolumeParameters.WalCapacityBytes,
     ];
 }
-
-/// <summary>A cost that depends only on a setting's value, such as the WAL that is always kept.</summary>
-/// <param name="Label">The display name.</param>
-/// <param name="FallsWithValue">Whether a larger value costs less, as with the time between two attempts.</param>
-internal sealed record SettingPrice(string Label, bool FallsWithValue = false);

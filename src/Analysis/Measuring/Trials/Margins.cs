@@ -106,16 +106,4 @@ internal static class Margins
 
         internal static bool TimesDiffer(double lowS, double highS) => highS >= Math.Max(_leastTimes * lowS, lowS + _leastS);
     }
-
-    /// <summary>
-    /// For the costs of a setting that a sweep varied. They come from stored histograms, whose slots are up to 25 % wide. Up to the first
-    /// of each pair, two costs are equal. The second is the saving that justifies a change of the default.
-    /// </summary>
-    internal static class InCosts
-    {
-        internal const double EqualShare = 0.01, WorthwhileShare = 0.05;
-
-        /// <summary>These four divide the cost: a tenth of the pinned WAL counts as equal, and a third is worth saving.</summary>
-        internal const double EqualWalDivisor = 10, WorthwhileWalDivisor = 3, EqualTimeDivisor = 4, WorthwhileTimeDivisor = 2;
-    }
 }

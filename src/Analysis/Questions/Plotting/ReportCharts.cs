@@ -12,8 +12,6 @@ internal static class ReportCharts
         ("recovery", "the distribution of recovery times", ["recovery", "distribution", "histogram", "hist", "cdf", "ccdf", "ecdf"]),
         ("differences", "where the versions differ", ["difference", "differences", "diff", "winner"]),
         ("regions-ratio", "the share caught up over missed WAL ÷ retention", ["ratio", "cliff"]),
-        ("frontier", "the trade-off between settings", ["frontier", "pareto", "tradeoff"]),
-        ("knobs", "the cost of each setting", ["knobs", "settings", "cost", "costs"]),
         ("v2-boundaries", "V2's limits", ["boundary", "boundaries", "limits"]),
         ("cluster-map", "one cluster's outcomes and their causes", ["cluster", "cause", "causes", "reason", "reasons"]),
         ("lost-writes", "a timeline of lost writes", ["timeline"]),

@@ -8,8 +8,7 @@ namespace WalSweep.Analysis.RuleOrder;
 /// <summary>Compares designs as a report compares versions: on the same scenarios, and with a failing primary.</summary>
 internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner)
 {
-    private static readonly Measure[] _measures =
-        Measure.WithFileForms([.. Measure.OfTrials, TrialMeasures.LeftWithoutPrimary, TrialMeasures.ByAccident]);
+    private static readonly Measure[] _measures = [.. Measure.OfTrials, TrialMeasures.LeftWithoutPrimary, TrialMeasures.ByAccident];
 
     private readonly ScenarioSet _own = scenarios with { SkipsBestEffort = scenarios.Config.Durability.Modes.Count > 1 };
 
@@ -43,12 +42,8 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
     {
         var verdict = VerdictOn([design, before], cheapestFirst: false);
         var (one, rival) = (verdict.Alternatives[0], verdict.Alternatives[1]);
-        BothResults ResultsOf(Alternative side) => this[side == one ? design : before];
-        var extra = new Verdict(verdict.Alternatives, (side, other) => CompareWritesInFiles(ResultsOf(side), ResultsOf(other)));
         return new(verdict.GainsOf(one, rival), verdict.PricesOf(one, rival), verdict.Beats(one, rival))
         {
-            ExtraGains = extra.GainsOf(one, rival),
-            ExtraPrices = extra.PricesOf(one, rival),
             ChangesNothing = this[design].AsSwept.IsSameAs(this[before].AsSwept)
                 && this[design].InFailovers.IsSameIn(_measures.Where(measure => measure.IsOfFailovers), this[before].InFailovers),
         };
@@ -62,12 +57,6 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
     }
 
     private static Measure ShareOf(Promise promise) => Measure.For(promise) ?? TrialMeasures.LeftWithoutPrimary;
-
-    private IEnumerable<Contrast> CompareWritesInFiles(BothResults own, BothResults rival)
-    {
-        Measure[] means = Failovers.IsSafetyTest ? [Measure.Blocked, Measure.WithoutWritesInTest] : [Measure.WithoutWrites];
-        return means.Select(mean => own.For(mean).Against(rival.For(mean), mean.InFiles) with { Measure = mean });
-    }
 
     private ExperimentResult Run(Design design, ScenarioSet set) => runner.Run(new Experiment(design.AsVariant(), set, _measures).Paired());
 
@@ -85,10 +74,4 @@ internal sealed record Effect(List<Contrast> Gains, List<Contrast> Prices, bool 
 {
     /// <summary>Whether no scenario differs at all.</summary>
     public bool ChangesNothing { get; init; }
-
-    /// <summary>Differences in the mean time without writes over all trials, up to the horizon. Only the JSON has them.</summary>
-    public List<Contrast> ExtraGains { get; init; } = [];
-
-    /// <inheritdoc cref="ExtraGains"/>
-    public List<Contrast> ExtraPrices { get; init; } = [];
 }

@@ -28,9 +28,6 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         .. Measure.InEveryTable.Select(measure => For(measure, measure.Heading.Split(',')[0])),
     ];
 
-    /// <summary>Its value for scripts. See <see cref="Measure.InFiles"/>.</summary>
-    public Func<BothResults, double> InFiles { get; private init; } = Of;
-
     /// <summary>A row for each step, with what it changes.</summary>
     public static ReportTable Table(RulesAnswer answer)
     {
@@ -54,10 +51,10 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         return columns.Of("rules", "", answer.Rows.Index());
     }
 
-    public ReportCell CellOf(RouteRow row) => TableCells.Number(InFiles(row.Sample), Text(Of(row.Sample)));
+    public ReportCell CellOf(RouteRow row) => TableCells.Number(Of(row.Sample), Text(Of(row.Sample)));
 
     private static RouteColumn For(Measure measure, string brief) =>
-        new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text) { InFiles = sample => sample[measure.InFiles] };
+        new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text) ;
 
     private static double RebuiltShare(BothResults results) =>
         results.AsSwept.Trials!.Outcomes.Average(kind => kind is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident ? 1 : 0);

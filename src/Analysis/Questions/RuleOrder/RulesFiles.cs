@@ -94,7 +94,7 @@ internal static class RulesFiles
         };
         foreach (var column in RouteColumn.All)
         {
-            json[column.Name] = Number(column.InFiles(row.Sample));
+            json[column.Name] = Number(column.Of(row.Sample));
         }
 
         return json;
@@ -110,11 +110,11 @@ internal static class RulesFiles
     private static JsonObject? Of(Effect? effect) => effect is null ? null : new()
     {
         ["worth_it"] = effect.IsWorthIt,
-        ["gains"] = Of(effect.Gains, effect.ExtraGains),
-        ["prices"] = Of(effect.Prices, effect.ExtraPrices),
+        ["gains"] = Of(effect.Gains),
+        ["prices"] = Of(effect.Prices),
     };
 
-    private static JsonArray Of(List<Contrast> weighed, List<Contrast> extra) => VerdictText.Json(weighed, extra, one => new JsonObject
+    private static JsonArray Of(List<Contrast> contrasts) => List(contrasts, one => new JsonObject
     {
         ["measure"] = one.Name,
         ["value"] = Number(one.Measure.Shown(one.Value)),

@@ -30,15 +30,15 @@ internal static class LimitTable
         {
             foreach (var measure in measures)
             {
-                columns.Add($"{NameOf(measure)}_with", null, found => Number(found.With[measure.InFiles]));
-                columns.Add($"{NameOf(measure)}_without", null, found => Number(found.Without[measure.InFiles]));
+                columns.Add($"{NameOf(measure)}_with", null, found => Number(found.With[measure]));
+                columns.Add($"{NameOf(measure)}_without", null, found => Number(found.Without[measure]));
             }
         }
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
         Measure? Deciding(LimitFinding found) => found.SettingChange is null ? null : DecidingMeasure(study, found);
         ReportCell Confirmed(LimitFinding found, ExperimentResult side) =>
-            Number(Deciding(found) is { } measure ? measure.Shown(side[measure.InFiles]) : null);
+            Number(Deciding(found) is { } measure ? measure.Shown(side[measure]) : null);
 
         // Programs may read by position, so new columns come last.
         Add(Measure.Lost, Measure.NotRecovered, Measure.WithoutWrites);
@@ -62,7 +62,7 @@ internal static class LimitTable
         {
             foreach (var chart in row.Plotted)
             {
-                foreach (var curve in chart.CurvesInFile ?? chart.Curves)
+                foreach (var curve in chart.Curves)
                 {
                     var line = curve.Label == curve.Version?.Label ? curve.Version.Name : curve.Label;
                     points.AddRange(curve.Points.Select(point => new Plotted(row, chart.Measure, line, point)));

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -126,7 +127,7 @@ internal sealed class HeadToHead
         }
 
         // If the retention varies, the WAL kept is a mean over retentions that nobody would all choose.
-        var variesRetention = _findings.Settings?.Varied.Any(setting => setting.Knob.IsRetention) == true;
+        var variesRetention = _findings.Config.Specs.Varied.Contains(VolumeParameters.RetentionBytes);
         if (variesRetention && price.Measure == Measure.WalKept)
         {
             return false;

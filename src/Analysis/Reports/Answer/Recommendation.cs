@@ -81,20 +81,6 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
             settingChanges };
     }
 
-    /// <summary>The best of the values that a sweep compares; null unless other scenarios confirm a clear gain.</summary>
-    internal static Recommendation? ToSetAsChosen(SweepFindings findings, List<SettingChange> settingChanges, ExperimentRunner runner)
-    {
-        var study = settingChanges.Count > 0 ? findings.LimitStudy : null;
-        if (study?.Confirm(settingChanges, runner.Saved, runner.Stop) is not { } effect)
-        {
-            return null;
-        }
-
-        var action = SayTune(study, settingChanges);
-        return new(action, [.. Describe(effect, study, isBaselineShown: false)],
-            RunWith(findings, settingChanges, "advised")) { SettingChanges = settingChanges };
-    }
-
     /// <inheritdoc cref="LinkLoad.Warning"/>
     internal static string? WarnOfLink(SweepFindings findings, ProtocolVersion version) =>
         LinkLoad.Warning(findings.Config.EndingAt(findings.Scenarios), version);
@@ -116,7 +102,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
         $"To tune {study.Version.Label}: {LimitText.Instruction(settingChanges)}.";
 
     private static List<string> SayPrices(HeadToHead pair) =>
-        pair.Prices.Count == 0 ? [] : [$"Price: it {VerdictText.Clauses(pair.Prices, with: "")}."];
+        pair.Prices.Count == 0 ? [] : [$"Price: it {VerdictText.ClausesWithRivals(pair.Prices)}."];
 
     private static List<string> ConditionIfNear(SweepFindings findings, ProtocolVersion version) =>
         WarnOfLink(findings, version) is { } warning ? [warning] : [];
@@ -148,7 +134,7 @@ internal sealed record Recommendation(string Action, List<string> Effect, Func<S
     private static Recommendation BuildVersion(SweepFindings findings, HeadToHead pair)
     {
         var version = pair.Choice;
-        var gain = pair.Gain is null ? "" : $" It {VerdictText.Clauses([pair.Gain], with: "")}.";
+        var gain = pair.Gain is null ? "" : $" It {VerdictText.ClausesWithRivals([pair.Gain])}.";
         var reason = pair.IsSafer ? $" It keeps more of the safety promises than {pair.Rival.Label}." : gain;
         var condition = version.CopiesLive ? ConditionIfNear(findings, version) : [];
         return new($"{_changeDesign} build {version.Label}.{reason}", [.. SayPrices(pair), .. condition], Check(version));

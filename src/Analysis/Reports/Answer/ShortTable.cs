@@ -32,7 +32,7 @@ internal sealed class ShortTable(SweepFindings findings, SweepAnswer answer)
 
     private readonly ReportTable _full = answer.Table!;
 
-    /// <summary>A table of one version, of rules or of values is short already.</summary>
+    /// <summary>A table of one version or of rules is short already.</summary>
     internal ReportTable Build(string title)
     {
         if (_full.Name != AnswerTable.Name || findings.Versions.Count == 1)

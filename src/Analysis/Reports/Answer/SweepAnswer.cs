@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Reports;
 /// The fixed form that opens every report. The terminal, the page and verdict.json all show this one value. Its parts are, in order:
 /// <list type="number">
 /// <item>its sentences: a <see cref="Headline"/>, the shares of a <see cref="Reports.HeadlinePair"/>, or both;</item>
-/// <item>one table: the <see cref="AnswerTable"/>, or the rules or values that the sweep compares under one version;</item>
+/// <item>one table: the <see cref="AnswerTable"/>, or the rules that the sweep compares;</item>
 /// <item>the <see cref="AnswerWarnings"/>, and notes on the table;</item>
 /// <item>the <see cref="DecidingSection"/>;</item>
 /// <item>a <see cref="Recommendation"/> on what to set, and one on what to build.</item>
@@ -19,9 +19,6 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record SweepAnswer(string Question, List<string> Sentences)
 {
-    /// <summary>A sweep that crosses this many of V2's boundaries is about the versions, not about one setting.</summary>
-    private const int _manyBoundaries = 3;
-
     /// <summary>Null unless the answer compares versions.</summary>
     internal HeadlinePair? HeadlinePair { get; private init; }
 
@@ -65,7 +62,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
     /// <summary>What the table assumes. Only the page has room for it.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
 
-    /// <summary>The report's section that supports a headline about settings or rules; null for any other headline.</summary>
+    /// <summary>The report's section that supports a headline about rules; null for any other headline.</summary>
     internal string? OwnSection { get; private init; }
 
     /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
@@ -87,9 +84,6 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
 
     private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
 
-    /// <summary>In verdict.json, this takes the place of the verdict on the versions unless it is null.</summary>
-    private JsonObject? SettingVerdict { get; init; }
-
     internal static SweepAnswer For(SweepFindings findings, ExperimentRunner runner)
     {
         if (findings.Scenarios == 0)
@@ -110,7 +104,14 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
         }
 
         var verdict = VersionVerdict.For(findings);
-        return verdict is null ? ForOneVersion(findings, runner, findings.Versions[0]) : ForSeveralVersions(findings, runner, verdict);
+        if (verdict is not null)
+        {
+            return ForSeveralVersions(findings, runner, verdict);
+        }
+
+        var version = findings.Versions[0];
+        var ofOne = Assemble(findings, $"How does {version.Label} do?", [Headline.OfOneVersion(findings, version).Text]);
+        return ofOne with { Subjects = [version] };
     }
 
     /// <summary>The form for a terminal, in blocks: the finding, the table, the deciding settings and the advice.</summary>
@@ -156,8 +157,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
             ["answer"] = Plain(string.Join(' ', Sentences)),
             ["remarks"] = new JsonArray([.. folderWarnings.Concat(Warnings).Union(SafetyInWords).Select(Plain)]),
             ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
-            ["verdict"] = SettingVerdict?.DeepClone() ?? VersionsJson?.DeepClone(),
-            ["versions"] = SettingVerdict is null ? null : VersionsJson?.DeepClone(),
+            ["verdict"] = VersionsJson?.DeepClone(),
             ["recommendations"] = new JsonArray([.. Present(ToBuild?.Text, ToSet?.Text).Select(Plain)]),
             ["advised"] = new JsonArray([.. (ToSet?.SettingChanges ?? []).Select(change => Plain(change.ToString()))]),
         };
@@ -169,34 +169,6 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
         var shares = headline.LacksEvidence ? lead?.Sentences(findings)[0] : null;
         var answer = Assemble(findings, "How do replicas recover?", Present(headline.Text, shares), headline.LacksEvidence);
         return headline.LacksEvidence ? answer : answer with { Subjects = SubjectsOf(findings, lead) };
-    }
-
-    private static SweepAnswer ForOneVersion(SweepFindings findings, ExperimentRunner runner, ProtocolVersion version)
-    {
-        var setting = SettingChoice.For(findings, runner, version);
-
-        // A sweep of failovers that varies several settings is about safety, not about those settings.
-        var isAboutSetting = !findings.Summary.TellsSafety || findings.Settings?.Varied.Count == 1;
-        var compared = isAboutSetting ? setting : null;
-        var inTable = compared?.Table.Rows.Count > 1 ? compared : null;
-
-        // The advice on settings is the headline, unless writes stop or can be lost.
-        var advice = compared is null ? null : $"{compared.Sentence}.";
-        var isAdviceFirst = advice is not null && findings.StoppedWrites is null && findings.Keeps(version, Promise.Lost) != Kept.No;
-        var headline = isAdviceFirst ? advice! : Headline.OfOneVersion(findings, version).Text;
-        var answer = Assemble(findings, $"How does {version.Label} do?", [headline], ownTable: inTable?.Table);
-
-        // A table of values has no rows on safety.
-        List<string> warnings = [.. Present(advice), .. answer.OtherWarnings, .. inTable is null ? [] : answer.SafetyInWords];
-        return answer with
-        {
-            Subjects = [version],
-            OtherWarnings = [.. warnings.Except([headline])],
-            Mixed = MixedChoices.Find(findings.Config, [version], inTable?.Settings ?? []),
-            ToSet = Recommendation.ToSetAsChosen(findings, compared?.SettingChanges ?? [], runner) ?? answer.ToSet,
-            OwnSection = findings.Settings is not null && isAboutSetting ? SettingSection.Id : null,
-            SettingVerdict = setting?.Json,
-        };
     }
 
     private static SweepAnswer ForSeveralVersions(SweepFindings findings, ExperimentRunner runner, VersionVerdict verdict)
@@ -224,15 +196,12 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
             Subjects = pair is null ? [] : SubjectsOf(findings, lead),
             OtherWarnings = [.. answer.OtherWarnings, .. Present(condition)],
             Versions = verdict,
-            VersionsJson = verdict.Json(runner.Stop),
-
-            // In a sweep about versions, scripts find the chosen version under "verdict", even if a setting varies.
-            SettingVerdict = IsAboutVersions(findings) ? null : SettingChoice.For(findings, runner, verdict.Choice)?.Json,
+            VersionsJson = verdict.Json(),
         };
     }
 
     /// <summary>
-    /// Adds the warnings, the table and the recommendations. A sweep with its <paramref name="ownTable"/> of rules or values does not ask
+    /// Adds the warnings, the table and the recommendations. A sweep with its <paramref name="ownTable"/> of rules does not ask
     /// what to build.
     /// </summary>
     private static SweepAnswer Assemble(
@@ -264,20 +233,6 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
 
     private static List<ProtocolVersion> SubjectsOf(SweepFindings findings, HeadlinePair? lead) =>
         lead is null ? findings.Versions : [.. findings.Versions.Intersect([lead.Subject, lead.Rival])];
-
-    private static bool IsAboutVersions(SweepFindings findings)
-    {
-        var versions = findings.Config.Protocols;
-        if (versions.Any(version => version.IsVariant))
-        {
-            return true;
-        }
-
-        var crossedBoundaries = findings.Verdicts.Count;
-        var hasOutageMap = findings.MapOf(Maps.MapPlan.OutageByWriteRate) is not null;
-        var hasRivalOfV2 = versions.Any(version => version.ComparedWith == ProtocolVersion.V2);
-        return crossedBoundaries >= _manyBoundaries || (hasOutageMap && hasRivalOfV2);
-    }
 
     private static List<string> Present(params string?[] sentences) => [.. sentences.OfType<string>()];
 }

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -111,13 +110,11 @@ internal sealed class VersionVerdict
         return RiskOf(version, decided).CompareTo(RiskOf(rival, decided)) < 0;
     }
 
-    internal JsonObject Json(CancellationToken stop)
+    internal JsonObject Json()
     {
-        var extra = new Verdict(Verdict.Alternatives, CompareOverAllTrials, eligible: [Verdict.Choice]);
-        var json = VerdictText.Json(Verdict, extra);
-        json["fewer_losses"] = VerdictText.Json([.. GainsInLostWrites().Take(1)], extra: []);
-        json["setting"] = FindTradeOffSetting(stop)?.Key;
-        json["v2_against_v1_5"] = V2AgainstV15Json(extra);
+        var json = VerdictText.Json(Verdict);
+        json["fewer_losses"] = VerdictText.Json([.. GainsInLostWrites().Take(1)]);
+        json["v2_against_v1_5"] = V2AgainstV15Json();
         return json;
     }
 
@@ -184,13 +181,6 @@ internal sealed class VersionVerdict
         return _assumesRecovery ? contrasts.ConvertAll(contrast => IfCutOffHadRecovered(contrast, version, rival)) : contrasts;
     }
 
-    /// <summary>As Release 9 compared: stuck writes have no measure of their own, but count in the means.</summary>
-    private IEnumerable<Contrast> CompareOverAllTrials(Alternative alternative, Alternative rival)
-    {
-        var others = Compare(alternative, rival).Where(contrast => contrast.Measure.Topic != Topic.Writes);
-        return others.Concat(VersionMeasure.CompareWritesInFiles(_findings, VersionOf(alternative), VersionOf(rival)));
-    }
-
     /// <summary>Counts the trials that were cut off as recovered. Their times are unknown, and count against no version.</summary>
     private Contrast IfCutOffHadRecovered(Contrast contrast, ProtocolVersion version, ProtocolVersion rival)
     {
@@ -243,21 +233,7 @@ internal sealed class VersionVerdict
         ];
     }
 
-    /// <summary>The setting that moves a trade-off; null for any other verdict.</summary>
-    private ParameterDefinition? FindTradeOffSetting(CancellationToken stop)
-    {
-        if (Verdict.Kind != VerdictKind.TradeOff)
-        {
-            return null;
-        }
-
-        SweepConfig MeasuredIn(Contrast side) => side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config;
-        var priceAndGain = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1));
-        var sides = priceAndGain.Where(side => side.Measure != Measure.TwoPrimariesPossible).Select(side => (side, MeasuredIn(side)));
-        return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], stop);
-    }
-
-    private JsonObject? V2AgainstV15Json(Verdict extra)
+    private JsonObject? V2AgainstV15Json()
     {
         if (!Covers(ProtocolVersion.V2) || !Covers(ProtocolVersion.V15))
         {
@@ -265,12 +241,7 @@ internal sealed class VersionVerdict
         }
 
         var (gains, prices) = Between(ProtocolVersion.V2, ProtocolVersion.V15);
-        var (v2, v15) = (AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15));
-        return new JsonObject
-        {
-            ["gains"] = VerdictText.Json(gains, extra.GainsOf(v2, v15)),
-            ["prices"] = VerdictText.Json(prices, extra.PricesOf(v2, v15)),
-        };
+        return new() { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) };
     }
 
     private sealed record SafetyRank(ProtocolVersion Version, bool LosesWrites, int OutrankedBy);

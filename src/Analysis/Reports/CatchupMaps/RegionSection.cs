@@ -74,7 +74,7 @@ internal static class RegionSection
 
     /// <summary>The question that a sweep with a fixed retention cannot answer.</summary>
     internal static IEnumerable<MissingData> MissingMaps(SweepFindings findings) =>
-        findings.MapOf(MapPlan.OutageByRetention) is null && findings.Settings is null
+        findings.MapOf(MapPlan.OutageByRetention) is null
             ? [new MissingData("How much WAL should we keep?", "configs/retention.json")]
             : [];
 

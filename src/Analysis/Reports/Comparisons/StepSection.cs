@@ -41,7 +41,7 @@ internal static class StepSection
             { Words("step"), line => ReportCell.Of(line.Row.Name) },
             { Words("measure"), line => ReportCell.Of(NameOf(line.Measure)) },
             { "value", "value", line => TableCells.Number(line.Measure.Shown(line.Value), line.Measure.Text(line.Value)) },
-            { "scenarios", "scenarios", line => TableCells.Count(line.Row.Results.For(line.Measure).CountOf(line.Measure.InFiles).Trials) },
+            { "scenarios", "scenarios", line => TableCells.Count(line.Row.Results.For(line.Measure).CountOf(line.Measure).Trials) },
             { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
         };
         var lines = rows.SelectMany(row => TrialMeasures.OfSteps.Select(measure => new Line(row, measure)));
@@ -50,6 +50,6 @@ internal static class StepSection
 
     private sealed record Line(StepRow Row, Measure Measure)
     {
-        internal double Value => Row.Results.For(Measure)[Measure.InFiles];
+        internal double Value => Row.Results.For(Measure)[Measure];
     }
 }

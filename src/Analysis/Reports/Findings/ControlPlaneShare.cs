@@ -26,5 +26,5 @@ internal static class ControlPlaneShare
 
     /// <summary>Whether figures and wide tables omit a version because the opening already covers it.</summary>
     internal static bool IsInOpening(SweepFindings findings, ProtocolVersion version) =>
-        version == Shared && findings.Settings is null && IsCompared(findings);
+        version == Shared && IsCompared(findings);
 }

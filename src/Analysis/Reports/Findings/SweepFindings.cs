@@ -6,7 +6,6 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
@@ -24,8 +23,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 {
     private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _catchupLimits = [];
 
-    // Lazy, so that a null result is cached too.
-    private readonly Lazy<SettingFindings?> _settings = new(() => SettingFindings.Of(Config.Protocols, Counts.Maps));
     private readonly Lazy<LimitsOfSweep> _analyticLimits = new(() => new LimitsOfSweep(Config));
 
     /// <summary>The scenarios on which the report compares designs that the sweep did not run.</summary>
@@ -96,9 +93,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>How often versions are behind the recovery limit; null if no scenario has one, or an earlier release counted.</summary>
     internal RecoveryLimitCounts? RecoveryLimit => Counts.Find<RecoveryLimitCounts>() is { WithLimit: > 0 } counts ? counts : null;
 
-    /// <summary>What the values of settings cost; null if no setting varies.</summary>
-    internal SettingFindings? Settings => _settings.Value;
-
     internal List<ComparedPair> Pairs => field ??= ComparedPair.All(this);
 
     /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
@@ -150,31 +144,4 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal SweepCommands Commands => SweepCommands.OnPage(Config) with { Scenarios = Scenarios };
 
     private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(OutcomeKind.NotRecovered) / Scenarios;
-}
-
-/// <summary>What the values of settings cost, under V2 or the sweep's only version (<c>Main</c>).</summary>
-/// <remarks><c>MostTelling</c> is the pair that matters most among those with choices to compare, if any.</remarks>
-internal sealed record SettingFindings(int Main, ProtocolVersion Version, IReadOnlyList<MapCounts> Maps,
-    IReadOnlyList<KnobSettings> Varied, IReadOnlyList<KnobPair> Pairs, KnobPair? MostTelling)
-{
-    /// <summary>Null if the sweep varies no setting that the version reads, or has several versions without V2.</summary>
-    internal static SettingFindings? Of(IReadOnlyList<ProtocolVersion> versions, IReadOnlyList<MapCounts> maps)
-    {
-        var hasNoLimits = versions is [{ ReservesToBreakEven: true, ReplaysToBreakEven: true, CatchesUpInRounds: false }];
-        var unread = hasNoLimits ? FourChoices.UnreadSettings : [];
-        bool IsRead(MapQuantity quantity) => unread.All(setting => setting.Column != quantity.Axis.Column);
-        MapCounts[] settingMaps = [.. maps.Where(map => map.Map.IsOfKnobs && IsRead(map.Map.X) && IsRead(map.Map.Y))];
-        var main = versions.Count == 1 ? 0 : versions.ToList().IndexOf(ProtocolVersion.V2);
-        if (settingMaps.Length == 0 || main < 0)
-        {
-            return null;
-        }
-
-        var varied = KnobSettings.Of(settingMaps);
-        KnobPair[] pairs = [.. settingMaps.Select(map => KnobPair.Of(map, main))];
-        double Spread(Knob knob) => varied.First(settings => settings.Knob.Axis.Column == knob.Axis.Column).SpreadOf(main);
-        return new(
-            main, versions[main], settingMaps, varied, pairs,
-            pairs.Where(pair => pair.Compared.Count > 1).MaxBy(pair => pair.Knobs.Sum(Spread)));
-    }
 }

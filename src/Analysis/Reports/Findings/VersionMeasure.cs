@@ -128,17 +128,6 @@ internal static class VersionMeasure
         return ofEstimates with { Modes = ModesText(findings, measure), OmitsTrials = samples.Exists(sample => sample.Omits(measure)) };
     }
 
-    /// <summary>The mean times without writes over all trials, up to the horizon. Only files have them.</summary>
-    internal static IEnumerable<Contrast> CompareWritesInFiles(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
-    {
-        Measure[] measures = [HasFailovers(findings) ? Measure.WithoutWrites : Measure.Blocked, Measure.WithoutWritesInTest];
-        foreach (var measure in measures)
-        {
-            var paired = CountedExcess(findings, measure, one, rival);
-            yield return Contrast.OfEstimates(measure, CountedMean(findings, measure, one), CountedMean(findings, measure, rival), paired);
-        }
-    }
-
     /// <summary>The value for a table, with its interval on hover.</summary>
     internal static ReportCell Cell(SweepFindings findings, Measure measure, ProtocolVersion version)
     {

@@ -4,7 +4,6 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
@@ -80,9 +79,6 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
 
     internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
 
-    /// <summary>
-    /// Builds the answer. Its verdict simulates each listed value of a setting, and the setting that changes a trade-off.
-    /// </summary>
     internal SweepAnswer Answer() => SweepAnswer.For(findings, _runner);
 
     /// <summary>The same answer with the settings that decide it.</summary>

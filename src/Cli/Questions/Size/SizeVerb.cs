@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Knobs;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;

@@ -52,6 +52,8 @@ public sealed class ChartPointTests
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
         "writes_stuck" => row["ended"] == "completed" ? 0 : row.Number("stuck"),
+        "held_back_share" when row.ContainsKey("held_back_at_end") => row.Number("held_back_at_end"),
+        "blocked_s_mean" or "without_writes_s_mean" or "transferred_bytes_mean" when row.ContainsKey("unsettled") => double.NaN,
         "held_back_share" => row["blocked_s"] == "0" ? 0 : row.Number("blocked_s") / row.Number("end_s"),
         "without_writes_s_mean" => row.Number("blocked_s") + row.Number("unavailable_s"),
         _ => Optional(row, measure[..^"_mean".Length]),
@@ -193,7 +195,17 @@ public sealed class ChartPointTests
 
         foreach (var row in rows.Where(row => row["ended"] != "completed"))
         {
-            row["stuck"] = trials[row["protocol"]].Finish((long)row.Number("scenario")).HeldBackAtEnd > 0 ? "1" : "0";
+            var trial = trials[row["protocol"]].Finish((long)row.Number("scenario"));
+            row["stuck"] = trial.HeldBackAtEnd > 0 ? "1" : "0";
+            if (trial.ReachesHorizon)
+            {
+                row["held_back_at_end"] = trial.HeldBackAtEnd.ToString(CultureInfo.InvariantCulture);
+            }
+
+            if (!trial.IsSettled)
+            {
+                row["unsettled"] = "";
+            }
         }
 
         return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));

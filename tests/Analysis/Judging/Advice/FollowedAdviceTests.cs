@@ -76,7 +76,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
             List<double> Values(List<Row> rows) => rows.ConvertAll(row => measure.Shown(ChartPointTests.ValueOf(measure.Name, row)));
             var (now, advised) = (Values(before), Values(after));
             var (mean, meanError) = MeanOf(advised);
-            var stated = study.Confirmed!.Advised.Estimate(measure.InFiles);
+            var stated = study.Confirmed!.Advised.Estimate(measure);
             if (Math.Abs(stated.Value - mean) > Math.Max(meanError, _mostErrors * stated.Interval.HalfWidth / 2) + (0.005 * mean))
             {
                 yield return $"{measure.Name} is {mean}, not {stated.Value}";

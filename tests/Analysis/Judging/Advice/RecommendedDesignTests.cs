@@ -48,11 +48,16 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
     }
 
     [Fact]
-    public void The_settings_that_reports_call_unread_change_no_outcome()
+    public void The_limits_that_the_break_even_replaces_change_no_outcome()
     {
         var config = ConfigReader.Load(ShippedConfigs.PathOf("boundaries")).EndingAt(200);
-        var tightest =
-            FourChoices.UnreadSettings.Select(setting => new SettingChange(setting, setting.Unit == UnitKind.Size ? 4096 : 1).Change);
+        string[] replaced =
+        [
+            "retention_bytes", "retention_time", "reservation_ttl", "reservation_bytes", "max_rounds", "no_progress_rounds", "max_sessions",
+            "max_catchup_entries", "max_catchup_time",
+        ];
+        var tightest = replaced.Select(key => ParameterSpace.Find(key)!)
+            .Select(setting => new SettingChange(setting, setting.Unit == UnitKind.Size ? 4096 : 1).Change);
         var tightened = Design.Of(ProtocolVersion.V2Recommended).With(tightest).AsVariant();
         Assert.Equal(Rivalry.Simulate(config, ProtocolVersion.V2Recommended), Rivalry.Simulate(config.With([tightened]), tightened));
     }

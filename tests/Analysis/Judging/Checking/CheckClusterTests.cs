@@ -56,7 +56,6 @@ public sealed class CheckClusterTests
     [InlineData("overnight")]
     [InlineData("extremes")]
     [InlineData("seaweedfs")]
-    [InlineData("knobs")]
     [InlineData("disks")]
     public void Clusters_are_valid_and_within_the_ranges_of_a_shipped_config(string name)
     {

@@ -26,7 +26,7 @@ public sealed class ExperimentResultTests
         Assert.Equal((int)lost[0].Number("scenario"), sample.Trials!.FirstWith(Measure.Lost));
         Assert.Equal((rows.Count(row => row["ended"] != "completed"), rows.Count), sample.CountOf(Measure.NotRecovered));
         Assert.Equal(1, sample[exposed] / rows.Average(row => row.Number("exposed_s")), tolerance: 1e-6);
-        Assert.Equal(1, sample[Measure.WalKept.InFiles] / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
+        Assert.Equal(1, sample[Measure.WalKept] / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
     }
 
     [Fact]

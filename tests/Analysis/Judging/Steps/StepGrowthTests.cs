@@ -23,7 +23,9 @@ public sealed class StepGrowthTests
         Assert.Equal(_sampled, step.Scenarios);
         Assert.NotEqual(0, tested.Losses.Count);
         Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(TrialMeasures.Lost));
-        Assert.Equal(tested.MeanWithoutPrimaryS, step[Measure.WithoutPrimary.InFiles], tolerance: 1e-3);
+        var overAllTrials = Measure.Unweighed("unavailable", trial => trial.Outcome.UnavailableS) with { IsOfFailovers = true };
+        var ofAll = new ExperimentRunner(default).Run(new(ProtocolVersion.V15, First.WithFailingPrimary(), [overAllTrials]));
+        Assert.Equal(tested.MeanWithoutPrimaryS, ofAll[overAllTrials], tolerance: 1e-3);
 
         var loss = new CommonLoss(First.WithFailingPrimary(), ProtocolVersion.V15, _night.Protocols, new(default));
         Assert.Equal(tested.Losses.Count, loss.Find(_night.Durability.Modes)!.Counts!.Losses);

@@ -1,3 +1,4 @@
+using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Row = System.Collections.Generic.Dictionary<string, string>;
@@ -39,6 +40,7 @@ public sealed class StepSweepTests : IDisposable
     private static IEnumerable<double> ValuesOf(string measure, IEnumerable<Row> rows)
     {
         var promising = rows.Where(row => row.GetValueOrDefault("durability") != "best_effort");
+        var settled = promising.Where(row => !row.ContainsKey(Recount.Unsettled));
         static double StoppedS(Row row) => row.Number("blocked_s") + row.Number("unavailable_s");
         static bool Recovers(Row row) => row["ended"] == "completed";
         static bool CatchesUp(Row row) => Recovers(row) && row["path"] is "catchup" or "no_gap";
@@ -47,8 +49,8 @@ public sealed class StepSweepTests : IDisposable
         {
             "losses" => Share(promising, row => row["lost_entries"] != "0"),
             "leaks" => Share(promising, row => row["leaked_entries"] != "0"),
-            "without_writes_s_mean" => promising.Select(StoppedS),
-            "unavailable_s_mean" => promising.Select(row => row.Number("unavailable_s")),
+            "without_writes_s_mean" => settled.Select(StoppedS),
+            "unavailable_s_mean" => settled.Select(row => row.Number("unavailable_s")),
             "caught_up" => Share(rows, CatchesUp),
             "no_rebuild" => Share(rows, row => Recovers(row) && row["rebuilds"] == "0"),
             "rebuilt_by_accident" => Share(rows, row => Recovers(row) && !CatchesUp(row) && row["explicit"] == "false"),
@@ -64,6 +66,8 @@ public sealed class StepSweepTests : IDisposable
     private ILookup<string, Row> RowsOf(string config, string name)
     {
         TestCli.Expect(ExitCode.Done, "run", config, "--out", _folder[name], "--no-report");
-        return StoredRows.Of(_folder[name]).ToLookup(row => row["protocol"]);
+        var rows = StoredRows.Of(_folder[name]);
+        JudgedSweep.MarkEnds(rows, ConfigReader.Load(config));
+        return rows.ToLookup(row => row["protocol"]);
     }
 }

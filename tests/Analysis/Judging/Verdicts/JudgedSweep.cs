@@ -26,7 +26,7 @@ internal sealed class JudgedSweep : IDisposable
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted;
         Opening = Studied.Answer(Findings);
-        Json = WithoutExtras(JsonNode.Parse(Opening.Json().ToJsonString())!);
+        Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
         var table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings);
 
         // An added column for V2 recommended has no stored rows. EqualTermsTests checks it.
@@ -39,7 +39,7 @@ internal sealed class JudgedSweep : IDisposable
 
     public StepChart Steps => Findings.With(all => [() => all.Steps(Opening)]).Steps!;
 
-    /// <summary>The content of verdict.json, without the entries that <see cref="ExtraMeasureTests"/> checks.</summary>
+    /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
 
     /// <summary>The table of versions. A test can plant a fault in it.</summary>
@@ -56,22 +56,23 @@ internal sealed class JudgedSweep : IDisposable
     public string Text => string.Join(' ', string.Join('\n', Opening.Lines(300, isTerminal: false))
         .Split([' ', '\u00a0'], StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>Removes the gains and prices that had no part in the choice.</summary>
-    public static JsonNode WithoutExtras(JsonNode json)
+    /// <summary>Marks the rows whose writes are stuck or that never settle, because no column says that.</summary>
+    public static void MarkEnds(List<Row> rows, SweepConfig config)
     {
-        if (json is JsonArray items)
+        var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
+        foreach (var row in rows.Where(row => row["ended"] != "completed"))
         {
-            items.RemoveAll(item => item is JsonObject claim && claim.ContainsKey("extra"));
-        }
-        else if (json is JsonObject members)
-        {
-            foreach (var value in members.Select(member => member.Value).OfType<JsonNode>())
+            var trial = trials[row["protocol"]].Finish((long)row.Number("scenario"));
+            if (trial.HeldBackAtEnd > 0)
             {
-                WithoutExtras(value);
+                row[Recount.Stuck] = "";
+            }
+
+            if (!trial.IsSettled)
+            {
+                row[Recount.Unsettled] = "";
             }
         }
-
-        return json;
     }
 
     public List<Row> StoredRowsOf(string version) => [.. RowsOf("out", Findings.Config)[version]];
@@ -87,43 +88,9 @@ internal sealed class JudgedSweep : IDisposable
         var test = Findings.SafetyTest is { Obstacle: null } found ? found.Config : null;
         var rows = RowsOf("out", Findings.Config);
         var versions = Recounts(rows, test is null ? null : Run(test, "test"));
-        var chosen = Opening.Versions?.Choice ?? Findings.Versions[0];
-        var isPaired = Json["verdict"]?["version"] is not null && SettingChoice.For(Findings, new(default), chosen)!.IsOnSameScenarios;
-        var bySetting = isPaired ? RunEachRetention() : rows;
-        var checkers = ((string[])["verdict", "versions"]).Where(key => Json[key] is not null)
-            .Select(key => new VerdictChecker(Json, key, bySetting, versions, isPaired));
-        return
-        [
-            .. checkers.SelectMany(checker => checker.Faults()), .. new OpeningChecker(Json, Table, versions).Faults(),
-            .. SettingFaults(versions, test), .. WalFaults(bySetting, isPaired ? int.MaxValue : WorkBudget.Scenarios), .. ScreenFaults(),
-        ];
+        var ofVerdict = Json["verdict"] is { } verdict ? new VerdictChecker(verdict, versions).Faults() : [];
+        return [.. ofVerdict, .. new OpeningChecker(Json, Table, versions).Faults(), .. ScreenFaults()];
     }
-
-    /// <summary>The rows of a separate sweep for each listed retention.</summary>
-    private ILookup<string, Row> RunEachRetention()
-    {
-        var (config, retention) = (Findings.Config, VolumeParameters.RetentionBytes);
-        List<Row> all = [];
-        foreach (var bytes in ((ChoiceSpec)config.Specs[retention]).Values)
-        {
-            Dictionary<ParameterDefinition, ParameterSpec> changes = new() { [retention] = new ConstantSpec(bytes) };
-            var sweep = config.Sample("-again", "again", Math.Min(config.Count, WorkBudget.Scenarios), changes);
-            var rows = Run(sweep, $"{Guid.NewGuid()}").SelectMany(ofVersion => ofVersion).ToList();
-            rows.ForEach(row => row[retention.Key] = bytes.ToString("R", CultureInfo.InvariantCulture));
-            all.AddRange(rows);
-        }
-
-        return all.ToLookup(row => row["protocol"]);
-    }
-
-    /// <summary>The WAL beside the advised retention is that of its own scenarios. The report looks at the first ones only.</summary>
-    private IEnumerable<string> WalFaults(ILookup<string, Row> rows, int sampled) =>
-        from best in Opening.Table!.Rows
-        where best.Cells[^1].Text == "best"
-        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(sampled).Where(row => !row.ContainsKey(Recount.Unsettled))
-            .Where(row => VerdictChecker.IsIn((string)Json["verdict"]!["choice"]!, row)).Average(row => row.Number("wal_peak_bytes"))
-        where !VerdictChecker.Reads(Recount.Wal, best.Cells[^2].Text.Replace('\u00a0', ' '), bytes)
-        select $"the advised retention keeps {bytes} bytes, not {best.Cells[^2].Text}";
 
     private IEnumerable<string> ScreenFaults()
     {
@@ -140,43 +107,6 @@ internal sealed class JudgedSweep : IDisposable
         if (rest.Contains("V1", StringComparison.Ordinal) || rest.Contains("V2", StringComparison.Ordinal))
         {
             yield return $"a version that is not listed is named: {Text}";
-        }
-    }
-
-    /// <summary>A setting that the balance depends on must help the version that is behind, if it is four times lower or higher.</summary>
-    private IEnumerable<string> SettingFaults(Dictionary<string, Recount> before, SweepConfig? test)
-    {
-        var (verdict, config) = (Json["versions"] ?? Json["verdict"], Findings.Config);
-        if ((string?)verdict?["setting"] is not { } key || ParameterSpace.Find(key) is not { } setting
-            || config.Specs[setting] is not ConstantSpec { Value: var value } || config.OwnParameters.Contains(setting)
-            || verdict["prices"]!.AsArray() is not [var price, ..])
-        {
-            yield break;
-        }
-
-        var (choice, rival) = ((string)verdict["choice"]!, (string)price!["rival"]!);
-        (string Behind, string Ahead, string Measure)[] sides =
-        [
-            (choice, rival, VerdictChecker.MeasureOf(price)),
-            .. verdict["gains"]!.AsArray().Take(1).Select(gain => (rival, choice, VerdictChecker.MeasureOf(gain!))),
-        ];
-        Dictionary<ParameterDefinition, ParameterSpec> Changes(double changed) => new() { [setting] = new ConstantSpec(changed) };
-        bool Helps(double changed)
-        {
-            ILookup<string, Row> Again(SweepConfig sweep) =>
-                Run(sweep.Sample("-again", "again", sweep.Count, Changes(changed)), $"{Guid.NewGuid()}");
-            var after = Recounts(Again(config), test is null ? null : Again(test));
-            return sides.Where(side => side.Measure != Recount.TwoPrimaries).Any(side =>
-                after[side.Behind].Behind(before[side.Ahead], side.Measure)
-                    < 0.9 * before[side.Behind].Behind(before[side.Ahead], side.Measure));
-        }
-
-        double[] values = key == "min_write_share" ? [0, 1] : [value / 4, value * 4];
-        var valid = values.Select(one => Math.Clamp(setting.IsWhole ? Math.Round(one) : one, setting.Min, setting.Max))
-            .Where(one => config.Protocols.All(version => !SpaceRules.Check(config.Specs.With(Changes(one)).For(version)).Any()));
-        if (!valid.Any(Helps))
-        {
-            yield return $"{key} helps neither side";
         }
     }
 
@@ -204,25 +134,11 @@ internal sealed class JudgedSweep : IDisposable
     {
         var rows = StoredRows.Of(_folder[name], Recount.Columns);
         rows.ForEach(row => row.TryAdd("durability", Spelling.Of(Findings.Config.Durability.Modes[0])));
-        var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
-        foreach (var row in rows.Where(row => row["ended"] != "completed"))
-        {
-            var trial = trials[row["protocol"]].Finish((long)row.Number("scenario"));
-            if (trial.HeldBackAtEnd > 0)
-            {
-                row[Recount.Stuck] = "";
-            }
-
-            if (!trial.IsSettled)
-            {
-                row[Recount.Unsettled] = "";
-            }
-        }
-
+        MarkEnds(rows, config);
         var byVersion = rows.ToLookup(row => row["protocol"]);
         foreach (var ofVersion in byVersion)
         {
-            MarkLaterStops(ofVersion, trials[ofVersion.Key]);
+            MarkLaterStops(ofVersion, new(config, config.Protocols.Single(version => version.Name == ofVersion.Key), default));
         }
 
         return byVersion;

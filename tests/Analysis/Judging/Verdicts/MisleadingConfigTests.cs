@@ -62,20 +62,6 @@ public sealed class MisleadingConfigTests
         Assert.DoesNotContain("by retention", sweep.Text, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("two", "v2", 1, "lease_timeout={'choice':['2s','30s']}", "has less downtime")]
-    [InlineData("pace_hours", "v1", 0, "rebuild_rate={'choice':['200MiB/s','2GiB/s']}", "raise horizon first")]
-    public void A_study_of_settings_weighs_failovers_and_trials_that_were_cut_off(
-        string name, string version, int losses, string choice, string fact)
-    {
-        using var folder = new TemporaryFolder();
-        File.WriteAllText(folder["study.json"], MisleadingConfigs.Of(name));
-        var (output, _) = TestCli.Expect(
-            ExitCode.Done, "settings", folder["study.json"], "--count", "200", "--protocols", version, "--set", $"parameters.{choice}",
-            "--set", $"weather.primary_losses={losses}", "--set", "weather.primary_loss_delay=2h");
-        MessageAssert.InOrder(output, fact);
-    }
-
     [Fact]
     public void A_version_that_can_overwrite_the_last_replica_is_not_called_safe()
     {
@@ -160,16 +146,5 @@ public sealed class MisleadingConfigTests
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("two"));
         Assert.Equal("Where do the versions stop recovering?", BoundarySection.Build(sweep.Findings).Heading);
-    }
-
-    [Fact]
-    public void A_study_of_settings_names_a_value_and_repeats_no_row()
-    {
-        var (sizes, _) = TestCli.Expect(ExitCode.Done, "settings", "retention", "--count", "2k");
-        MessageAssert.InOrder(sizes.Split("\n\n")[0], "volume 10 GiB, set the retention to", "volume 100 GiB, set the retention to 16 GiB");
-
-        var (shares, _) = TestCli.Expect(ExitCode.Done, "settings", "write_share", "--count", "2k");
-        Assert.Single(shares.Split('\n'), line => line.StartsWith("V1.5 ", StringComparison.Ordinal));
-        Assert.DoesNotContain("against", shares, StringComparison.Ordinal);
     }
 }

@@ -177,7 +177,7 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
     private IEnumerable<(bool Holds, string Fault)> ChoiceRules()
     {
-        if (!LacksEvidence && versions.TryGetValue((string?)(file["versions"] ?? file["verdict"])?["choice"] ?? "", out var choice))
+        if (!LacksEvidence && versions.TryGetValue((string?)file["verdict"]?["choice"] ?? "", out var choice))
         {
             var allLose = versions.Values.All(one => one.CanLose);
             yield return (allLose || !choice.CanLose, "the choice can lose writes, and another version cannot");

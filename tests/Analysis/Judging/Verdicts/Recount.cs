@@ -86,15 +86,6 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 
     private List<double> TimesS { get; } = rows.ConvertAll(row => TimeOf(row) ?? (Fails(row) ? double.PositiveInfinity : 0));
 
-    /// <summary>Values that meet the same scenarios are judged by their mean recovery time, and not by its quantiles.</summary>
-    public void UseMeanRecovery()
-    {
-        Measures.Remove("recovery_s_median");
-        Measures.Remove("recovery_s_p99");
-        Measures["recovery_s_mean"] = Mean([.. rows.Select(TimeOf).OfType<double>()]);
-        Measures["blocked_s_mean"] = Measures["without_writes_s_mean"] = WithoutWrites(rows);
-    }
-
     /// <summary>The share of scenarios in which it recovers clearly later than another version.</summary>
     public double LaterThan(Recount other) => TimesS.Zip(other.TimesS).Average(pair => pair.First > (1.1 * pair.Second) + 2 ? 1 : 0);
 

@@ -33,21 +33,17 @@ public sealed class ReviewedConfigTests
         """;
 
     [Fact]
-    public void Lost_writes_come_before_the_retention_whose_reason_speaks_against_the_next_smaller_one()
+    public void Lost_writes_come_before_the_retention()
     {
         using var sweep = new JudgedSweep(_restarts);
         MessageAssert.InOrder(sweep.Text, "Are acknowledged writes safe? no unless a disk dies", "set the retention to");
-        Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
+        Assert.Equal("v2", (string)sweep.Json["verdict"]!["choice"]!);
         Assert.Empty(sweep.Faults());
-
-        // The checker would find the reason that holds only against the smallest size.
-        sweep.Json["verdict"]!["gains"]![0]!["measure"] = "recovery_s_median";
-        Assert.Contains(sweep.Faults(), fault => fault.StartsWith("recovery_s_median is no reason", StringComparison.Ordinal));
     }
 
     [Theory]
     [InlineData("v1_5,v2", "V2 catches up", "Are acknowledged writes safe? no unless a disk dies")]
-    [NightlyData("v1_5", "V1.5 can lose acknowledged writes", "by promotion hold")]
+    [NightlyData("v1_5", "V1.5 can lose acknowledged writes", "--compare promotion_hold")]
     [Sampled]
     public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start, string table)
     {
@@ -154,18 +150,6 @@ public sealed class ReviewedConfigTests
         var opening = Studied.Answer(new Reports.SimulatedFindings(config, 500).Findings);
         MessageAssert.InOrder(opening.Notes[^1], "leaves out the WAL kept", "earlier release");
         Assert.DoesNotContain(opening.Table!.Columns, column => column.Name == Recount.Wal);
-    }
-
-    /// <summary>V1.5 waits for the control plane. A longer hold would close the gap too, but only by slowing V2 down.</summary>
-    [Fact]
-    public void A_setting_that_only_harms_the_faster_version_is_not_named()
-    {
-        var config = Configs.Parse("""
-            { "name": "waits", "count": 300, "parameters": { "control_cycle": "12s", "promotion_hold": "1s", "write_rate": "100/s" },
-              "weather": { "outage": "2s", "restart_probability": 1, "address_change_probability": 1 } }
-            """);
-        var gain = new Contrast(Measure.Median, 1, 6, IsSignificant: true);
-        Assert.Equal("control_cycle", TradeOffSetting.Find(ProtocolVersion.V2, ProtocolVersion.V15, [(gain, config)], default)?.Key);
     }
 
     [Theory]

@@ -11,37 +11,14 @@ internal sealed partial class VerdictChecker
     private readonly JsonNode _verdict;
     private readonly Dictionary<string, Recount> _recounts;
 
-    /// <summary>How far a counted time may be off. Ranges of a setting have coarser histograms than versions.</summary>
-    private readonly double _timeError;
+    /// <summary>How far a counted time may be off.</summary>
+    private const double _timeError = 0.01;
 
-    /// <summary>Checks the verdict under one <paramref name="key"/> of the file.</summary>
-    public VerdictChecker(JsonNode file, string key, ILookup<string, Row> rows, Dictionary<string, Recount> versions, bool isPaired)
+    public VerdictChecker(JsonNode verdict, Dictionary<string, Recount> versions)
     {
-        _verdict = file[key]!;
-        var names = _verdict["alternatives"]!.AsArray().GetValues<string>().ToList();
-        if (_verdict["version"] is not { } version)
-        {
-            (_timeError, _recounts) = (0.01, names.ToDictionary(name => name, name => versions[name]));
-            return;
-        }
-
-        _recounts = names.ToDictionary(name => name, name => new Recount([.. rows[(string)version!].Where(row => IsIn(name, row))], []));
-        _timeError = isPaired ? 0.01 : 0.14;
-        foreach (var range in _recounts.Values)
-        {
-            // Here the WAL is the question, not a price.
-            range.Measures.Remove(Recount.Wal);
-            if (isPaired)
-            {
-                range.UseMeanRecovery();
-            }
-        }
+        _verdict = verdict;
+        _recounts = verdict["alternatives"]!.AsArray().GetValues<string>().ToDictionary(name => name, name => versions[name]);
     }
-
-    private bool IsOfVersions => _verdict["version"] is null;
-
-    public static bool IsIn(string range, Row row) => range.Split('=')[1].Split("..").Select(Parse).ToList() is [var from, ..] ends
-        && row.Number("retention_bytes") is var bytes && (bytes == from || (bytes > from && bytes < ends[^1]));
 
     /// <summary>Whether a text starts with a number that is the counted one, as far as its digits tell.</summary>
     public static bool Reads(string measure, string text, double counted) =>
@@ -56,21 +33,8 @@ internal sealed partial class VerdictChecker
             from rival in _recounts.Keys
             where WorseIn(choice, rival, large: false).Any() && !MayBeWorse(rival, choice)
             select $"{rival} is clearly better than {choice} in {WorseIn(choice, rival, large: false).First()}, and no worse");
-        return faults.Concat(!IsOfVersions ? SizeFaults(choice)
-            : _recounts.ContainsKey("v2") && _recounts.ContainsKey("v1_5") ? Of("v2", _verdict["v2_against_v1_5"]!, ["v1_5"])
-            : []);
-    }
-
-    /// <summary>A reason against a smaller size must also speak against the next smaller one.</summary>
-    private IEnumerable<string> SizeFaults(string choice)
-    {
-        var sizes = _recounts.Keys.TakeWhile(size => size != choice).ToList();
-        if (sizes is [.., var smaller] && _verdict["gains"]!.AsArray() is [var gain, ..] && sizes.Contains((string)gain!["rival"]!)
-            && (string)gain["measure"]! is not "caught_up" and var measure && WorseIn(smaller, choice, large: false).Any()
-            && _recounts[smaller].Measures[measure].Value <= _recounts[choice].Measures[measure].Value + (IsTime(measure) ? 1 : 0))
-        {
-            yield return $"{measure} is no reason for {choice}: {smaller} has it too";
-        }
+        var hasBoth = _recounts.ContainsKey("v2") && _recounts.ContainsKey("v1_5");
+        return faults.Concat(hasBoth ? Of("v2", _verdict["v2_against_v1_5"]!, ["v1_5"]) : []);
     }
 
     private static double Parse(string number) => double.Parse(number, CultureInfo.InvariantCulture);
@@ -148,7 +112,7 @@ internal sealed partial class VerdictChecker
 
     private bool MayBeWorse(string one, string rival) =>
         (_recounts[one].LacksLease && !_recounts[rival].LacksLease) || _recounts[one].Flaws.Except(_recounts[rival].Flaws).Any()
-        || (IsOfVersions && _recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
+        || (_recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
         || (WorseIn(rival, one, large: false).All(measure => measure == Recount.Wal)
             && _recounts[one].Measures["caught_up"].Value <= _recounts[rival].Measures["caught_up"].Value - 0.0099)
         || _recounts[one].Measures.Any(pair => pair.Key != "caught_up"

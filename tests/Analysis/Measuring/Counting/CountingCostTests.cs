@@ -73,7 +73,13 @@ public sealed class CountingCostTests(ITestOutputHelper output)
     [Fact]
     public void Adding_to_all_the_counts_of_a_sweep_allocates_nothing()
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/knobs.json"));
+        var config = Configs.With("""
+            "protocols": ["v2"], "weather": { "outage": { "log_uniform": ["100ms", "1h"] } },
+            "parameters": {
+              "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "retention_bytes": { "log_uniform": ["4MiB", "4GiB"] },
+              "catchup_rate": { "of": "write_rate", "times": { "log_uniform": [1.5, 5] } }, "max_rounds": { "log_uniform": [2, 64] }
+            }
+            """);
         var counts = SweepTally.CountsOf(config);
         var batch = new TrialBatch(config.Protocols.Count, config.Specs.VariedCount(config.Durability));
         var sample = SampleOf(seed: 22, TrialBatch.Capacity);

@@ -70,7 +70,7 @@ public sealed class CellPinnedTests(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// Two in three trials pin nothing, and a few pin most of the WAL. That is at least as skewed as V2 under configs/knobs.json.
+    /// Two in three trials pin nothing, and a few pin most of the WAL. That is at least as skewed as V2  with random limits.
     /// Coverage is below 95 % with few trials, and reaches it with many.
     /// </summary>
     [Theory]

@@ -79,42 +79,6 @@ public sealed class ChoiceAxisTests
         Assert.Equal(cells, map.X.Axis.CellCount);
     }
 
-    /// <summary>
-    /// At 5,000 writes of 4 KiB a second, a 40 s outage leaves a backlog of 781 MiB. So 800 MiB is enough and 512 MiB is not.
-    /// </summary>
-    [Fact]
-    [Heavy]
-    public void Close_settings_with_different_outcomes_are_not_merged()
-    {
-        var config = Configs.Parse("""
-            {
-              "name": "merged", "count": 4000, "protocols": ["v2"],
-              "parameters": { "write_rate": "5k/s", "retention_bytes": { "choice": ["64MiB", "512MiB", "800MiB", "16GiB"] } },
-              "weather": { "outage": "40s", "restart_probability": 1 }
-            }
-            """);
-        var findings = new SimulatedFindings(config, 4000).Findings;
-        var opening = Studied.Answer(findings);
-        MessageAssert.InOrder(opening.Sentences[0], "set the retention to 800 MiB");
-        Assert.Equal(
-            ["0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.Table!.Rows.Select(row => row.Cells[2].Text));
-        var table = SettingSection.Build(findings.WithMaps()).Tables.Single(table => table.Name == "knobs");
-        Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));
-        Assert.Equal(table.Rows.Select(row => row.Cells[2].Value), table.Rows.Select(row => row.Cells[3].Value));
-    }
-
-    /// <summary>The default of max_catchup_time is no limit. A second is too short for most catch-ups.</summary>
-    [Fact]
-    [Heavy]
-    public void A_limit_is_compared_with_none()
-    {
-        var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;
-        MessageAssert.InOrder(Studied.Answer(findings).Sentences[0], "remove the catch-up time limit");
-        var rows = SettingSection.Build(findings.WithMaps()).Tables.Single(table => table.Name == "knobs").Rows;
-        Assert.Equal(
-            [("1\u00a0s", "1", ""), ("none", "inf", "◀")], rows.Select(row => (row.Cells[2].Text, row.Cells[2].Value, row.Cells[4].Text)));
-    }
-
     /// <summary>An integer column cannot hold "none".</summary>
     [Fact]
     public void A_choice_with_none_is_stored_in_a_floating_point_column()

@@ -151,14 +151,6 @@ public sealed class MapPlanTests
         Assert.DoesNotContain(new MapPlan(ConfigOf("\"v1_5\", \"v2\"", parameters)).Maps, map => map.IsOfKnobs);
     }
 
-    [Fact]
-    public void The_manual_lists_all_settings()
-    {
-        var lines =
-            File.ReadLines(Golden.PathOf("docs/report.md")).Where(line => line.StartsWith("| `", StringComparison.Ordinal)).ToList();
-        Assert.All(MapPlan.Knobs, setting => Assert.Contains(lines, line => line.Contains($"`{setting.Key}`", StringComparison.Ordinal)));
-    }
-
     /// <summary>Nobody would look at 36 pairs.</summary>
     [Fact]
     public void More_than_eight_settings_are_compared_one_by_one()

@@ -17,7 +17,6 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     [InlineData("quickstart")]
     [InlineData("seaweedfs")]
     [InlineData("retention")]
-    [InlineData("knobs")]
     [InlineData("ablations")]
     [InlineData("ablations-failover")]
     [InlineData("failover")]

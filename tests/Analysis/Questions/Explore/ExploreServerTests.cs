@@ -16,7 +16,7 @@ public sealed class ExploreServerTests
     [
         .. TestSample.Cases(
             ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server]),
-            name => name is "regions" or "failover" or "knobs"),
+            name => name is "regions" or "failover"),
     ];
 
     [Fact]

@@ -192,7 +192,6 @@ public sealed class ServerVerbTests
     [InlineData("fit into memory", "server", "server", "--count", "1e9")]
     [InlineData("the key \"server\" is missing", "server", "quickstart")]
     [InlineData("is for \"walsweep server\"", "run", "server")]
-    [InlineData("is for \"walsweep server\"", "settings", "server")]
     [InlineData("is for \"walsweep server\"", "size", "server")]
     [InlineData("is for \"walsweep server\"", "why", "server")]
     [InlineData("is for \"walsweep server\"", "plan", "server")]

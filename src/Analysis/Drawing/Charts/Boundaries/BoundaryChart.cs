@@ -20,9 +20,6 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
 
     internal bool IsLogarithmic { get; init; }
 
-    /// <summary>Null if the file has the curves as drawn. See <see cref="Verdicts.Measure.InFiles"/>.</summary>
-    internal IReadOnlyList<Series>? CurvesInFile { get; private init; }
-
     /// <summary>Each line is a series without points, and the results that become its points.</summary>
     internal static BoundaryChart Of(Measure measure, params IEnumerable<(Series Look, List<ExperimentResult> Points)> lines)
     {
@@ -39,8 +36,7 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
         var unit = measure.Statistic is null ? AxisUnit.None : measure.Topic == Topic.Wal ? AxisUnit.Bytes : AxisUnit.Seconds;
         Series[] curves = [.. lines.Select(line => line.Look with { Points = line.Points.ConvertAll(PointOf) })];
         var heading = HeadingOf(measure, strands: lines.Any(line => line.Points.Exists(point => point.Strands)));
-        var inFile = measure.InFiles == measure ? null : Of(measure.InFiles, lines).Curves;
-        return new(measure.Name, heading, unit, curves) { IsLogarithmic = measure == Verdicts.Measure.Tail, CurvesInFile = inFile };
+        return new(measure.Name, heading, unit, curves) { IsLogarithmic = measure == Verdicts.Measure.Tail };
     }
 
     internal static string HeadingOf(Measure measure, bool strands) =>

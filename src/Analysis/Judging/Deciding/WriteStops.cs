@@ -5,11 +5,11 @@ using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Knobs;
+namespace WalSweep.Analysis.Deciding;
 
 /// <summary>
 /// The finding that the durability mode stops writes in most of a config's outages. Hardly any backlog builds up then, and every
-/// retention looks large enough. So <c>size</c>, <c>run</c> and <c>settings</c> say this before they advise one.
+/// retention looks large enough. So <c>size</c> and <c>run</c> say this before they advise one.
 /// </summary>
 internal sealed class WriteStops
 {

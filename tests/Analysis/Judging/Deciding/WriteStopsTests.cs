@@ -1,9 +1,10 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Tests.Analysis.Sizing;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Running;
 
-namespace WalSweep.Tests.Analysis.Knobs;
+namespace WalSweep.Tests.Analysis.Deciding;
 
 /// <summary>If the durability mode stops writes, every command says so before it advises a retention.</summary>
 public sealed class WriteStopsTests : IDisposable
@@ -41,10 +42,6 @@ public sealed class WriteStopsTests : IDisposable
         Assert.Matches(@"^With best_effort, V2 needs 9\.1[6-9] GiB of WAL for 99 % of the outages", lines[1]);
         Assert.Equal("writes_stop", (string?)SizeCalls.Json(Pair("\"v2\""))["finding"]);
     }
-
-    [Fact]
-    public void Settings_opens_with_it() =>
-        Assert.StartsWith(_fact, TestCli.Expect(ExitCode.Done, "settings", Pair("\"v2\"")).Output, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("\"v2\"")]
