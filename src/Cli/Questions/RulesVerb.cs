@@ -23,7 +23,7 @@ internal sealed class RulesVerb : Verb
 
     public override string Name => "rules";
 
-    public override string Example => "walsweep rules boundaries --from v1_5 --to v2_amended --out plan";
+    public override string Example => "walsweep rules boundaries --from v1_5 --to v2 --out plan";
 
     public override bool TakesSweepId => true;
 
@@ -31,7 +31,7 @@ internal sealed class RulesVerb : Verb
     {
         var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };
         var from = TextOption("--from", "v", "The version or variant that you have. [default: v1_5]");
-        var to = TextOption("--to", "v", "The one to move towards. [default: V2.3 with the promotion rule established]");
+        var to = TextOption("--to", "v", "The one to move towards. [default: v2_recommended]");
         from.CompletionSources.Add(Suggestions.Versions);
         to.CompletionSources.Add(Suggestions.Versions);
         var faults = SweepArguments.Number("--faults", "n",
@@ -65,12 +65,12 @@ internal sealed class RulesVerb : Verb
 
     private static RulesQuestion QuestionOf(SweepConfig config, string? from, string? to)
     {
-        var known = config.Protocols.UnionBy([RulesQuestion.DefaultTarget], version => version.Name).ToList();
+        var known = config.Protocols.UnionBy([RulesQuestion.V23Established], version => version.Name).ToList();
         var scripted = ShippedConfigs.All().Where(one => one.Group is ShippedConfigs.Scripts or ShippedConfigs.WeakSpots);
         var question = new RulesQuestion(
             config,
             from is null ? ProtocolVersion.V15 : SizeValues.Version(from, "--from", known),
-            to is null ? RulesQuestion.DefaultTarget : SizeValues.Version(to, "--to", known))
+            to is null ? ProtocolVersion.V2Recommended : SizeValues.Version(to, "--to", known))
         {
             Scripted = ScenarioFolder.Load([.. scripted.Select(one => one.Path)]),
             Extremes = ConfigReader.Load(ShippedConfigs.All().First(one => one is { Group: ShippedConfigs.Sweeps, Name: "extremes" }).Path),

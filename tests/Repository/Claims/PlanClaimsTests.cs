@@ -43,7 +43,7 @@ public sealed class PlanClaimsTests
     private static string PlanOf(int seed)
     {
         var route = new RulesStudy(
-            new(Mix.Draw(_overnight, seed).Config, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1500, Faults = 3 },
+            new(Mix.Draw(_overnight, seed).Config, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1500, Faults = 3 },
             new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3);
         static string Names(IEnumerable<Change>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
         var safe = route.Kept == Promises.OfSafety ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";

@@ -43,9 +43,6 @@ internal enum ChangeKind
 
     /// <summary>Its gain rests on delays that the config assumes, so it is never grouped with a rule.</summary>
     Assumption,
-
-    /// <summary>It undoes an earlier step.</summary>
-    TakeBack,
 }
 
 /// <summary>The smallest thing that a team can do to a design.</summary>

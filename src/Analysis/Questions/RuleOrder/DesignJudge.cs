@@ -27,13 +27,13 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
 
     public Measure? MeasureOf(Promise promise) => Measure.For(promise, Failovers.IsSafetyTest);
 
-    /// <summary>The measures of a report's verdict. <see cref="RouteSearch"/> weighs the WAL separately.</summary>
+    /// <summary>The measures of a report's verdict.</summary>
     public IEnumerable<Contrast> Compare(BothResults own, BothResults rival)
     {
         Measure[] twins = Failovers.IsSafetyTest
             ? [Measure.Lost, Measure.Leaked, Measure.WithoutWrites]
             : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest, Measure.Blocked];
-        return Measure.All.Except([.. twins, Measure.TwoPrimariesPossible, Measure.Mean, Measure.WalKept])
+        return Measure.All.Except([.. twins, Measure.TwoPrimariesPossible, Measure.Mean])
             .Select(measure => own.For(measure).Against(rival.For(measure), measure));
     }
 

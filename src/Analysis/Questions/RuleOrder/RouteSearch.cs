@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.RuleOrder;
@@ -36,55 +35,46 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     public Route Run(Design start, List<Change> changes, int mostSteps = int.MaxValue)
     {
         var (kept, smallest) = SmallestSafe(start, changes.FindAll(change => change.Kind != ChangeKind.Tuning));
-        List<RouteStep> steps = smallest is [[_, ..] best, ..] ? [new(best, start.With(best))] : [];
-        while (steps.Count < mostSteps)
+        List<RouteStep> forSafety = smallest is [[_, ..] best, ..] ? [new(best, start.With(best))] : [];
+        var safe = forSafety is [var only] ? only.Design : start;
+        var steps = StepsFrom(safe, changes, kept, mostSteps - forSafety.Count);
+
+        // Nobody should build what later steps replace. So the search starts over without such a step, unless it then ends worse.
+        while (FirstReplaced(safe, steps, kept) is { } replaced)
         {
-            var design = steps is [.., var last] ? last.Design : start;
-            if (NextStep(design, changes.FindAll(change => design.With(change) != design), kept) is not { } next)
+            changes = [.. changes.Except(replaced.Changes)];
+            var others = StepsFrom(safe, changes, kept, mostSteps - forSafety.Count);
+            if (others.Count == 0 || samples.EffectOf(steps[^1].Design, others[^1].Design).IsWorthIt)
             {
                 break;
             }
 
-            steps.Add(new(next, design.With(next)));
+            steps = others;
+        }
+
+        return new(kept, smallest, [.. forSafety, .. steps]);
+    }
+
+    private List<RouteStep> StepsFrom(Design design, List<Change> changes, int kept, int mostSteps)
+    {
+        List<RouteStep> steps = [];
+        while (steps.Count < mostSteps && NextStep(design, changes.FindAll(change => design.With(change) != design), kept) is { } next)
+        {
+            design = design.With(next);
+            steps.Add(new(next, design));
             changes = [.. changes.Except(next)];
         }
 
-        if (steps.Count < mostSteps)
-        {
-            TakeBackNeedless(start, steps, first: smallest is [[_, ..], ..] ? 1 : 0, kept);
-        }
-
-        return new(kept, smallest, steps);
+        return steps;
     }
 
-    /// <summary>
-    /// Adds a step that undoes an earlier one, if the final design is as good without it. A small loss of time is accepted if it saves most
-    /// of the WAL.
-    /// </summary>
-    private void TakeBackNeedless(Design start, List<RouteStep> steps, int first, int kept)
+    /// <summary>The first step without which the final design is as good, and as safe. Null if each step still pays at the end.</summary>
+    private RouteStep? FirstReplaced(Design start, List<RouteStep> steps, int kept) => steps.SkipLast(1).FirstOrDefault(step =>
     {
-        const double MuchMoreWal = 4;
-        List<RouteStep> standing = [.. steps];
-        foreach (var step in steps.Skip(first).SkipLast(1).ToList())
-        {
-            var (final, without) = (steps[^1].Design, start.With(standing.Except([step]).SelectMany(other => other.Changes)));
-            if (without == final || !without.Suits(specs))
-            {
-                continue;
-            }
-
-            var effect = samples.EffectOf(final, without);
-            var isMinor = effect.Gains.TrueForAll(gain => gain is { Weight: < Weight.Large, Measure.Topic: Topic.Time or Topic.Writes });
-            var keepsMuchMoreWal = samples[final][Measure.WalKept] >= MuchMoreWal * samples[without][Measure.WalKept];
-            var isNeedless = !effect.IsWorthIt || (isMinor && keepsMuchMoreWal);
-            if (isNeedless && (kept == 0 || flaws!.FlawOf(without, kept) is null))
-            {
-                standing.Remove(step);
-                var name = FormattableString.Invariant($"take back step {steps.IndexOf(step) + 1}");
-                steps.Add(new([new(name, ChangeKind.TakeBack)], without));
-            }
-        }
-    }
+        var without = start.With(steps.Except([step]).SelectMany(other => other.Changes));
+        return without.Suits(specs) && !samples.EffectOf(steps[^1].Design, without).IsWorthIt
+            && (kept == 0 || flaws!.FlawOf(without, kept) is null);
+    });
 
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>
     private (int Kept, List<List<Change>> Sets) SmallestSafe(Design start, List<Change> rules)

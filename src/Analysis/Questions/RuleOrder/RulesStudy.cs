@@ -14,7 +14,8 @@ namespace WalSweep.Analysis.RuleOrder;
 /// <summary>What <c>walsweep rules</c> asks: the way from one version to another, on the scenarios of a config.</summary>
 internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, ProtocolVersion To)
 {
-    public static readonly Variant DefaultTarget = new(
+    /// <summary>A target that can be named although no config lists it.</summary>
+    public static readonly Variant V23Established = new(
         "v2_3_established", "V2.3 established", ProtocolVersion.V23,
         ProtocolVersion.V23.Rules!.Value.With(Rule.Promotion, Behaviour.Established));
 

@@ -95,7 +95,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
         return
         [
-            .. SmallestChange(), .. remarks.SelectMany(Prose), .. Steps((row, _) => WhatIs(row) + DoubtOn(row)), .. table,
+            .. SmallestChange(), .. remarks.SelectMany(Prose), .. Steps(row => WhatIs(row) + DoubtOn(row)), .. table,
             .. leftOut.SelectMany(group => Section(group.Key, group)),
             .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, WarningOf(trap)))),
         ];
@@ -168,12 +168,12 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         }
     }
 
-    private IEnumerable<string> Steps(Func<RouteRow, RouteRow, string> textOf)
+    private IEnumerable<string> Steps(Func<RouteRow, string> textOf)
     {
         List<(int Index, RouteRow Row)> rest = [.. answer.Rows.Index().Skip(1 + answer.SafetySteps)];
         var heading = rest.Count == 0 ? "No further step gains clearly."
             : answer.SafetySteps > 0 ? "Then take these steps, in this order:" : "Take these steps, in this order:";
-        var steps = List(rest.Select(one => ($"{one.Index}.", textOf(one.Row, answer.Rows[one.Index - 1]))));
+        var steps = List(rest.Select(one => ($"{one.Index}.", textOf(one.Row))));
         return Question.Changes.Count == 0 ? [] : ["", heading, .. steps];
     }
 
@@ -182,7 +182,6 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         var spelled = string.Join(", ", row.Changes.Select(Spelled));
         return row.Changes switch
         {
-            [{ Kind: ChangeKind.TakeBack } one] => $"{DisplayText.Capital(one.Name)}, which the later steps have made needless.",
             [{ Kind: ChangeKind.Tuning } one] => $"{DisplayText.Capital(one.Name)}, which needs no code: {spelled}.",
             [{ Kind: ChangeKind.Assumption } one] =>
                 $"{DisplayText.Capital(one.Name)}: {spelled}. Its gain rests on the assumed registration_delay and plan_delay.",
@@ -191,18 +190,9 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         };
     }
 
-    private static string DoubtOn(RouteRow row) => row.Effect!.IsWorthIt || row.Changes[0].Kind == ChangeKind.TakeBack
-        ? ""
-        : " Fresh scenarios do not confirm this step.";
+    private static string DoubtOn(RouteRow row) => row.Effect!.IsWorthIt ? "" : " Fresh scenarios do not confirm this step.";
 
-    private static string TextOf(RouteRow row, RouteRow before)
-    {
-        var (walBytes, beforeBytes) = (row.Sample[Measure.WalKept], before.Sample[Measure.WalKept]);
-        var sizes = $"({NumberText.Bytes(walBytes)} vs {NumberText.Bytes(beforeBytes)})";
-        var wal = walBytes >= 2 * beforeBytes ? $" It keeps more WAL {sizes}."
-            : 2 * walBytes <= beforeBytes ? $" It keeps less WAL {sizes}." : "";
-        return $"{WhatIs(row)} {TextOf(row.Effect!)}{DoubtOn(row)}{wal}";
-    }
+    private static string TextOf(RouteRow row) => $"{WhatIs(row)} {TextOf(row.Effect!)}{DoubtOn(row)}";
 
     private static string BriefOf(LeftOut one)
     {

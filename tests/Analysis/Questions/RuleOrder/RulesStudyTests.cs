@@ -11,7 +11,7 @@ public sealed class RulesStudyTests
     private static readonly ParallelOptions _threads = new() { MaxDegreeOfParallelism = 2 };
 
     private static readonly RulesQuestion _usual =
-        new(_overnight, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1000, Faults = 2 };
+        new(_overnight, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1000, Faults = 2 };
 
     private static readonly Variant _safe = Design.Of(ProtocolVersion.V15)
         .With(Only("promotion", "epoch_on_restart", "truncation", "fencing")).AsVariant("safe", "Safe");
@@ -117,7 +117,7 @@ public sealed class RulesStudyTests
             Planted("far", VolumeParameters.RetentionBytes, 1e11), Planted("useless", RecoveryParameters.HeartbeatInterval, 1),
             Planted("long", VolumeParameters.RetentionTime, 1e5),
         ];
-        var answer = Answer(new(config, _safe, RulesQuestion.DefaultTarget) { Scenarios = 200, Faults = 1, Changes = changes });
+        var answer = Answer(new(config, _safe, RulesQuestion.V23Established) { Scenarios = 200, Faults = 1, Changes = changes });
         Assert.Equal(["far long"], answer.Route.Steps.Select(step => Names(step.Changes)));
         Assert.Equal([("useless", true)], answer.LeftOut.Select(one => (one.Rule.Name, one.Effect.ChangesNothing)));
         MessageAssert.Names(TextOf(answer), "Safe is safe already", "work only together", "It changes no scenario", "not help in any");
