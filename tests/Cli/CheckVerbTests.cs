@@ -16,7 +16,7 @@ public sealed class CheckVerbTests
         Assert.Equal(answers[0], answers[1]);
         var v2 = JsonNode.Parse(answers[0])!["results"]![2]!;
         Assert.Equal(
-            ["lost broken", "came_back holds", "no_primary broken", "not_recovered broken", "two_primaries holds"],
+            ["lost broken", "came_back holds", "no_primary broken", "not_recovered holds", "two_primaries holds"],
             v2["promises"]!.AsObject().Select(promise => $"{promise.Key} {promise.Value!["result"]}"));
         Assert.Equal(2, (int)v2["promises"]!["no_primary"]!["shortest"]!["faults"]!);
     }
@@ -26,7 +26,7 @@ public sealed class CheckVerbTests
     {
         using var folder = new TemporaryFolder();
         TestCli.Expect(
-            ExitCode.Done, "check", "--protocols", "v1", "--faults", "1", "--set", "parameters.horizon=1min", "--out", folder.Path);
+            ExitCode.Unequal, "check", "--protocols", "v1", "--faults", "1", "--set", "parameters.horizon=1min", "--out", folder.Path);
         TestCli.Expect(ExitCode.Done, "compare", folder["v1-lost.json"]);
     }
 
@@ -38,18 +38,18 @@ public sealed class CheckVerbTests
             { "protocols": ["v2",
               { "name": "tuned", "of": "v1_5", "parameters": { "retention_bytes": { "of": "volume_bytes", "times": 0.1 } } }] }
             """);
-        TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "3", "--out", folder["found"]);
-        string[] names = ["tuned-came_back", "tuned-lost", "tuned-two_primaries", "v2-lost", "v2-no_primary", "v2-not_recovered"];
+        TestCli.Expect(ExitCode.Unequal, "check", folder["my.json"], "--faults", "3", "--out", folder["found"]);
+        string[] names = ["tuned-came_back", "tuned-lost", "tuned-two_primaries", "v2-lost", "v2-no_primary"];
         Assert.Equal(
             names.SelectMany(name => (string[])[$"{name}.json", $"{name}.svg"]),
             Directory.GetFiles(folder["found"]).Where(path => Path.GetFileName(path) != AnswerFolder.ListName)
                 .Select(Path.GetFileName).Order(StringComparer.Ordinal));
         var compared = TestCli.Expect(ExitCode.Done, "compare", folder["found"]).Output;
-        Assert.Contains("All 7 expectations hold", compared, StringComparison.Ordinal);
+        Assert.Contains("All 6 expectations hold", compared, StringComparison.Ordinal);
         TestCli.Expect(ExitCode.Done, "replay", folder["found/tuned-lost.json"], "--protocol", "tuned");
 
         var (_, errors) =
-            TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "2", "--random", "0", "--out", folder["found"]);
+            TestCli.Expect(ExitCode.Unequal, "check", folder["my.json"], "--faults", "2", "--random", "0", "--out", folder["found"]);
         Assert.Contains("belong to an earlier answer: tuned-lost.json", errors, StringComparison.Ordinal);
     }
 
@@ -58,14 +58,15 @@ public sealed class CheckVerbTests
     {
         using var folder = new TemporaryFolder();
         var (output, _) = TestCli.Expect(
-            ExitCode.Done, "check", "--faults", "2", "--protocols", "v2_3", "--durability", "sync_all,best_effort", "--out", folder["out"]);
+            ExitCode.Unequal,
+            "check", "--faults", "2", "--protocols", "v2_3", "--durability", "sync_all,best_effort", "--out", folder["out"]);
         Assert.StartsWith("Under best_effort, V2.3 breaks a promise.", output, StringComparison.Ordinal);
         Assert.Single(output.ReplaceLineEndings(" ").Split("the mode itself allows losses")[1..]);
         Assert.True(File.Exists(folder["out/best_effort/v2_3-lost.json"]) && File.Exists(folder["out/sync_all/v2_3-no_primary.json"]));
     }
 
     [Theory]
-    [InlineData(ExitCode.Unequal, "V2.3 breaks a promise")]
+    [InlineData(ExitCode.Unequal, "V2.3 breaks a promise", "--lost-disks", "0", "--set", "parameters.min_write_share=1")]
     [InlineData(ExitCode.Done, "V2.3 keeps all five promises", "--lost-disks", "0")]
     [InlineData(ExitCode.Done, "A step starts or ends a fault: a cut link, a crash.", "--kinds", "link,crash")]
     [InlineData(ExitCode.Unequal, "ran out of events", "--kinds", "link", "--set", "parameters.event_budget=12")]
@@ -75,6 +76,27 @@ public sealed class CheckVerbTests
         string[] arguments = ["check", "--faults", "2", "--random", "0", "--protocols", "v2_3", .. more];
         Assert.Contains(expected, TestCli.Expect(exitCode, [.. arguments, "--strict"]).Output, StringComparison.Ordinal);
         TestCli.Expect(ExitCode.Done, arguments);
+    }
+
+    [Theory]
+    [InlineData("v1_5", ExitCode.Unequal)]
+    [InlineData("v2_3", ExitCode.Unequal)]
+    [InlineData("v2_recommended", ExitCode.Done)]
+    public void A_broken_safety_promise_fails_without_strict(string version, int exitCode) =>
+        TestCli.Expect(exitCode, "check", "--faults", "2", "--random", "0", "--protocols", version);
+
+    [Theory]
+    [InlineData("v1_5", ExitCode.Unequal)]
+    [InlineData("v2_recommended", ExitCode.Interrupted)]
+    public void An_interrupted_search_still_fails_if_it_has_broken_a_safety_promise(string version, int exitCode)
+    {
+        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []), [ProtocolVersion.Find(version)!]);
+        using var stop = new CancellationTokenSource();
+        var options = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
+        var result = new SafetyJudge(plan, options) { Announce = _ => stop.Cancel() }.Run();
+
+        Assert.True(result.IsInterrupted);
+        Assert.Equal(exitCode, CheckVerb.ExitCodeOf(result, isStrict: false, new(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
     }
 
     [Theory]

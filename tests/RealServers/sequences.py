@@ -9,6 +9,7 @@ from setups import walsweep
 KINDS = ("link", "crash", "isolation", "link,crash", "isolation,crash", "link,disk", "crash,disk")
 REPAIRS = {"crash": "restart_same_address", "disk_loss": "restart_same_address", "link_down": "link_up", "isolation_start": "isolation_end"}
 FIRST_S, MOST_FAILOVERS, MOST_DRAWS = 5, 9, 150
+BROKEN_PROMISE = 4  # The exit code of check. V1 always breaks one.
 
 # The model's set-ups, and the rule lag_and_epoch, were mended against trials with these steps. They would flatter the score.
 FITTED = {
@@ -27,7 +28,8 @@ def shortest_sequences():
     found = set()
     for kinds in KINDS:
         options = ["--faults", "3", "--random", "0", "--kinds", kinds, "--durability", "all", "--json"]
-        for result in json.loads(walsweep("check", *options))["results"]:
+        options += ["--set", "parameters.rebuild_tail=held"]
+        for result in json.loads(walsweep("check", *options, exit_code=BROKEN_PROMISE))["results"]:
             for shortest in (promise["shortest"] for promise in result["promises"].values() if "shortest" in promise):
                 steps = shortest["timeline"][:shortest["faults"]]
                 found.add(tuple((step["fault"].replace("new_address", "same_address"), step["node"]) for step in steps))

@@ -21,9 +21,9 @@ SHARED_PARAMETERS = {
 }
 
 
-def walsweep(*arguments):
+def walsweep(*arguments, exit_code=0):
     done = subprocess.run(["walsweep", *arguments], capture_output=True, text=True, check=False)
-    if done.returncode != 0:
+    if done.returncode != exit_code:
         raise ValueError(done.stderr.strip())
     return done.stdout
 

@@ -31,9 +31,14 @@ public sealed partial class GuideTests
         {
             using var run = Walsweep.StartInFolder(folder[""], command.Groups["arguments"].Value.Split(' '));
 
-            // The guide asks for the status of a sweep that is unfinished.
-            var isStatus = command.Value.StartsWith("$ walsweep status", StringComparison.Ordinal);
-            Assert.Equal(isStatus ? ExitCode.Incomplete : ExitCode.Done, run.WaitForExit());
+            // The guide asks for the status of a sweep that is unfinished, and checks versions that are unsafe.
+            var exitCode = command.Groups["arguments"].Value.Split(' ')[0] switch
+            {
+                "status" => ExitCode.Incomplete,
+                "check" => ExitCode.Unequal,
+                _ => ExitCode.Done,
+            };
+            Assert.Equal(exitCode, run.WaitForExit());
             var printed = Plain($"{run.Output}\n{run.Errors}");
             foreach (var part in command.Groups["shown"].Value.Split('\n', '…').Select(Plain))
             {

@@ -48,7 +48,10 @@ internal sealed class CheckVerb : Verb
             "a whole number from 0 to 1e12, such as 200k or 10M", ParseCount);
         var folder = SweepArguments.Out("Writes each example into this folder, as a scenario file and a picture.");
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
-        var strict = new Option<bool>("--strict") { Description = "Exits with 4 if a promise is broken or undecided." };
+        var strict = new Option<bool>("--strict")
+        {
+            Description = "Exits with 4 unless all five promises hold. [default: only if a safety promise is broken]",
+        };
         var threads = SweepArguments.Threads();
         const string Purpose = "Tries every short sequence of faults and random long ones, and shows what breaks.";
         var command = new Command(Name, Purpose) { faults, random, disks, kinds, modes, folder, json, strict, threads };
@@ -164,14 +167,16 @@ internal sealed class CheckVerb : Verb
         streams.Say(earlier.Count > 0 ? [$"Note: these files in {folder} belong to an earlier answer: {string.Join(", ", earlier)}"] : []);
     }
 
-    private static int ExitCodeOf(CheckResult result, bool isStrict, Streams streams)
+    internal static int ExitCodeOf(CheckResult result, bool isStrict, Streams streams)
     {
+        var isUnsafe = result.Versions.Any(found => (found.Broken & Promises.OfSafety) != 0);
         if (result.IsInterrupted)
         {
             streams.Say($"Interrupted. The result covers every sequence of up to {NumberText.Counted(result.Faults, "step")}.");
-            return ExitCode.Interrupted;
+            return isUnsafe ? ExitCode.Unequal : ExitCode.Interrupted;
         }
 
-        return !isStrict || result.Versions.All(found => found.KeepsAll) ? ExitCode.Done : ExitCode.Unequal;
+        var failsStrictly = isStrict && !result.Versions.All(found => found.KeepsAll);
+        return isUnsafe || failsStrictly ? ExitCode.Unequal : ExitCode.Done;
     }
 }

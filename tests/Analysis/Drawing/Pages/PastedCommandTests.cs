@@ -236,7 +236,10 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
             "rules" => ["--faults", "3"],
             _ => [],
         };
-        var output = Expect(ExitCode.Done, [.. words, .. quickly]).Output;
+
+        // Without --protocols, a check includes V1, which is unsafe.
+        var isUnsafe = words[0] == "check" && !words.Contains("--protocols");
+        var output = Expect(isUnsafe ? ExitCode.Unequal : ExitCode.Done, [.. words, .. quickly]).Output;
         if (words[0] == "run")
         {
             var made = ConfigReader.Load(new ResultsLayout(words[^1]).ConfigLockPath);

@@ -32,7 +32,7 @@ public sealed class SweepSearchTests : IDisposable
     {
         var command = new[] { "check", SharedLink("\"60MB/s\""), "--durability", "best_effort", "--faults", "2", "--kinds", "link" };
 
-        var (output, _) = TestCli.Expect(ExitCode.Done, [.. command, "--random", "0", "--json"]);
+        var (output, _) = TestCli.Expect(ExitCode.Unequal, [.. command, "--random", "0", "--json"]);
 
         Assert.Contains("to each of 2 copies take the whole rebuild_rate", output, StringComparison.Ordinal);
     }
@@ -140,7 +140,8 @@ public sealed class SweepSearchTests : IDisposable
 
     private static JsonArray CheckAll(string config, params string[] options)
     {
-        var (output, _) = TestCli.Expect(ExitCode.Done, ["check", config, .. _leastSearch, "--json", .. options]);
+        var (exitCode, output, errors) = TestCli.Run(["check", config, .. _leastSearch, "--json", .. options]);
+        Assert.True(exitCode is ExitCode.Done or ExitCode.Unequal, errors);
         return JsonNode.Parse(output)!["results"]!.AsArray();
     }
 
