@@ -76,6 +76,8 @@ internal sealed class RandomScenarios(int seed)
         var capacity = checkpoint * LogUniform(1, 2000);
         return new ScenarioParameters
         {
+            // A held copy meets more rules. ScenarioFamily.DefaultTails has the default.
+            RebuildTail = RebuildTail.Held,
             Replicas = _random.Next(1, 5),
             Durability = (Durability)_random.Next(3),
             WriteRatePerS = w,

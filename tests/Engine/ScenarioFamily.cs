@@ -14,6 +14,9 @@ public enum ScenarioFamily
 
     /// <summary>The same, with copies that share their link with the live writes.</summary>
     SharedLinks,
+
+    /// <summary>Like <see cref="Throttles"/>, but each version decides whether its copies stream.</summary>
+    DefaultTails,
 }
 
 internal static class ScenarioFamilies
@@ -24,7 +27,14 @@ internal static class ScenarioFamilies
         ScenarioFamily.Failovers => new RandomFailovers(seed).Next,
         ScenarioFamily.Throttles => new RandomThrottles(seed).Next,
         ScenarioFamily.SharedLinks => OnSharedLinks(new RandomThrottles(seed), new Random(seed)),
+        ScenarioFamily.DefaultTails => WithDefaultTails(new RandomThrottles(seed)),
         _ => new RandomScenarios(seed).Next,
+    };
+
+    private static Func<TestScenario> WithDefaultTails(RandomThrottles scenarios) => () =>
+    {
+        var drawn = scenarios.Next();
+        return new TestScenario(drawn.Parameters with { RebuildTail = RebuildTail.Auto }, drawn.Timeline);
     };
 
     /// <summary>Every second link is near the write rate, where a burst or another copy can stall a copy.</summary>

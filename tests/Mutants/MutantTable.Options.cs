@@ -6,6 +6,13 @@ internal static partial class MutantTable
 {
     private static Mutant[] Options() =>
     [
+        OfDefaultTail("auto-always-holds", "Simulator.BreakEven.cs", "Rules.StreamsByDefault ?", "false ?"),
+        OfDefaultTail("auto-always-streams", "Simulator.BreakEven.cs", "Rules.StreamsByDefault ?", "true ?"),
+        OfDefaultTail("v2-holds-by-default", "ProtocolV2.cs", "StreamsByDefault => true", "StreamsByDefault => false"),
+        OfDefaultTail("v2_1-streams-by-default", "ProtocolV21.cs", "StreamsByDefault => false", "StreamsByDefault => true"),
+        OfDefaultTail("retention-decides-streaming", "MixedRules.cs", "(grant.StreamsByDefault,", "(retention.StreamsByDefault,"),
+        new("auto-overrules-held", "Simulator.BreakEven.cs", "p.RebuildTail == RebuildTail.Auto",
+            "p.RebuildTail is RebuildTail.Auto or RebuildTail.Held"),
         new("streamed-wal-is-reserved", "RebuildView.cs", "isStreamed ? 0 : lagEntries", "lagEntries"),
         new("streamed-wal-is-pinned", "Simulator.Rebuild.cs", "if (!StreamsBesideCopy)", "if (true)"),
         new("streamed-wal-is-replayed", "Simulator.Rebuild.cs", "if (StreamsBesideCopy)", "if (false)"),
@@ -24,4 +31,7 @@ internal static partial class MutantTable
         new("syncs-forget-who-came-back", "Simulator.Catchup.cs", "if (SyncsAtTimes)", "if (SyncsAtTimes && _s.NowS == 0)"),
         new("slowed-writes-ease-at-the-mark", "Simulator.Slowing.cs", "_easedShare = 0.875", "_easedShare = 1"),
     ];
+
+    private static Mutant OfDefaultTail(string name, string file, string original, string replacement) =>
+        new(name, file, original, replacement) { Tests = ["WalSweep.Tests.Engine.Naive.DefaultTailAgreementTests"] };
 }

@@ -9,10 +9,14 @@ internal static class SpecText
     public static string Text(this ParameterSpec spec, UnitKind unit) => spec switch
     {
         ConstantSpec constant => Units.Format(constant.Value, unit),
-        RelativeSpec multiple => $"{multiple.Ratio.Text(UnitKind.Ratio)} × {multiple.BaseParameter.Key}",
+        RelativeSpec multiple => $"{multiple.Ratio.Text(UnitKind.Ratio)} × {multiple.BaseParameter.Key}{multiple.LeastText(unit)}",
         DrawnSpec { Distribution: var drawn } => $"{Units.Format(drawn.Min, unit)} to {Units.Format(drawn.Max, unit)}",
         _ => SpecReader.Auto,
     };
+
+    /// <summary>What follows the words for a multiple if it has a least value; otherwise empty.</summary>
+    public static string LeastText(this RelativeSpec multiple, UnitKind unit) =>
+        multiple.Least > 0 ? $" (at least {Units.Format(multiple.Least, unit)})" : "";
 
     /// <summary>A value as written in a config: 1 GB, not 954 MiB.</summary>
     public static string AsWritten(double value, UnitKind unit)

@@ -9,6 +9,9 @@ internal sealed class AutoRule
     /// <summary>The default catchup_rate, as a multiple of write_rate.</summary>
     public const double CatchupOfWriteRate = 5;
 
+    /// <summary>The default catchup_rate is at least this, because a disk is no slower if clients write little.</summary>
+    public const double LeastCatchupPerS = 5_000;
+
     /// <summary>The default snapshot_lag, as a multiple of checkpoint_window.</summary>
     public const double SnapshotOfCheckpoint = 1;
 
@@ -67,6 +70,9 @@ internal sealed class AutoRule
 
     /// <summary>Sets the parameter. It reads no other "auto" parameter.</summary>
     public Computation Compute { get; }
+
+    /// <summary>The default catchup_rate.</summary>
+    public static double CatchupPerS(double writeRatePerS) => Math.Max(LeastCatchupPerS, writeRatePerS * CatchupOfWriteRate);
 }
 
 /// <summary>What the rules need to know about the faults.</summary>

@@ -64,7 +64,7 @@ internal static class ParameterRanges
         check.Require(p.WalSlowBytes, nameof(p.WalSlowBytes), "wal_slow_bytes", ValueRange.Positive, simulated: ValueRange.Amount);
         check.Require(p.WalSlowRatePerS, nameof(p.WalSlowRatePerS), "wal_slow_rate", ValueRange.Positive, simulated: ValueRange.Amount);
         check.RequireWord(
-            (int)p.RebuildTail, nameof(p.RebuildTail), "rebuild_tail", (int)RebuildTail.Shared, "held, rolling, streamed or shared");
+            (int)p.RebuildTail, nameof(p.RebuildTail), "rebuild_tail", (int)RebuildTail.Auto, "held, rolling, streamed, shared or auto");
         check.RequireWord((int)p.RebuildTarget, nameof(p.RebuildTarget), "rebuild_target", (int)RebuildTarget.Beside, "in_place or beside");
 
         // Valid only if finite, because the retained WAL is measured.

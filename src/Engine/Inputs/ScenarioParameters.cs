@@ -40,7 +40,7 @@ public struct ScenarioParameters
             HorizonS = double.NaN,
         };
         p = set is null ? p : set(p);
-        p.CatchupRatePerS = double.IsNaN(p.CatchupRatePerS) ? p.WriteRatePerS * AutoRule.CatchupOfWriteRate : p.CatchupRatePerS;
+        p.CatchupRatePerS = double.IsNaN(p.CatchupRatePerS) ? AutoRule.CatchupPerS(p.WriteRatePerS) : p.CatchupRatePerS;
         p.SnapshotLagBytes =
             double.IsNaN(p.SnapshotLagBytes) ? p.CheckpointWindowBytes * AutoRule.SnapshotOfCheckpoint : p.SnapshotLagBytes;
         var extent = WeatherExtent.Of(timeline, p.WriteRatePerS);
@@ -179,7 +179,7 @@ public struct ScenarioParameters
     public double HorizonS = 8 * 3600;
 
     /// <summary>What happens to the WAL written during a copy.</summary>
-    public RebuildTail RebuildTail = RebuildTail.Held;
+    public RebuildTail RebuildTail = RebuildTail.Auto;
 
     /// <summary>Whether a rebuild overwrites the replica's data.</summary>
     public RebuildTarget RebuildTarget = RebuildTarget.InPlace;
@@ -241,7 +241,20 @@ public struct ScenarioParameters
     /// <summary>Inside a trial: rebuild_rate as the scenario or its last fault set it.</summary>
     internal readonly double WholeRebuildBytesPerS => SharesLink ? LinkBytesPerS : RebuildRateBytesPerS;
 
-    internal readonly bool StreamsBesideCopy => RebuildTail >= RebuildTail.Streamed;
+    /// <summary>False for <see cref="RebuildTail.Auto"/>, so ask the parameters <see cref="Under"/> a version.</summary>
+    internal readonly bool StreamsBesideCopy => RebuildTail is RebuildTail.Streamed or RebuildTail.Shared;
+
+    /// <summary>The parameters with the kind of copy that a version makes.</summary>
+    internal readonly ScenarioParameters Under(ProtocolVersion version)
+    {
+        var own = this with { RebuildTail = version.Resolve(RebuildTail) };
+        if (version.CopiesLive)
+        {
+            own.CopyLive();
+        }
+
+        return own;
+    }
 
     /// <summary>Makes copies streamed, and written beside the old data. A shared link stays shared.</summary>
     internal void CopyLive()
@@ -316,6 +329,12 @@ public enum RebuildTail
 
     /// <summary>It is streamed over the copy's link, so each copy gets its share of the rebuild rate less the admitted writes.</summary>
     Shared,
+
+    /// <summary>
+    /// The version decides (<see cref="IProtocol.StreamsByDefault"/>): V2 streams it, and V1 and V1.5 hold it. Hooks and observers
+    /// see <see cref="Streamed"/> or <see cref="Held"/> instead.
+    /// </summary>
+    Auto,
 }
 
 /// <summary>Where a rebuild writes its copy (docs/model.md §8).</summary>

@@ -24,7 +24,7 @@ internal static class ScenarioWarnings
 
         Warn(
             catchupPerS <= writePerS && !OneOutageBlocksWrites(in p),
-            "no replica can catch up, not even after a rebuild, unless the copy is streamed (V2 recommended): "
+            "no replica can catch up, not even after a rebuild, unless the copy is streamed: "
                 + $"catchup_rate is {Number(catchupPerS)}/s, and clients write "
                 + $"{Number(writePerS)}/s{(p.MinWriteShare * writePerS < catchupPerS ? "; only pacing writes (V2.3) can help" : "")}");
         Warn(

@@ -30,6 +30,9 @@ public interface IVariantOfV2 : IProtocol
     /// <inheritdoc cref="ProtocolV2.GrantsRebuild"/>
     static RebuildVerdict IProtocol.GrantsRebuild(in RebuildView view) => ProtocolV2.GrantsRebuild(in view);
 
+    /// <inheritdoc cref="ProtocolV2.StreamsByDefault"/>
+    static bool IProtocol.StreamsByDefault => ProtocolV2.StreamsByDefault;
+
     /// <inheritdoc cref="ProtocolV2.Retention"/>
     static RetentionRule IProtocol.Retention => ProtocolV2.Retention;
 

@@ -32,6 +32,9 @@ public interface IVariantOfV2Recommended : IProtocol
     /// <inheritdoc cref="ProtocolV2Recommended.GrantsRebuild"/>
     static RebuildVerdict IProtocol.GrantsRebuild(in RebuildView view) => ProtocolV2Recommended.GrantsRebuild(in view);
 
+    /// <inheritdoc cref="ProtocolV2Recommended.StreamsByDefault"/>
+    static bool IProtocol.StreamsByDefault => ProtocolV2Recommended.StreamsByDefault;
+
     /// <inheritdoc cref="ProtocolV2Recommended.Retention"/>
     static RetentionRule IProtocol.Retention => ProtocolV2Recommended.Retention;
 

@@ -73,6 +73,12 @@ public readonly struct ProtocolV2 : IProtocol
         : new(view.TailEntries <= view.ReservationEntries, Cause.ReservationRefused);
 
     /// <summary>
+    /// Hook 3: live writes go to the replica beside the copy, as in SeaweedFS's rebuild session. So a rebuild ends even if writes outrun
+    /// the replay.
+    /// </summary>
+    public static bool StreamsByDefault => true;
+
+    /// <summary>
     /// Hook 3: a bounded window for all, and more by reservations. They end by time, by size or when the device is
     /// full, and each end is a stated reason.
     /// </summary>

@@ -110,6 +110,7 @@ internal readonly struct ProtocolV21 : IProtocol
     static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
     static bool IProtocol.ReservesToBreakEven => false;
     static bool IProtocol.ReplaysToBreakEven => false;
+    static bool IProtocol.StreamsByDefault => false;
     static bool IProtocol.CopiesLive => false;
     static double IProtocol.RetainedBytes(double configuredBytes) => configuredBytes;
     static double IProtocol.WorthKeepingEntries(in AbsenceView view) => double.PositiveInfinity;

@@ -144,6 +144,7 @@ public readonly struct ProtocolV23 : IProtocol
         ProtocolV2.PromotionPolicy(reports, in view);
     static bool IProtocol.ReservesToBreakEven => false;
     static bool IProtocol.ReplaysToBreakEven => false;
+    static bool IProtocol.StreamsByDefault => false;
     static bool IProtocol.CopiesLive => false;
     static double IProtocol.RetainedBytes(double configuredBytes) => configuredBytes;
     static double IProtocol.WorthKeepingEntries(in AbsenceView view) => double.PositiveInfinity;

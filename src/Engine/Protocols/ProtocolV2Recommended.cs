@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// V2 recommended: V2 with four choices (docs/protocol.md). It streams live writes during a copy, keeps the old data beside the copy, and
-/// establishes each epoch. And it copies only where that is faster than a replay, which is beyond the break-even gap:
+/// V2 recommended: V2 with three changes (docs/protocol.md). It keeps the old data beside a copy, and establishes each epoch. And it
+/// copies only where that is faster than a replay, which is beyond the break-even gap:
 /// (replay rate − write rate) × (plan delay + copy time). To vary it, implement <see cref="IVariantOfV2Recommended"/>.
 /// </summary>
 public readonly struct ProtocolV2Recommended : IProtocol
@@ -93,6 +93,9 @@ public readonly struct ProtocolV2Recommended : IProtocol
 
     /// <inheritdoc cref="ProtocolV2.GrantsRebuild"/>
     public static RebuildVerdict GrantsRebuild(in RebuildView view) => ProtocolV2.GrantsRebuild(in view);
+
+    /// <inheritdoc cref="ProtocolV2.StreamsByDefault"/>
+    public static bool StreamsByDefault => ProtocolV2.StreamsByDefault;
 
     /// <summary>Hook 3: a copy needs no WAL, and destroys nothing until it has ended.</summary>
     static bool IProtocol.CopiesLive => true;

@@ -85,6 +85,8 @@ public abstract partial class ProtocolVersion
 
         internal override bool ReplaysToBreakEven => rules.ReplaysToBreakEven;
 
+        internal override bool StreamsByDefault => rules.StreamsByDefault;
+
         internal override bool CopiesLive => rules.CopiesLive;
 
         internal override bool? HasFastControlPlane => rules.OrdersRebuilds == RebuildOrders.Orchestrator

@@ -26,8 +26,8 @@ public abstract partial class ProtocolVersion
     public static readonly ProtocolVersion V23 = Of<ProtocolV23>("v2_3", "V2.3", Behaviour.V23, V2);
 
     /// <summary>
-    /// The design that WalSweep recommends, if the link carries more than the write rate for each recovering replica. It is V2 with four
-    /// choices, and rebuilds at the break-even gap. It ignores <see cref="ScenarioParameters.RetentionBytes"/> and
+    /// The design that WalSweep recommends, if the link carries more than the write rate for each recovering replica. It is V2 with
+    /// three changes, and rebuilds at the break-even gap. It ignores <see cref="ScenarioParameters.RetentionBytes"/> and
     /// <see cref="ScenarioParameters.RebuildTarget"/>, and every <see cref="ScenarioParameters.RebuildTail"/> but a shared one.
     /// </summary>
     public static readonly ProtocolVersion V2Recommended =
@@ -115,6 +115,9 @@ public abstract partial class ProtocolVersion
     /// <inheritdoc cref="IRules.ReplaysToBreakEven"/>
     internal virtual bool ReplaysToBreakEven => false;
 
+    /// <inheritdoc cref="IProtocol.StreamsByDefault"/>
+    internal virtual bool StreamsByDefault => false;
+
     /// <inheritdoc cref="IRules.CopiesLive"/>
     internal virtual bool CopiesLive => false;
 
@@ -123,6 +126,13 @@ public abstract partial class ProtocolVersion
 
     /// <inheritdoc cref="IRules.CopiesInS"/>
     internal virtual double CopiesInS(in ReplayView view) => double.PositiveInfinity;
+
+    /// <summary>Replaces <see cref="RebuildTail.Auto"/> with what it means for this version.</summary>
+    internal RebuildTail Resolve(RebuildTail tail)
+    {
+        var usual = StreamsByDefault ? RebuildTail.Streamed : RebuildTail.Held;
+        return tail == RebuildTail.Auto ? usual : tail;
+    }
 
     /// <summary>
     /// Makes a version of a protocol that is not in <see cref="All"/>, such as one of your own. It is compiled like

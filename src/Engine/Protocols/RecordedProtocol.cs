@@ -12,6 +12,9 @@ internal sealed record RecordedProtocol(string Name, string Label, RetentionRule
     /// <inheritdoc cref="IRules.ReplaysToBreakEven"/>
     public bool ReplaysToBreakEven { get; init; }
 
+    /// <inheritdoc cref="IProtocol.StreamsByDefault"/>
+    public bool StreamsByDefault { get; init; }
+
     /// <inheritdoc cref="IRules.CopiesLive"/>
     public bool CopiesLive { get; init; }
 
@@ -23,6 +26,7 @@ internal sealed record RecordedProtocol(string Name, string Label, RetentionRule
         {
             ReservesToBreakEven = version.ReservesToBreakEven,
             ReplaysToBreakEven = version.ReplaysToBreakEven,
+            StreamsByDefault = version.StreamsByDefault,
             CopiesLive = version.CopiesLive,
             Losses = losses,
         };
@@ -44,6 +48,8 @@ public abstract partial class ProtocolVersion
         internal override bool ReservesToBreakEven => record.ReservesToBreakEven;
 
         internal override bool ReplaysToBreakEven => record.ReplaysToBreakEven;
+
+        internal override bool StreamsByDefault => record.StreamsByDefault;
 
         internal override bool CopiesLive => record.CopiesLive;
 

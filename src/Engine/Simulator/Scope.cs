@@ -76,8 +76,8 @@ internal static class Scopes
     public static Scope Of(in Scenario scenario)
     {
         ref readonly var p = ref scenario.Parameters;
-        if (p.RebuildTail != RebuildTail.Held || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0
-            || p.RebuildTarget != RebuildTarget.InPlace)
+        if (p.RebuildTail is RebuildTail.Rolling or RebuildTail.Shared || p.RebuildTarget != RebuildTarget.InPlace
+            || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0)
         {
             return Scope.Full;
         }

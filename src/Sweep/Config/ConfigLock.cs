@@ -25,7 +25,7 @@ internal static class ConfigLock
     /// know, so they stay out of its file while they have their defaults.
     /// </summary>
     internal static byte[] WriteLike(SweepConfig config, SweepConfig stored) =>
-        Write(Everything(config, definition => !stored.UnknownToWriter.Contains(definition) || !IsDefault(config.Specs, definition)));
+        Write(Everything(config, one => !stored.UnknownToWriter.Contains(one) || !IsStoredDefault(config.Specs, one)));
 
     /// <summary>The same sweep for people to edit: only the parameters that differ from their defaults, each on one line.</summary>
     internal static byte[] WriteBriefly(SweepConfig config)
@@ -56,7 +56,7 @@ internal static class ConfigLock
     /// <summary>Lets tests choose which parameters are new.</summary>
     internal static string Digest(SweepConfig config, Func<ParameterDefinition, bool> isNew)
     {
-        var determining = Everything(config, definition => !isNew(definition) || !IsDefault(config.Specs, definition));
+        var determining = Everything(config, definition => !isNew(definition) || !IsStoredDefault(config.Specs, definition));
         string[] ofReport = [ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.BoundaryCharts, ConfigKeys.Superseded];
         foreach (var key in ofReport.Concat([ConfigKeys.Map, ConfigKeys.Compare, ConfigKeys.Count]))
         {
@@ -83,6 +83,9 @@ internal static class ConfigLock
 
     internal static bool IsDefault(SpaceSpecs specs, ParameterDefinition definition) =>
         Write(specs[definition], definition.Unit) == Write(definition.Default, definition.Unit);
+
+    internal static bool IsStoredDefault(SpaceSpecs specs, ParameterDefinition definition) =>
+        Write(specs[definition], definition.Unit) == Write(definition.StoredDefault, definition.Unit);
 
     /// <summary>The first digits of the <see cref="Digest(SweepConfig)"/>, to show to people.</summary>
     public static string ShortDigest(SweepConfig config) => Digest(config)[..12];
@@ -167,8 +170,10 @@ internal static class ConfigLock
     private static JsonNode ToJson(ParameterSpec spec, UnitKind unit) => spec switch
     {
         ConstantSpec constant => ToJson(constant.Value, unit),
-        RelativeSpec relative =>
-            new JsonObject { [SpecReader.Of] = relative.BaseParameter.Key, [SpecReader.Times] = ToJson(relative.Ratio, UnitKind.Ratio) },
+        RelativeSpec relative => WithoutNulls(
+            (SpecReader.AtLeast, relative.Least > 0 ? ToJson(relative.Least, unit) : null),
+            (SpecReader.Of, relative.BaseParameter.Key),
+            (SpecReader.Times, ToJson(relative.Ratio, UnitKind.Ratio))),
         FamilySpec { Family: { IsPair: true, Name: var name } } pair =>
             new JsonObject { [name] = List(pair.Arguments, bound => ToJson(bound, unit)) },
         FamilySpec family => new JsonObject { [family.Family.Name] = Arguments(family, unit) },

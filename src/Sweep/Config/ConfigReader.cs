@@ -24,6 +24,8 @@ public sealed class ConfigReader
         _parameters = new ParameterReader(root, _errors, new(_errors), folder);
     }
 
+    private bool IsLock => Path.GetFileName(_root.Place.File) == ConfigLock.FileName;
+
     /// <summary>Reads a file.</summary>
     /// <param name="path">The file, quoted as given in messages.</param>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
@@ -141,7 +143,7 @@ public sealed class ConfigReader
             BoundaryCharts = ReadBoundaryCharts(specs, protocols),
             Map = ReadMap(specs, protocols),
             Compare = CompareTerm.ReadAll(_root.Find(ConfigKeys.Compare), _errors),
-            TypedChoices = Path.GetFileName(_root.Place.File) == ConfigLock.FileName ? [] : ReadTypedChoices(),
+            TypedChoices = IsLock ? [] : ReadTypedChoices(),
             GivesTimeLimit = TimeLimitWarning.IsGivenIn(_root),
             Warnings = _errors.Warnings,
         };
@@ -313,6 +315,11 @@ public sealed class ConfigReader
             ParameterDefinition[] here = [.. section];
             _parameters.Read(
                 section.Key, here, _parameters.Specs.Read, key => WhereItBelongs(key) ?? ParameterHint.For(key, here, ParameterSpace.All));
+        }
+
+        if (IsLock)
+        {
+            _parameters.UseStoredDefaults();
         }
 
         return _parameters.Finish(isSweep: true);

@@ -156,6 +156,7 @@ internal static class ConfigKeys
     public const string ReplaysToBreakEven = "replays_to_break_even";
     public const string Losses = "losses";
     public const string CopiesLive = "copies_live";
+    public const string StreamsByDefault = "streams_by_default";
     public const string Durability = "durability";
     public const string Rows = "rows";
     public const string Compare = "compare";

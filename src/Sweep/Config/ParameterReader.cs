@@ -39,6 +39,15 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
     /// <summary>Where a parameter was given; the whole file if it was not.</summary>
     public TextPlace PlaceOf(ParameterDefinition definition) => _places.GetValueOrDefault(definition, root.Place);
 
+    /// <summary>For a lock or a scenario file: what it leaves out keeps the value that it had when users stored such files.</summary>
+    public void UseStoredDefaults()
+    {
+        foreach (var definition in ParameterSpace.All.Where(definition => !_places.ContainsKey(definition)))
+        {
+            _given[definition] = definition.StoredDefault;
+        }
+    }
+
     /// <summary>Fills in defaults and checks the rules. If there are no errors, warns of settings without effect.</summary>
     public SpaceSpecs Finish(bool isSweep)
     {

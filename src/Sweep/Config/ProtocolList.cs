@@ -21,7 +21,8 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         [ConfigKeys.Label, ConfigKeys.Name, ConfigKeys.Outcomes, ConfigKeys.Retention, ConfigKeys.Rounds];
 
     /// <summary>Written only where true, so that the lock of any other protocol stays as earlier releases wrote it.</summary>
-    private static readonly string[] _flags = [ConfigKeys.CopiesLive, ConfigKeys.ReplaysToBreakEven, ConfigKeys.ReservesToBreakEven];
+    private static readonly string[] _flags =
+        [ConfigKeys.CopiesLive, ConfigKeys.ReplaysToBreakEven, ConfigKeys.ReservesToBreakEven, ConfigKeys.StreamsByDefault];
 
     private static readonly (string Word, RetentionRule Rule)[] _retentionRules =
         [
@@ -130,7 +131,8 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         (ConfigKeys.ReplaysToBreakEven, record.ReplaysToBreakEven ? true : null),
         (ConfigKeys.ReservesToBreakEven, record.ReservesToBreakEven ? true : null),
         (ConfigKeys.Retention, _retentionRules.First(pair => pair.Rule == record.Retention).Word),
-        (ConfigKeys.Rounds, record.CatchesUpInRounds));
+        (ConfigKeys.Rounds, record.CatchesUpInRounds),
+        (ConfigKeys.StreamsByDefault, record.StreamsByDefault ? true : null));
 
     private static bool IsVariant(LocatedValue item) =>
         item.Kind == JsonKind.Object && (!IsRecord(item) || IsRecord(item.Find(SpecReader.Of)));
@@ -203,6 +205,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         {
             ReservesToBreakEven = IsTrue(ConfigKeys.ReservesToBreakEven),
             ReplaysToBreakEven = IsTrue(ConfigKeys.ReplaysToBreakEven),
+            StreamsByDefault = IsTrue(ConfigKeys.StreamsByDefault),
             CopiesLive = IsTrue(ConfigKeys.CopiesLive),
             Losses = item.Find(ConfigKeys.Losses)?.Text,
         };

@@ -155,8 +155,16 @@ internal static class SchemaWriter
         string[] keys = [.. ParameterSpace.All.Where(definition => definition.Unit == unit).Select(definition => definition.Key)];
         return keys.Length < 2 ? [] : [Multiple()];
 
-        JsonObject Multiple() => Closed(
-            new() { [SpecReader.Of] = OneOf(keys), [SpecReader.Times] = Reference(SpecReader.Times) }, SpecReader.Of, SpecReader.Times);
+        JsonObject Multiple()
+        {
+            var members = new JsonObject { [SpecReader.Of] = OneOf(keys), [SpecReader.Times] = Reference(SpecReader.Times) };
+            if (unit == VolumeParameters.CatchupRate.Unit)
+            {
+                members[SpecReader.AtLeast] = Described("Only for catchup_rate: a smaller multiple is raised to this rate.", AnyOf(Value(unit)));
+            }
+
+            return Closed(members, SpecReader.Of, SpecReader.Times);
+        }
     }
 
     private static JsonObject Choice(Func<JsonObject> value)

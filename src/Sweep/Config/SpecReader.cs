@@ -12,6 +12,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
 
     public const string Of = "of";
     public const string Times = "times";
+    public const string AtLeast = "at_least";
     public const string Choice = "choice";
     public const string Values = "values";
     public const string Weights = "weights";
@@ -33,8 +34,9 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         ParameterSpec? spec = value switch
         {
             { Kind: JsonKind.Text, Text: Units.None } => new ConstantSpec(double.PositiveInfinity),
-            { Kind: JsonKind.Text, Text: Auto } => AutoSpec.Instance,
-            { Kind: JsonKind.Object } when Units.Words(definition.Unit).Length == 0 && value.Find(Of) is not null => ReadRelative(value),
+            { Kind: JsonKind.Text, Text: Auto } when definition != RecoveryParameters.RebuildTail => AutoSpec.Instance,
+            { Kind: JsonKind.Object } when Units.Words(definition.Unit).Length == 0 && value.Find(Of) is not null =>
+                ReadRelative(definition, value),
             _ => ReadDirect(definition, value),
         };
         if (definition == VolumeParameters.EntryBytes && spec is not null)
@@ -129,9 +131,10 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         }
     }
 
-    private RelativeSpec? ReadRelative(LocatedValue value)
+    private RelativeSpec? ReadRelative(ParameterDefinition definition, LocatedValue value)
     {
-        errors.CheckKeys(value, [Of, Times], required: [Of, Times]);
+        var allowsLeast = definition == VolumeParameters.CatchupRate;
+        errors.CheckKeys(value, allowsLeast ? [Of, Times, AtLeast] : [Of, Times], required: [Of, Times]);
         var given = value.Find(Of)!;
         var baseParameter = given.Kind == JsonKind.Text ? ParameterSpace.Find(given.Text) : null;
         if (baseParameter is null)
@@ -143,7 +146,10 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         }
 
         var ratio = value.Find(Times) is { } times ? ReadDirect(_ratio, times) : null;
-        return baseParameter is not null && ratio is not null ? new RelativeSpec(baseParameter, ratio) : null;
+        var least = allowsLeast && value.Find(AtLeast) is { } floor ? numbers.ReadInRange(definition, floor) : 0;
+        return baseParameter is not null && ratio is not null && least is not null
+            ? new RelativeSpec(baseParameter, ratio) { Least = least.Value }
+            : null;
     }
 
     private FamilySpec? ReadFamily(DistributionFamily family, ParameterDefinition definition, LocatedValue value)

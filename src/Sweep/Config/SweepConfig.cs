@@ -153,8 +153,7 @@ public sealed class SweepConfig
         Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty) ? [WithOnly(Corrections.AllButBase)] : [];
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
-    internal bool SharesLink =>
-        Protocols.Any(version => Specs.For(version).Support(RecoveryParameters.RebuildTail).Max == (double)RebuildTail.Shared);
+    internal bool SharesLink => Protocols.Any(version => Specs.RebuildTailOf(version) == RebuildTail.Shared);
 
     private SweepConfig WithOnly(Corrections corrections)
     {

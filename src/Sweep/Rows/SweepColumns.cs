@@ -37,11 +37,17 @@ internal static class SweepColumns
 
     private static VariedColumn Column(SweepConfig config, ParameterDefinition definition)
     {
+        (double Min, double Max) RangeUnder(ProtocolVersion version)
+        {
+            var tail = (double)config.Specs.RebuildTailOf(version);
+            return definition == RecoveryParameters.RebuildTail ? (tail, tail) : config.Specs.For(version).Support(definition);
+        }
+
         bool isOwn = config.OwnParameters.Contains(definition);
-        var ranges = isOwn ? [.. config.Protocols.Select(version => config.Specs.For(version).Support(definition))]
+        var ranges = isOwn ? [.. config.Protocols.Select(RangeUnder)]
             : new[] { config.Specs.Support(definition) };
         var (min, max) = (ranges.Min(range => range.Min), ranges.Max(range => range.Max));
-        string[]? names = Units.Words(definition.Unit) is [_, ..] words ? words : null;
+        string[]? names = Units.ResolvedWords(definition.Unit) is [_, ..] words ? words : null;
 
         // An integer column cannot represent "none".
         return new VariedColumn(
@@ -84,12 +90,12 @@ internal static class SweepMetadata
 
     /// <summary>
     /// The parameters that have no column: constants, fixed multiples and rules. Then the base and own rules of each variant. New
-    /// parameters at their default are omitted, so that older and newer parts match.
+    /// parameters at their stored default are omitted, so that older and newer parts match.
     /// </summary>
     public static IEnumerable<KeyValuePair<string, string>> Settled(SweepConfig config) =>
         ParameterSpace.All.Except(config.OwnParameters)
         .Where(definition => config.Specs[definition] is not (DrawnSpec or RelativeSpec { Ratio: DrawnSpec }))
-            .Where(definition => !definition.IsNew || !ConfigLock.IsDefault(config.Specs, definition))
+            .Where(definition => !definition.IsNew || !ConfigLock.IsStoredDefault(config.Specs, definition))
             .Select(definition => Of(config, definition))
         .Concat(config.Protocols.OfType<Variant>().SelectMany(Of));
 

@@ -14,6 +14,8 @@ internal sealed class VariantDraws
     private readonly Redraw?[] _byVersion;
     private readonly VariantAdjustment?[] _adjustments;
     private readonly WeatherExtent[] _extents;
+    private readonly double[] _tails;
+    private readonly int _tailIndex;
     private ScenarioParameters _adjusted;
 
     private VariantDraws(SweepConfig config, int capacity)
@@ -21,6 +23,8 @@ internal sealed class VariantDraws
         _fields = [.. config.OwnParameters.Select(parameter => parameter.Field!.Value)];
         _byVersion = [.. config.Protocols.Select(version => version.IsVariant ? new Redraw(config.CreateSource(version)) : null)];
         _adjustments = [.. config.Protocols.Select(version => version is Variant own ? VariantAdjustment.Of(config.Specs, own) : null)];
+        _tails = [.. config.Protocols.Select(version => (double)config.Specs.RebuildTailOf(version))];
+        _tailIndex = config.OwnParameters.ToList().IndexOf(RecoveryParameters.RebuildTail);
         _extents = new WeatherExtent[capacity];
         _values = new double[capacity * _byVersion.Length * _fields.Length];
     }
@@ -66,6 +70,12 @@ internal sealed class VariantDraws
         for (int index = 0; index < values.Length; index++)
         {
             values[index] = _fields[index].Get(ref parameters);
+        }
+
+        // A row says what "auto" meant for its version.
+        if (_tailIndex >= 0)
+        {
+            values[_tailIndex] = _tails[version];
         }
     }
 

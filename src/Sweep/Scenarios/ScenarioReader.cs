@@ -71,6 +71,7 @@ internal sealed class ScenarioReader
         var settable = ScriptParameters.All;
         _parameters.Read(
             ConfigKeys.Parameters, settable, ReadConstant, key => WhereItBelongs(key) ?? ParameterHint.For(key, settable, settable));
+        _parameters.UseStoredDefaults();
         var specs = _parameters.Finish(isSweep: false);
         var reader = new TimelineReader(_errors, _numbers);
         var timeline = reader.Read(_root);

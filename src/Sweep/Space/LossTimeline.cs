@@ -42,9 +42,8 @@ internal sealed record LossTimeline(string Name, Fault[] Faults, Func<ScenarioPa
             return KnownLoss.Parse(record.Losses);
         }
 
-        var specs = sweep.For(version);
-        var target = (RebuildTarget)specs.Support(RecoveryParameters.RebuildTarget).Min;
-        var tail = (RebuildTail)specs.Support(RecoveryParameters.RebuildTail).Min;
+        var target = (RebuildTarget)sweep.For(version).Support(RecoveryParameters.RebuildTarget).Min;
+        var tail = sweep.RebuildTailOf(version);
         return [.. All.Select(timeline => timeline.LossUnder(version.Base, target, tail)).OfType<KnownLoss>()];
     }
 

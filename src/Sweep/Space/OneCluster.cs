@@ -146,7 +146,7 @@ internal sealed class OneCluster
 
     public static ParameterSpec Middle(ParameterSpec spec, UnitKind unit) => spec switch
     {
-        RelativeSpec multiple => new RelativeSpec(multiple.BaseParameter, Middle(multiple.Ratio, UnitKind.Ratio)),
+        RelativeSpec multiple => multiple.With(Middle(multiple.Ratio, UnitKind.Ratio)),
         ChoiceSpec choice => new ConstantSpec(choice.Distribution.Sample(0.5)),
         DrawnSpec { Distribution: var drawn } => new ConstantSpec(Math.Clamp(Rounded(drawn.Sample(0.5), unit), drawn.Min, drawn.Max)),
         _ => spec,

@@ -48,6 +48,11 @@ public sealed class ParameterDefinition
     /// <summary>Its value if a config does not set it.</summary>
     public ParameterSpec Default { get; internal init; } = AutoSpec.Instance;
 
+    /// <summary>
+    /// Its value if a lock or a scenario file does not set it. Users have stored such files, so this stays when the default changes.
+    /// </summary>
+    internal ParameterSpec StoredDefault { get; init; } = AutoSpec.Instance;
+
     /// <summary>Whether its values are whole numbers.</summary>
     public bool IsWhole => Unit is UnitKind.Count or UnitKind.Size;
 
@@ -68,8 +73,8 @@ public sealed class ParameterDefinition
     };
 
     /// <summary>
-    /// Whether it was added after Release 1. At its default, such a parameter is left out of a sweep's identity, so older results folders
-    /// stay valid.
+    /// Whether it was added after Release 1. At its <see cref="StoredDefault"/>, such a parameter is left out of a sweep's identity, so
+    /// older results folders stay valid.
     /// </summary>
     internal bool IsNew => Purpose is 40 or 64 or > 78;
 

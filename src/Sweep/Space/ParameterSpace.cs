@@ -23,10 +23,11 @@ internal static class ParameterSpace
 internal sealed class ParameterList : List<ParameterDefinition>
 {
     /// <summary>Declares a parameter that takes its range from <see cref="ParameterRanges"/>, and its default from the engine.</summary>
-    public ParameterDefinition Add(int purpose, string key, UnitKind unit, EngineField field, string meaning)
+    public ParameterDefinition Add(
+        int purpose, string key, UnitKind unit, EngineField field, string meaning, ParameterSpec? storedDefault = null)
     {
         var range = ParameterRanges.Of(key);
-        return Add(purpose, key, unit, range.Min, range.Max, field, meaning);
+        return Add(purpose, key, unit, range.Min, range.Max, field, meaning, storedDefault: storedDefault);
     }
 
     /// <summary>
@@ -39,14 +40,16 @@ internal sealed class ParameterList : List<ParameterDefinition>
     /// </remarks>
     public ParameterDefinition Add(
         int purpose, string key, UnitKind unit, double min, double max, EngineField? field, string meaning, ParameterSpec? ifAbsent = null,
-        bool allowsNone = false,
+        bool allowsNone = false, ParameterSpec? storedDefault = null,
         AutoRule? auto = null, DrawnFor drawnFor = DrawnFor.Scenario, bool isWeatherFact = false, double? defaultCut = null)
     {
+        ifAbsent ??= auto is null ? new ConstantSpec(field!.Value.Default) : AutoSpec.Instance;
         Add(new ParameterDefinition(purpose, key, unit, min, max)
         {
             Field = field,
             Meaning = meaning,
-            Default = ifAbsent ?? (auto is null ? new ConstantSpec(field!.Value.Default) : AutoSpec.Instance),
+            Default = ifAbsent,
+            StoredDefault = storedDefault ?? ifAbsent,
             AllowsNone = allowsNone,
             Auto = auto,
             DrawnFor = drawnFor,

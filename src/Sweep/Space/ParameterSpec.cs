@@ -30,4 +30,12 @@ public sealed class RelativeSpec(ParameterDefinition baseParameter, ParameterSpe
 
     /// <summary>A <see cref="ConstantSpec"/> or a <see cref="DrawnSpec"/>.</summary>
     public ParameterSpec Ratio { get; } = ratio;
+
+    /// <summary>A smaller multiple is raised to this value. Only catchup_rate can have one above 0.</summary>
+    internal double Least { get; init; }
+
+    /// <summary>The value for a value of the other parameter and a ratio.</summary>
+    internal double ValueAt(double baseValue, double times, bool whole) => Math.Max(Least, SpaceSpecs.Multiple(baseValue, times, whole));
+
+    internal RelativeSpec With(ParameterSpec otherRatio) => new(BaseParameter, otherRatio) { Least = Least };
 }

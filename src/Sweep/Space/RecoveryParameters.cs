@@ -118,7 +118,9 @@ internal static class RecoveryParameters
         "What happens to WAL that is written while a volume is copied. \"held\" keeps it for the replica. "
         + "\"rolling\" keeps only the retention under V1 and V1.5, "
         + "so a copy that takes too long must start again. \"streamed\" sends it to the replica beside the copy, so none is kept. "
-        + "\"shared\" streams it over the copy's link, so each copy gets its share of rebuild_rate minus the live writes.");
+        + "\"shared\" streams it over the copy's link, so each copy gets its share of rebuild_rate minus the live writes. "
+        + "\"auto\" follows the version's rule rebuild_grant: V2 streams, and V1 and V1.5 hold.",
+        storedDefault: new ConstantSpec((double)Engine.RebuildTail.Held));
 
     internal static readonly ParameterDefinition RebuildTarget = _all.Add(
         98, "rebuild_target", UnitKind.RebuildTarget, new((ref p) => ref Unsafe.As<RebuildTarget, int>(ref p.RebuildTarget)),

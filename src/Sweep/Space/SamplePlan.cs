@@ -44,13 +44,13 @@ internal sealed class SamplePlan
                     constants[definition] = constant.Value;
                     break;
                 case DrawnSpec drawnSpec:
-                    steps.Add(new(definition, drawnSpec.Distribution, drawIndex, 1, baseSlot: 0));
+                    steps.Add(new(definition, drawnSpec.Distribution, drawIndex, 1, relative: null));
                     break;
                 case RelativeSpec { Ratio: DrawnSpec ratio } relative:
-                    steps.Add(new(definition, ratio.Distribution, drawIndex, 1, relative.BaseParameter.Purpose));
+                    steps.Add(new(definition, ratio.Distribution, drawIndex, 1, relative));
                     break;
                 case RelativeSpec { Ratio: ConstantSpec ratio } relative:
-                    steps.Add(new(definition, null, 0, ratio.Value, relative.BaseParameter.Purpose));
+                    steps.Add(new(definition, null, 0, ratio.Value, relative));
                     break;
             }
         }
@@ -139,13 +139,15 @@ internal sealed class SamplePlan
 }
 
 /// <summary>One value to compute. A step without a distribution is a fixed multiple.</summary>
-internal readonly struct SampleStep(ParameterDefinition definition, Distribution? distribution, int drawIndex, double factor, int baseSlot)
+internal readonly struct SampleStep(
+    ParameterDefinition definition, Distribution? distribution, int drawIndex, double factor, RelativeSpec? relative)
 {
     public readonly Distribution? Distribution = distribution;
     public readonly double Factor = factor;
     public readonly int DrawIndex = drawIndex;
     public readonly int Slot = definition.Purpose;
-    public readonly int BaseSlot = baseSlot;
+    public readonly int BaseSlot = relative?.BaseParameter.Purpose ?? 0;
+    public readonly double Least = relative?.Least ?? 0;
     public readonly bool IsWhole = definition.IsWhole;
     public readonly DrawnFor DrawnFor = definition.DrawnFor;
 
@@ -156,7 +158,7 @@ internal readonly struct SampleStep(ParameterDefinition definition, Distribution
     /// <summary>Stores a value, multiplied by its base parameter if it has one.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Set(double value, ref ParameterValues values) =>
-        values[Slot] = BaseSlot == 0 ? value : SpaceSpecs.Multiple(values[BaseSlot], value, IsWhole);
+        values[Slot] = BaseSlot == 0 ? value : Branchless.Max(Least, SpaceSpecs.Multiple(values[BaseSlot], value, IsWhole));
 }
 
 /// <summary>A scenario's values, by parameter slot.</summary>

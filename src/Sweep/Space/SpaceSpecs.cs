@@ -47,7 +47,7 @@ public sealed class SpaceSpecs
             case RelativeSpec relative:
                 var (baseMin, baseMax) = Support(relative.BaseParameter);
                 var (ratioMin, ratioMax) = RatioSupport(relative);
-                return (Multiple(baseMin, ratioMin, definition.IsWhole), Multiple(baseMax, ratioMax, definition.IsWhole));
+                return (relative.ValueAt(baseMin, ratioMin, definition.IsWhole), relative.ValueAt(baseMax, ratioMax, definition.IsWhole));
             case AutoSpec:
                 return (0, double.PositiveInfinity);
             default:
@@ -70,6 +70,14 @@ public sealed class SpaceSpecs
 
     /// <summary>The specs of one version: these, unless it is a variant.</summary>
     internal SpaceSpecs For(ProtocolVersion version) => version is Variant variant ? With(variant.Settings) : this;
+
+    /// <summary>A version's own rebuild_tail, which is never "auto". To ask whether it streams, use <see cref="Streams"/>.</summary>
+    internal RebuildTail RebuildTailOf(ProtocolVersion version) =>
+        version.Resolve((RebuildTail)For(version).Support(RecoveryParameters.RebuildTail).Min);
+
+    /// <summary>Whether a version streams live writes during a copy, on a link of their own or on a shared one.</summary>
+    internal bool Streams(ProtocolVersion version) =>
+        version.CopiesLive || RebuildTailOf(version) is RebuildTail.Streamed or RebuildTail.Shared;
 
     /// <summary>The parameters in dependency order.</summary>
     /// <param name="circular">Those left out because they are in a reference cycle or depend on one.</param>

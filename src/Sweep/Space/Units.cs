@@ -69,6 +69,10 @@ internal static class Units
         _ => [],
     };
 
+    /// <summary>The same without "auto", which only stands for one of the others. It comes last, so the numbers are the same.</summary>
+    internal static string[] ResolvedWords(UnitKind kind) =>
+        kind == UnitKind.RebuildTail ? _rebuildTails[..(int)RebuildTail.Auto] : Words(kind);
+
     /// <summary>The kinds whose units a value may use. An entry rate may also be given in bytes per second.</summary>
     internal static IReadOnlyList<UnitKind> WrittenAs(UnitKind kind) => kind == UnitKind.EntryRate ? [kind, UnitKind.ByteRate] : [kind];
 

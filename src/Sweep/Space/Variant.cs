@@ -53,6 +53,8 @@ internal sealed class Variant(
 
     internal override bool ReplaysToBreakEven => Base.ReplaysToBreakEven;
 
+    internal override bool StreamsByDefault => Base.StreamsByDefault;
+
     internal override bool CopiesLive => Base.CopiesLive;
 
     internal override bool? HasFastControlPlane => Base.HasFastControlPlane;

@@ -30,7 +30,7 @@ internal sealed class VariantAdjustment
                 case ConstantSpec constant:
                     steps.Add(new(parameter.Field!.Value, constant.Value, Source: null, parameter.IsWhole));
                     break;
-                case RelativeSpec { Ratio: ConstantSpec ratio, BaseParameter.Field: { } source }:
+                case RelativeSpec { Ratio: ConstantSpec ratio, BaseParameter.Field: { } source, Least: 0 }:
                     steps.Add(new(parameter.Field!.Value, ratio.Value, source, parameter.IsWhole));
                     break;
                 case not AutoSpec:

@@ -27,7 +27,8 @@ internal static class VolumeParameters
         4, "catchup_rate", UnitKind.EntryRate, 1e-3, 1e8, new((ref p) => ref p.CatchupRatePerS),
         "A throttle on replay, in entries per second. Replicas that replay at the same time share it. "
         + "It does not limit a replica that is in sync.",
-        ifAbsent: new RelativeSpec(WriteRate, new ConstantSpec(AutoRule.CatchupOfWriteRate)), defaultCut: 1);
+        ifAbsent: new RelativeSpec(WriteRate, new ConstantSpec(AutoRule.CatchupOfWriteRate)) { Least = AutoRule.LeastCatchupPerS },
+        storedDefault: new RelativeSpec(WriteRate, new ConstantSpec(AutoRule.CatchupOfWriteRate)), defaultCut: 1);
 
     public static readonly ParameterDefinition Latency = _all.Add(
         5, "latency", UnitKind.Duration, 1e-6, 1, new((ref p) => ref p.LatencyS),

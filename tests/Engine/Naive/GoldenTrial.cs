@@ -16,6 +16,7 @@ internal sealed record GoldenTrial(
         Replicas = 1,
         Durability = Durability.BestEffort,
         EntryBytes = 1,
+        RebuildTail = RebuildTail.Held,
         WriteRatePerS = 10,
         CatchupRatePerS = 30,
         LatencyS = 1,

@@ -52,7 +52,8 @@ internal sealed class GridParameters
         InflightEntries = p.InflightEntries;
         RebuildTailRolls = !CopiesLive && p.RebuildTail == RebuildTail.Rolling;
         SharesLink = p.RebuildTail == RebuildTail.Shared;
-        StreamsBesideCopies = CopiesLive || SharesLink || p.RebuildTail == RebuildTail.Streamed;
+        var streamsByDefault = p.RebuildTail == RebuildTail.Auto && _rules[Rule.RebuildGrant] == Behaviour.V2;
+        StreamsBesideCopies = CopiesLive || SharesLink || streamsByDefault || p.RebuildTail == RebuildTail.Streamed;
         KeepsOldData = CopiesLive || p.RebuildTarget == RebuildTarget.Beside;
         IsUncorrected = p.IsUncorrected;
         MaxCatchupEntries = p.MaxCatchupEntries;

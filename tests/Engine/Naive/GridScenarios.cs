@@ -25,6 +25,9 @@ internal static class GridScenarios
             Replicas = random.Of(1, 1, 2, 2, 2, 3, 4),
             Durability = random.Of(Durability.BestEffort, Durability.SyncQuorum, Durability.SyncAll),
             EntryBytes = random.Of(512, 1024, 4096),
+
+            // A held copy meets more rules. DefaultTailAgreementTests has the default.
+            RebuildTail = RebuildTail.Held,
         };
         var write = random.Of(0.25, 0.5, 1, 1, 2, 2, 4, 16) * (random.Percent(25) ? 3 : 1);
         DrawLink(random, ref p, write, dtS);

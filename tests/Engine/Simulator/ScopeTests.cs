@@ -9,6 +9,8 @@ public sealed class ScopeTests
 {
     private static readonly Fault[] _outage = [new(1, FaultKind.LinkDown, Node: 1), new(6, FaultKind.LinkUp, Node: 1)];
 
+    private static readonly RebuildTail[] _narrowTails = [RebuildTail.Auto, RebuildTail.Held, RebuildTail.Streamed];
+
     private static int Scenarios => TestSample.IsLong ? 1_000_000 : 3_000;
 
     [Fact]
@@ -24,7 +26,7 @@ public sealed class ScopeTests
         {
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
             parameters.Replicas = random.Next(timeline.Take(faults).Max(fault => fault.Node), ScenarioParameters.MaxReplicas + 1);
-            parameters.RebuildTail = index % 8 == 0 ? (RebuildTail)random.Next(3) : RebuildTail.Held;
+            parameters.RebuildTail = index % 8 == 0 ? (RebuildTail)random.Next(3) : _narrowTails[index % 3];
             parameters.RebuildTarget = index % 16 == 0 ? RebuildTarget.Beside : RebuildTarget.InPlace;
             parameters.Durability = (Durability)random.Next(3);
             parameters.EventBudget = index % 2 == 0 ? random.Next(1, 60) : parameters.EventBudget;
@@ -64,6 +66,9 @@ public sealed class ScopeTests
         Assert.Equal(Scope.OneFaultyReplica, ScopeOf(usual, new Fault(7, FaultKind.SpikeStart, Node: 2, Value: 0.248)));
         Assert.Equal(Scope.TwoReplicas, ScopeOf(usual, new Fault(7, FaultKind.SpikeStart, Node: 2, Value: 0.249)));
         Assert.Equal(Scope.TwoReplicas, ScopeOf(usual, new Fault(7, FaultKind.SpikeStart, Node: 1, Value: 1)));
+        Assert.All(_narrowTails, tail => Assert.Equal(Scope.OneFaultyReplica, ScopeOf(usual with { RebuildTail = tail })));
+        Assert.Equal(Scope.Full, ScopeOf(usual with { RebuildTail = RebuildTail.Rolling }));
+        Assert.Equal(Scope.Full, ScopeOf(usual with { RebuildTail = RebuildTail.Shared }));
         Assert.Equal(Scope.Full, ScopeOf(usual with { Replicas = 1 }));
         Assert.Equal(Scope.Full, ScopeOf(usual with { SyncIntervalS = 1 }));
         Assert.Equal(Scope.Full, ScopeOf(usual, new Fault(7, FaultKind.Crash, Node: 0)));

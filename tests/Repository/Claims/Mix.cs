@@ -59,7 +59,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
             ChoiceSpec { Weights: [var first, ..] } choice =>
                 new ChoiceSpec([.. choice.Values], [first / factor, .. choice.Weights.Skip(1)], isWhole),
             ChoiceSpec choice => new ChoiceSpec([.. choice.Values.Select(Times)], [], isWhole),
-            RelativeSpec multiple => new RelativeSpec(multiple.BaseParameter, Scaled(of, multiple.Ratio, factor, isRatio: true)),
+            RelativeSpec multiple => multiple.With(Scaled(of, multiple.Ratio, factor, isRatio: true)),
             _ => spec,
         };
     }

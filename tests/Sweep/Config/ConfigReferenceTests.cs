@@ -83,6 +83,8 @@ public partial class ConfigReferenceTests
     {
         ConstantSpec constant => Units.Format(constant.Value, definition.Unit),
         RelativeSpec { Ratio: ConstantSpec { Value: 1 } } relative => $"`{relative.BaseParameter.Key}`",
+        RelativeSpec { Ratio: ConstantSpec ratio, Least: > 0 } relative => FormattableString.Invariant(
+            $"{ratio.Value} × `{relative.BaseParameter.Key}`, at least {Units.Format(relative.Least, definition.Unit)}"),
         RelativeSpec { Ratio: ConstantSpec ratio } relative =>
             $"{Units.Format(ratio.Value, UnitKind.Ratio)} × `{relative.BaseParameter.Key}`",
         _ => "`auto`",

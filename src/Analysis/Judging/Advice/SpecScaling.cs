@@ -23,7 +23,7 @@ internal static class SpecScaling
         {
             ConstantSpec constant => new ConstantSpec(Product(constant.Value)),
             RelativeSpec tied when Times(tied.Ratio, factor, most, isWhole: false) is { } ratio =>
-                new RelativeSpec(tied.BaseParameter, ratio),
+                new RelativeSpec(tied.BaseParameter, ratio) { Least = Product(tied.Least) },
             ChoiceSpec choice => new ChoiceSpec([.. choice.Values.Select(Product)], [.. choice.Weights], isWhole),
             FamilySpec drawn => new FamilySpec(drawn.Family, [.. drawn.Family.Arguments.Zip(drawn.Arguments, Scaled)], isWhole),
             _ => null,

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -81,19 +82,14 @@ internal static class UnworkableClusters
     {
         var drawn = new ScenarioBuffer(config.CreateSource());
         var count = Math.Min(config.Count, _sampleScenarios);
-        var allCopyLive = config.Protocols.All(version => version.CopiesLive);
+        var main = config.Protocols[ProtocolPair.ReferenceOf(config.Protocols)];
         var slow = 0.0;
         var tooLong = 0.0;
         var outrun = 0.0;
         var neededBytes = 0.0;
         for (var scenario = 0; scenario < count; scenario++)
         {
-            var parameters = drawn.Draw(scenario).Parameters;
-            if (allCopyLive)
-            {
-                parameters.CopyLive();
-            }
-
+            var parameters = drawn.Draw(scenario).Parameters.Under(main);
             var backlogEntries = parameters.WriteRatePerS * drawn.Weather.FirstOutageS;
             var ratios = BoundaryRatios.Of(in parameters, backlogEntries);
             if (ratios.IsReplayTooSlow && !ScenarioWarnings.OneOutageBlocksWrites(in parameters))

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
 
@@ -29,8 +28,7 @@ internal sealed class V2Boundary
         _counts = counts;
         Main = ProtocolPair.ReferenceOf(config.Protocols);
         var main = config.Protocols[Main];
-        IsStreamed = main.CopiesLive
-            || config.Specs.For(main).Support(RecoveryParameters.RebuildTail).Min >= (double)RebuildTail.Streamed;
+        IsStreamed = config.Specs.Streams(main);
         Points = FindPoints();
         if (CanStop(kind, main))
         {

@@ -181,7 +181,7 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
 
     private static ParameterSpec DrawSpec(ParameterSpec spec, UnitKind unit, ref Dice dice) => spec switch
     {
-        RelativeSpec multiple => new RelativeSpec(multiple.BaseParameter, DrawSpec(multiple.Ratio, UnitKind.Ratio, ref dice)),
+        RelativeSpec multiple => multiple.With(DrawSpec(multiple.Ratio, UnitKind.Ratio, ref dice)),
         FamilySpec range => Nearest(range, range.Distribution.Sample(dice.Uniform()), unit),
         DrawnSpec listed => new ConstantSpec(listed.Distribution.Sample(dice.Uniform())),
         _ => spec,
@@ -207,7 +207,9 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
                 continue;
             }
 
-            var value = specs.Support(parameter).Min * dice.LogUniform(least, most);
+            // The default replay has a least rate. The search leaves that out, so that quiet volumes get slow replays too.
+            var usual = parameter == CatchupRate ? AutoRule.CatchupOfWriteRate * specs.Support(WriteRate).Min : specs.Support(parameter).Min;
+            var value = usual * dice.LogUniform(least, most);
             if (parameter == WriteRate)
             {
                 value = Math.Min(value, FastestWritesPerS(specs));
@@ -237,7 +239,7 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
         {
             DrawnSpec drawn => Nearest(drawn, target, parameter.Unit),
             RelativeSpec { Ratio: DrawnSpec ratios } multiple =>
-                new RelativeSpec(multiple.BaseParameter, Nearest(ratios, target / this[multiple.BaseParameter], UnitKind.Ratio)),
+                multiple.With(Nearest(ratios, target / this[multiple.BaseParameter], UnitKind.Ratio)),
             _ => _specs[parameter],
         };
     }

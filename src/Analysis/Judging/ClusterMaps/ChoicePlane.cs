@@ -88,7 +88,7 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     internal double ValueAt(PointPx place, ParameterDefinition parameter) => Cluster.Specs[parameter] switch
     {
         _ when parameter == Up.Parameter => Up.ValueAt(place.Y),
-        RelativeSpec { Ratio: ConstantSpec ratio } multiple => ratio.Value * ValueAt(place, multiple.BaseParameter),
+        RelativeSpec { Ratio: ConstantSpec ratio } multiple => multiple.ValueAt(ValueAt(place, multiple.BaseParameter), ratio.Value, whole: false),
         _ => ValueOf(parameter),
     };
 

@@ -90,6 +90,7 @@ internal sealed class ClusterMap
     /// <summary>The arguments with which <c>replay</c> finds this cluster. Those of a point follow them.</summary>
     internal IEnumerable<string> Arguments => Changed.SelectMany(one => _scenario.Specs[one] switch
     {
+        RelativeSpec { Least: > 0 } multiple => ["--at", $"{one.Key}={ConfigLock.Write(multiple, one.Unit)}"],
         RelativeSpec { Ratio: ConstantSpec times } multiple =>
             ["--at", $"{one.Key}.of={multiple.BaseParameter.Key}", "--at", $"{one.Key}.times={Units.Format(times.Value, UnitKind.Ratio)}"],
         ConstantSpec constant => ArgumentsOf(one, constant.Value),

@@ -95,7 +95,7 @@ internal sealed class ClusterTrials
         {
             _ when one == _across.Parameter => across,
             _ when one == _up.Parameter => up,
-            RelativeSpec { Ratio: ConstantSpec times } multiple => ValueOf(multiple.BaseParameter) * times.Value,
+            RelativeSpec { Ratio: ConstantSpec times } multiple => multiple.ValueAt(ValueOf(multiple.BaseParameter), times.Value, whole: false),
             var spec => ((ConstantSpec)spec).Value,
         };
         _values[WeatherParameters.OutageStart] =

@@ -30,7 +30,7 @@ internal sealed class MapAxis(ParameterRange range, double? entryBytes)
     internal static string TextOf(ParameterDefinition parameter, SpaceSpecs specs, ParameterDefinition[] varied) => specs[parameter] switch
     {
         RelativeSpec { Ratio: ConstantSpec times } multiple =>
-            $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}",
+            $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}{multiple.LeastText(parameter.Unit)}",
         AutoSpec => SpecReader.Auto,
         _ => Text(specs.Support(parameter).Min, parameter.Unit, MapPlan.EntryBytesOf(parameter, specs, varied)),
     };

@@ -38,10 +38,10 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
 
     private static readonly int _cellsPerVersion = _kindCount * 2 * RangeCount;
 
-    /// <summary>A live copy needs neither a fast replay nor room on the WAL device, so neither is blamed for its failures.</summary>
+    /// <summary>A streamed copy needs neither a fast replay nor room on the WAL device, so neither is blamed for its failures.</summary>
     private static readonly byte[] _noFlaws = new byte[_scenariosPerChunk];
 
-    private readonly bool[] _copiesLive;
+    private readonly bool[] _streams;
     private readonly BatchRatios _ratios;
     private readonly int _main;
     private readonly VersionGroup[] _groups;
@@ -65,7 +65,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         (_ratios, _main) = (new BatchRatios(config), ProtocolPair.ReferenceOf(config.Protocols));
         (_fates, _recoveryS, _blocked) = (new long[cellCount * OutcomeKinds.Count], new(cellCount), new(cellCount, hasSquares: true));
         _groups = VersionGroup.Of(config, variant => variant.ChangesIn(config.Specs).Overlaps(BoundaryRatios.Parameters));
-        _copiesLive = [.. config.Protocols.Select(version => version.CopiesLive)];
+        _streams = [.. config.Protocols.Select(config.Specs.Streams)];
         Failures = new FailureCounts(config.Protocols.Count);
     }
 
@@ -109,7 +109,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
                     if (group.Has(version))
                     {
                         Add(batch, found.RecoverySlots, places, version);
-                        Failures.Add(batch, first, (_copiesLive[version] ? _noFlaws : _flaws).AsSpan(0, count), version);
+                        Failures.Add(batch, first, (_streams[version] ? _noFlaws : _flaws).AsSpan(0, count), version);
                     }
                 }
             }

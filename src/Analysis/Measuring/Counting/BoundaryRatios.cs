@@ -114,6 +114,7 @@ internal sealed class BatchRatios
     private readonly (EngineField Field, int VariedIndex)[] _drawn;
     private readonly (EngineField Field, Func<TrialBatch, int, double> ValueIn)[] _multiples;
     private readonly (EngineField Field, int OwnIndex)[] _own;
+    private readonly RebuildTail[] _tails;
     private readonly HashSet<int> _read = [];
     private readonly SpaceSpecs _specs;
     private readonly List<ParameterDefinition> _varied;
@@ -127,7 +128,7 @@ internal sealed class BatchRatios
         for (var index = 0; index < config.OwnParameters.Count; index++)
         {
             var parameter = config.OwnParameters[index];
-            if (BoundaryRatios.Parameters.Contains(parameter))
+            if (BoundaryRatios.Parameters.Contains(parameter) && parameter != RecoveryParameters.RebuildTail)
             {
                 own.Add((parameter.Field!.Value, index));
             }
@@ -155,6 +156,8 @@ internal sealed class BatchRatios
             }
         }
 
+        // "auto" stays, and counts as held. Versions that differ in it share their ratios, and those that stream ignore the device.
+        _tails = [.. config.Protocols.Select(version => (RebuildTail)specs.For(version).Support(RecoveryParameters.RebuildTail).Min)];
         _own = [.. own];
         _drawn = [.. drawn];
         _multiples = [.. multiples];
@@ -165,6 +168,7 @@ internal sealed class BatchRatios
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal BoundaryRatios Of(TrialBatch batch, int scenario, int version, double backlogEntries)
     {
+        _parameters.RebuildTail = _tails[version];
         foreach (var (field, index) in _own)
         {
             field.Set(ref _parameters, batch.Own[index][(scenario * batch.ProtocolCount) + version]);
@@ -207,7 +211,7 @@ internal sealed class BatchRatios
         if (spec is RelativeSpec { Ratio: ConstantSpec times } multiple)
         {
             var readBase = ReaderOf(multiple.BaseParameter);
-            return (batch, scenario) => SpaceSpecs.Multiple(readBase(batch, scenario), times.Value, parameter.IsWhole);
+            return (batch, scenario) => multiple.ValueAt(readBase(batch, scenario), times.Value, parameter.IsWhole);
         }
 
         return (_, _) => double.NaN;

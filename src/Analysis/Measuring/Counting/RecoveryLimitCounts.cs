@@ -20,10 +20,11 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
     private readonly IReadOnlyList<ProtocolVersion> _versions = config.Protocols;
     private readonly long[] _totals = new long[_totalCount];
     private readonly long[] _behind = new long[config.Protocols.Count];
-    private readonly long[] _unrecoverableOfVariants = new long[config.Protocols.Any(HasOwnLimit) ? config.Protocols.Count : 0];
+    private readonly long[] _unrecoverableOfVariants =
+        new long[config.Protocols.Any(one => HasOwnLimit(config, one)) ? config.Protocols.Count : 0];
     private readonly ScenarioBuffer _source = new(config.CreateSource());
     private readonly ScenarioBuffer?[] _ofVariants =
-        [.. config.Protocols.Select(one => HasOwnLimit(one) ? new ScenarioBuffer(config.CreateSource(one)) : null)];
+        [.. config.Protocols.Select(one => HasOwnLimit(config, one) ? new ScenarioBuffer(config.CreateSource(one)) : null)];
 
     public long Scenarios => _totals[_seen];
 
@@ -64,7 +65,9 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
         }
     }
 
-    private static bool HasOwnLimit(ProtocolVersion version) => version.IsVariant || version.CopiesLive;
+    /// <summary>The sweep's own limit is that of V1, which has the config's settings and holds a copy's WAL by default.</summary>
+    private static bool HasOwnLimit(SweepConfig config, ProtocolVersion version) =>
+        version.IsVariant || version.CopiesLive || config.Specs.RebuildTailOf(version) != config.Specs.RebuildTailOf(ProtocolVersion.V1);
 
     private void Add(TrialBatch batch, int scenario, RecoveryLimit limit)
     {

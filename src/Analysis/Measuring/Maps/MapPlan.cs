@@ -191,7 +191,7 @@ internal sealed class MapPlan
 
         // If the catch-up rate is a multiple of the write rate, only the multiple varies.
         var (min, max) =
-            _specs[VolumeParameters.CatchupRate] is RelativeSpec relative && relative.BaseParameter == VolumeParameters.WriteRate
+            _specs[VolumeParameters.CatchupRate] is RelativeSpec { Least: 0 } relative && relative.BaseParameter == VolumeParameters.WriteRate
                 ? relative.Ratio is FamilySpec ? Inverse(Product((1, 1), relative.Ratio)) : Wider(Inverse(Product((1, 1), relative.Ratio)))
                 : Quotient(Range(_specs, VolumeParameters.WriteRate), Range(_specs, VolumeParameters.CatchupRate));
         return min > 0 && min < max
@@ -277,7 +277,7 @@ internal sealed class MapPlan
     {
         FamilySpec { Family.IsPair: false } spec => (spec.Distribution.Sample(_tailShare), spec.Distribution.Sample(1 - _tailShare)),
         EmpiricalSpec spec => (spec.Distribution.Sample(_tailShare), spec.Distribution.Sample(1 - _tailShare)),
-        RelativeSpec spec => Rounded(Product(Range(specs, spec.BaseParameter), spec.Ratio), definition.IsWhole),
+        RelativeSpec spec => AsDrawn(spec, Product(Range(specs, spec.BaseParameter), spec.Ratio), definition.IsWhole),
         AutoSpec => (0, 0),
         ChoiceSpec spec when spec.Values.Any(double.IsFinite) => (spec.Values.Min(), spec.Values.Where(double.IsFinite).Max()),
         _ => specs.Support(definition),
@@ -291,8 +291,8 @@ internal sealed class MapPlan
         _ => range,
     };
 
-    private static (double Min, double Max) Rounded((double Min, double Max) range, bool isWhole) =>
-        (SpaceSpecs.Multiple(range.Min, 1, isWhole), SpaceSpecs.Multiple(range.Max, 1, isWhole));
+    private static (double Min, double Max) AsDrawn(RelativeSpec spec, (double Min, double Max) products, bool isWhole) =>
+        (spec.ValueAt(products.Min, 1, isWhole), spec.ValueAt(products.Max, 1, isWhole));
 
     /// <summary>Widens a range slightly, because many scenarios can lie exactly at its end, up to rounding.</summary>
     private static (double Min, double Max) Wider((double Min, double Max) range) =>
@@ -315,12 +315,12 @@ internal sealed class ChoiceValues(SpaceSpecs specs)
     /// <summary>The values of a parameter, ascending; null if it has a range.</summary>
     internal IReadOnlyList<double>? Of(ParameterDefinition definition) => specs[definition] is RelativeSpec relative
         ? Combined(
-            Of(relative.BaseParameter), ValuesOf(relative.Ratio), (value, ratio) => SpaceSpecs.Multiple(value, ratio, definition.IsWhole))
+            Of(relative.BaseParameter), ValuesOf(relative.Ratio), (value, ratio) => relative.ValueAt(value, ratio, definition.IsWhole))
         : ValuesOf(specs[definition]);
 
     /// <summary>The values of write rate ÷ catch-up rate, ascending; null if it has a range.</summary>
     internal IReadOnlyList<double>? OfLoad() =>
-        specs[VolumeParameters.CatchupRate] is RelativeSpec relative && relative.BaseParameter == VolumeParameters.WriteRate
+        specs[VolumeParameters.CatchupRate] is RelativeSpec { Least: 0 } relative && relative.BaseParameter == VolumeParameters.WriteRate
             ? Combined([1], ValuesOf(relative.Ratio), (one, ratio) => one / ratio)
             : Combined(Of(VolumeParameters.WriteRate), Of(VolumeParameters.CatchupRate), (writes, catchup) => writes / catchup);
 

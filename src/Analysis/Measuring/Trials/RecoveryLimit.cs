@@ -18,15 +18,10 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
     internal double LagOf(OutcomeKind kind, double recoveryWithoutHoldS) =>
         kind == OutcomeKind.NotRecovered ? double.PositiveInfinity : Math.Max(0, recoveryWithoutHoldS - UnnoticedS);
 
-    /// <summary>The limit for one version: V2 recommended streams during a copy, whatever the scenario says.</summary>
+    /// <summary>The limit for one version, with the kind of copy that it makes.</summary>
     internal static RecoveryLimit? Of(in Scenario scenario, ProtocolVersion version)
     {
-        var parameters = scenario.Parameters;
-        if (version.CopiesLive)
-        {
-            parameters.CopyLive();
-        }
-
+        var parameters = scenario.Parameters.Under(version);
         return Of(new Scenario(in parameters, scenario.Timeline));
     }
 

@@ -165,12 +165,8 @@ internal static class ComparisonNotes
     {
         var keys = comparison.Question.Keys.Select(key => key.Name).ToList();
         var ofRows = comparison.Rows.Select(row => SpecsOf(comparison, row)).ToList();
-        bool HasFreeStream(ComparedRow row) => (RebuildTail)SpecsOf(comparison, row).Support(RecoveryParameters.RebuildTail).Max switch
-        {
-            RebuildTail.Shared => false,
-            RebuildTail.Streamed => true,
-            _ => row.Version.CopiesLive,
-        };
+        bool HasFreeStream(ComparedRow row) =>
+            SpecsOf(comparison, row).Streams(row.Version) && SpecsOf(comparison, row).RebuildTailOf(row.Version) != RebuildTail.Shared;
         if (keys.Intersect(_keysOfCommitLatency).Any())
         {
             yield return "The table leaves out the latency of a commit. A commit that waits for a replica takes 2 × latency + fsync.";

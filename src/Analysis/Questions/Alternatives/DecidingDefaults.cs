@@ -170,8 +170,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         var versions = helped.Select(row => row.Version.Label).Distinct().ToList();
         if (versions.Count > 0)
         {
-            var text = "By default, the primary holds the WAL that is written during a copy. "
-                + $"Streaming it lets more replicas recover under {DisplayText.Listed(versions)}.";
+            var text = $"By default, the WAL that is written during a copy is held under {DisplayText.Listed(versions)}. "
+                + "Streaming it lets more replicas recover.";
             yield return new(text, "To stream it", _streaming.Options);
         }
     }

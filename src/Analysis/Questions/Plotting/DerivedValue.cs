@@ -79,7 +79,7 @@ internal sealed record DerivedValue(
 }
 
 /// <summary>A parameter's value in a row: a column times a number, or just the number if the config fixes it.</summary>
-internal sealed record RowTerm(RowColumn? Column, double Times, bool IsRounded = false)
+internal sealed record RowTerm(RowColumn? Column, double Times, bool IsRounded = false, double Least = 0)
 {
     internal static RowTerm? Of(ParameterDefinition parameter, RowSchema schema, SpaceSpecs specs)
     {
@@ -99,6 +99,7 @@ internal sealed record RowTerm(RowColumn? Column, double Times, bool IsRounded =
         }
 
         var source = Of(multiple.BaseParameter, schema, specs);
-        return source is null ? null : new(source.Column, source.Times * ratio.Value, parameter.IsWhole);
+        return source is null ? null
+            : new(source.Column, source.Times * ratio.Value, parameter.IsWhole, Math.Max(multiple.Least, source.Least * ratio.Value));
     }
 }

@@ -169,9 +169,9 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
         }
 
         RowTrials.Copy(_rows[Array.IndexOf(columns, term.Column)], first: 0, step: 1, values);
-        foreach (ref var value in term.Times == 1 ? [] : values)
+        foreach (ref var value in term is { Times: 1, Least: 0 } ? [] : values)
         {
-            value = SpaceSpecs.Multiple(value, term.Times, term.IsRounded);
+            value = Math.Max(term.Least, SpaceSpecs.Multiple(value, term.Times, term.IsRounded));
         }
 
         return values;

@@ -32,13 +32,6 @@ internal static class ServerAssumptions
             yield return $"Defaults that the config does not set: {Listed(specs, defaults)}. "
                 + $"To change one: --set {defaults[0].Path}=VALUE";
         }
-
-        if (defaults.Contains(VolumeParameters.CatchupRate) && SlowReplayS(study) is { } replayS)
-        {
-            yield return $"The default {VolumeParameters.CatchupRate.Key} is too slow for a quiet volume: after its copy, it needs "
-                + $"about {NumberText.Duration(replayS)} to replay the WAL since the checkpoint. "
-                + $"Set {VolumeParameters.CatchupRate.Path} to your server's rate.";
-        }
     }
 
     /// <summary>A sentence with a leading space if the server can lose its disk; otherwise empty.</summary>
@@ -48,18 +41,6 @@ internal static class ServerAssumptions
         (1, _) => " The server comes back empty.",
         var (least, most) => $" The disk is lost in {Range(least, most, NumberText.Percent)} of outages.",
     };
-
-    /// <summary>
-    /// The longest replay from a copy's checkpoint in the first scenario; null if it adds little to copying the whole server.
-    /// </summary>
-    private static double? SlowReplayS(ServerStudy study)
-    {
-        var volumes = ServerScenario.SourceOf(study.Config)(0).Volumes;
-        var copyS = volumes.Sum(own => own.VolumeBytes) / study.Config.Server!.BandwidthsBytesPerS[^1];
-        var replayS = volumes.Max(own => own.StreamsBesideCopy ? 0
-            : own.SnapshotLagBytes / own.EntryBytes / (own.CatchupRatePerS - own.WriteRatePerS));
-        return study.Results.Any(result => result.Copied > 0) && copyS + replayS > ServerStudy.EquallyFast * copyS ? replayS : null;
-    }
 
     private static string Listed(SpaceSpecs specs, IEnumerable<ParameterDefinition> parameters) =>
         string.Join(", ", parameters.Select(parameter => $"{parameter.Key} {ValueOf(specs, parameter)}"));
@@ -76,7 +57,7 @@ internal static class ServerAssumptions
         var relative = specs[parameter] as RelativeSpec;
         var (least, most) = relative is null ? specs.Support(parameter) : SpaceSpecs.RatioSupport(relative);
         return relative is null ? Range(least, most, value => Units.Format(value, parameter.Unit))
-            : $"{Range(least, most, NumberText.Plain)} × {relative.BaseParameter.Key}";
+            : $"{Range(least, most, NumberText.Plain)} × {relative.BaseParameter.Key}{relative.LeastText(parameter.Unit)}";
     }
 
     private static string Range(double least, double most, Func<double, string> text) =>

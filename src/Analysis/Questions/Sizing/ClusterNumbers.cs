@@ -94,7 +94,7 @@ internal sealed record ClusterNumbers
             ["replicas"] = 1,
             ["entry_bytes"] = EntryText,
             ["write_rate"] = WriteRate ?? RateText(peakPerS),
-            ["catchup_rate"] = CatchupRate ?? (History is null ? null : RateText(GuessedReplayPerS(History))),
+            ["catchup_rate"] = CatchupRate ?? GuessedReplay(),
 
             // A real server guarantees nothing beyond its retention.
             ["checkpoint_window"] = System is null ? CheckpointWindow : SizeText.InConfig(VolumeParameters.CheckpointWindow.Min),
@@ -107,6 +107,7 @@ internal sealed record ClusterNumbers
             ["wal_capacity_bytes"] = SizeText.InConfig(Math.Clamp(capacityBytes, leastCapacityBytes, LeastRetention.MostBytes)),
             ["volume_bytes"] = VolumeSize,
             ["rebuild_rate"] = RebuildRate,
+            ["rebuild_tail"] = "held",
         };
         foreach (var missing in parameters.Where(parameter => parameter.Value is null).ToList())
         {
@@ -145,6 +146,11 @@ internal sealed record ClusterNumbers
 
     private static double SustainedPerS(WriteHistory history) =>
         history.SpanS <= _sustainedS ? history.MeanPerS : history.BytesIn(history.BusiestStart(_sustainedS), _sustainedS) / _sustainedS;
+
+    /// <summary>Unlike a config's default, it has no least rate, because a real server's entries have no fixed size.</summary>
+    private JsonNode GuessedReplay() => History is null
+        ? new JsonObject { [SpecReader.Of] = VolumeParameters.WriteRate.Key, [SpecReader.Times] = AutoRule.CatchupOfWriteRate }
+        : RateText(GuessedReplayPerS(History));
 
     /// <summary>Other versions give up when a burst outruns the replay. A mere guess must not cause that.</summary>
     private double GuessedReplayPerS(WriteHistory history) => Math.Max(

@@ -25,7 +25,7 @@ internal sealed class NeededDefaults
             question.Run(changed, ref state) is { } trials && question.SeverityOf(trials) <= _negligible * severity;
         IEnumerable<double> OtherValues(ParameterDefinition parameter, double value) =>
             parameter == ScriptParameters.ControlPhase ? [parameters.ControlCycleS / 2]
-            : Units.Words(parameter.Unit) is [_, ..] words ? words.Select((_, index) => (double)index)
+            : Units.ResolvedWords(parameter.Unit) is [_, ..] words ? words.Select((_, index) => (double)index)
             : Multiples(parameter, value).Concat(EndsOfRange(parameter, specs)).Where(other => other != value).Distinct();
         _needed =
         [

@@ -40,9 +40,8 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
 
         var search = InParallel.Begin(SearchRecommended);
         var results = new BothResults(runner.Run(_recommended, findings.First), runner.Run(_recommended, findings.Failovers));
-        var (leastTail, mostTail) = findings.Config.Specs.For(_version).Support(RecoveryParameters.RebuildTail);
-        var streamsAlready = leastTail >= (double)RebuildTail.Streamed || _version.CopiesLive;
-        var sharesLink = mostTail == (double)RebuildTail.Shared;
+        var streamsAlready = findings.Config.Specs.Streams(_version);
+        var sharesLink = findings.Config.Specs.RebuildTailOf(_version) == RebuildTail.Shared;
         var streaming = streamsAlready ? null : Design.Of(_version).With(sharesLink ? FourChoices.LiveCopy : FourChoices.Stream)
             .AsVariant("step_streaming", "streaming step", _version);
         var onOwnLink = sharesLink ? Run(findings.First, _recommended, FourChoices.Stream) : results.AsSwept;

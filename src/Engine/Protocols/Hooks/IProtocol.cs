@@ -70,6 +70,12 @@ public interface IProtocol
     /// <summary>Whether a rebuild may begin and keep the WAL that it needs. Asked before the copy starts.</summary>
     static abstract RebuildVerdict GrantsRebuild(in RebuildView view);
 
+    /// <summary>
+    /// Whether <see cref="RebuildTail.Auto"/> streams live writes to the replica during a copy. Otherwise the primary holds them, and
+    /// replays them afterwards.
+    /// </summary>
+    static virtual bool StreamsByDefault => false;
+
     /// <summary>What keeps WAL for recovery.</summary>
     static abstract RetentionRule Retention { get; }
 

@@ -31,6 +31,8 @@ internal readonly struct AmendedRules : IRules
 
     public RebuildVerdict GrantsRebuild(in RebuildView view) => ProtocolV23.GrantsRebuild(in view);
 
+    public bool StreamsByDefault => default(Compiled<ProtocolV23>).StreamsByDefault;
+
     // rebuild_retries
     public bool GivesUpReplicas => ProtocolV23.GivesUpReplicas;
 

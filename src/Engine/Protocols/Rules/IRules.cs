@@ -24,6 +24,8 @@ internal interface IRules
 
     bool PacesWrites { get; }
 
+    bool StreamsByDefault { get; }
+
     RetentionRule Retention { get; }
 
     bool LimitsRebuildReservations { get; }
@@ -100,6 +102,8 @@ internal readonly struct Compiled<TProtocol> : IRules
     public bool WatchesForNeed => TProtocol.WatchesForNeed;
 
     public bool PacesWrites => TProtocol.PacesWrites;
+
+    public bool StreamsByDefault => TProtocol.StreamsByDefault;
 
     public RetentionRule Retention => TProtocol.Retention;
 

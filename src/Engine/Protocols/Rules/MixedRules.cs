@@ -46,7 +46,7 @@ internal readonly struct MixedRules : IRules
         Fencing = Of(Rule.Fencing).Fencing;
         (ReadsHeartbeats, EstablishesEpochs) = (choiceOf(Rule.Promotion).ReadsHeartbeats, Of(Rule.Promotion).EstablishesEpochs);
         (ReservesToBreakEven, ReplaysToBreakEven) = (retention.ReservesToBreakEven, convergence.ReplaysToBreakEven);
-        CopiesLive = grant.CopiesLive;
+        (StreamsByDefault, CopiesLive) = (grant.StreamsByDefault, grant.CopiesLive);
     }
 
     public bool DropsExcludedFromRequired { get; }
@@ -64,6 +64,8 @@ internal readonly struct MixedRules : IRules
     public bool WatchesForNeed { get; }
 
     public bool PacesWrites { get; }
+
+    public bool StreamsByDefault { get; }
 
     public RetentionRule Retention { get; }
 
@@ -131,7 +133,8 @@ internal readonly struct MixedRules : IRules
     public RebuildVerdict GrantsRebuild(in RebuildView view) => _rebuildGrant switch
     {
         HookSource.V1 => ProtocolV1.GrantsRebuild(in view),
-        HookSource.V2 or HookSource.V2Recommended => ProtocolV2.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
+        HookSource.V2 or HookSource.V21 or HookSource.V2Recommended =>
+            ProtocolV2.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
         HookSource.V22 => ProtocolV22.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
         HookSource.V23 => ProtocolV23.GrantsRebuild(in view),
         _ => Choice.Of(_rebuildGrant).GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),

@@ -33,11 +33,12 @@ internal sealed class Rule
             "reserves WAL as soon as a replica drops out, also across a failover, until a copy is sure to be faster"));
 
     public static readonly Rule RebuildGrant = new("rebuild_grant", _walAxis,
-        new(Behaviour.V1, "starts every copy"),
-        new(Behaviour.V2, "refuses a copy with a wrong base, or whose WAL would not fit its reservation"),
+        new(Behaviour.V1, "starts every copy, and holds its WAL"),
+        new(Behaviour.V2, "streams live writes during a copy, and refuses a copy with a wrong base"),
+        new(Behaviour.V21, "holds a copy's WAL, and refuses a copy with a wrong base, or whose WAL would not fit its reservation"),
         new(Behaviour.V22, "slows writes to an estimated rate, so that the copy's WAL fits"),
         new(Behaviour.V23, "paces writes by the copy's progress, and starts only a copy that can succeed"),
-        new Choice<ProtocolV2Recommended>(Behaviour.LiveCopy, "streams live writes during a copy, and keeps the old data until it ends"));
+        new Choice<ProtocolV2Recommended>(Behaviour.LiveCopy, "always streams, and keeps the old data until the copy ends"));
 
     public static readonly Rule RebuildRetries = new("rebuild_retries", _walAxis,
         new(Behaviour.V1, "gives a replica up after rebuild_attempts"),

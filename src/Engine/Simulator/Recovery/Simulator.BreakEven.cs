@@ -14,6 +14,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void OverruleSettings()
     {
         ref var p = ref _s.Parameters;
+        if (p.RebuildTail == RebuildTail.Auto)
+        {
+            p.RebuildTail = Rules.StreamsByDefault ? RebuildTail.Streamed : RebuildTail.Held;
+        }
+
         if (Rules.CopiesLive)
         {
             p.CopyLive();

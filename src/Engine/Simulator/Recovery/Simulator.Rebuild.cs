@@ -9,7 +9,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private bool StreamsBesideCopy
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => Rules.CopiesLive || (TScope.AllRules && _s.Parameters.RebuildTail == RebuildTail.Streamed);
+        get => Rules.CopiesLive || _s.Parameters.RebuildTail == RebuildTail.Streamed;
     }
 
     private bool CanCopyNow

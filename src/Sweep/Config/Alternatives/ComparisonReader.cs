@@ -192,17 +192,17 @@ internal sealed class ComparisonReader
     private IEnumerable<ComparedValue> ValuesInConfig(ParameterDefinition parameter)
     {
         ComparedValue Constant(string text, double value) => new(text, parameter, new ConstantSpec(value));
-        ComparedValue Multiple(ParameterDefinition other, string text, double ratio) =>
-            new($"{text} × {other.Key}", parameter, new RelativeSpec(other, new ConstantSpec(ratio)));
+        ComparedValue Multiple(RelativeSpec multiple, string text, double ratio) =>
+            new($"{text} × {multiple.BaseParameter.Key}", parameter, multiple.With(new ConstantSpec(ratio)));
 
-        var words = Units.Words(parameter.Unit);
+        var words = Units.ResolvedWords(parameter.Unit);
         return _sweep.Specs[parameter] switch
         {
             _ when words.Length > 0 => words.Select((word, number) => Constant(word, number)),
             AutoSpec auto => [new(SpecReader.Auto, parameter, auto)],
             ChoiceSpec choice when _sweep.TypedChoices.TryGetValue(parameter, out var typed) => typed.Zip(choice.Values, Constant),
             RelativeSpec multiple => RoundValues.Of(multiple.Ratio, UnitKind.Ratio, _entryBytes)
-                .Select(ratio => Multiple(multiple.BaseParameter, ratio.Text, ratio.Value)),
+                .Select(ratio => Multiple(multiple, ratio.Text, ratio.Value)),
             var spec => RoundValues.Of(spec, parameter.Unit, _entryBytes).Select(round => Constant(round.Text, round.Value)),
         };
     }

@@ -72,6 +72,7 @@ internal sealed class VersionHooks(IRules rules)
         ("2 and 3. verdicts may limit writes", Answer(rules.PacesWrites)),
         ("3. what keeps WAL for recovery", Spelling.Of(rules.Retention)),
         ("3. reservations outlast a promotion", Answer(rules.ReservesToBreakEven)),
+        ("3. a copy is streamed by default", Answer(rules.StreamsByDefault)),
         ("3. every copy is streamed, and written beside the old data", Answer(rules.CopiesLive)),
         ("3. the limits on a rebuild's reservation apply", Answer(rules.LimitsRebuildReservations)),
         ("3. a replica is given up after its last rebuild attempt", Answer(rules.GivesUpReplicas)),

@@ -8,10 +8,10 @@ internal static class RandomMixes
     private static readonly Rule[] _rulesOfBreakEven = [Rule.Retention, Rule.Convergence, Rule.RebuildGrant];
 
     /// <summary>Any of the declared choices.</summary>
-    public static RuleSet Draw(Random random) => DrawFrom(random, _ => true);
+    public static RuleSet Draw(Random random) => DrawFrom(random, (_, _) => true);
 
     /// <summary>A seed keeps its mix when a choice is added.</summary>
-    public static RuleSet DrawOldChoices(Random random) => DrawFrom(random, IsOld);
+    public static RuleSet DrawOldChoices(Random random) => DrawFrom(random, (rule, choice) => IsOld(choice) && !IsHeldV2(rule, choice));
 
     /// <summary>Any choices but those of <see cref="DrawWithBreakEven"/>, which need other scenarios on the grid.</summary>
     public static RuleSet DrawWithoutBreakEven(Random random)
@@ -47,10 +47,13 @@ internal static class RandomMixes
 
     private static bool IsOld(Choice choice) => _oldChoices.Contains(choice.Word);
 
+    /// <summary>It differs from V2's choice only under <see cref="RebuildTail.Auto"/>.</summary>
+    private static bool IsHeldV2(Rule rule, Choice choice) => rule == Rule.RebuildGrant && choice.Word == Behaviour.V21;
+
     private static bool IsOfBreakEven(Rule rule, Choice choice) => _rulesOfBreakEven.Contains(rule) && choice.Details.CopiesLive;
 
-    private static RuleSet DrawFrom(Random random, Func<Choice, bool> isAllowed) =>
-        Rule.All.Aggregate(RuleSet.Of(Behaviour.V1), (rules, rule) => rules.With(rule, Pick(random, rule, isAllowed)));
+    private static RuleSet DrawFrom(Random random, Func<Rule, Choice, bool> isAllowed) =>
+        Rule.All.Aggregate(RuleSet.Of(Behaviour.V1), (rules, rule) => rules.With(rule, Pick(random, rule, one => isAllowed(rule, one))));
 
     private static string Pick(Random random, Rule rule, Func<Choice, bool> isAllowed)
     {

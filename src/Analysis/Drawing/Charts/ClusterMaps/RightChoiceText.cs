@@ -28,7 +28,7 @@ internal sealed class RightChoiceText(RightChoice map)
         get
         {
             List<string> caveats = [];
-            var othersStream = map.Rows[0].Plane.ValueOf(RecoveryParameters.RebuildTail) >= (double)RebuildTail.Streamed;
+            var othersStream = map.Rows[0].Plane.Cluster.Specs.Streams(ProtocolVersion.V2);
             if (!othersStream && map.Kinds.Contains(NeverRecovers))
             {
                 caveats.Add("Only V2 recommended also streams writes during a copy, on bandwidth of their own.");

@@ -122,7 +122,7 @@ internal sealed record Example(
             (ConfigKeys.Note, note),
             (ConfigKeys.Protocols, Variants.IsEmpty ? null : new JsonArray([.. variants])),
             (ConfigKeys.Durability, Spelling.Of(Durability)),
-            (ConfigKeys.Parameters, ParametersToJson()),
+            (ConfigKeys.Parameters, WithChangedDefaults().ParametersToJson()),
             (ScenarioKeys.Timeline, ToJson(timeline ?? Timeline)),
             (ScenarioKeys.Expect, expect));
         return Encoding.UTF8.GetBytes(Indented(file) + "\n");
@@ -155,6 +155,15 @@ internal sealed record Example(
 
     public static JsonNode ToJson(double value, UnitKind unit) =>
         Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.Format(value, unit) : JsonValue.Create(value);
+
+    /// <summary>The same with every default that a scenario file must state, because it means something else if left out.</summary>
+    private Example WithChangedDefaults()
+    {
+        var resolved = Resolve();
+        var example = With(RecoveryParameters.RebuildTail, (double)resolved.RebuildTail);
+        var isRaised = resolved.CatchupRatePerS != AutoRule.CatchupOfWriteRate * resolved.WriteRatePerS;
+        return isRaised ? example.With(VolumeParameters.CatchupRate, resolved.CatchupRatePerS) : example;
+    }
 
     /// <summary>An episode's start and end. A burst gets its absolute rate, and ends with a return to the usual one.</summary>
     private Fault[] FaultsOf(Episode episode)
@@ -206,7 +215,7 @@ internal sealed record Example(
         {
             ConstantSpec constant => constant.Value,
             RelativeSpec { Ratio: ConstantSpec times } multiple =>
-                SpaceSpecs.Multiple(ValueUnder(variant, multiple.BaseParameter), times.Value, parameter.IsWhole),
+                multiple.ValueAt(ValueUnder(variant, multiple.BaseParameter), times.Value, parameter.IsWhole),
             _ => double.NaN,
         };
     }
