@@ -214,7 +214,7 @@ public sealed class ExportTests : IDisposable
               "parameters": { "write_rate": "1MB/s", "rebuild_tail": "streamed", "rebuild_rate": "100MiB/s", "catchup_rate": "100MiB/s" },
               "weather": { "outage": "10min" } }
             """;
-        Assert.Contains("whole after 27.3 min", Done(Reply.To("server", Save(Config, "volumes.json"))).Output, StringComparison.Ordinal);
+        Assert.Contains("whole after 27 min", Done(Reply.To("server", Save(Config, "volumes.json"))).Output, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -4,11 +4,11 @@ public sealed class ProgressTextTests
 {
     [Theory]
     [InlineData(10_000_000, 2_000_000, 2_120_000, 1.1778, "41.2 % 4.12M/10M scenarios 1.8M/s eta 4 s")]
-    [InlineData(10_000_000, 0, 4_120_000, 136, "41.2 % 4.12M/10M scenarios 30.3k/s eta 3.25 min")]
+    [InlineData(10_000_000, 0, 4_120_000, 136, "41.2 % 4.12M/10M scenarios 30.3k/s eta 3.3 min")]
     [InlineData(10_000_000, 0, 0, 0, "0.0 % 0/10M scenarios 0/s eta ?")]
     [InlineData(10_000_000, 9_999_999, 0, 5, "99.9 % 10M/10M scenarios 0/s eta ?")]
     [InlineData(200_000, 0, 200_000, 2, "100.0 % 200k/200k scenarios 100k/s eta 0 s")]
-    [InlineData(3_000_000_000, 0, 1_000_000_000, 500, "33.3 % 1G/3G scenarios 2M/s eta 16.7 min")]
+    [InlineData(3_000_000_000, 0, 1_000_000_000, 500, "33.3 % 1G/3G scenarios 2M/s eta 17 min")]
     public void The_progress_line_shows_percentage_rate_and_time_left(long count, long before, long now, double elapsedS,
         string expected) =>
         Assert.Equal(expected, ProgressText.Line(new RunProgress(count, before, now, elapsedS)));
@@ -23,6 +23,6 @@ public sealed class ProgressTextTests
             lines.Report(new RunProgress(1000, 0, (long)elapsedS, elapsedS));
         }
 
-        Assert.Equal("6.0 % 60/1k scenarios 1/s eta 15.7 min\n12.0 % 120/1k scenarios 1/s eta 14.7 min\n", log.ToString());
+        Assert.Equal("6.0 % 60/1k scenarios 1/s eta 16 min\n12.0 % 120/1k scenarios 1/s eta 15 min\n", log.ToString());
     }
 }

@@ -18,17 +18,17 @@ public sealed class VersionTableTests
     [Fact]
     public void The_redirected_summary_is_plain_aligned_text() => Assert.Equal(
         """
-                                                        V1      V1.5        V2
-        scenarios                                  200,000   200,000   200,000
-        caught up                                     10 %      71 %     100 %
-        rebuilt by a rule                              0 %      20 %       0 %
-        rebuilt by accident                           85 %     4.0 %       0 %
-        not recovered                                5.0 %     5.0 %       0 %
-        every step by a rule                          10 %      75 %     100 %
-        rebuilt needlessly (gap fits retention)       45 %     0.2 %       0 %
-        recovery, median                          6.87 min    412 ms         –
-        recovery, p99                               1.03 h   1.5 min         –
-        recovery, longest                           1.94 h    1.94 h         –
+                                                       V1      V1.5        V2
+        scenarios                                 200,000   200,000   200,000
+        caught up                                    10 %      71 %     100 %
+        rebuilt by a rule                             0 %      20 %       0 %
+        rebuilt by accident                          85 %     4.0 %       0 %
+        not recovered                               5.0 %     5.0 %       0 %
+        every step by a rule                         10 %      75 %     100 %
+        rebuilt needlessly (gap fits retention)      45 %     0.2 %       0 %
+        recovery, median                          6.9 min    412 ms         –
+        recovery, p99                                 1 h      90 s         –
+        recovery, longest                           1.9 h     1.9 h         –
 
         """.ReplaceLineEndings("\n"),
         Write(isTerminal: false, noColour: false));
@@ -52,7 +52,7 @@ public sealed class VersionTableTests
             entries lost                              3,456,789         0         0
             discarded writes come back                       17         0         0
             entries that come back                           18         0         0
-            recovery, median                           6.87 min    412 ms         –
+            recovery, median                            6.9 min    412 ms         –
             """.ReplaceLineEndings("\n"),
             Write(isTerminal: false, noColour: false, summary: withLosses),
             StringComparison.Ordinal);

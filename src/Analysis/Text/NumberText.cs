@@ -5,7 +5,7 @@ using Interval = WalSweep.Analysis.Statistics.Interval;
 namespace WalSweep.Analysis.Text;
 
 /// <summary>
-/// Formats numbers for figures and terminals: three significant digits, a no-break space and a fitting unit, in the invariant culture.
+/// Formats numbers for figures and terminals: up to three digits, a no-break space and a fitting unit, in the invariant culture.
 /// NaN is a dash.
 /// </summary>
 internal static class NumberText
@@ -18,7 +18,7 @@ internal static class NumberText
 
     private static readonly (double Size, string Name)[] _prefixes = [(1e12, "T"), (1e9, "G"), (1e6, "M"), (1e3, "k"), (1, "")];
 
-    /// <summary>A value with its unit, such as 1.5 min, 12k/s or 64 MiB. Infinity means "no limit".</summary>
+    /// <summary>A value with its unit, such as 90 s, 12k/s or 64 MiB. Infinity means "no limit".</summary>
     public static string Value(double value, AxisUnit unit)
     {
         if (double.IsNaN(value))
@@ -32,7 +32,7 @@ internal static class NumberText
         }
 
         var format = FormatOf(unit);
-        return UnitText.Of(value, format.Units, format.Space) + format.Suffix;
+        return unit == AxisUnit.Seconds ? UnitText.Time(value, _space) : UnitText.Of(value, format.Units, format.Space) + format.Suffix;
     }
 
     /// <summary>
@@ -53,7 +53,8 @@ internal static class NumberText
     internal static string DurationOrNever(double seconds) => double.IsPositiveInfinity(seconds) ? Never : Duration(seconds);
 
     /// <summary>For a time from a histogram, whose third digit can differ from that of the exact time.</summary>
-    internal static string RoughDuration(double seconds) => Rough(seconds, AxisUnit.Seconds);
+    internal static string RoughDuration(double seconds) =>
+        seconds < UnitText.MinutesFromS ? Duration(TwoDigits(seconds)) : Rough(seconds, AxisUnit.Seconds);
 
     /// <summary>An amount of bytes with two significant digits.</summary>
     internal static string RoughBytes(double bytes) => Rough(bytes, AxisUnit.Bytes);

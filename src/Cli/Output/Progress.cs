@@ -68,7 +68,7 @@ internal static class ProgressDisplay
     }
 }
 
-/// <summary>Progress in one line: <c>41.2 % 4.12M/10M scenarios 1.8M/s eta 3.23 min</c>.</summary>
+/// <summary>Progress in one line: <c>41.2 % 4.12M/10M scenarios 1.8M/s eta 3.2 min</c>.</summary>
 internal static class ProgressText
 {
     /// <summary>The finished share of a sweep, rounded down so that only a finished sweep shows 100 %.</summary>

@@ -1,8 +1,8 @@
 namespace WalSweep.Engine;
 
 /// <summary>
-/// The one form in which people read times and bytes: three significant digits, a space and the unit that fits, such as
-/// 1.86 min or 64 MiB. Configs, rows and traces keep all digits instead, because programs read them.
+/// The one form in which people read times and bytes: up to three significant digits, a space and the unit that fits, such as
+/// 5.2 min or 64 MiB. Configs, rows and traces keep all digits instead, because programs read them.
 /// </summary>
 internal static class UnitText
 {
@@ -18,7 +18,24 @@ internal static class UnitText
     public static readonly (double Size, string Name)[] ByteUnits =
         [(1L << 50, "PiB"), (1L << 40, "TiB"), (1L << 30, "GiB"), (1L << 20, "MiB"), (1L << 10, "KiB"), (1, "B")];
 
-    public static string Time(double seconds) => Of(seconds, TimeUnits, " ");
+    /// <summary>From a minute on, a time has whole seconds, or two digits of a larger unit.</summary>
+    public static string Time(double seconds, string space = " ")
+    {
+        var size = UnitFor(seconds, TimeUnits).Size;
+        if (size <= 1)
+        {
+            return Of(seconds, TimeUnits, space);
+        }
+
+        var wholeS = Math.Round(seconds);
+        if (Math.Abs(wholeS) < MinutesFromS && wholeS % 60 != 0)
+        {
+            return Of(wholeS, [(1, "s")], space);
+        }
+
+        var step = Math.Abs(seconds) < 10 * size ? size / 10 : size;
+        return Of(step * Math.Round(seconds / step, MidpointRounding.AwayFromZero), TimeUnits, space);
+    }
 
     public static string Bytes(double bytes, int extraDigits = 0) => Of(bytes, ByteUnits, " ", extraDigits);
 

@@ -13,11 +13,18 @@ public sealed class NumberTextTests
     [InlineData(0.9996, "1 s")]
     [InlineData(59.9, "59.9 s")]
     [InlineData(59.99, "1 min")]
-    [InlineData(90, "1.5 min")]
+    [InlineData(62.4, "62 s")]
+    [InlineData(120, "2 min")]
+    [InlineData(137, "137 s")]
+    [InlineData(179.7, "3 min")]
+    [InlineData(309, "5.2 min")]
+    [InlineData(622, "10 min")]
+    [InlineData(3590, "1 h")]
+    [InlineData(-309, "-5.2 min")]
     [InlineData(3600, "1 h")]
     [InlineData(86400 * 2.5, "2.5 d")]
     [InlineData(86400 * 12345.0, "12345 d")]
-    public void Durations_are_shown_with_three_digits_in_a_fitting_unit(double seconds, string expected) =>
+    public void Durations_are_shown_with_few_digits_in_a_fitting_unit(double seconds, string expected) =>
         Assert.Equal(expected, Plain(NumberText.Duration(seconds)));
 
     [Theory]
@@ -97,14 +104,14 @@ public sealed class NumberTextTests
     [InlineData("tr-TR")]
     [InlineData("de-DE")]
     public void Numbers_do_not_depend_on_the_culture(string culture) =>
-        Assert.Equal("1.5 min 12,345 9.5 %",
-            SweepSummaryTests.In(culture, () => Plain($"{NumberText.Duration(90)} {NumberText.Count(12345)} {NumberText.Percent(0.095)}")));
+        Assert.Equal("1.5 h 12,345 9.5 %",
+            SweepSummaryTests.In(culture, () => Plain($"{NumberText.Duration(5400)} {NumberText.Count(12345)} {NumberText.Percent(0.095)}")));
 
     [Theory]
     [InlineData(13.2, "14 s")]
     [InlineData(60, "1 min")]
-    [InlineData(7500, "2.08 h")]
-    [InlineData(273_600, "3.17 d")]
+    [InlineData(7500, "2.1 h")]
+    [InlineData(273_600, "3.2 d")]
     [InlineData(double.NaN, "?")]
     [InlineData(1e300, "?")]
     public void Waiting_times_are_whole_seconds_in_the_usual_form(double seconds, string expected) =>

@@ -136,7 +136,7 @@ public sealed class ScenarioWarningsTests
         var p = new ScenarioParameters { HorizonS = 500, RetentionBytes = 4 << 20, WalCapacityBytes = 1L << 40 };
         p.RebuildReservationBytes = p.WalCapacityBytes - p.CheckpointWindowBytes;
         Fault[] throttled = [new(0.5, FaultKind.RebuildRate, Value: 10 << 20), .. _outage];
-        AssertStalls(in p, throttled, ["horizon", "copy", "17.1 min", "8.33 min"]);
+        AssertStalls(in p, throttled, ["horizon", "copy", "17 min", "8.3 min"]);
         AssertRecovers(in p, [.. throttled, new(100, FaultKind.RebuildRate, Value: 1 << 30)], ProtocolVersion.V2);
     }
 

@@ -26,7 +26,7 @@ public sealed partial class TimeLimitWarningTests
     {
         var warning = Assert.Single(Changed($"parameters.write_rate={rate}").Warnings);
         Assert.Equal("parameters.retention_time", warning.Path);
-        MessageAssert.InOrder(warning.Message, "does not apply during a copy", "16.7 min", "10 min", "retention_bytes");
+        MessageAssert.InOrder(warning.Message, "does not apply during a copy", "17 min", "10 min", "retention_bytes");
         Assert.Equal(size, Quoted().Match(warning.Message).Value);
 
         string[] cluster = [$"parameters.write_rate={rate}", $"parameters.volume_bytes={volume}"];
@@ -52,7 +52,7 @@ public sealed partial class TimeLimitWarningTests
 
     [Fact]
     public void Copies_that_share_the_rate_take_longer() => MessageAssert.Names(
-        Assert.Single(Changed("parameters.retention_time=17min", "weather.correlated_probability=1").Warnings).Message, "33.3 min");
+        Assert.Single(Changed("parameters.retention_time=17min", "weather.correlated_probability=1").Warnings).Message, "33 min");
 
     [Fact]
     public void If_the_writes_vary_the_warning_gives_the_formula() => MessageAssert.Names(

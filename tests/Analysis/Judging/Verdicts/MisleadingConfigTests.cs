@@ -11,7 +11,7 @@ public sealed class MisleadingConfigTests
     [NightlyData("small_volume", "V2 over V1.5 for safety", "set the retention to")]
     [InlineData("retention", "V2.2 over V2.1 for clearly_later", "V2.2 can overwrite the last replica")]
     [NightlyData("bigvol_rare", "V2.2 over V2.1 for not_recovered", "V1.5 recovers", "and V2 in 12 %")]
-    [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "Mean time to first recovery 56.8 min")]
+    [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "Mean time to first recovery 57 min")]
     [NightlyData("rare_burst", "V2.2 over V2.1", "at the price of blocked_s_mean")]
     [Sampled]
     public void The_decision_and_the_answer_agree_with_the_rows(string name, params string[] facts)

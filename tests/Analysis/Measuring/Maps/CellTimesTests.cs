@@ -103,7 +103,7 @@ public sealed class CellTimesTests
     /// <summary>A rebuild of 20 TiB at 10 MiB/s takes 24 days.</summary>
     [Theory]
     [InlineData(0, "less than 7.81\u00a0ms")]
-    [InlineData(2097152, "24.3\u00a0d")]
+    [InlineData(2097152, "24\u00a0d")]
     [InlineData(double.PositiveInfinity, "more than 6214\u00a0d")]
     [InlineData(double.NaN, "–")]
     public void Times_of_many_days_are_shown_as_numbers_and_times_out_of_range_as_bounds(double timeS, string expected)

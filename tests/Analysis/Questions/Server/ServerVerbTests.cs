@@ -132,7 +132,7 @@ public sealed class ServerVerbTests
         var output = TestCli.Run("server", folder["x.json"], "--set", $"parameters.{setting}").Output;
 
         Assert.Equal(isHeldUp, output.Contains("Set parameters.catchup_rate", StringComparison.Ordinal));
-        Assert.Equal(isHeldUp, output.Contains("about 42.7", StringComparison.Ordinal));
+        Assert.Equal(isHeldUp, output.Contains("about 43", StringComparison.Ordinal));
         Assert.Contains("outage around 6.9s", output, StringComparison.Ordinal);
     }
 
@@ -178,7 +178,7 @@ public sealed class ServerVerbTests
 
         Assert.Matches(@"v.csv: 2 volumes, 116.GiB and 70.3.MiB/s in all\. .* Line 4 is left out", errors);
         Assert.Contains("warning: clients write", errors, StringComparison.Ordinal);
-        Assert.Matches(@"V2 at 125MB/s: the server is whole after 16.7.min.\nV2 at 250MB/s: the server is whole after 8.3", output);
+        Assert.Matches(@"V2 at 125MB/s: the server is whole after 17.min.\nV2 at 250MB/s: the server is whole after 8.3", output);
         Assert.NotEqual(ExitCode.Done, TestCli.Run([.. call, "--csv", folder["v.csv"]]).ExitCode);
         Assert.StartsWith("name,", File.ReadAllText(folder["v.csv"]), StringComparison.Ordinal);
     }
