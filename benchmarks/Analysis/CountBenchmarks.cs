@@ -12,7 +12,7 @@ namespace WalSweep.Benchmarks.Analysis;
 
 /// <summary>
 /// What a row costs to be read from its file and counted, for one map with its outcomes and recovery times and for everything that a
-/// report tells; every figure is per row. The rows are those of 1,048,576 scenarios of <c>configs/quickstart.json</c>, which are
+/// report tells; every figure is per row. The rows are those of 1,048,576 scenarios of <c>tests/configs/bursty.json</c>, which are
 /// run first and which the system has in memory.
 /// </summary>
 [MemoryDiagnoser]
@@ -34,7 +34,7 @@ public class CountBenchmarks
     public void Setup()
     {
         _folder = Directory.CreateTempSubdirectory("walsweep-");
-        var path = Path.Combine(Repository.Root, "configs", "quickstart.json");
+        var path = Path.Combine(Repository.Root, "tests", "configs", "bursty.json");
         _config = ConfigReader.Parse(
             Encoding.UTF8.GetBytes(Regex.Replace(File.ReadAllText(path), "\"count\": [0-9_]+", $"\"count\": {_scenarios}")), path,
             Path.GetDirectoryName(path)!);

@@ -29,7 +29,7 @@ public class TallyBenchmarks
     public void Setup()
     {
         // A variant would need scenarios of its own.
-        var config = ConfigReader.Load(Path.Combine(Repository.Root, "configs", "quickstart.json")).With(ProtocolVersion.Generations);
+        var config = ConfigReader.Load(Path.Combine(Repository.Root, "tests", "configs", "bursty.json")).With(ProtocolVersion.Generations);
         _tally = new SweepTally(config);
         _protocols = config.Protocols.Count;
         var source = config.CreateSource();

@@ -1,4 +1,4 @@
-// Times `walsweep explore overnight` in Chromium. The arguments are the program to measure; the default is the installed walsweep.
+// Times `walsweep explore boundaries` in Chromium. The arguments are the program to measure; the default is the installed walsweep.
 using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Playwright;
@@ -45,7 +45,7 @@ var page = await browser.NewPageAsync(new() { ViewportSize = new() { Width = 128
 
 var clock = Stopwatch.StartNew();
 using var server = Process.Start(
-    new ProcessStartInfo(program[0], [.. program[1..], "explore", "overnight", "--no-open"]) { RedirectStandardOutput = true })!;
+    new ProcessStartInfo(program[0], [.. program[1..], "explore", "boundaries", "--no-open"]) { RedirectStandardOutput = true })!;
 try
 {
     await page.GotoAsync((await server.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30)))!);

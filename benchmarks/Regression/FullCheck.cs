@@ -22,7 +22,7 @@ internal static class FullCheck
     private const long _endlessScenarios = 200_000_000;
 
     private const int _rounds = 40;
-    private static readonly string[] _mixes = SweepProbe.IsSupported ? ["quickstart", "extremes"] : [];
+    private static readonly string[] _mixes = SweepProbe.IsSupported ? ["ablations", "extremes"] : [];
 
     /// <summary>Runs it.</summary>
     /// <param name="git">The repository.</param>
@@ -38,7 +38,7 @@ internal static class FullCheck
         var pairs = options.Pairs ?? DefaultPairs;
         using var workspace = new Workspace();
         var config = ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"], options.Scenarios);
-        var shortRun = ConfigCopy.Write(git, "configs/quickstart.json", workspace["short.json"], ShortRunScenarios);
+        var shortRun = ConfigCopy.Write(git, "configs/ablations.json", workspace["short.json"], ShortRunScenarios);
         var mixes = _mixes.ToDictionary(
             mix => mix, mix => ConfigCopy.Write(git, $"configs/{mix}.json", workspace[$"{mix}.json"], _endlessScenarios));
 

@@ -112,7 +112,7 @@ internal sealed class Subject
             Require("exec", Program, "run", "--help").Output.Contains("--no-slides", StringComparison.Ordinal) ? ["--no-slides"] : [];
         var result = Require(["exec", Program, "run", config, "--out", Results, .. noSlides]);
         Directory.Delete(Results, recursive: true);
-        return [Of("quickstart with report", result.Cpu), Of("quickstart with report, clock", result.Elapsed)];
+        return [Of("short sweep with report", result.Cpu), Of("short sweep with report, clock", result.Elapsed)];
 
         static Reading Of(string name, TimeSpan time) =>
             new(name, "scenario", time.TotalNanoseconds / FullCheck.ShortRunScenarios, Events: null, AllocatedBytes: null);

@@ -15,7 +15,7 @@ public class ScenarioBenchmarks
     private double[] _varied = null!;
     private long _next;
 
-    [Params("quickstart", "extremes")]
+    [Params("ablations", "extremes")]
     public string Config { get; set; } = "";
 
     [GlobalSetup]

@@ -23,8 +23,8 @@ public sealed class AblationSweepTests
     {
         using var folder = new TemporaryFolder();
         Directory.CreateDirectory(folder.Path);
-        string quickstart = Golden.Read("configs/earlier/quickstart.release-5.json");
-        File.WriteAllText(folder["two.json"], Regex.Replace(quickstart, "\"protocols\": .*", $"\"protocols\": [{versions}],"));
+        string config = Golden.Read("tests/configs/slow-replay.json");
+        File.WriteAllText(folder["two.json"], Regex.Replace(config, "\"protocols\": .*", $"\"protocols\": [{versions}],"));
         var (exitCode, answer, _) = RunAt(400, "run", "--no-slides", folder["two.json"], "--count", $"{Count}", "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
         Assert.Matches(@"Are acknowledged writes safe\?.* unless a disk dies +unless a disk dies", answer);
@@ -39,8 +39,8 @@ public sealed class AblationSweepTests
     public void All_versions_can_run_in_one_sweep()
     {
         using var folder = new TemporaryFolder();
-        string quickstart = Golden.Read("configs/earlier/quickstart.release-5.json");
-        string fewer = quickstart.Replace("\"count\": 200000", $"\"count\": {Count}", StringComparison.Ordinal);
+        string config = Golden.Read("tests/configs/slow-replay.json");
+        string fewer = config.Replace("\"count\": 200000", $"\"count\": {Count}", StringComparison.Ordinal);
         File.WriteAllText(folder["all.json"], Regex.Replace(fewer, "\"protocols\": .*", $"\"protocols\": [{Names}],"));
         var (exitCode, table, _) = RunAt(400, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);

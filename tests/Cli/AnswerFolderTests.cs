@@ -5,18 +5,18 @@ namespace WalSweep.Tests.Cli;
 /// <summary>Commands with <c>--out DIR</c> replace only their own files.</summary>
 public sealed class AnswerFolderTests : IDisposable
 {
-    private const string _check = "check quickstart --faults 2 --protocols v2", _rules = "rules quickstart --from v2 --to v2 --faults 3";
+    private const string _check = "check bursty --faults 2 --protocols v2", _rules = "rules bursty --from v2 --to v2 --faults 3";
 
     /// <summary>For each command, its arguments and one of its files.</summary>
     private static readonly Dictionary<string, (string Command, string File)> _examples = new()
     {
         ["check"] = (_check, "v2-no_primary.json"),
         ["rules"] = (_rules, "design.json"),
-        ["why"] = ("why quickstart v2 rebuilt", "example-1.json"),
+        ["why"] = ("why bursty v2 rebuilt", "example-1.json"),
         ["compare"] = ("compare brief_disconnect", "compare.md"),
         ["server"] = ("server --count 1 --set server.volumes=2", "slide-server.png"),
-        ["size"] = ("size quickstart", "sizing.png"),
-        ["configs"] = ("configs quickstart", "walsweep.schema.json"),
+        ["size"] = ("size bursty", "sizing.png"),
+        ["configs"] = ("configs regions", "walsweep.schema.json"),
     };
 
     /// <summary>Their examples search for several seconds, so only the full sample has them.</summary>
@@ -49,7 +49,7 @@ public sealed class AnswerFolderTests : IDisposable
 
         // A copied config is the user's from the start.
         var written = Directory.GetFiles(_folder.Path).Select(path => Path.GetFileName(path))
-            .Except([$"{name}.kept-1", AnswerFolder.ListName, "quickstart.json"]);
+            .Except([$"{name}.kept-1", AnswerFolder.ListName, "regions.json"]);
         Assert.All(written, file => MessageAssert.Names(File.ReadAllText(_folder[AnswerFolder.ListName]), file));
     }
 

@@ -47,7 +47,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
     public void A_sweep_in_a_small_container_gives_the_same_bytes_or_names_the_option_that_helps()
     {
         using var folder = new TemporaryFolder();
-        string[] Call(string name) => ["run", "overnight", "--count", "60k", "--out", folder[name], "--no-report"];
+        string[] Call(string name) => ["run", "fleet", "--count", "60k", "--out", folder[name], "--no-report"];
         TestCli.Expect(ExitCode.Done, Call("free"));
         foreach (var (limitMiB, processors) in new[] { (384, 8), (768, 64) })
         {
@@ -69,7 +69,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
         using var folder = new TemporaryFolder();
         for (int attempt = 0; attempt < 4; attempt++)
         {
-            var (exitCode, _, errors) = RunWithHeapLimit(_limitMiB, ["run", "quickstart", "--out", folder[$"{attempt}"]]);
+            var (exitCode, _, errors) = RunWithHeapLimit(_limitMiB, ["run", "bursty", "--out", folder[$"{attempt}"]]);
             Assert.Equal(ExitCode.Incomplete, exitCode);
             Assert.Contains("Out of memory", errors, StringComparison.Ordinal);
         }

@@ -14,7 +14,7 @@ public sealed class RulesVerbTests : IDisposable
     [Heavy]
     public void The_same_start_and_target_need_nothing()
     {
-        string output = Run("rules", "quickstart", "--from", "V2", "--to", "v2", "--faults", "3", "--out", _folder["plan"]);
+        string output = Run("rules", "bursty", "--from", "V2", "--to", "v2", "--faults", "3", "--out", _folder["plan"]);
         Assert.StartsWith("V2 is the same as the target, so there is nothing to build.", output, StringComparison.Ordinal);
         Assert.Contains("As it is, V2 can ", output, StringComparison.Ordinal);
         Assert.DoesNotContain("Safe means", output, StringComparison.Ordinal);
@@ -29,16 +29,16 @@ public sealed class RulesVerbTests : IDisposable
     [InlineData("--faults", "2", "3 to 5")]
     public void A_wrong_option_is_refused_with_the_choices(string option, string value, string choice)
     {
-        var (exitCode, _, errors) = TestCli.Run("rules", "overnight", option, value);
+        var (exitCode, _, errors) = TestCli.Run("rules", "fleet", option, value);
         Assert.Equal(ExitCode.Usage, exitCode);
         MessageAssert.Names(errors, option, choice);
     }
 
     [Fact]
     [Nightly]
-    public void On_overnight_the_manual_has_the_plan_and_a_sweep_of_its_designs_agrees()
+    public void On_fleet_the_manual_has_the_plan_and_a_sweep_of_its_designs_agrees()
     {
-        var answer = JsonNode.Parse(Run("rules", "overnight", "--json", "--out", _folder["plan"]))!;
+        var answer = JsonNode.Parse(Run("rules", "fleet", "--json", "--out", _folder["plan"]))!;
         Golden.Check("docs/gallery/rules.svg", File.ReadAllText(_folder["plan/rules.svg"]));
         Assert.Equal("""[["epoch_on_restart","truncation","fencing","promotion"]]""", answer["smallest_changes"]!.ToJsonString());
         Assert.Equal(["retention", "promotion"], answer["traps"]!.AsArray().Select(trap => $"{trap!["change"]}"));

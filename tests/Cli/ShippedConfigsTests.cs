@@ -8,8 +8,7 @@ public sealed class ShippedConfigsTests
     private static readonly string[] _shipped =
         [
             .. Directory.GetFiles(Golden.PathOf("configs"), "*.json", SearchOption.AllDirectories)
-                .Where(path => !path.EndsWith(".schema.json", StringComparison.Ordinal))
-                .Where(path => Path.GetFileName(Path.GetDirectoryName(path)) != EarlierConfig.Folder),
+                .Where(path => !path.EndsWith(".schema.json", StringComparison.Ordinal)),
         ];
 
     [Fact]
@@ -21,7 +20,7 @@ public sealed class ShippedConfigsTests
         Assert.All(_shipped, path =>
             Assert.Equal(File.ReadAllText(path), File.ReadAllText(ShippedConfigs.Find(Path.GetRelativePath(Golden.PathOf(""), path))!)));
         Assert.True(Directory.Exists(ShippedConfigs.Find("configs/incidents")));
-        Assert.All((string[])["none", "../quickstart", "/quickstart", "quickstart/"], word => Assert.Null(ShippedConfigs.Find(word)));
+        Assert.All((string[])["none", "../regions", "/regions", "regions/"], word => Assert.Null(ShippedConfigs.Find(word)));
     }
 
     [PosixFact]
@@ -29,16 +28,16 @@ public sealed class ShippedConfigsTests
     public void A_user_file_takes_precedence_over_a_shipped_config()
     {
         using var folder = new TemporaryFolder();
-        Assert.Equal("shipped", Printed("rm -f quickstart.json"));
-        Assert.Equal("shipped", Printed(": > quickstart.json"));
-        Assert.Equal("mine", Printed("echo mine > quickstart.json"));
-        Assert.Equal("mine", Printed("mkdir quickstart"));
+        Assert.Equal("shipped", Printed("rm -f regions.json"));
+        Assert.Equal("shipped", Printed(": > regions.json"));
+        Assert.Equal("mine", Printed("echo mine > regions.json"));
+        Assert.Equal("mine", Printed("mkdir regions"));
 
         string Printed(string before)
         {
-            using var run = Walsweep.StartIn($"cd '{folder.Path}'; {before}", "configs", "quickstart");
+            using var run = Walsweep.StartIn($"cd '{folder.Path}'; {before}", "configs", "regions");
             Assert.Equal(ExitCode.Done, run.WaitForExit());
-            return run.Output.Contains("\"name\": \"quickstart\"", StringComparison.Ordinal) ? "shipped" : run.Output.Trim();
+            return run.Output.Contains("\"name\": \"regions\"", StringComparison.Ordinal) ? "shipped" : run.Output.Trim();
         }
     }
 
@@ -46,12 +45,9 @@ public sealed class ShippedConfigsTests
     public void The_config_list_has_titles_and_starts_with_the_sweeps()
     {
         string list = TestCli.RunAt(500, "configs").Output;
-        Assert.All(
-            _shipped.Where(path => Path.GetFileName(path) is not ("quickstart.json" or "overnight.json")),
-            path => Assert.Contains($"  {new ShippedConfig("", "", path).Title()}\n", list, StringComparison.Ordinal));
+        Assert.All(_shipped, path => Assert.Contains($"  {new ShippedConfig("", "", path).Title()}\n", list, StringComparison.Ordinal));
         Assert.StartsWith("Sweeps: ", list, StringComparison.Ordinal);
         MessageAssert.Has("Sweeps: …\n  regions …\n  boundaries …\n  my-cluster ", list);
-        MessageAssert.Has("Superseded…\n  quickstart …regions…\n  overnight …boundaries…\n\nTo edit", list);
     }
 
     [Theory]
@@ -102,12 +98,12 @@ public sealed class ShippedConfigsTests
     }
 
     [Theory]
-    [InlineData("\nDid you mean quickstart?\n", "run", "quikstart")]
-    [InlineData("\nDid you mean configs/quickstart.json?\n", "plan", "none/quikstart.json")]
+    [InlineData("\nDid you mean regions?\n", "run", "regins")]
+    [InlineData("\nDid you mean configs/regions.json?\n", "plan", "none/regins.json")]
     [InlineData("; did you mean \"flapping\"?\n", "compare", "flaping")]
     [InlineData("flaping…flapping?\n…walsweep configs\n", "configs", "flaping")]
     [InlineData("flapping…scripted scenario…walsweep compare flapping\n", "run", "flapping")]
-    [InlineData("command \"quickstart\"…this?\nwalsweep run quickstart\n", "quickstart")]
+    [InlineData("command \"regions\"…this?\nwalsweep run regions\n", "regions")]
     public void A_mistyped_config_name_gets_a_suggestion(string expected, params string[] words)
     {
         var (exitCode, output, errors) = TestCli.Run(words);

@@ -166,14 +166,14 @@ public sealed class SizeVerbTests
     [InlineData("Give the write rate and an outage, a log of outages, or a config.")]
     [InlineData("Add the rate at which the log grows", "--outage", "40s")]
     [InlineData("--outage or --outages, not both", "--write-rate", "1MB/s", "--outage", "40s", "--outages", "x.csv")]
-    [InlineData("Give a config, or the write rate and the outages, not both.", "configs/quickstart.json", "--outage", "40s")]
+    [InlineData("Give a config, or the write rate and the outages, not both.", "configs/regions.json", "--outage", "40s")]
     [InlineData("--write-rate: expected entries per second such as", "--write-rate", "fast", "--outage", "40s")]
     [InlineData("--write-rate: must lie between 0.001/s and", "--write-rate", "1B/s", "--outage", "40s")]
     [InlineData(
         "--write-rate: must lie between 0.001/s and 10M/s, found 122.0703125M/s entries of 4KiB; change their size with --entry-size",
         "--write-rate", "500GB/s", "--outage", "40s")]
     [InlineData("--per-month has no effect on a single outage.", "--write-rate", "1MB/s", "--outage", "40s", "--per-month", "8")]
-    [InlineData("--protocol has no effect with a config", "configs/quickstart.json", "--protocol", "v2")]
+    [InlineData("--protocol has no effect with a config", "configs/regions.json", "--protocol", "v2")]
     [InlineData("--target: expected a share such as 99%", "--write-rate", "1MB/s", "--outage", "40s", "--target", "100%")]
     [InlineData("--protocol: expected one of v1, v1_5, v2", "--write-rate", "1MB/s", "--outage", "40s", "--protocol", "v3")]
     public void Invalid_or_conflicting_options_are_refused(string expected, params string[] arguments)

@@ -46,7 +46,7 @@ public sealed class TimedRunTests : IDisposable
     [InlineData("expected a time", "0s")]
     [InlineData("expected a time", "8")]
     public void A_time_that_cannot_be_used_is_refused(string reason, params string[] options) => Assert.Contains(
-        reason, TestCli.Expect(ExitCode.Usage, ["run", "quickstart", "--out", _folder["out"], "--for", .. options]).Errors,
+        reason, TestCli.Expect(ExitCode.Usage, ["run", "regions", "--out", _folder["out"], "--for", .. options]).Errors,
         StringComparison.Ordinal);
 
     [Fact]

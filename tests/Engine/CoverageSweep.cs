@@ -38,7 +38,7 @@ internal sealed class CoverageSweep
     public static CoverageSweep OfCommitted(string config)
     {
         var sweep = new CoverageSweep();
-        var source = ConfigReader.Load(Golden.PathOf($"configs/{config}.json")).CreateSource();
+        var source = ConfigReader.Load(ShippedConfigs.PathOf(config)).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         for (var index = 0; index < CommittedCount; index++)

@@ -14,7 +14,7 @@ internal sealed record Totals(WatchedTrial[] Trials, double LostSyncEntries)
 
     public static TestScenario[] Draw(string name, int count)
     {
-        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var config = ConfigReader.Load(ShippedConfigs.PathOf(name));
         var source = new ScenarioSource(config.Specs, config.Durability, Seed);
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
         return [.. Enumerable.Range(0, count).Select(index =>

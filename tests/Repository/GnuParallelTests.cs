@@ -33,10 +33,10 @@ public sealed class GnuParallelTests
             $"PATH={folder.Path}:{Environment.GetEnvironmentVariable("PATH")}", $"PARALLEL_HOME={folder.Path}", "PARALLEL=--will-cite",
             "DOTNET_ROOT=/opt/my net", "DOTNET_ROOT_X64=/opt/x64",
         ];
-        string[] command = [Golden.PathOf("cluster/parallel.sh"), "machines", "overnight", "/shared/R&D", "2", "--count", "1e9"];
+        string[] command = [Golden.PathOf("cluster/parallel.sh"), "machines", "boundaries", "/shared/R&D", "2", "--count", "1e9"];
         var (exitCode, output) = OtherProgram.Run(folder.Path, null, "env", [.. variables, .. command]);
 
-        static string Shard(int index) => $"/opt/my net|/opt/x64|run|overnight|--out|/shared/R&D|--shard|{index}/2|--count|1e9|\n";
+        static string Shard(int index) => $"/opt/my net|/opt/x64|run|boundaries|--out|/shared/R&D|--shard|{index}/2|--count|1e9|\n";
         Assert.Equal((0, Shard(0) + Shard(1)), (exitCode, output));
     }
 }

@@ -10,8 +10,8 @@ public sealed class LabelTests
 {
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides are saved there as a PDF.</summary>
     [Theory]
-    [NightlyData("overnight", 12_000)]
-    [InlineData("quickstart", 3000)]
+    [NightlyData("fleet", 12_000)]
+    [InlineData("bursty", 3000)]
     [NightlyData("retention", 3000)]
     [NightlyData("failover", 1000)]
     [NightlyData("ablations", 1000)]
@@ -56,7 +56,7 @@ public sealed class LabelTests
                 "'V2.3' overlaps 'V1.5'", "'edge' leaves the picture", "'long…' is cut short", "'beyond' is not on the page",
                 "V2 is only in the title", "V2.1 is hidden, but drawn",
             ],
-            FaultsOf(slide, ConfigReader.Load(ShippedConfigs.PathOf("quickstart"))));
+            FaultsOf(slide, ConfigReader.Load(ShippedConfigs.PathOf("bursty"))));
     }
 
     [Fact]

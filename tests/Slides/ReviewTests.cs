@@ -59,8 +59,8 @@ public sealed class ReviewTests
     [Theory]
     [Nightly]
     [InlineData("failover")]
-    [InlineData("overnight")]
-    [InlineData("quickstart")]
+    [InlineData("fleet")]
+    [InlineData("bursty")]
     [InlineData("ablations")]
     public void Other_sweeps_have_brief_slides_too(string name) => CheckBrevity(ReportOf(name, 2000));
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
@@ -79,58 +78,36 @@ internal sealed class ConfigArguments(Argument<string> path)
         return config;
     }
 
-    /// <summary>
-    /// Also chooses the results folder, and warns of clusters that can never recover. A folder that an earlier version of a shipped
-    /// config began keeps that version.
-    /// </summary>
+    /// <summary>Also chooses the results folder, and warns of clusters that can never recover.</summary>
     /// <inheritdoc cref="Load"/>
     public SweepToRun LoadToRun(ParseResult call, string? folder, Streams streams)
     {
         var changes = ChangesIn(call);
-        SweepConfig ReadWithComparedValues(StoredSpecs? stored)
+        SweepConfig ReadWithComparedValues()
         {
             try
             {
-                changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, ChangesIn(call), () => Read(call, stored)) ?? []];
-                return Read(call, changes, stored);
+                changes = [.. ChangesIn(call), .. Compare?.ChangesIn(call, ChangesIn(call), () => Read(call)) ?? []];
+                return Read(call, changes);
             }
             catch (ConfigException refusal) when (Compare?.WordsIn(call) is [_, ..] words
                 && refusal.Errors.All(error => error.NeedsSeparateRuns))
             {
-                var commands = SeparateRuns.For(call, Read(call, stored), words);
+                var commands = SeparateRuns.For(call, Read(call), words);
                 const string Remedy = "To compare two setups, run each with --set, and then use diff";
                 var ending = commands is null ? "." : $":{commands}";
                 throw new UsageException($"{CompareTerm.Option}: {refusal.Errors[0].Message}\n{Remedy}{ending}");
             }
         }
 
-        var (today, notice) = new StoredValues(folder).Load(ReadWithComparedValues);
-        string root = SweepArguments.FolderFor(today.Name, folder);
-        var sweep = new SweepToRun(today, root, changes.Any(change => change.Origin != _countOption) ? root : PathIn(call));
-        if (notice is not null)
-        {
-            streams.Say(notice);
-            sweep = sweep with { Origin = root };
-        }
-        else if (EarlierConfig.Find(PathIn(call), changes, today, new ResultsLayout(root)) is { } earlier)
-        {
-            streams.Say(earlier.Notice);
-            sweep = new SweepToRun(earlier.Config, root, Origin: root);
-        }
-
-        var kept = StoredRules.ApplyTo(sweep.Config, new(root));
-        if (kept != sweep.Config)
-        {
-            streams.Say(string.Join('\n', StoredRules.Notices(sweep.Config, kept, root)));
-            sweep = new SweepToRun(kept, root, Origin: root);
-        }
-
-        var question = ComparisonReader.Read(sweep.Config, Compare?.WordsIn(call) ?? []);
-        streams.Warn(sweep.Config.Warnings);
+        var config = ReadWithComparedValues();
+        string root = SweepArguments.FolderFor(config.Name, folder);
+        var question = ComparisonReader.Read(config, Compare?.WordsIn(call) ?? []);
+        streams.Warn(config.Warnings);
 
         // A comparison warns for each of its values instead.
-        streams.Say(question is null ? UnworkableClusters.Warnings(sweep.Config).Select(warning => $"warning: {warning}") : []);
-        return sweep with { Question = question };
+        streams.Say(question is null ? UnworkableClusters.Warnings(config).Select(warning => $"warning: {warning}") : []);
+        return new(config, root, changes.Any(change => change.Origin != _countOption) ? root : PathIn(call)) { Question = question };
     }
 
     public ConfigChange[] ChangesIn(ParseResult call) =>
@@ -141,22 +118,22 @@ internal sealed class ConfigArguments(Argument<string> path)
     ];
 
     /// <summary>Like <see cref="Load"/>, but prints no warnings.</summary>
-    public SweepConfig Read(ParseResult call, StoredSpecs? stored = null) => Read(call, ChangesIn(call), stored);
+    public SweepConfig Read(ParseResult call) => Read(call, ChangesIn(call));
 
     /// <summary>For a command that runs no sweep. The config then needs no name and count, and JSON stands in for a missing one.</summary>
     public SweepConfig ReadWithoutSweep(ParseResult call, string ifAbsent)
     {
         ConfigChange[] all = [new(_setOption, ConfigKeys.Name, "unnamed"), new(_countOption, ConfigKeys.Count, "1"), .. ChangesIn(call)];
-        return call.GetValue(path) is null ? ConfigReader.ParseChanged(ifAbsent, _setOption, all) : Read(call, all, stored: null);
+        return call.GetValue(path) is null ? ConfigReader.ParseChanged(ifAbsent, _setOption, all) : Read(call, all);
     }
 
-    private SweepConfig Read(ParseResult call, ConfigChange[] all, StoredSpecs? stored)
+    private SweepConfig Read(ParseResult call, ConfigChange[] all)
     {
         string file = PathIn(call);
         try
         {
             return IsOfServer ? ConfigReader.LoadServer(file, all, setting => CommandWith(call, setting))
-                : ConfigReader.LoadChanged(file, all, stored);
+                : ConfigReader.LoadChanged(file, all);
         }
         catch (ConfigException) when (File.Exists(file) && ScenarioReader.IsScenario(file))
         {

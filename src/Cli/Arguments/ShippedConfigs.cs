@@ -26,14 +26,14 @@ internal static class ShippedConfigs
     private static string[] Folders => [_folder, Path.Combine(AppContext.BaseDirectory, _folder)];
 
     /// <summary>
-    /// Resolves a path or a shipped name, such as <c>quickstart</c> or <c>configs/quickstart.json</c>; null if not found.
+    /// Resolves a path or a shipped name, such as <c>regions</c> or <c>configs/regions.json</c>; null if not found.
     /// </summary>
     public static string? Find(string word) => Find(word, Path.Exists);
 
     /// <summary>Finds only files, so a results folder cannot hide a config of the same name.</summary>
     public static string? FindFile(string word) => Find(word, File.Exists);
 
-    /// <summary>Passes over empty files. For <c>configs quickstart &gt; quickstart.json</c>, the shell has just made one.</summary>
+    /// <summary>Passes over empty files. For <c>configs regions &gt; regions.json</c>, the shell has just made one.</summary>
     public static string? FindFilled(string word) => Find(word, path => File.Exists(path) && !BoundedFile.HasNoLength(path));
 
     private static string? Find(string word, Func<string, bool> exists)

@@ -40,7 +40,7 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
         }
     }
 
-    /// <summary>Opens the folder, first renaming it if an earlier walsweep left a sweep there that cannot be extended.</summary>
+    /// <summary>Opens the folder, first renaming it if an earlier walsweep left another sweep there.</summary>
     /// <inheritdoc cref="Open()"/>
     public (SweepRunner Runner, FolderAudit Audit) OpenOrSetAside(Streams streams)
     {
@@ -51,7 +51,11 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
         catch (OtherSweepException refusal) when (refusal.IsOtherVersion || IsLeftByEarlierVersion(refusal))
         {
             RequireRoom(FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)));
-            streams.Say($"{root} is from an earlier version of walsweep and cannot be extended. It is now {SweepFolder.SetAside(root)}.");
+            var aside = new ResultsLayout(SweepFolder.SetAside(root));
+            streams.Say(refusal.IsOtherVersion || StoredModel.Find(aside) is not { Version: Simulation.ModelVersion }
+                ? $"{root} is from an earlier version of walsweep and cannot be extended. It is now {aside.Root}."
+                : $"{root} has another sweep, from an earlier version of walsweep. It is now {aside.Root}.\n"
+                    + $"To use that sweep again: {CommandText.ToResume(aside)}");
             return Open();
         }
     }

@@ -26,9 +26,6 @@ internal sealed class ConfigsVerb : Verb
     /// <summary>The sweeps to start with.</summary>
     private static readonly string[] _first = ["regions", "boundaries", ShippedConfigs.Starter];
 
-    /// <summary>Each is superseded by the sweep at its place in <see cref="_first"/>.</summary>
-    private static readonly string[] _superseded = ["quickstart", "overnight"];
-
     public override string Name => "configs";
 
     public override string Example => $"walsweep configs {ShippedConfigs.Starter} --out .";
@@ -66,7 +63,7 @@ internal sealed class ConfigsVerb : Verb
 
     private static int List(Streams streams)
     {
-        var all = ShippedConfigs.All().ExceptBy(_superseded, config => config.Name)
+        var all = ShippedConfigs.All()
             .OrderBy(config => _first.TakeWhile(name => name != config.Name).Count()).ToLookup(config => config.Group);
         foreach (var (group, purpose, verb) in _groups)
         {
@@ -74,8 +71,6 @@ internal sealed class ConfigsVerb : Verb
             streams.Give([.. streams.Fit(all[group].Select(config => ($"  {config.Name}", config.Title()))), ""]);
         }
 
-        streams.Give("Superseded sweeps, with more versions:");
-        streams.Give([.. streams.Fit(_superseded.Zip(_first, (old, next) => ($"  {old}", $"Use {next} instead"))), ""]);
         streams.Give($"To edit a copy: {CommandText.Of("configs", ShippedConfigs.Starter, "--out", ".")}");
         return ExitCode.Done;
     }

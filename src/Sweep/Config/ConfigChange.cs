@@ -168,7 +168,7 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
     internal static bool IsNumber(string text) =>
         text.Length > 0 && char.IsAsciiDigit(text[^1]) && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
 
-    /// <summary>Appends the settings to the name: quickstart-retention_bytes-1gib.</summary>
+    /// <summary>Appends the settings to the name: regions-retention_bytes-1gib.</summary>
     private static string NameOf(string name, IEnumerable<ConfigChange> settings)
     {
         // Whoever lists values to compare did not type "choice", and the "/s" of each would only be noise.

@@ -20,13 +20,6 @@ internal static class ConfigLock
     /// <summary>The canonical text, as UTF-8 with LF line ends.</summary>
     public static byte[] Write(SweepConfig config) => Write(Everything(config, _ => true));
 
-    /// <summary>
-    /// The same for a folder that has the lock file of <paramref name="stored"/>. An earlier release refuses parameters that it does not
-    /// know, so they stay out of its file while they have their defaults.
-    /// </summary>
-    internal static byte[] WriteLike(SweepConfig config, SweepConfig stored) =>
-        Write(Everything(config, one => !stored.UnknownToWriter.Contains(one) || !IsStoredDefault(config.Specs, one)));
-
     /// <summary>The same sweep for people to edit: only the parameters that differ from their defaults, each on one line.</summary>
     internal static byte[] WriteBriefly(SweepConfig config)
     {

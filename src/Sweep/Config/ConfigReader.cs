@@ -44,13 +44,7 @@ public sealed class ConfigReader
 
     /// <summary>Reads a file and applies overrides.</summary>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
-    internal static SweepConfig LoadChanged(string path, IReadOnlyList<ConfigChange> changes, StoredSpecs? stored = null) => Parse(
-        LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, [], isRecord: false, stored: stored);
-
-    /// <summary>The same for a file that has moved: its relative paths still start at <paramref name="folder"/>.</summary>
-    /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
-    internal static SweepConfig LoadChanged(string path, IReadOnlyList<ConfigChange> changes, string folder) =>
-        Parse(LocatedJson.ReadFile(path), path, folder, changes, [], isRecord: false);
+    internal static SweepConfig LoadChanged(string path, IReadOnlyList<ConfigChange> changes) => Load(path, changes, [], isRecord: false);
 
     /// <summary>Reads a config with a "server" block, which the other methods reject.</summary>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
@@ -81,15 +75,14 @@ public sealed class ConfigReader
 
     private static SweepConfig Parse(
         ReadOnlySpan<byte> text, string file, string folder, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own,
-        bool isRecord, Func<string, string>? serverCommandWith = null, StoredSpecs? stored = null)
+        bool isRecord, Func<string, string>? serverCommandWith = null)
     {
         var reader = new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord);
         ConfigChange.Apply(changes, reader._root, reader._errors);
-        var config = reader.Read(stored);
+        var config = reader.Read();
 
         // An override also replaces the values that "compare" lists for its key.
         config.Compare = [.. config.Compare.Select(term => changes.Any(one => one.Sets(term.Key)) ? term with { Values = [] } : term)];
-        config.UnknownToWriter = isRecord ? [.. ParameterSpace.All.Where(reader.LacksNewParameter)] : [];
         if (serverCommandWith is not null)
         {
             config.Server = new ServerReader(reader._root, reader._errors, config.Specs, folder, serverCommandWith).Read();
@@ -104,15 +97,10 @@ public sealed class ConfigReader
         return config;
     }
 
-    private SweepConfig Read(StoredSpecs? stored)
+    private SweepConfig Read()
     {
         _errors.CheckKeys(_root, ConfigKeys.All, required: [ConfigKeys.Name, ConfigKeys.Count], WhereItBelongs);
         var name = ReadName();
-        if (stored is not null && FieldRules.IsName(name))
-        {
-            _parameters.Specs.UseStored((key, sha256) => stored(name, key, sha256));
-        }
-
         var title = _errors.ReadText(_root, ConfigKeys.Title);
         _errors.ReadText(_root, ConfigKeys.Schema);
         var specs = ReadSpecs();
@@ -176,9 +164,6 @@ public sealed class ConfigReader
             _errors.Add(_root.Find(ConfigKeys.Protocols)!, first);
         }
     }
-
-    private bool LacksNewParameter(ParameterDefinition definition) =>
-        definition.IsNew && _root.Find(definition.SectionKey)?.Find(definition.Key) is null;
 
     private string ReadName()
     {
@@ -331,6 +316,3 @@ public sealed class ConfigReader
         : ConfigKeys.All.Contains(key) ? "; it belongs at the top level, beside \"name\""
         : null;
 }
-
-/// <summary>The measured values that the results of a sweep have for a key, if they came from a file with this SHA-256.</summary>
-internal delegate EmpiricalSpec? StoredSpecs(string sweepName, string key, string sha256);

@@ -27,9 +27,6 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
 
     private int _observations;
 
-    /// <summary>Finds the values that were stored for a key and a file's SHA-256. They replace a reading of that file.</summary>
-    public Func<string, string, EmpiricalSpec?>? Stored { get; set; }
-
     /// <summary>Adds errors and returns null if the spec is invalid.</summary>
     /// <exception cref="ArgumentException">The values do not form a distribution.</exception>
     public EmpiricalSpec? Read(ParameterDefinition definition, LocatedValue value)
@@ -146,11 +143,6 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         try
         {
             digest = DigestOf(place);
-            if (Stored?.Invoke(value.Path, digest) is { } stored && stored.Values.All(number => number >= min && number <= max))
-            {
-                return [.. stored.Values];
-            }
-
             var request = RequestFor(definition, unit.Kind);
             var verdict = FileReader.ReadValues(place, choice, request, one => Summary(one, unit.Kind));
             if (!verdict.IsDecided)

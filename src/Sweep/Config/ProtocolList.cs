@@ -20,7 +20,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
     private static readonly string[] _keys =
         [ConfigKeys.Label, ConfigKeys.Name, ConfigKeys.Outcomes, ConfigKeys.Retention, ConfigKeys.Rounds];
 
-    /// <summary>Written only where true, so that the lock of any other protocol stays as earlier releases wrote it.</summary>
+    /// <summary>Written only where true, so that the digest of any other protocol stays the same.</summary>
     private static readonly string[] _flags =
         [ConfigKeys.CopiesLive, ConfigKeys.ReplaysToBreakEven, ConfigKeys.ReservesToBreakEven, ConfigKeys.StreamsByDefault];
 

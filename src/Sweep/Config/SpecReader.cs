@@ -25,9 +25,6 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
 
     private readonly EmpiricalReader _empirical = new(errors, numbers, folder);
 
-    /// <inheritdoc cref="EmpiricalReader.Stored"/>
-    public void UseStored(Func<string, string, EmpiricalSpec?> stored) => _empirical.Stored = stored;
-
     /// <summary>Adds errors and returns null if the spec is invalid. The entry size must be read before any rate.</summary>
     public ParameterSpec? Read(ParameterDefinition definition, LocatedValue value)
     {

@@ -17,7 +17,6 @@ public sealed class SweepConfig
 
     private long _count;
     private Corrections _corrections;
-    private IReadOnlyList<ProtocolVersion> _protocols = [];
 
     internal SweepConfig()
     {
@@ -39,7 +38,7 @@ public sealed class SweepConfig
     public required long Count { get => _count; init => _count = value; }
 
     /// <summary>The versions in row order: as in <see cref="ProtocolVersion.All"/>, then variants and others by name.</summary>
-    public required IReadOnlyList<ProtocolVersion> Protocols { get => _protocols; init => _protocols = value; }
+    public required IReadOnlyList<ProtocolVersion> Protocols { get; init; }
 
     /// <summary>Which nodes must store a write before it is acknowledged.</summary>
     public required DurabilitySpec Durability { get; init; }
@@ -66,9 +65,6 @@ public sealed class SweepConfig
 
     /// <summary>Whether the sweep is from a folder that Release 1 or 2 began.</summary>
     internal bool HasEarlierCounts => CountsVersionOf(StoredTally) == _firstReleasedCounts;
-
-    /// <summary>The parameters that its lock file lacks, because an earlier release wrote that file. Empty for any other config.</summary>
-    internal IReadOnlyList<ParameterDefinition> UnknownToWriter { get; set; } = [];
 
     /// <summary>Null if the charts of V2's boundaries show the sweep's own scenarios.</summary>
     internal BoundaryCharts? BoundaryCharts { get; init; }
@@ -228,27 +224,6 @@ public sealed class SweepConfig
     {
         var copy = (SweepConfig)MemberwiseClone();
         copy._count = count;
-        return copy;
-    }
-
-    /// <summary>A copy in which <c>v2_amended</c> has four rules. If the config does not use that name, the config itself.</summary>
-    internal SweepConfig AsInRelease7() => Protocols.Any(version => version is Variant { InheritsFifthRule: true })
-        ? CloneWith(Protocols.Select(version => (version as Variant)?.AsInRelease7() ?? version))
-        : this;
-
-    /// <summary>A copy of the shipped sweep <c>boundaries</c> without V2 recommended. For any other sweep, the config itself.</summary>
-    internal SweepConfig AsInRelease9()
-    {
-        ProtocolVersion[] shipped = [.. ProtocolVersion.Generations, ProtocolVersion.V2Recommended, Variant.V2Amended];
-        var isShipped = Name.StartsWith("boundaries", StringComparison.Ordinal) && Protocols.SequenceEqual(shipped);
-        return isShipped ? CloneWith(Protocols.Except([ProtocolVersion.V2Recommended])) : this;
-    }
-
-    private SweepConfig CloneWith(IEnumerable<ProtocolVersion> protocols)
-    {
-        var copy = (SweepConfig)MemberwiseClone();
-        copy._protocols = [.. protocols];
-        copy.Digest = null;
         return copy;
     }
 

@@ -62,10 +62,8 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
             return null;
         }
 
-        var inherits = of is Variant { InheritsFifthRule: true } && item.Find(ConfigKeys.Rules)?.Find(Rule.RebuildRetries.Name) is null;
         var variant = new Variant(name, label, of.Origin, rules, settings)
         {
-            InheritsFifthRule = inherits,
             RecordedOutcomes = of.Record is null ? null : errors.ReadText(item, ConfigKeys.Outcomes),
             RecordedLosses = item.Find(ConfigKeys.Losses)?.Text,
         };

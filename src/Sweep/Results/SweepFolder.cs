@@ -88,7 +88,6 @@ public sealed class SweepFolder : IDisposable
         {
             // Read again, because another process may have written to the folder before the lock was taken.
             var before = ReadLock(layout);
-            config = StoredRules.ApplyTo(config, layout);
             PartPlan PlanOf(SweepConfig sweep) => new(sweep.Count, sweep.RowsEvery, scenariosPerFullPart);
             var planBefore = before is null ? null : FolderAudit.InFolder(layout, PlanOf(before));
             long finished = mayShrink && planBefore is not null ? FolderAudit.FinishedCount(layout, planBefore) : 0;
@@ -98,8 +97,7 @@ public sealed class SweepFolder : IDisposable
 
             // The config may come from an older folder and carry its model version.
             var today = config.SimulatedBy(Simulation.ModelVersion).CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat);
-            var text = ConfigLock.WriteLike(today, before ?? config);
-            return new SweepFolder(layout, today, text, plan, taken, isNew && !isShared)
+            return new SweepFolder(layout, today, ConfigLock.Write(today), plan, taken, isNew && !isShared)
             {
                 IsShared = isShared,
                 FinishedCountBefore = finished,
@@ -125,7 +123,7 @@ public sealed class SweepFolder : IDisposable
             : config;
     }
 
-    /// <summary>Moves <c>results/quickstart</c> to <c>results/quickstart-1</c>, or the next free number. Users' files stay.</summary>
+    /// <summary>Moves <c>results/regions</c> to <c>results/regions-1</c>, or the next free number. Users' files stay.</summary>
     /// <returns>The new path.</returns>
     internal static string SetAside(string root) => GuardUse(root, () =>
     {

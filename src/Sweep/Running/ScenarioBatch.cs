@@ -28,7 +28,7 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     /// <summary>Cache lines for about 20 more faults.</summary>
     private const int _linesOfLongTimeline = 8;
 
-    /// <summary>Roughly the faults in a scenario of <c>overnight</c>, and the cache lines that they touch.</summary>
+    /// <summary>Roughly the faults in a scenario of <c>boundaries</c>, and the cache lines that they touch.</summary>
     private const int _typicalFaults = 8, _linesOfTypicalFaults = 4;
 
     private readonly int _variedCount = source.VariedCount;

@@ -13,7 +13,11 @@ internal sealed class Variant(
     public static readonly Variant V15AsBuilt =
         new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
-    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List) { InheritsFifthRule = true };
+    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List);
+
+    /// <summary>What folders of Release 7 store under that name: it lacks the rule <c>rebuild_retries</c>.</summary>
+    public static readonly Variant V2AmendedWithFourRules =
+        new(V2Amended.Name, V2Amended.Label, V2, AmendedRules.List.With(Rule.RebuildRetries, Behaviour.V2));
 
     public Variant(string name, string label, ProtocolVersion of, RuleSet rules)
         : this(name, label, of, rules, new Dictionary<ParameterDefinition, ParameterSpec>())
@@ -24,9 +28,6 @@ internal sealed class Variant(
     public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt, V2Amended];
 
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
-
-    /// <summary>Whether its <c>rebuild_retries</c> comes from the name <c>v2_amended</c>, which lacked that rule in Release 7.</summary>
-    public bool InheritsFifthRule { get; init; }
 
     /// <summary>The checksum of its outcomes in a results folder. Null if this program can simulate it.</summary>
     public string? RecordedOutcomes { get; init; }
@@ -65,10 +66,6 @@ internal sealed class Variant(
 
     public Variant WithSettings(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> other) =>
         new(Name, Label, Origin, rules, other) { RecordedOutcomes = RecordedOutcomes, RecordedLosses = RecordedLosses };
-
-    /// <summary>What the same words in a config meant to Release 7.</summary>
-    public Variant AsInRelease7() =>
-        InheritsFifthRule ? new(Name, Label, Origin, rules?.With(Rule.RebuildRetries, Behaviour.V2), settings) : this;
 
     /// <summary>The parameters that its settings change: those that it sets, and all multiples of them.</summary>
     public HashSet<ParameterDefinition> ChangesIn(SpaceSpecs specs)

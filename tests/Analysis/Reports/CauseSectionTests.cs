@@ -1,10 +1,12 @@
+using WalSweep.Tests.Sweep.Results;
+
 namespace WalSweep.Tests.Analysis.Reports;
 
 /// <summary>Checks the tables of causes and of paired outcomes against the trials themselves.</summary>
 public sealed class CauseSectionTests
 {
     private static readonly SimulatedFindings _failover =
-        new(ConfigReader.Load(Golden.PathOf("configs/earlier/failover.release-4.json")), 3_000);
+        new(ConfigReader.Load(StoredFolder.LockOf("release-4/failover")), 3_000);
 
     [Fact]
     [Heavy]
@@ -33,12 +35,12 @@ public sealed class CauseSectionTests
         Assert.Contains(expected, row => row[3] != row[4] && row[4] != "0");
     }
 
-    /// <summary>In the quickstart, V1 never decides by a rule, V2 always does, and V1.5 sometimes does.</summary>
+    /// <summary>In bursty, V1 never decides by a rule, V2 always does, and V1.5 sometimes does.</summary>
     [Fact]
     public void The_by_rule_column_is_shown_only_for_versions_that_sometimes_decide_by_rule()
     {
         var table = CauseSection.Build(
-            new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/quickstart.json")), 400).Findings).Tables.Single();
+            new SimulatedFindings(ConfigReader.Load(ShippedConfigs.PathOf("bursty")), 400).Findings).Tables.Single();
         Assert.Equal(
             ["v1_5_explicit", "v1_5_hardened_explicit"],
             table.Columns.Where(column => column.Heading == "of which by a rule").Select(column => column.Name));

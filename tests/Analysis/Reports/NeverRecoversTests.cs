@@ -1,3 +1,4 @@
+using WalSweep.Tests.Sweep.Results;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Running;
@@ -10,7 +11,7 @@ public sealed class NeverRecoversTests
     private const int Scenarios = 3000;
 
     private static readonly SweepConfig _extremes = ConfigReader.LoadChanged(
-        Golden.PathOf("configs/earlier/extremes.release-4.json"), [new("--count", ConfigKeys.Count, $"{Scenarios}")]);
+        ShippedConfigs.PathOf("extremes"), [new("--count", ConfigKeys.Count, $"{Scenarios}"), ConfigChange.OfVersions("v1,v1_5,v2")]);
 
     private static readonly Lazy<SimulatedFindings> _simulated = new(() => new SimulatedFindings(_extremes, Scenarios));
 
@@ -136,7 +137,7 @@ public sealed class NeverRecoversTests
     [Nightly]
     public void The_failover_page_shows_the_time_without_a_primary()
     {
-        var simulated = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/earlier/failover.release-4.json")), Scenarios);
+        var simulated = new SimulatedFindings(ConfigReader.Load(StoredFolder.LockOf("release-4/failover")), Scenarios);
         var table = SafetySection.Build(simulated.Findings)!.Tables[0];
         var column = table.Columns.ToList().FindIndex(found => found.Name == "unavailable_s_mean");
         foreach (var row in table.Rows)

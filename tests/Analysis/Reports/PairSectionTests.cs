@@ -203,7 +203,7 @@ public sealed class PairSectionTests
     public void Each_version_has_figures_of_its_own()
     {
         // Its replay is slow enough for V2.1 to differ from V2.
-        var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/earlier/quickstart.release-4.json")), 5_000).Findings;
+        var findings = new SimulatedFindings(ConfigReader.Load(ShippedConfigs.PathOf("slow-replay")), 5_000).Findings;
         var section = PairSection.Build(findings);
         Assert.Equal(
             [

@@ -80,8 +80,8 @@ public sealed class SafetySectionTests
     public void A_sweep_has_either_this_section_or_the_safety_test()
     {
         static SweepFindings Of(string name) =>
-            new SimulatedFindings(ConfigReader.Load(Golden.PathOf($"configs/{name}.json")).EndingAt(50), 50).Findings.WithSafetyTest();
-        var (calm, failing) = (Of("quickstart"), Of("failover"));
+            new SimulatedFindings(ConfigReader.Load(ShippedConfigs.PathOf(name)).EndingAt(50), 50).Findings.WithSafetyTest();
+        var (calm, failing) = (Of("bursty"), Of("failover"));
         Assert.Null(SafetySection.Build(calm));
         Assert.NotEmpty(SafetyTestSection.Build(calm)!.Tables);
         Assert.NotEmpty(SafetySection.Build(failing)!.Tables);

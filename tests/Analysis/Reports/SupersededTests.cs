@@ -30,7 +30,7 @@ public sealed class SupersededTests : IDisposable
     [Heavy]
     public void A_shipped_sweep_leaves_them_off_the_first_screen_but_keeps_their_tables()
     {
-        var (_, table, _) = TestCli.RunAt(200, "run", "quickstart", "--count", "300", "--no-slides", "--out", _folder["out"]);
+        var (_, table, _) = TestCli.RunAt(200, "run", "bursty", "--count", "300", "--no-slides", "--out", _folder["out"]);
         Assert.Contains("V2.3", table, StringComparison.Ordinal);
         Assert.DoesNotMatch(@"V2\.[12]", table + File.ReadAllText(_folder["out/report/regions.svg"]));
         Assert.Equal("v2_3", (string?)JsonNode.Parse(File.ReadAllText(_folder["out/report/verdict.json"]))!["verdict"]!["choice"]);
@@ -53,7 +53,7 @@ public sealed class SupersededTests : IDisposable
     [Sampled]
     public void They_are_shown_to_a_reader_who_asks(string option, string value)
     {
-        var table = TestCli.RunAt(200, "run", "quickstart", "--count", "300", "--no-slides", "--out", _folder["out"], option, value).Output;
+        var table = TestCli.RunAt(200, "run", "bursty", "--count", "300", "--no-slides", "--out", _folder["out"], option, value).Output;
         MessageAssert.InOrder(table, "V2.2", "V2.3");
     }
 
@@ -71,7 +71,7 @@ public sealed class SupersededTests : IDisposable
     {
         const string Versions = """protocols=["v2_3", "v2_1"]""";
         TestCli.Expect(
-            ExitCode.Done, "run", "quickstart", "--count", "300", "--no-slides", "--out", _folder["out"], "--set", Versions,
+            ExitCode.Done, "run", "bursty", "--count", "300", "--no-slides", "--out", _folder["out"], "--set", Versions,
             "--set", "superseded=hide");
         Assert.DoesNotContain("V2.1", File.ReadAllText(_folder["out/report/regions.svg"]), StringComparison.Ordinal);
     }

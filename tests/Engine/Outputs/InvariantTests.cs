@@ -102,13 +102,13 @@ public class InvariantTests
     }
 
     [Theory]
-    [InlineData("quickstart")]
+    [InlineData("bursty")]
     [InlineData("extremes")]
     [Heavy]
     [Sampled]
     public void The_shipped_sweeps_violate_no_invariant(string config)
     {
-        var source = ConfigReader.Load(Golden.PathOf($"configs/{config}.json")).CreateSource();
+        var source = ConfigReader.Load(ShippedConfigs.PathOf(config)).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();

@@ -16,7 +16,7 @@ public class OutcomeGoldenTests
         var text = new StringBuilder();
         text.Append(CultureInfo.InvariantCulture,
             $"SHA-256 of the outcomes of the first {_scenarios} scenarios, model version {Simulation.ModelVersion}\n");
-        foreach (var config in (string[])["earlier/quickstart.release-4", "quickstart", "extremes"])
+        foreach (var config in (string[])["slow-replay", "bursty", "extremes"])
         {
             foreach (var version in ProtocolVersion.All)
             {
@@ -29,7 +29,7 @@ public class OutcomeGoldenTests
 
     private static string Digest(string config, ProtocolVersion version)
     {
-        var source = ConfigReader.Load(Golden.PathOf($"configs/{config}.json")).CreateSource();
+        var source = ConfigReader.Load(ShippedConfigs.PathOf(config)).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();

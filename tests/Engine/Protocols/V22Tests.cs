@@ -8,9 +8,9 @@ public class V22Tests(ITestOutputHelper output)
     private static readonly ProtocolVersion[] _earlier = [.. ProtocolVersion.Generations, ProtocolVersion.V21];
 
     [Theory]
-    [NightlyData("earlier/overnight.release-4")]
+    [NightlyData("slow-fleet")]
     [NightlyData("extremes")]
-    [InlineData("quickstart")]
+    [InlineData("bursty")]
     [InlineData("failover")]
     [NightlyData("disks")]
     [NightlyData("seaweedfs")]
@@ -26,9 +26,9 @@ public class V22Tests(ITestOutputHelper output)
 
     [Fact]
     [Heavy]
-    public void In_the_overnight_sweep_V22_nearly_always_recovers_blocks_less_than_V15_and_is_rarely_slower()
+    public void In_the_fleet_sweep_V22_nearly_always_recovers_blocks_less_than_V15_and_is_rarely_slower()
     {
-        var scenarios = Totals.Draw("earlier/overnight.release-4", 60_000);
+        var scenarios = Totals.Draw("slow-fleet", 60_000);
         var (v22, earlier) = (Totals.Of(ProtocolVersion.V22, scenarios), _earlier.Select(one => Totals.Of(one, scenarios)).ToArray());
         var behind = v22.ShareBehind(earlier);
         output.WriteLine($"seed {Totals.Seed}: {v22.NotRecovered:P2} not recovered, {v22.BlockedS:0} s blocked, {behind:P2} behind");

@@ -78,12 +78,12 @@ public sealed partial class V23Tests
         Assert.InRange(scenario.Run(V23Variant.Without(V23Rule.SmallestGapFirst)).BlockedS, 290, 300);
     }
 
-    /// <summary>overnight draws estimates that are off by up to two times, and has min_write_share 0.</summary>
+    /// <summary>fleet draws estimates that are off by up to two times, and has min_write_share 0.</summary>
     [Fact]
     [Heavy]
     public void Wrong_estimates_cost_it_no_replica_and_hardly_a_write()
     {
-        var scenarios = Totals.Draw("overnight", 40_000);
+        var scenarios = Totals.Draw("fleet", 40_000);
         Assert.Contains(scenarios, one => one.Parameters.RateEstimate < 0.51);
         Assert.Contains(scenarios, one => one.Parameters.RateEstimate > 1.99);
         TestScenario[] exact = [.. scenarios.Select(one => new TestScenario(one.Parameters with { RateEstimate = 1 }, one.Timeline))];
@@ -97,7 +97,7 @@ public sealed partial class V23Tests
     public void Each_rule_earns_its_place_as_the_page_shows()
     {
         const int Count = 30_000;
-        var scenarios = Totals.Draw("overnight", Count);
+        var scenarios = Totals.Draw("fleet", Count);
         TestScenario[] wide = [.. Enumerable.Range(100_000_000, Count).Select(seed => WideScenario.Draw(seed).Build()!)];
         var whole = Totals.Of(ProtocolVersion.V23, scenarios);
         var table = new StringBuilder(

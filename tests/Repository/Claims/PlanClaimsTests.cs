@@ -2,13 +2,13 @@ using WalSweep.Analysis.RuleOrder;
 
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>Whether the plan in docs/gallery/rules.svg depends on the numbers that overnight assumes.</summary>
+/// <summary>Whether the plan in docs/gallery/rules.svg depends on the numbers that fleet assumes.</summary>
 public sealed class PlanClaimsTests
 {
     private const string _file = "tests/Repository/Claims/plans.txt", _page = "tests/Repository/Claims/plans.md";
     private const int _mixes = 200;
 
-    private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+    private static readonly SweepConfig _fleet = ConfigReader.Load(ShippedConfigs.PathOf("fleet"));
 
     /// <summary>A plan is its smallest safe changes, and then its next two steps.</summary>
     private static readonly (string Text, Func<string[], bool> Holds)[] _claims =
@@ -43,7 +43,7 @@ public sealed class PlanClaimsTests
     private static string PlanOf(int seed)
     {
         var route = new RulesStudy(
-            new(Mix.Draw(_overnight, seed).Config, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1500, Faults = 3 },
+            new(Mix.Draw(_fleet, seed).Config, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1500, Faults = 3 },
             new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3);
         static string Names(IEnumerable<Change>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
         var safe = route.Kept == Promises.OfSafety ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";

@@ -10,7 +10,7 @@ namespace WalSweep.Tests.Repository.Notebook;
 /// <summary>The saved outputs in examples/notebook are up to date and correct.</summary>
 [Collection(RowDocumentationTests.Page)]
 [Heavy]
-public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart quickstart)
+public sealed partial class NotebookTests(ITestOutputHelper output, NotebookSweep sweep)
 {
     private const string Notebook = "examples/notebook/questions.ipynb";
 
@@ -20,9 +20,9 @@ public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart q
     /// </summary>
     [PythonFact]
     [Nightly]
-    public void The_saved_notebook_outputs_match_a_fresh_run_on_the_quickstart()
+    public void The_saved_notebook_outputs_match_a_fresh_run()
     {
-        string folder = Directory.CreateDirectory(Path.Combine(quickstart.Root, "examples/notebook")).FullName;
+        string folder = Directory.CreateDirectory(Path.Combine(sweep.Root, "examples/notebook")).FullName;
         string ran = Path.Combine(folder, "questions.ipynb");
         (int exitCode, string printed) =
             OtherProgram.Run(folder, output, "python3", Golden.PathOf("tests/Repository/Notebook/run.py"), Golden.PathOf(Notebook), ran);
@@ -38,7 +38,7 @@ public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart q
         string[][] answer = [.. Answer("lead-query").Where(row => row[4] != "NULL")];
         string[][] Reported(string table) =>
         [
-            .. TestCli.Run("analyze", quickstart.Results, "--table", table, "--format", "csv").Output.Split('\n')
+            .. TestCli.Run("analyze", sweep.Results, "--table", table, "--format", "csv").Output.Split('\n')
                 .Select(line => line.Split(',')).Where(row => row is ["v1_5", "v2", ..]),
         ];
         string[][] kinds = Reported("fates");
@@ -98,7 +98,7 @@ public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart q
     {
         var found = new List<Recovery>();
         foreach (string path in Directory.EnumerateFiles(
-            Path.Combine(quickstart.Results, "rows"), "*.parquet", SearchOption.AllDirectories))
+            Path.Combine(sweep.Results, "rows"), "*.parquet", SearchOption.AllDirectories))
         {
             using var reader = RowReader.Open(path);
             string[] names =

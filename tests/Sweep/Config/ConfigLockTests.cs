@@ -10,8 +10,8 @@ public class ConfigLockTests
     [MemberData(nameof(Cultures.Names), MemberType = typeof(Cultures))]
     public void The_config_lock_matches_the_golden_file_in_every_culture(string culture) => Cultures.In(culture, () =>
     {
-        var config = ConfigReader.Load(Golden.PathOf("tests/Sweep/Space/golden-overnight.json"));
-        Golden.Check("tests/Sweep/Config/overnight.lock.golden.json", Encoding.UTF8.GetString(ConfigLock.Write(config)));
+        var config = ConfigReader.Load(Golden.PathOf("tests/Sweep/Space/golden-fleet.json"));
+        Golden.Check("tests/Sweep/Config/fleet.lock.golden.json", Encoding.UTF8.GetString(ConfigLock.Write(config)));
     });
 
     [Fact]

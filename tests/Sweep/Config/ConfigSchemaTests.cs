@@ -27,7 +27,7 @@ public class ConfigSchemaTests
 
     [Fact]
     public void The_committed_schema_matches_the_declarations() =>
-        Golden.Check(Committed, ConfigSchema.Write());
+        Golden.Check(Committed, SchemaWriter.WriteConfig());
 
     [Theory]
     [MemberData(nameof(ShippedConfigs))]

@@ -17,7 +17,7 @@ public sealed class QuantityTests
     public void Options_configs_and_the_schema_accept_the_same_quantities(string text, string key, double expected)
     {
         var definition = ParameterSpace.Find(key)!;
-        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/quickstart.json"), [new("--set", definition.Path, text)]);
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/regions.json"), [new("--set", definition.Path, text)]);
 
         Assert.Equal(expected, Assert.IsType<ConstantSpec>(config.Specs[definition]).Value);
         Assert.Equal(expected, SizeValues.Parse(text, definition.Unit)?.Value);
@@ -54,7 +54,7 @@ public sealed class QuantityTests
     {
         var change = new ConfigChange("--set", ParameterSpace.Find(key)!.Path, text);
 
-        Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(Golden.PathOf("configs/quickstart.json"), [change]));
+        Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(Golden.PathOf("configs/regions.json"), [change]));
         MessageAssert.Names(TestCli.Expect(ExitCode.Usage, "size", option, text, "--outage", "1s").Errors, $"{option}: ", text);
     }
 

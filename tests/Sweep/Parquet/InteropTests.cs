@@ -39,7 +39,7 @@ public sealed class InteropTests(ITestOutputHelper output)
             }
 
             SimulatedPart[] parts = TestSample.IsFull
-                ? [new("quickstart", 3000), new("extremes", 1500), new("failover", 400), new(DrawnDurability, 400)]
+                ? [new("bursty", 3000), new("extremes", 1500), new("failover", 400), new(DrawnDurability, 400)]
                 : [new("failover", 400)];
             Assert.Contains(
                 parts.SelectMany(part => part.Table.Values), column => column.Contains(null) && column.Any(value => value is not null));

@@ -11,7 +11,7 @@ namespace WalSweep.Tests.Sweep.Results;
 /// <summary>Checks the format versions in docs/results.md, and the queries in docs/columns.md and the guide.</summary>
 [Collection(RowDocumentationTests.Page)]
 [Heavy]
-public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstart quickstart)
+public sealed partial class ResultsPageTests(ITestOutputHelper output, NotebookSweep sweep)
 {
     private const string Page = "docs/results.md";
 
@@ -43,7 +43,7 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
         var examples = Examples().Matches(pages);
         Assert.NotEmpty(examples);
         Assert.Equal(Regex.Count(pages, "```sql"), examples.Count);
-        var results = Path.Combine(quickstart.Root, "results/regions");
+        var results = Path.Combine(sweep.Root, "results/regions");
         Assert.Equal(ExitCode.Done, TestCli.Run("run", Golden.PathOf("configs/regions.json"), "--out", results, "--no-report").ExitCode);
         foreach (var (answer, example) in Ask(examples.Select(example => example.Groups["query"].Value)).Zip(examples))
         {
@@ -55,10 +55,10 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
     [NodeFact]
     public void The_documented_outcome_query_gives_the_counts_of_the_report_for_every_version()
     {
-        // Unlike regions, the quickstart has all four outcomes.
+        // Unlike regions, this sweep has all four outcomes.
         var query = Examples().Match(Golden.Read(RowDocumentationTests.Page)).Groups["query"].Value
-            .Replace("results/regions", "results/quickstart", StringComparison.Ordinal);
-        var summary = TestCli.Run("analyze", quickstart.Results, "--table", "summary", "--format", "csv").Output;
+            .Replace("results/regions", "results/notebook", StringComparison.Ordinal);
+        var summary = TestCli.Run("analyze", sweep.Results, "--table", "summary", "--format", "csv").Output;
         string[][] lines = [.. summary.TrimEnd().Split('\n').Select(line => line.Split(','))];
         var versions = lines[1..];
         var answers = Ask(versions.Select(version => query.Replace("'v1_5'", $"'{version[0]}'", StringComparison.Ordinal)));
@@ -81,7 +81,7 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(queries));
         Node.Install(output);
-        var (exitCode, printed) = Node.Run(output, "node", "queries.mjs", quickstart.Root, folder["queries.json"]);
+        var (exitCode, printed) = Node.Run(output, "node", "queries.mjs", sweep.Root, folder["queries.json"]);
         Assert.True(exitCode == 0, printed);
         return JsonSerializer.Deserialize<string[][][]>(printed)!;
     }

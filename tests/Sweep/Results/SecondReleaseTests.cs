@@ -121,22 +121,4 @@ public sealed class SecondReleaseTests
         Assert.True(FolderAudit.Of(layout, new PartPlan(config.Count, config.RowsEvery), identity, 1, counted.Add).IsComplete);
         Assert.Equal(config.Count, counted.Counts.TotalsOf(0).TrialCount);
     }
-
-    /// <summary>That release's overnight is today's extremes.</summary>
-    [PosixFact]
-    [Heavy]
-    public void An_unfinished_Release_2_overnight_sweep_resumes_with_the_same_command()
-    {
-        using var folder = new TemporaryFolder();
-        var layout = new ResultsLayout(folder["results/overnight"]);
-        StoredFolder.Copy("overnight", layout.Root);
-        File.Delete(layout.RowsPath(0));
-        using var run = Walsweep.StartInFolder(folder.Path, "run", "overnight", "--count", "200", "--no-report");
-        Assert.True(run.WaitForExit() == ExitCode.Done, run.Errors);
-        MessageAssert.Names(run.Errors, "results/overnight ", "earlier version");
-
-        var stored = new ResultsLayout(StoredFolder.PathOf("overnight"));
-        Assert.Equal(File.ReadAllBytes(stored.RowsPath(0)), File.ReadAllBytes(layout.RowsPath(0)));
-        Assert.Equal(File.ReadAllBytes(stored.ReceiptPath(0)), File.ReadAllBytes(layout.ReceiptPath(0)));
-    }
 }

@@ -11,6 +11,8 @@ internal static class StoredFolder
 
     public static string PathOf(string name) => Golden.PathOf(Path.Combine("tests", "Sweep", "Results", "Released", name));
 
+    public static string LockOf(string name) => new ResultsLayout(PathOf(name)).ConfigLockPath;
+
     public static void Copy(string name, string to) => CopyFiles(PathOf(name), to);
 
     /// <summary>Copies any results folder, even during a run. Temporary files are left out.</summary>

@@ -19,7 +19,7 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
 
     [Theory]
     [Heavy]
-    [InlineData("earlier/quickstart.release-5")]
+    [InlineData("slow-replay")]
     [InlineData("failover")]
     public void A_damaged_part_is_read_correctly_or_rejected(string name)
     {
@@ -40,7 +40,7 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("earlier/quickstart.release-5")]
+    [InlineData("slow-replay")]
     [InlineData("failover")]
     [Heavy]
     public void A_damaged_part_with_valid_checksums_is_read_or_rejected_within_bounded_work(string name)

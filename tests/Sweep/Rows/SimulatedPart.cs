@@ -9,7 +9,7 @@ internal sealed class SimulatedPart
     /// <param name="name">The committed configuration's name.</param>
     /// <param name="stored">Scenarios of which rows are stored: the sweep's first.</param>
     public SimulatedPart(string name, int stored)
-        : this(ConfigReader.Load(Golden.PathOf($"configs/{name}.json")), stored)
+        : this(ConfigReader.Load(ShippedConfigs.PathOf(name)), stored)
     {
     }
 

@@ -18,14 +18,14 @@ public sealed class ShortcutTests
     private static int Scale => TestSample.IsLong ? 200 : 1;
 
     [Theory]
-    [InlineData("overnight")]
+    [InlineData("fleet")]
     [InlineData("extremes")]
     [InlineData("failover")]
     [Heavy]
     public void A_part_has_the_rows_and_counts_of_a_run_that_simulates_every_trial(string name)
     {
         var config = ConfigReader.LoadChanged(
-            Golden.PathOf($"configs/{name}.json"), [new("--set", "protocols", _versions), new("--set", "rows", "\"all\"")]);
+            ShippedConfigs.PathOf(name), [new("--set", "protocols", _versions), new("--set", "rows", "\"all\"")]);
         (byte[] Rows, byte[] Counts) Write(bool isPlain)
         {
             using var file = new MemoryStream();
@@ -43,7 +43,7 @@ public sealed class ShortcutTests
     [Fact]
     public void A_version_copies_from_the_one_that_differs_least_and_runs()
     {
-        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/overnight.json"), [new("--set", "protocols", _versions)]);
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("fleet"), [new("--set", "protocols", _versions)]);
         string Twins(Func<ProtocolVersion, bool> runs) => string.Join(", ", config.Protocols.Zip(Shortcut.AllOf(config, runs))
             .Where(one => runs(one.First) && one.Second.Twin >= 0).Select(one => $"{one.First} {config.Protocols[one.Second.Twin]}"));
         Assert.Equal("v2_no_lineage_promotion v2, v2_2 v2_1, v2_3 v2_2, more v1_5, safer more, v1_5_built v1_5", Twins(_ => true));

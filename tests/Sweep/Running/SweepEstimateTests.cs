@@ -42,10 +42,10 @@ public sealed class SweepEstimateTests
     }
 
     [Theory]
-    [InlineData("quickstart")]
+    [InlineData("bursty")]
     public void The_size_estimate_is_well_below_the_threshold_for_ample_space(string name)
     {
-        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var config = ConfigReader.Load(ShippedConfigs.PathOf(name));
         var audit = FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery));
         Assert.InRange(
             SweepEstimate.OfSize(config, audit, SmallSweep.Options(1, config)).Bytes, 1, SweepEstimate.AmpleBytes(config, audit) / 2);

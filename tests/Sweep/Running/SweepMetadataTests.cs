@@ -12,7 +12,7 @@ public sealed class SweepMetadataTests
     [Fact]
     public void Metadata_records_constants_fixed_multiples_and_automatic_rules()
     {
-        var metadata = MetadataOf(Load("quickstart"));
+        var metadata = MetadataOf(Load("bursty"));
         Assert.Equal("4096B", metadata["walsweep.constant.entry_bytes"]);
         Assert.Equal("none", metadata["walsweep.constant.max_catchup_time"]);
         Assert.Equal("4194304B", metadata["walsweep.constant.snapshot_lag"]);
@@ -26,7 +26,7 @@ public sealed class SweepMetadataTests
     }
 
     [Theory]
-    [InlineData("quickstart")]
+    [InlineData("bursty")]
     [InlineData("extremes")]
     [InlineData("failover")]
     public void Every_parameter_is_either_a_column_or_in_the_metadata(string name)
@@ -79,7 +79,7 @@ public sealed class SweepMetadataTests
         }
     }
 
-    private static SweepConfig Load(string name) => ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+    private static SweepConfig Load(string name) => ConfigReader.Load(ShippedConfigs.PathOf(name));
 
     private static Dictionary<string, string> MetadataOf(SweepConfig config) =>
         new SweepJob(config, new RunOptions { Origin = "here", Threads = 1 }, config.RowsEvery).Metadata.ToDictionary();

@@ -6,7 +6,7 @@ public sealed class VariantDrawsTests
     private const int _scenarios = 20;
 
     [Theory]
-    [InlineData("overnight")]
+    [InlineData("fleet")]
     [InlineData("failover")]
     public void Every_setting_gives_the_scenario_of_a_new_draw(string name)
     {
@@ -17,12 +17,12 @@ public sealed class VariantDrawsTests
             new("--set", "parameters.rebuild_reservation_bytes", "{'of': 'reservation_bytes', 'times': 1.7}"),
             new("--set", "parameters.max_sessions", "{'of': 'max_rounds', 'times': {'uniform': [0.5, 1]}}"),
         ];
-        var sweep = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), name == "overnight" ? ties : []);
+        var sweep = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), name == "fleet" ? ties : []);
         Assert.All(VariantReader.Settable, setting =>
         {
             var variants = SpecsFor(setting).Select(spec => Design.Of(ProtocolVersion.V2).With(Change.Tuning("", (setting, spec))))
                 .Where(design => design.Suits(sweep.Specs)).Select(design => design.AsVariant()).ToList();
-            var isRandom = setting == RecoveryParameters.ControlCycle || (setting == RecoveryParameters.MaxRounds && name == "overnight");
+            var isRandom = setting == RecoveryParameters.ControlCycle || (setting == RecoveryParameters.MaxRounds && name == "fleet");
             Assert.Equal(!isRandom, variants.Exists(variant => VariantAdjustment.Of(sweep.Specs, variant) is not null));
             variants.ForEach(variant => AssertSameScenarios(sweep.With([variant]), variant));
         });

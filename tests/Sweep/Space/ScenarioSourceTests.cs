@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Sweep.Space;
 [Sampled]
 public class ScenarioSourceTests
 {
-    private static readonly string[] _golden = ["tests/Sweep/Space/golden-quickstart.json", "tests/Sweep/Space/golden-overnight.json"];
+    private static readonly string[] _golden = ["tests/Sweep/Space/golden-bursty.json", "tests/Sweep/Space/golden-fleet.json"];
 
     private static readonly long[] _goldenScenarios = [0, 1, 2, 3, 4, 1_000_000_007, 999_999_999_999];
 
@@ -42,7 +42,7 @@ public class ScenarioSourceTests
     }
 
     [Theory]
-    [InlineData("configs/quickstart.json")]
+    [InlineData("tests/configs/bursty.json")]
     [InlineData("configs/extremes.json")]
     [InlineData("configs/failover.json")]
     public void The_shipped_configs_draw_valid_scenarios(string path)

@@ -84,7 +84,7 @@ internal enum SectionDisplay
 
 /// <summary>What a sweep lacks for a section.</summary>
 /// <param name="Lack">The open question, or what is missing as a sentence without a full stop.</param>
-/// <param name="Config">A shipped config that has it, such as configs/quickstart.json.</param>
+/// <param name="Config">A shipped config that has it, such as configs/regions.json.</param>
 internal sealed record MissingData(string Lack, string Config)
 {
     /// <summary><see cref="Lack"/> with a full stop, unless it is a question.</summary>

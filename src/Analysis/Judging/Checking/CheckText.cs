@@ -151,7 +151,7 @@ internal static class CheckText
     };
 
     private static IEnumerable<string> EarlierRulesNotes(CheckPlan plan) => plan.Versions
-        .Where(version => version.Equals(Variant.V2Amended) && version.Rules == Variant.V2Amended.AsInRelease7().Rules)
+        .Where(version => version.Equals(Variant.V2Amended) && version.Rules == Variant.V2AmendedWithFourRules.Rules)
         .Select(version => $"This {version.Label} has the four rules of Release 7. It lacks rebuild_retries.");
 
     /// <summary>Says which limits left promises undecided, and how to lift them.</summary>

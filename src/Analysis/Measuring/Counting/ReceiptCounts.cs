@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 {
-    /// <summary>Tally bytes to collect before adding them in parallel: about 40 parts of <c>quickstart</c>.</summary>
+    /// <summary>Tally bytes to collect before adding them in parallel: about 40 parts with eight versions.</summary>
     private const int _bytesPerRound = 16 << 20;
 
     /// <summary>Each thread needs a sum of its own, of 15 MB or more.</summary>

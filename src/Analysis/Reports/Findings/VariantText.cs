@@ -21,7 +21,7 @@ internal static class VariantText
 
     /// <summary>With today's five rules, or with the four that a folder of Release 7 keeps.</summary>
     internal static bool IsAmended(ProtocolVersion version) => version.Equals(Variant.V2Amended)
-        && (HasAllAmendments(version) || Design.Of(version) == Design.Of(Variant.V2Amended.AsInRelease7()));
+        && (HasAllAmendments(version) || Design.Of(version) == Design.Of(Variant.V2AmendedWithFourRules));
 
     internal static string Definition(Variant variant)
     {

@@ -42,7 +42,7 @@ public sealed class AblationPageTests
     {
         var text = new StringBuilder(Heading.ReplaceLineEndings("\n"));
         var (sweep, failover) = (new MeasuredTrials(Config), new MeasuredTrials(FailoverConfig));
-        AppendSweep(text, "One replica drops out", Config, "configs/quickstart.json");
+        AppendSweep(text, "One replica drops out", Config, "tests/configs/bursty.json");
         AppendMeasures(text, sweep);
         AppendSweep(text, "Primaries are lost", FailoverConfig, "configs/failover.json");
         AppendSafety(text, failover);
@@ -51,7 +51,7 @@ public sealed class AblationPageTests
     }
 
     [Theory]
-    [InlineData(Config, "configs/quickstart.json")]
+    [InlineData(Config, "tests/configs/bursty.json")]
     [InlineData(FailoverConfig, "configs/failover.json")]
     public void The_ablation_sweeps_draw_the_same_scenarios_as_the_shipped_sweeps(string config, string shipped)
     {

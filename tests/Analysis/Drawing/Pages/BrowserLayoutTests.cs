@@ -23,7 +23,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
             using var folder = new TemporaryFolder();
 
             // Enough for the maps by retention.
-            var count = Path.GetFileName(config) == "overnight.json" ? "30000" : "8000";
+            var count = Path.GetFileName(config) == "boundaries.json" ? "30000" : "8000";
             Assert.Equal(ExitCode.Done, CommandLine.Run(
                 ["run", "--no-slides", config, "--count", count, "--out", folder["out"]],
                 new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));

@@ -5,7 +5,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>
-/// The quickstart report with fewer scenarios, plus its stored trials, so that tests can recount each cell. The recount shares only the
+/// The report of slow-replay with fewer scenarios, plus its stored trials, so that tests can recount each cell. The recount shares only the
 /// axes and the definition of outcomes with the report. Both have their own tests.
 /// </summary>
 [CollectionDefinition(Name)]
@@ -18,7 +18,7 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
     private const int _count = 30_000;
 
     /// <summary>Its replay is slow, so every kind of cell occurs.</summary>
-    private const string _config = "configs/earlier/quickstart.release-4.json";
+    private const string _config = "tests/configs/slow-replay.json";
 
     private const string _versions = "v1,v1_5,v2,v2_shared_control,v2_2";
 

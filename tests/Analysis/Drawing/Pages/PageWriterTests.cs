@@ -141,7 +141,7 @@ public sealed class PageWriterTests
     public void A_section_without_data_suggests_a_config_that_has_it()
     {
         XElement section = _page.Named("section").Single(section => (string?)section.Attribute("id") == "lacking");
-        MessageAssert.InOrder(section.Named("p").Single().Value, "nothing flaps", "walsweep run configs/quickstart.json");
+        MessageAssert.InOrder(section.Named("p").Single().Value, "nothing flaps", "walsweep run configs/regions.json");
         Assert.True(File.Exists(Golden.PathOf(SamplePages.Lacking().Missing!.Config)));
     }
 

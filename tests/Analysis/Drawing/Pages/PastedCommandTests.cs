@@ -96,7 +96,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     [Fact]
     public void The_id_of_an_unfinished_sweep_counts_its_finished_scenarios()
     {
-        var config = ConfigReader.Load(ShippedConfigs.PathOf("quickstart"));
+        var config = ConfigReader.Load(ShippedConfigs.PathOf("bursty"));
         var findings = new SimulatedFindings(config, 50).Findings;
         Assert.EndsWith($"--sweep-id {SweepId.Of(config.EndingAt(50))}", findings.Commands.Replay, StringComparison.Ordinal);
     }

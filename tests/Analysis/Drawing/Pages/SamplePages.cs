@@ -32,7 +32,7 @@ internal static partial class SamplePages
     }
 
     public static ReportSection Lacking() =>
-        new("lacking", "Lacking") { Missing = new MissingData("In this sweep nothing flaps", "configs/quickstart.json") };
+        new("lacking", "Lacking") { Missing = new MissingData("In this sweep nothing flaps", "configs/regions.json") };
 
     /// <summary>Parses a page without the content of its styles and scripts, which is not XML.</summary>
     public static XElement Parse(string html)

@@ -47,7 +47,7 @@ public sealed class RaisedLimitsTests
     [InlineData("failover")]
     [NightlyData("boundaries")]
     [NightlyData("regions")]
-    [NightlyData("overnight")]
+    [NightlyData("fleet")]
     [NightlyData("extremes")]
     [NightlyData("disks")]
     public void All_limits_can_be_raised_at_once_and_with_another_retention(string name)
@@ -110,6 +110,6 @@ public sealed class RaisedLimitsTests
         var pairs = settings.Select(setting => setting.Split('='));
         var changes = pairs.Select(pair => new ConfigChange("--set", $"parameters.{pair[0]}", pair[1]));
         var seed = new ConfigChange("--set", "seed", $"{TestSample.Seed + 1}");
-        return ConfigReader.LoadChanged(Golden.PathOf($"configs/{name}.json"), [seed, .. changes]);
+        return ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [seed, .. changes]);
     }
 }

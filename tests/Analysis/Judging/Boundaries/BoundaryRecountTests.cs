@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
-/// <summary>DuckDB counts the rows of the overnight sweep again, by the definitions in docs/boundaries.md.</summary>
+/// <summary>DuckDB counts the rows of the fleet sweep again, by the definitions in docs/boundaries.md.</summary>
 [Nightly]
 public sealed class BoundaryRecountTests(ITestOutputHelper output)
 {
@@ -70,7 +70,7 @@ public sealed class BoundaryRecountTests(ITestOutputHelper output)
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
         using var folder = new TemporaryFolder();
         var (exitCode, _, errors) = TestCli.Run(
-            "run", Golden.PathOf("configs/overnight.json"), "--count", "70000", "--protocols", "v1,v1_5,v2,v2_1,v2_2", "--out",
+            "run", ShippedConfigs.PathOf("fleet"), "--count", "70000", "--protocols", "v1,v1_5,v2,v2_1,v2_2", "--out",
             folder["main"]);
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.DoesNotContain("warning", errors, StringComparison.Ordinal);

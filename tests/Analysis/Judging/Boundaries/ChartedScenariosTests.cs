@@ -42,11 +42,11 @@ public sealed class ChartedScenariosTests : IDisposable
             Assert.Throws<ConfigException>(() => ConfigReader.Load(Config($"\"boundary_charts\": {block},"))).Message, facts);
 
     [Theory]
-    [InlineData("quickstart")]
-    [InlineData("overnight")]
+    [InlineData("bursty")]
+    [InlineData("fleet")]
     public void Every_cluster_behind_a_shipped_verdict_replays_faster_than_it_usually_writes(string name)
     {
-        var specs = ConfigReader.Load(Golden.PathOf($"configs/{name}.json")).Specs;
+        var specs = ConfigReader.Load(ShippedConfigs.PathOf(name)).Specs;
         Assert.IsType<FamilySpec>(specs[VolumeParameters.CatchupRate]);
         Assert.True(specs.Support(VolumeParameters.CatchupRate).Min > specs.Support(VolumeParameters.WriteRate).Max);
     }

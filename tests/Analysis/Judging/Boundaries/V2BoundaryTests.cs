@@ -176,9 +176,9 @@ public sealed class V2BoundaryTests
     /// <summary>Few of its clusters lie near the catch-up rate, and a small sweep must still show that V2 gives up before it.</summary>
     [Fact]
     [Nightly]
-    public void A_small_overnight_sweep_finds_all_four_boundaries()
+    public void A_small_fleet_sweep_finds_all_four_boundaries()
     {
-        var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/overnight.json")), 70_000).Findings.WithLimits();
+        var findings = new SimulatedFindings(ConfigReader.Load(ShippedConfigs.PathOf("fleet")), 70_000).Findings.WithLimits();
         Assert.Collection(
             findings.Verdicts.Select(verdict => verdict.Boundary.Limit!.Value.Value),
             retention => Assert.Equal(1, retention),

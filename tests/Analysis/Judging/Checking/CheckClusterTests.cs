@@ -7,7 +7,7 @@ public sealed class CheckClusterTests
     [Fact]
     public void The_lock_file_of_a_config_gives_the_same_clusters()
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+        var config = ConfigReader.Load(ShippedConfigs.PathOf("fleet"));
         var locked = ConfigReader.Parse(ConfigLock.Write(config), "config.lock.json", ".");
         static IEnumerable<ScenarioParameters> Of(SweepConfig one) =>
             new ClusterSpace(one, []).Fitted.Select(each => each.Scenario.Resolve());
@@ -53,13 +53,13 @@ public sealed class CheckClusterTests
         Assert.Equal([1, 2, 4], ClustersOf("""  "replicas": {"choice": [1, 2, 4]}  """).Select(p => p.Replicas).Distinct().Order());
 
     [Theory]
-    [InlineData("overnight")]
+    [InlineData("fleet")]
     [InlineData("extremes")]
     [InlineData("seaweedfs")]
     [InlineData("disks")]
     public void Clusters_are_valid_and_within_the_ranges_of_a_shipped_config(string name)
     {
-        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var config = ConfigReader.Load(ShippedConfigs.PathOf(name));
         var plan = CheckPlan.Of(config);
         foreach (var cluster in plan.Clusters.Concat(Enumerable.Range(0, 40).Select(draw => plan.ClusterSpace.Random(draw))))
         {

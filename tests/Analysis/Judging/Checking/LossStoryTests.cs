@@ -13,12 +13,12 @@ public sealed class LossStoryTests
 {
     private static readonly ProtocolVersion _v1 = ProtocolVersion.V1, _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
-    private static readonly Lazy<CheckResult> _overnight = new(() => Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2]));
+    private static readonly Lazy<CheckResult> _fleet = new(() => Check("fleet", Durability.SyncQuorum, [_v1, _v15, _v2]));
 
     [Fact]
     public void The_picture_follows_the_writes_that_V1_5_loses_and_shows_V2_in_the_same_faults()
     {
-        var story = LossStory.FindShortest(_overnight.Value)!;
+        var story = LossStory.FindShortest(_fleet.Value)!;
         Assert.Equal("V1.5 loses 86 acknowledged writes that V2 keeps", story.Title);
         Assert.Equal((3, "loses 86 acknowledged writes"), (story.Sequence.Steps.Length, story.Loser.Result()));
         var phases = story.Phases();
@@ -52,7 +52,7 @@ public sealed class LossStoryTests
     public void A_story_loses_what_a_plain_trial_loses_and_marks_a_node_that_had_the_writes(string mode, int replicas, string version)
     {
         var durability = Enum.GetValues<Durability>().Single(one => Spelling.Of(one) == mode);
-        var check = Check("overnight", durability, [ProtocolVersion.Find(version)!], $"parameters.replicas={replicas}");
+        var check = Check("fleet", durability, [ProtocolVersion.Find(version)!], $"parameters.replicas={replicas}");
         var (sequence, loser, rival) = LossStory.FindShortest(check)!;
         var (phases, nodes) = (new LossStory(sequence, loser, rival).Phases(), Enumerable.Range(0, replicas + 1));
         var plain = Simulation.Run(sequence.Space.Version, new Scenario(in sequence.Space.Parameters, sequence.Timeline));
@@ -69,12 +69,12 @@ public sealed class LossStoryTests
                 "V1, V1.5 | broken | broken | broken | none found | none found",
                 "V2 | broken if a disk dies | none found | none found | broken if a disk dies | broken",
             ],
-            PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
+            PromiseSection.Table(_fleet.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
     }
 
     [Fact]
     public void A_broken_promise_of_recovery_is_set_apart_from_the_share_that_recovers() => MessageAssert.InOrder(
-        Assert.Single(PromiseSection.AboutRecovery(_overnight.Value)), "Every replica recovers", "100", "faults of its own");
+        Assert.Single(PromiseSection.AboutRecovery(_fleet.Value)), "Every replica recovers", "100", "faults of its own");
 
     /// <summary>Its fast replay rules out the three steps that break V1.5 elsewhere.</summary>
     [Fact]
@@ -156,15 +156,15 @@ public sealed class LossStoryTests
     [Fact]
     public void A_loss_from_the_search_says_so_and_is_not_explained_with_a_protection()
     {
-        var story = LossStory.FindShortest(Check("overnight", Durability.SyncQuorum, [_v2]))!;
+        var story = LossStory.FindShortest(Check("fleet", Durability.SyncQuorum, [_v2]))!;
         MessageAssert.Names(story.Caption, "not from the sweep");
         MessageAssert.Fits("A rebuild erases…", story.Loser.Reason());
     }
 
     [Fact]
-    public void On_overnight_the_shallow_check_finds_what_all_sequences_of_three_steps_find()
+    public void On_fleet_the_shallow_check_finds_what_all_sequences_of_three_steps_find()
     {
-        var shallow = Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2, ProtocolVersion.V23]);
+        var shallow = Check("fleet", Durability.SyncQuorum, [_v1, _v15, _v2, ProtocolVersion.V23]);
         var whole = new SafetyJudge(shallow.Plan with { FaultsOnAnyNode = 3 }, new()).Run();
         static IEnumerable<(string, Promise, int)> Found(CheckResult result) =>
             result.Counterexamples.Select(one => (one.Version.Name, one.Promise, one.Steps.Length));
@@ -193,7 +193,7 @@ public sealed class LossStoryTests
     [Fact]
     public void Where_trials_take_many_events_the_check_tries_fewer_steps_and_says_so()
     {
-        var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
+        var check = Check("bursty", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
         Assert.Equal("Tried under sync_quorum: random faults, and every sequence of 1 step.", PromiseSection.Scope(check));
         Assert.Null(LossStory.FindShortest(check));
     }
@@ -201,7 +201,7 @@ public sealed class LossStoryTests
     private static CheckResult Check(string name, Durability mode, ProtocolVersion[] versions, params string[] changes)
     {
         ConfigChange[] set = [.. changes.Select(one => one.Split('=')).Select(parts => new ConfigChange("--set", parts[0], parts[1]))];
-        var config = ConfigReader.LoadChanged(Golden.PathOf($"configs/{name}.json"), set);
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), set);
         return new SafetyJudge(CheckPlan.OfReport(config, versions, mode), new()).Run();
     }
 }

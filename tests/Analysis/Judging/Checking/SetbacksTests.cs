@@ -44,7 +44,7 @@ public sealed class SetbacksTests
     public void A_report_finds_that_flaw_with_any_seed() => Assert.All(Enumerable.Range(1, TestSample.Size(small: 3, full: 20)), seed =>
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "seed", $"{seed}")]);
-        var plan = CheckPlan.OfReport(config, [Variant.V2Amended.AsInRelease7()], Durability.SyncQuorum);
+        var plan = CheckPlan.OfReport(config, [Variant.V2AmendedWithFourRules], Durability.SyncQuorum);
         Assert.True(Promises.Has(Run(plan).Versions[0].Broken, Promise.NoPrimary));
     });
 

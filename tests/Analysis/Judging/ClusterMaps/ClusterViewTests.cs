@@ -13,9 +13,9 @@ public sealed class ClusterViewTests
 {
     [Fact]
     [Heavy]
-    public void The_quickstart_opens_on_its_retention_and_its_most_frequent_fault()
+    public void A_bursty_sweep_opens_on_its_retention_and_its_most_frequent_fault()
     {
-        var row = new ClusterRows(ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf("quickstart")), new(), default)).First!;
+        var row = new ClusterRows(ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf("bursty")), new(), default)).First!;
         MessageAssert.InOrder(row.Subtitle, "64 MiB retention", "new address");
         MessageAssert.InOrder(row.Title, "V2 stops catching up when the missed WAL exceeds the retention", "% of this map");
         Assert.Equal(["V1.5", "V1.5 hardened", "V2", "V2.3"], row.Panels.Select(map => map.Heading));
@@ -72,7 +72,7 @@ public sealed class ClusterViewTests
                 """);
             return Configs.Parse(json.ToJsonString());
         });
-        foreach (var config in configs.Append(ConfigReader.Load(ShippedConfigs.PathOf("overnight"))))
+        foreach (var config in configs.Append(ConfigReader.Load(ShippedConfigs.PathOf("fleet"))))
         {
             var cluster = new OneCluster(config.Specs, config.Protocols, config.Map);
             var all = from fault in MapFault.All
@@ -94,8 +94,8 @@ public sealed class ClusterViewTests
     }
 
     [Theory]
-    [InlineData("quickstart")]
-    [InlineData("overnight")]
+    [InlineData("bursty")]
+    [InlineData("fleet")]
     [InlineData("extremes")]
     [Heavy]
     public void Every_edge_has_a_name_on_its_map_or_a_number_in_the_legend(string name)

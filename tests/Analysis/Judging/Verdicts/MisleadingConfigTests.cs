@@ -108,7 +108,7 @@ public sealed class MisleadingConfigTests
     [Nightly]
     public void An_event_budget_that_could_change_the_answer_comes_first()
     {
-        using var sweep = new JudgedSweep("overnight", "--count", "300", "--set", "parameters.sync_interval=100ms");
+        using var sweep = new JudgedSweep("fleet", "--count", "300", "--set", "parameters.sync_interval=100ms");
         MessageAssert.InOrder(sweep.Text, "Raise event_budget", "cut off", "under 4 versions");
         Assert.Equal("event_budget", (string)Assert.Single(sweep.Json["raise"]!.AsArray())!);
     }

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Pairs;
 
-/// <summary>DuckDB counts the clear differences of the overnight sweep again, by the definition in docs/statistics.md.</summary>
+/// <summary>DuckDB counts the clear differences of the fleet sweep again, by the definition in docs/statistics.md.</summary>
 [Heavy]
 public sealed class TimingRecountTests(ITestOutputHelper output)
 {
@@ -57,7 +57,7 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
         using var folder = new TemporaryFolder();
         var (exitCode, _, errors) = TestCli.Run(
-            "run", Golden.PathOf("configs/overnight.json"), "--count", "70000", "--set", "rows=all",
+            "run", ShippedConfigs.PathOf("fleet"), "--count", "70000", "--set", "rows=all",
             "--set", """protocols=["v1","v1_5","v2","v2_1","v2_2"]""", "--out", folder["out"], "--no-slides");
         Assert.True(exitCode == ExitCode.Done, errors);
         var layout = new ResultsLayout(folder["out"]);

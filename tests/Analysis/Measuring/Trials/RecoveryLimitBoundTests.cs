@@ -12,9 +12,9 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     private const double ToleranceS = 1e-6;
 
     [Theory]
-    [InlineData("overnight")]
+    [InlineData("fleet")]
     [InlineData("extremes")]
-    [InlineData("quickstart")]
+    [InlineData("bursty")]
     [InlineData("seaweedfs")]
     [InlineData("retention")]
     [InlineData("ablations")]
@@ -23,7 +23,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     [InlineData("disks")]
     public void No_trial_of_a_shipped_sweep_beats_the_limit(string name)
     {
-        var source = ConfigReader.Load(Golden.PathOf($"configs/{name}.json")).CreateSource();
+        var source = ConfigReader.Load(ShippedConfigs.PathOf(name)).CreateSource();
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
         Check(Enumerable.Range(0, Scale * 3000).Select(number =>
         {

@@ -30,7 +30,7 @@ public sealed class SavedTrialsTests : IDisposable
     [Heavy]
     public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
     {
-        var findings = ReportTwice("overnight", "--count", "600", "--set", "boundary_charts.count=500");
+        var findings = ReportTwice("fleet", "--count", "600", "--set", "boundary_charts.count=500");
         AssertSaved(
             Study.ChartsOfBoundaries, Study.CurvesOfRules, Study.RangesOfRatios, Study.ForcedReplaysAndCopies, Study.SafetyTest,
             Study.MapOfOneCluster, Study.HoverTexts, Study.MapOfRegions, Study.TypicalScenarios, Study.Designs, Study.MapOfChoices);

@@ -14,7 +14,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
     public Task The_maps_follow_a_drag_and_Back_undoes_it() =>
-        UseAsync([Golden.PathOf("configs/earlier/overnight.release-5.json"), "--set", "count=4000"], async (page, _) =>
+        UseAsync([ShippedConfigs.PathOf("fleet"), "--set", "count=4000"], async (page, _) =>
     {
         var (numbers, map) = (await NumbersAsync(page), await MapAsync(page));
         Assert.Equal("64 MiB to 16 GiB", await TextAsync(page, ".control small"));
@@ -54,12 +54,12 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task An_invalid_value_shows_the_config_error_and_keeps_the_picture() =>
-        UseAsync(["quickstart", "--set", "count=2000"], async (page, _) =>
+        UseAsync(["bursty", "--set", "count=2000"], async (page, _) =>
     {
         var (map, own) = (await MapAsync(page), await page.InputValueAsync("#wal_capacity_bytes"));
         await TypeAsync(page, "wal_capacity_bytes", "1MiB");
         string message = Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(
-            ShippedConfigs.PathOf("quickstart"), [new("--set", "parameters.wal_capacity_bytes", "1MiB")])).Errors[0].Message;
+            ShippedConfigs.PathOf("bursty"), [new("--set", "parameters.wal_capacity_bytes", "1MiB")])).Errors[0].Message;
         Assert.Contains(message, await page.InnerTextAsync("#message"), StringComparison.Ordinal);
         Assert.Equal(map, await MapAsync(page));
 
@@ -72,7 +72,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     [BrowserFact]
     [Nightly]
     public Task A_bad_URL_shows_the_unchanged_maps_and_a_visible_error() =>
-        UseAsync(["quickstart", "--set", "count=2000"], async (page, server) =>
+        UseAsync(["bursty", "--set", "count=2000"], async (page, server) =>
     {
         var numbers = await NumbersAsync(page);
         await page.SetViewportSizeAsync(390, 900);
@@ -94,11 +94,11 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() =>
-        ReproduceAsync("quickstart", "Writes blocked over a minute");
+        ReproduceAsync("bursty", "Writes blocked over a minute");
 
     [BrowserFact]
     [Nightly]
-    public Task Everything_works_by_keyboard() => UseAsync(["quickstart", "--set", "count=2000"], async (page, _) =>
+    public Task Everything_works_by_keyboard() => UseAsync(["bursty", "--set", "count=2000"], async (page, _) =>
     {
         async Task<string> PressAsync(params string[] keys)
         {
@@ -131,7 +131,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     [BrowserFact]
     [Nightly]
     public Task The_page_says_when_maps_and_numbers_cover_different_scenarios() =>
-        UseAsync(["quickstart", "--set", "count=5000"], async (page, _) =>
+        UseAsync(["bursty", "--set", "count=5000"], async (page, _) =>
     {
         MessageAssert.InOrder(await TextAsync(page, "#scope"), "only this cluster", "numbers", "sweep");
         await page.SelectOptionAsync("#view", "caught_up");
@@ -141,7 +141,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task The_page_counts_the_scenarios_beyond_the_axes() => UseAsync(
-        ["quickstart", "--set", "count=5000", "--set", """weather.outage={"exponential":{"mean":"10s","max":"1h"}}"""], async (page, _) =>
+        ["bursty", "--set", "count=5000", "--set", """weather.outage={"exponential":{"mean":"10s","max":"1h"}}"""], async (page, _) =>
     {
         await page.SelectOptionAsync("#view", "caught_up");
         await SettleAsync(page);
@@ -151,7 +151,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     [BrowserFact]
     [Nightly]
     public Task The_map_of_catch_ups_is_black_where_replicas_do_not_recover() =>
-        UseAsync(["quickstart", "--set", "count=2000", "--set", "parameters.catchup_rate=2k/s"], async (page, _) =>
+        UseAsync(["bursty", "--set", "count=2000", "--set", "parameters.catchup_rate=2k/s"], async (page, _) =>
     {
         await page.SelectOptionAsync("#view", "caught_up");
         await SettleAsync(page);

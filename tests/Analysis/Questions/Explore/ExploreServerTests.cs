@@ -108,10 +108,10 @@ public sealed class ExploreServerTests
     }
 
     [Theory]
-    [InlineData("quickstart", "", "outage", "write_rate")]
-    [InlineData("quickstart", "x=write_rate&y=outage", "write_rate", "outage")]
+    [InlineData("bursty", "", "outage", "write_rate")]
+    [InlineData("bursty", "x=write_rate&y=outage", "write_rate", "outage")]
     [InlineData("retention", "", "outage", "retention_bytes")]
-    [InlineData("overnight", "y=write_rate&write_rate=1k/s", "outage", "retention_bytes")]
+    [InlineData("fleet", "y=write_rate&write_rate=1k/s", "outage", "retention_bytes")]
     public void The_axes_are_parameters_that_vary(string name, string query, string x, string y)
     {
         var head = Frame(Of(name).Explorer, $"view=caught_up&count=10&{query}".TrimEnd('&')).Head;
@@ -121,7 +121,7 @@ public sealed class ExploreServerTests
     [Fact]
     public void The_edges_move_with_a_slider_and_the_command_keeps_the_axes()
     {
-        var explorer = Of("overnight").Explorer;
+        var explorer = Of("fleet").Explorer;
         JsonNode With(string retention) => Frame(explorer, $"count=1&x=write_rate&y=outage&retention_bytes={retention}").Head;
         static string EdgesOfV2(JsonNode head) => (string)head["maps"]!["panels"]![2]!["edges"]!;
         Assert.NotEqual(EdgesOfV2(With("1GiB")), EdgesOfV2(With("2GiB")));
@@ -131,7 +131,7 @@ public sealed class ExploreServerTests
     [Fact]
     public void The_command_to_run_has_the_final_count_from_the_first_frame_on()
     {
-        var (explorer, _) = Of("quickstart");
+        var (explorer, _) = Of("bursty");
         var head = Frame(explorer, "count=100000").Head;
         Assert.InRange((int)head["count"]!, 1, 99_999);
         Assert.Contains("--count 100000 ", (string)head["run"]!, StringComparison.Ordinal);
@@ -141,7 +141,7 @@ public sealed class ExploreServerTests
     public void The_command_that_replays_a_scenario_works_only_on_the_sweep_that_was_shown()
     {
         using var folder = new TemporaryFolder();
-        var (explorer, _) = Of("quickstart");
+        var (explorer, _) = Of("bursty");
         (string[] Run, string[] Replay) CommandsWith(string retention)
         {
             var head = Frame(explorer, $"count=1&scenario=0&x=write_rate&y=outage&retention_bytes={retention}").Head;
@@ -161,7 +161,7 @@ public sealed class ExploreServerTests
     [Fact]
     public void Dots_are_placed_on_the_axes_of_the_config()
     {
-        var (explorer, config) = Of("quickstart");
+        var (explorer, config) = Of("bursty");
         byte[] dots = Frame(explorer, "count=1").Dots;
         config.CreateSource().Draw(0, out var drawn, new Fault[ScenarioSource.TimelineCapacity], new double[32], out var weather);
         Assert.Equal(Math.Log(weather.FirstOutageS / 0.1, 3600 / 0.1), BitConverter.ToUInt16(dots, 0) / 65535.0, 1e-4);
@@ -181,7 +181,7 @@ public sealed class ExploreServerTests
     [Fact]
     public void A_sample_is_the_same_when_another_tab_interrupts_it()
     {
-        var explorer = Of("quickstart").Explorer;
+        var explorer = Of("bursty").Explorer;
         Frame(explorer, "count=200&retention_bytes=1GiB");
         byte[] Rest() => explorer.Answer("frame", new(Query("from=200&count=400&retention_bytes=1GiB")), default)!.Value.Content;
         byte[] undisturbed = Rest();
@@ -198,7 +198,7 @@ public sealed class ExploreServerTests
     {
         using var folder = new TemporaryFolder();
         string file = folder["own.json"];
-        File.Copy(ShippedConfigs.PathOf("quickstart"), file);
+        File.Copy(ShippedConfigs.PathOf("bursty"), file);
         var explorer = new Explorer(ConfigReader.Load(file), file, file, [], CommandText.Of);
         Frame(explorer, "count=10");
         File.Copy(ShippedConfigs.PathOf("failover"), file, overwrite: true);
@@ -211,7 +211,7 @@ public sealed class ExploreServerTests
     [InlineData("timeline")]
     public void A_scenario_beyond_the_sweep_is_refused(string name)
     {
-        string file = ShippedConfigs.PathOf("quickstart");
+        string file = ShippedConfigs.PathOf("bursty");
         ConfigChange[] few = [new("--set", "count", "50")];
         var explorer = new Explorer(ConfigReader.LoadChanged(file, few), file, file, few, CommandText.Of);
         Assert.NotNull(explorer.Answer(name, new(Query("count=50&protocol=v2&scenario=49")), default));
@@ -223,23 +223,23 @@ public sealed class ExploreServerTests
     public void The_scenario_summary_names_the_versions_that_lost_acknowledged_writes()
     {
         MessageAssert.InOrder(Sentence("failover", "scenario=0"), "V1 and V1.5 lost 172,289");
-        Assert.DoesNotContain("lost", Sentence("quickstart", "scenario=0"), StringComparison.Ordinal);
+        Assert.DoesNotContain("lost", Sentence("bursty", "scenario=0"), StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_scenario_summary_mentions_further_outages()
     {
-        Assert.EndsWith("the first of 3 outages.", Sentence("quickstart", "scenario=0&outages=3"), StringComparison.Ordinal);
-        Assert.DoesNotContain("the first of", Sentence("quickstart", "scenario=0&outages=1"), StringComparison.Ordinal);
+        Assert.EndsWith("the first of 3 outages.", Sentence("bursty", "scenario=0&outages=3"), StringComparison.Ordinal);
+        Assert.DoesNotContain("the first of", Sentence("bursty", "scenario=0&outages=1"), StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_scenario_summary_says_for_how_long_writes_were_blocked() => MessageAssert.InOrder(
-        Sentence("quickstart", "scenario=0&outage=20min&durability=sync_all"), "caught up", "Writes were blocked", "20 min under");
+        Sentence("bursty", "scenario=0&outage=20min&durability=sync_all"), "caught up", "Writes were blocked", "20 min under");
 
     [Fact]
     public void A_frame_warns_of_trials_that_the_simulator_cut_off() => MessageAssert.InOrder(
-        (string)Frame(Of("overnight").Explorer, "view=caught_up&from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
+        (string)Frame(Of("fleet").Explorer, "view=caught_up&from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
         "Raise event_budget", "under 4 versions");
 
     [Theory]
@@ -247,7 +247,7 @@ public sealed class ExploreServerTests
     [InlineData("4GiB", false)]
     public void The_caption_says_when_the_device_caps_the_retention(string retention, bool isCapped)
     {
-        var caption = (string)Frame(Of("quickstart").Explorer, $"count=1&retention_bytes={retention}").Head["maps"]!["caption"]!;
+        var caption = (string)Frame(Of("bursty").Explorer, $"count=1&retention_bytes={retention}").Head["maps"]!["caption"]!;
         Assert.Equal(isCapped, caption.Contains("caps the retention at 16", StringComparison.Ordinal));
     }
 

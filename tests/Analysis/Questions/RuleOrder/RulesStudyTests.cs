@@ -7,11 +7,11 @@ namespace WalSweep.Tests.Analysis.RuleOrder;
 /// <summary>These use small samples and short sequences. <c>RulesVerbTests</c> has the full size.</summary>
 public sealed class RulesStudyTests
 {
-    private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+    private static readonly SweepConfig _fleet = ConfigReader.Load(ShippedConfigs.PathOf("fleet"));
     private static readonly ParallelOptions _threads = new() { MaxDegreeOfParallelism = 2 };
 
     private static readonly RulesQuestion _usual =
-        new(_overnight, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1000, Faults = 2 };
+        new(_fleet, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1000, Faults = 2 };
 
     private static readonly Variant _safe = Design.Of(ProtocolVersion.V15)
         .With(Only("promotion", "epoch_on_restart", "truncation", "fencing")).AsVariant("safe", "Safe");
@@ -24,8 +24,8 @@ public sealed class RulesStudyTests
         bool IsSafe(List<Change> rules)
         {
             var variant = Design.Of(question.From).With(rules).AsVariant();
-            var counts = new SafetyJudge(CheckPlan.Of(_overnight, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
-            var sample = SafetyTest.Of(_overnight.With([variant]).EndingAt(2000), default)!.CountsOf(variant, Durability.SyncQuorum);
+            var counts = new SafetyJudge(CheckPlan.Of(_fleet, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
+            var sample = SafetyTest.Of(_fleet.With([variant]).EndingAt(2000), default)!.CountsOf(variant, Durability.SyncQuorum);
             return (counts.BrokenPromises & Promises.OfSafety) + counts.Undecided + sample.Losses.Count + sample.Leaks.Count == 0;
         }
 
@@ -38,9 +38,9 @@ public sealed class RulesStudyTests
     [Heavy]
     public void Remembered_sequences_spare_all_whole_searches_but_one()
     {
-        var samples = new DesignJudge(new(_overnight, 500), new(default));
-        var flaws = new DesignFlaws(_overnight, faults: 3, [samples], _threads, _ => { });
-        var route = new RouteSearch(_overnight.Specs, samples, flaws).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
+        var samples = new DesignJudge(new(_fleet, 500), new(default));
+        var flaws = new DesignFlaws(_fleet, faults: 3, [samples], _threads, _ => { });
+        var route = new RouteSearch(_fleet.Specs, samples, flaws).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
         Assert.Equal(["epoch_on_restart truncation fencing promotion"], route.Smallest.Select(Names));
         Assert.Equal(1, flaws.WholeSearches);
     }
@@ -48,7 +48,7 @@ public sealed class RulesStudyTests
     [Fact]
     public void A_sequence_that_was_cut_short_is_remembered_too()
     {
-        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/overnight.json"), [new("--set", "parameters.sync_interval", "1ms")]);
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("fleet"), [new("--set", "parameters.sync_interval", "1ms")]);
         var samples = new DesignJudge(new(config, 10), new(default));
         var flaws = new DesignFlaws(config, faults: 2, [samples], _threads, _ => { });
         var rules = Only("promotion", "epoch_on_restart", "truncation");
@@ -190,7 +190,7 @@ public sealed class RulesStudyTests
     [Nightly]
     public void A_target_that_is_not_safe_is_named_with_its_flaw_and_the_most_that_its_rules_give()
     {
-        var question = new RulesQuestion(_overnight, ProtocolVersion.V15, ProtocolVersion.V2) { Scenarios = 300, Faults = 3 };
+        var question = new RulesQuestion(_fleet, ProtocolVersion.V15, ProtocolVersion.V2) { Scenarios = 300, Faults = 3 };
         var answer = Answer(question with { Changes = question.Changes.FindAll(one => one.Rules is [var (rule, _)] && IsOfSafety(rule)) });
         Assert.DoesNotContain(answer.Rows, row => row.IsSafe);
         MessageAssert.Names(

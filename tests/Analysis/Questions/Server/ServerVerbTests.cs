@@ -190,7 +190,7 @@ public sealed class ServerVerbTests
     [InlineData("weather.burst_probability: a server has one outage", "server", "server", "--set", "weather.burst_probability=1")]
     [InlineData("\"gone.csv\" cannot be read", "server", "server", "--set", "server.volumes=gone.csv")]
     [InlineData("fit into memory", "server", "server", "--count", "1e9")]
-    [InlineData("the key \"server\" is missing", "server", "quickstart")]
+    [InlineData("the key \"server\" is missing", "server", "regions")]
     [InlineData("is for \"walsweep server\"", "run", "server")]
     [InlineData("is for \"walsweep server\"", "size", "server")]
     [InlineData("is for \"walsweep server\"", "why", "server")]

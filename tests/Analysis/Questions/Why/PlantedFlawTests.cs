@@ -9,7 +9,7 @@ public sealed class PlantedFlawTests
 {
     [Theory]
     [Heavy]
-    [InlineData("overnight")]
+    [InlineData("fleet")]
     [NightlyData("extremes")]
     [Sampled]
     public void A_product_of_two_parameters_is_found(string config)
@@ -22,7 +22,7 @@ public sealed class PlantedFlawTests
 
     [Theory]
     [Heavy]
-    [InlineData("overnight")]
+    [InlineData("fleet")]
     [NightlyData("extremes")]
     [Sampled]
     public void A_range_of_one_parameter_is_found(string config)
@@ -39,7 +39,7 @@ public sealed class PlantedFlawTests
     [Nightly]
     public void A_quotient_of_two_parameters_is_found()
     {
-        var spot = Investigate<FailsOnAFastDisk>("overnight");
+        var spot = Investigate<FailsOnAFastDisk>("fleet");
 
         Assert.InRange(Numbers(spot.Rules[0], @"latency is over ([\d.]+) times fsync")[0], 4.7, 5.3);
         AssertNamed(spot, "latency", "fsync");
@@ -49,7 +49,7 @@ public sealed class PlantedFlawTests
     [Nightly]
     public void An_example_names_a_default_that_triggers_the_flaw()
     {
-        var spot = Investigate<FailsOnSlowCycles>("overnight");
+        var spot = Investigate<FailsOnSlowCycles>("fleet");
 
         Assert.InRange(Numbers(spot.Rules[0], @"control_cycle is over ([\d.]+) s")[0], 5.7, 6.3);
         var example = spot.FoundExamples[0];
@@ -74,7 +74,7 @@ public sealed class PlantedFlawTests
 
     private static WeakSpot Investigate<TProtocol>(string config)
         where TProtocol : struct, IProtocol => WeakSpot.Find(
-        ConfigReader.Load(Golden.PathOf($"configs/{config}.json")), ProtocolVersion.Create<TProtocol>("flawed", "Flawed"), "rebuilt",
+        ConfigReader.Load(ShippedConfigs.PathOf(config)), ProtocolVersion.Create<TProtocol>("flawed", "Flawed"), "rebuilt",
         than: ProtocolVersion.V2);
 
     private static double[] Numbers(string rule, string pattern)

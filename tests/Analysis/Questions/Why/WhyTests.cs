@@ -194,7 +194,7 @@ public sealed class WhyTests
     [InlineData("--out needs a version and an event", "--out", "x")]
     public void A_usage_error_says_how_to_fix_the_command(string expected, params string[] arguments)
     {
-        var (exitCode, _, errors) = TestCli.Run(["why", "quickstart", .. arguments]);
+        var (exitCode, _, errors) = TestCli.Run(["why", "bursty", .. arguments]);
         Assert.Equal(ExitCode.Usage, exitCode);
         Assert.Contains(expected, errors, StringComparison.Ordinal);
     }

@@ -14,7 +14,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
     public ClusterPageTests(Browser browser)
     {
         _browser = browser;
-        TestCli.Expect(ExitCode.Done, "run", "overnight", "--count", "100", "--out", _folder.Path, "--no-report");
+        TestCli.Expect(ExitCode.Done, "run", "fleet", "--count", "100", "--out", _folder.Path, "--no-report");
     }
 
     public void Dispose() => _folder.Dispose();

@@ -1,10 +1,8 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using WalSweep.Readers;
-using WalSweep.Sweep.Space;
 
-namespace WalSweep.Sweep.Config;
+namespace WalSweep.Tests.Sweep.Config;
 
 /// <summary>Writes the JSON Schema for configs, and the parts shared with scenario files.</summary>
 internal static class SchemaWriter
@@ -347,14 +345,4 @@ internal static class SchemaWriter
         new(items.Select(item => KeyValuePair.Create(key(item), (JsonNode?)value(item))));
 
     private static JsonArray Strings(IEnumerable<string> words) => [.. words.Select(word => JsonValue.Create(word))];
-}
-
-/// <summary>
-/// The JSON Schema (draft 2020-12) for configs, generated for editors. It accepts everything that <see cref="ConfigReader"/> does, but
-/// cannot check ranges with units or rules between parameters.
-/// </summary>
-internal static class ConfigSchema
-{
-    /// <summary>The schema's text, with LF line ends.</summary>
-    public static string Write() => SchemaWriter.WriteConfig();
 }

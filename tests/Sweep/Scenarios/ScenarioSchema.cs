@@ -1,11 +1,7 @@
 using System.Text.Json.Nodes;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Parquet;
-using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Space;
-using static WalSweep.Sweep.Config.SchemaWriter;
+using static WalSweep.Tests.Sweep.Config.SchemaWriter;
 
-namespace WalSweep.Sweep.Scenarios;
+namespace WalSweep.Tests.Sweep.Scenarios;
 
 /// <summary>
 /// The JSON Schema (draft 2020-12) for scenario files, generated for editors. It accepts everything that <see cref="ScenarioReader"/>

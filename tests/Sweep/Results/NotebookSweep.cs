@@ -4,19 +4,19 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Sweep.Results;
 
 /// <summary>
-/// The results of the quickstart without their report, for tests that query them. They are made when the first test asks
-/// for them.
+/// The results of the notebook's sweep without their report, for tests that query them. They are made when the first test
+/// asks for them.
 /// </summary>
 [CollectionDefinition(RowDocumentationTests.Page)]
-public sealed class Quickstart : ICollectionFixture<Quickstart>, IDisposable
+public sealed class NotebookSweep : ICollectionFixture<NotebookSweep>, IDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly Lazy<string> _results;
 
-    public Quickstart() => _results = new(() =>
+    public NotebookSweep() => _results = new(() =>
     {
-        string results = _folder["results/quickstart"];
-        Assert.Equal(ExitCode.Done, TestCli.Run("run", Golden.PathOf("configs/quickstart.json"), "--out", results, "--no-report").ExitCode);
+        string results = _folder["results/notebook"];
+        TestCli.Expect(ExitCode.Done, "run", "ablations", "--protocols", "v1_5,v2", "--count", "200k", "--out", results, "--no-report");
         return results;
     });
 
