@@ -12,8 +12,7 @@ public sealed partial class LinkTests
     {
         string[] pages =
         [
-            Golden.PathOf("README.md"),
-            Golden.PathOf("results/README.md"),
+            .. ((string[])["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "results/README.md"]).Select(Golden.PathOf),
             .. ((string[])["docs", "tests", "benchmarks", "configs"]).SelectMany(PagesIn),
         ];
         var links = pages.SelectMany(page => Link().Matches(Code().Replace(File.ReadAllText(page), ""))
