@@ -1,6 +1,6 @@
-using WalSweep.Tests.Sweep.Results;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Reports;

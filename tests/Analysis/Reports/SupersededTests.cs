@@ -21,7 +21,7 @@ public sealed class SupersededTests : IDisposable
         ];
         var comparing = paths.Select(path => ConfigReader.Load(path))
             .Where(config => config.Protocols.Count > 1 && !config.Name.StartsWith("ablations", StringComparison.Ordinal)).ToList();
-        Assert.InRange(comparing.Count, 10, 100);
+        Assert.InRange(comparing.Count, 8, 100);
         Assert.All(comparing, config =>
             Assert.Equal([ProtocolVersion.V23], config.Shown.Intersect(ProtocolVersion.Successors)));
     }

@@ -229,7 +229,7 @@ public sealed class SweepRunnerTests
     [Heavy]
     public void Row_groups_end_at_the_same_rows_as_in_Release_1(int every, int scenarios, int storedInFirstGroup)
     {
-        var config = ConfigReader.Load(Results.StoredFolder.LockOf("release-3/quickstart"));
+        var config = ConfigReader.Load(Results.StoredFolder.LockOf("release-3/quickstart")).EndingAt(scenarios);
         using var file = new MemoryStream();
         Assert.True(new PartSimulator(new SweepJob(config, new RunOptions { Origin = "", Threads = 1 }, every)).TryWrite(
             new Part(0, 0, scenarios), file, CancellationToken.None, out _));

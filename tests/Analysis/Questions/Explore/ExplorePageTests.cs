@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using WalSweep.Tests.Analysis.Pages;
+using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Browser = WalSweep.Tests.Analysis.Pages.Browser;
@@ -14,7 +15,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
     public Task The_maps_follow_a_drag_and_Back_undoes_it() =>
-        UseAsync([ShippedConfigs.PathOf("fleet"), "--set", "count=4000"], async (page, _) =>
+        UseAsync([StoredFolder.LockOf("release-5/overnight"), "--set", "count=4000"], async (page, _) =>
     {
         var (numbers, map) = (await NumbersAsync(page), await MapAsync(page));
         Assert.Equal("64 MiB to 16 GiB", await TextAsync(page, ".control small"));
