@@ -28,9 +28,6 @@ internal sealed class EstimateSlide
 
     private float TextPx => (_warnings.Count + _notes.Count) * _font.LinePx;
 
-    internal static Slide Of(string title, string origin, EstimateTable table, params IEnumerable<string> notes) =>
-        new(title, origin, (canvas, box) => new EstimateSlide(table, [], notes).Draw(canvas, box));
-
     /// <summary>With too many rows to read on 16:9, the slide gets taller.</summary>
     internal static Slide Of(ValueComparison comparison)
     {

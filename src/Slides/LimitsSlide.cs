@@ -43,7 +43,7 @@ internal sealed class LimitsSlide
             new LimitsSlide(canvas, rowPx).DrawTable(summary, box.Top);
         }
 
-        return new(summary.Title, summary.Origin, Draw) { Caption = string.Join(' ', summary.Notes), IsBlank = summary.Rows.Count == 0 };
+        return new(summary.Title, summary.Origin, Draw) { Caption = string.Join(' ', summary.Notes) };
     }
 
     private void DrawTable(LimitSummary summary, float top)

@@ -16,31 +16,13 @@ internal static class MapSlide
     /// <summary>The size of a cluster's map, in the page's pixels.</summary>
     private const double _leastWidthPx = 115, _mostWidthPx = 660, _leastHeightPx = 140;
 
-    internal static Slide? OfCluster(SweepFindings findings)
+    internal static Slide Of(MapRow row) => new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps), canvas, box));
+
+    internal static Slide Of(RegionChart chart) =>
+        new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box)) { Caption = chart.Text.Summary };
+
+    internal static Slide Of(RightChoice map)
     {
-        if (findings.ClusterViews is not { } maps)
-        {
-            return null;
-        }
-
-        return new ClusterRows(maps).First is { } row
-            ? new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps * row.GroupSize), canvas, box))
-            { IsBlank = maps.IsFlat }
-            : null;
-    }
-
-    /// <summary>The page's first picture.</summary>
-    internal static Slide? OfSweep(SweepFindings findings) => Of(RegionCharts.Of(findings)?.ForSlide());
-
-    internal static Slide? ByRetention(SweepFindings findings) => Of(RegionCharts.Of(findings)?.ByRetention());
-
-    internal static Slide? OfChoices(RightChoice? map)
-    {
-        if (map is not { Rows.Count: > 0 })
-        {
-            return null;
-        }
-
         // Two rows of maps need all the height that the texts can spare.
         var text = new RightChoiceText(map);
         return new(text.Title, $"{text.Cluster} {RightChoiceText.Method}", (canvas, box) => Draw(map, canvas, box))
@@ -48,17 +30,8 @@ internal static class MapSlide
             TitleLines = 1,
             Caption = text.Verdict,
             CaptionLines = text.Caveats.Count == 0 ? 1 : 2,
-            IsBlank = map.Kinds.Count == 1,
         };
     }
-
-    private static Slide? Of(RegionChart? chart) => chart is null
-        ? null
-        : new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box))
-        {
-            Caption = chart.Text.Summary,
-            IsBlank = chart.IsBlank,
-        };
 
     private static void Draw(RegionChart chart, SKCanvas canvas, SKRect box)
     {

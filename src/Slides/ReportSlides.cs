@@ -1,67 +1,37 @@
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Slides;
 
-/// <summary>A report's main figures, drawn for a projector: as PNG files, and as one PDF for a review.</summary>
+/// <summary>A report's deck: the answer, and then the slides of its sections. It is one PDF, and a PNG file for each picture.</summary>
 internal static class ReportSlides
 {
-    internal const string ReviewFile = "review.pdf";
+    internal const string ReviewFile = SlideLinks.Deck;
 
-    private const int _mostInReview = 12;
-
-    private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
-    private const string _steps = "slide-steps.png", _rightChoice = "slide-right-choice.png";
-    private const string _limits = "slide-limits.png";
-
-    /// <summary>These are tables, which only the PDF has.</summary>
-    private const string _answer = "answer", _changes = "changes", _rare = "rare";
-
-    private static readonly Maker[] _all =
-    [
-        new(_answer, StorySlides.Answer), new(_steps, StorySlides.Steps), new(_loss, StorySlides.Loss),
-        new(_cluster, report => MapSlide.OfCluster(report.Findings())),
-        new(_regions, report => MapSlide.OfSweep(report.Findings())),
-        new(_rightChoice, report => MapSlide.OfChoices(report.Findings().RightChoice)),
-        new("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
-        new(_limits, StorySlides.Limits),
-        new("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
-        new(_changes, StorySlides.Changes), new(_rare, StorySlides.Rare),
-    ];
-
-    /// <summary>The slides that this sweep has, each with a name.</summary>
-    internal static List<(string Name, Slide Slide)> Of(SweepReport report)
+    /// <summary>The slides in order, each with the name of its PNG file. A table has none.</summary>
+    internal static List<(string? File, Slide Slide)> Of(SweepReport report)
     {
-        // Wait for the studies here, so that no pool thread has to.
-        var findings = report.Findings();
-        var made = InParallel.Map(_all, maker => maker.Make(report));
-        List<(string Name, Slide Slide)> slides = [];
-        for (var index = 0; index < _all.Length; index++)
-        {
-            if (made[index] is { } slide)
-            {
-                slides.Add((_all[index].Name, slide));
-            }
-        }
-
-        return [.. slides, .. BoundarySlide.All(findings), .. BoundarySlide.WithoutCharts(findings)];
+        // Wait for the sections here, so that no pool thread has to.
+        List<SlideContent> contents = [.. report.Sections().SelectMany(section => section.Slides)];
+        var slides = InParallel.Map(contents, content => SlideOf(content, report.Findings()));
+        List<(string? File, Slide Slide)> deck = [.. contents.Select(FileOf).Zip(slides)];
+        return StorySlides.Answer(report) is { } answer ? [(null, answer), .. deck] : deck;
     }
 
     /// <summary>The files, each with its name.</summary>
     internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report)
     {
-        var slides = Of(report);
-        var review = InReview(report, slides);
+        var deck = Of(report);
         List<SlideFile> files = [];
-        if (review.Count > 0)
+        if (deck.Count > 0)
         {
-            files.Add(new(ReviewFile, () => Slide.ToPdf(report.Findings().Config.Title, review)));
+            files.Add(new(ReviewFile, () => Slide.ToPdf(report.Findings().Config.Title, deck.ConvertAll(one => one.Slide))));
         }
 
-        foreach (var (name, slide) in slides)
+        foreach (var (name, slide) in deck)
         {
-            if (Path.HasExtension(name))
+            if (name is not null)
             {
                 files.Add(new(name, slide.ToPng));
             }
@@ -70,27 +40,20 @@ internal static class ReportSlides
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
-    /// <summary>At most twelve slides, in the order of the proposal. What the sweep does not reach is left out.</summary>
-    internal static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
+    private static string? FileOf(SlideContent content) => content.Name is null ? null : $"slide-{content.Name}.png";
+
+    private static Slide SlideOf(SlideContent content, SweepFindings findings) => content switch
     {
-        var (findings, named) = (report.Findings(), slides.ToDictionary());
-        Slide? First(params string[] names) =>
-            names.Select(name => named.GetValueOrDefault(name)).FirstOrDefault(one => one is { IsBlank: false });
-        IEnumerable<Slide> Drawn(IEnumerable<BoundaryRow> some) => some.Select(row => BoundarySlide.Of(findings, row));
-        var rows = BoundarySection.RowsInReview(findings);
-        var examples = rows.FindAll(row => row.Name == ExampleRow.Name);
-        var breakEven = rows.FindAll(row => row.Name is BreakEvenRow.Name or ChoiceRow.Name);
-        var map = First(named.ContainsKey(_regions) ? _regions : _cluster);
-        Slide?[] whyV2IsBetter = [First(_answer), .. Drawn(examples), First(_loss), First(_steps)];
-        Slide?[] itsBoundaries = [map, First(_limits), .. Drawn(rows.Except(examples).Except(breakEven)), First(_rightChoice)];
-        Slide?[] whatWeWouldAdd = [First(_changes), .. Drawn(breakEven), First(_rare)];
-
-        Slide?[] story = [.. whyV2IsBetter, .. itsBoundaries, .. whatWeWouldAdd];
-        return [.. story.OfType<Slide>().Take(_mostInReview)];
-    }
-
-    /// <summary>A slide's name, and how to make it. That gives null if the sweep has no such slide.</summary>
-    private sealed record Maker(string Name, Func<SweepReport, Slide?> Make);
+        TableContent table => StorySlides.Table(table, findings),
+        ChartsContent charts => BoundarySlide.Of(charts.Row, charts.Origin),
+        LossContent loss => StorySlides.Loss(loss.Story),
+        StepsContent steps => StorySlides.Steps(steps.Chart),
+        LimitsContent limits => LimitsSlide.Of(limits.Summary),
+        RegionContent region => MapSlide.Of(region.Chart),
+        ClusterContent cluster => MapSlide.Of(cluster.Row),
+        RightChoiceContent choice => MapSlide.Of(choice.Map),
+        _ => throw new ArgumentException($"No slide can draw a {content.GetType().Name}.", nameof(content)),
+    };
 
     private sealed record SlideFile(string Name, Func<byte[]> Draw);
 }

@@ -18,9 +18,6 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
     private const float _smallestTitlePx = 42, _smallestOriginPx = 16;
 
-    /// <summary>Whether its picture shows nothing, as a map in one colour does. The review then leaves it out.</summary>
-    internal bool IsBlank { get; init; }
-
     /// <summary>Text below the picture. If it needs more than <see cref="CaptionLines"/>, it gets smaller type.</summary>
     internal string Caption { get; init; } = "";
 

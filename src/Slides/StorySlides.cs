@@ -1,13 +1,14 @@
 using SkiaSharp;
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Timeline;
 
 namespace WalSweep.Slides;
 
-/// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
+/// <summary>The slides that tell the story, besides the maps and V2's limits. </summary>
 internal static class StorySlides
 {
     /// <summary>The title says what the sweep found. What to build comes later.</summary>
@@ -32,52 +33,21 @@ internal static class StorySlides
         };
     }
 
-    internal static Slide? Steps(SweepReport report)
+    internal static Slide Steps(StepChart full)
     {
-        if (report.Findings().Steps is not { } full)
-        {
-            return null;
-        }
-
         var chart = full with { IsShort = true };
         var draw = Fitting(widthPx => new StepFigure(chart, new(StepFigure.FileName, widthPx, HeightPx: double.PositiveInfinity)));
         return new(chart.Title, chart.Origin, draw) { Caption = chart.Caption };
     }
 
-    internal static Slide? Limits(SweepReport report) =>
-        LimitOverview.Of(report.Findings()) is { } limits ? LimitsSlide.Of(limits.Summary) : null;
+    internal static Slide Loss(LossStory loss) =>
+        new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
+        { Caption = loss.Caption };
 
-    internal static Slide? Loss(SweepReport report) => report.Findings().Safety.Loss is { } loss
-        ? new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
-        { Caption = loss.Caption }
-        : null;
-
-    internal static Slide? Changes(SweepReport report)
+    internal static Slide Table(TableContent content, SweepFindings findings)
     {
-        var findings = report.Findings();
-        if (findings.Choices is not { } choices)
-        {
-            return null;
-        }
-
-        var isRecommended = report.Answer().ToBuild is { IsOfFourChoices: true };
-        var title = isRecommended ? ChangeSection.Advice(choices) : ChangeSection.Subject;
-        var caption = choices.IsSound ? FourChoices.Condition : $"{FourChoices.Condition} {ChangeSection.Outcome(choices)}";
-        return TableSlide.Of(title, ChangeSection.ShortOrigin(findings), ChangeSection.ShortTable(findings)) with { Caption = caption };
-    }
-
-    internal static Slide? Rare(SweepReport report)
-    {
-        var findings = report.Findings();
-        if (findings.Scenarios == 0 || new RareFailures(findings).Featured is null)
-        {
-            return null;
-        }
-
-        var section = RareSection.Build(findings);
-        var shown = WithoutAmended(section.Tables[0], findings, section.Paragraphs);
-        return TableSlide.Of(section.Paragraphs[0], RareSection.Origin(findings), shown) with
-        { Caption = string.Join(' ', section.Remarks.Concat(section.Paragraphs.Skip(1))) };
+        var shown = WithoutAmended(content.Table, findings, [content.Title]);
+        return TableSlide.Of(content.Title, content.Origin, shown) with { Caption = content.Caption };
     }
 
     /// <summary>The slides do not explain V2 amended. It stays only if the slide names it, or would have nothing to compare.</summary>

@@ -66,7 +66,7 @@ public sealed class AblationSweepTests
         AssertLock(folder["out/config.lock.json"]);
 
         Assert.Equal(1 + ProtocolVersion.All.Count, File.ReadAllLines(folder["out/report/summary.csv"]).Length);
-        foreach (string map in (string[])["regions.svg", "regions-narrow.svg"])
+        foreach (string map in (string[])["regions.svg"])
         {
             string svg = Regex.Replace(File.ReadAllText(folder[$"out/report/{map}"]), @"</text>\s*<text[^>]*>", " ");
             Assert.All(ProtocolVersion.All, version => Assert.Equal(

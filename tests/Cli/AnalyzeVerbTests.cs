@@ -19,17 +19,14 @@ public sealed class AnalyzeVerbTests
         // The report saves its simulations, so the commands below need not repeat them.
         Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
         Assert.Equal(text, Expect(ExitCode.Done, "analyze", folder["out"], "--rows", "--threads", "2").Output);
-        Assert.Contains("\n## Outcomes compared, scenario by scenario\n\n| baseline | version | outcome |",
+        Assert.Contains("\n## What decided the first recovery (number of scenarios)\n\n| cause | V1 |",
             Expect(ExitCode.Done, "analyze", folder["out"], "--format", "md").Output, StringComparison.Ordinal);
 
         // Each table once as CSV after its name, and a line of JSON for each of its rows.
         var csv = Expect(ExitCode.Done, "analyze", folder["out"], "--format", "csv").Output.Split("\n\n").ToDictionary(
             table => table.Split('\n')[0][2..], table => table.TrimEnd('\n').Split('\n')[1..]);
 
-        // Scripts may rely on this order, whatever the order on the page.
-        string[] order = ["summary", "pairs", "pair-times", "fates", "answers", "recovery-ccdf", "causes", "costs", "sweep"];
-        Assert.Equal(order, csv.Keys.Where(order.Contains));
-        Assert.Equal(["v2-chart-points", "right-choice", "limits", "deciding"], csv.Keys.TakeLast(4));
+        Assert.Equal(["deciding", "steps", "limits", "v2-chart-points", "rare", "summary", "causes", "safety-test"], csv.Keys);
         var json = Expect(ExitCode.Done, "analyze", folder["out"], "--format", "json").Output.TrimEnd('\n').Split('\n')
             .Select(line => JsonDocument.Parse(line).RootElement).ToLookup(row => row.GetProperty("table").GetString()!);
         Assert.Equal(csv.Keys.Order(), json.Select(table => table.Key).Order());
@@ -37,36 +34,6 @@ public sealed class AnalyzeVerbTests
         var summary = json["summary"].Single(row => row.GetProperty("protocol").GetString() == "v2");
         Assert.Equal(3000, summary.GetProperty("trials").GetInt64());
         Assert.Equal(File.ReadAllText(Path.Combine(folder["out"], "report", "summary.csv")).TrimEnd('\n').Split('\n'), csv["summary"]);
-    }
-
-    [Fact]
-    public void People_get_the_outcomes_first_and_programs_keep_the_released_order()
-    {
-        using var folder = new TemporaryFolder();
-        Expect(ExitCode.Done, "run", Golden.PathOf("configs/regions.json"), "--count", "2k", "--out", folder["out"], "--no-slides");
-        string[] LinesOf(params string[] options) => Expect(ExitCode.Done, ["analyze", folder["out"], .. options]).Output.Split('\n');
-
-        Assert.Equal("Outcomes and recovery times by version", LinesOf()[0]);
-        Assert.StartsWith("summary ", LinesOf("--table")[0], StringComparison.Ordinal);
-
-        var titles = Array.FindAll(LinesOf("--format", "md"), line => line.StartsWith("## ", StringComparison.Ordinal));
-        Assert.Equal("## Outcomes and recovery times by version", titles[0]);
-        Assert.Equal(
-            [
-                "## Catch-up limit by outage: does it match the formula?",
-                "## Catch-up limit by backlog ÷ retention: does it match the formula?",
-                "## Where these results come from",
-            ],
-            titles[^3..]);
-
-        var names = Array.FindAll(LinesOf("--format", "csv"), line => line.StartsWith("# ", StringComparison.Ordinal));
-        Assert.Equal(
-            [
-                "# cluster-map", "# boundaries-outage-write-rate", "# boundary-rows-outage-write-rate", "# regions-cells",
-                "# regions-ratio", "# summary",
-            ],
-            names[..6]);
-        Assert.StartsWith("{\"table\":\"cluster-map\"", LinesOf("--format", "json")[0], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -80,7 +47,7 @@ public sealed class AnalyzeVerbTests
         Assert.Equal(
             Directory.EnumerateFiles(Path.Combine(folder["out"], "report"), "*.csv").Select(path => Path.GetFileNameWithoutExtension(path))
                 .Order(StringComparer.Ordinal), names.Order(StringComparer.Ordinal));
-        foreach (string name in (string[])["summary", "recovery-ccdf"])
+        foreach (string name in (string[])["summary", "steps"])
         {
             Assert.Equal(File.ReadAllText(Path.Combine(folder["out"], "report", $"{name}.csv")),
                 Expect(ExitCode.Done, "analyze", folder["out"], "--table", name, "--format", "csv").Output);

@@ -96,7 +96,8 @@ public sealed class CheckVerbTests
         var result = new SafetyJudge(plan, options) { Announce = _ => stop.Cancel() }.Run();
 
         Assert.True(result.IsInterrupted);
-        Assert.Equal(exitCode, CheckVerb.ExitCodeOf(result, isStrict: false, new(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
+        Assert.Equal(
+            exitCode, CheckVerb.ExitCodeOf(result, isStrict: false, new(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
     }
 
     [Theory]

@@ -118,7 +118,7 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     [Theory]
     [InlineData("--show", "recovery_distribution", "recovery.svg")]
     [InlineData("--up", "cdf", "recovery.svg")]
-    [InlineData("--across", "ratio", "regions-ratio.svg")]
+    [InlineData("--across", "boundary", "limits.svg")]
     public void An_error_names_the_chart_that_the_report_has(string option, string name, string file)
     {
         StoredFolder.CopyFiles(sweep.Root, _folder["out"]);

@@ -27,18 +27,16 @@ public sealed class PngPicturesTests : IDisposable
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         string[] slides =
         [
-            "slide-boundary-break-even.png",
-            "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png", "slide-boundary-retention.png", "slide-cluster-map.png",
-            "slide-limits.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png", "slide-right-choice.png",
-            "slide-steps.png",
+            "slide-boundary-break-even.png", "slide-boundary-examples.png", "slide-boundary-retention.png", "slide-limits.png",
+            "slide-lost-writes.png", "slide-regions.png", "slide-right-choice.png", "slide-steps.png",
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
         MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 10 PNG");
         string[] all =
         [
-            "cluster-map.png", "limits.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png",
-            "right-choice.png", .. slides, "steps.png", "v2-boundaries.png",
+            "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limits.png",
+            "lost-writes.png", "recovery.png", "regions.png", "right-choice.png", .. slides, "steps.png",
         ];
         Assert.Equal(all, Pictures);
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
@@ -83,11 +81,10 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Contains("; 9 of 10 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "cluster-map.png", "limits.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",
-                "right-choice.png", "slide-boundary-break-even.png",
-                "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
-                "slide-boundary-retention.png", "slide-cluster-map.png", "slide-limits.png", "slide-lost-writes.png", "slide-recovery.png",
-                "slide-right-choice.png", "slide-steps.png", "steps.png", "v2-boundaries.png",
+                "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limits.png",
+                "lost-writes.png", "recovery.png", "right-choice.png", "slide-boundary-break-even.png", "slide-boundary-examples.png",
+                "slide-boundary-retention.png", "slide-limits.png", "slide-lost-writes.png", "slide-right-choice.png", "slide-steps.png",
+                "steps.png",
             ],
             Pictures);
         Assert.True(File.Exists(Path.Combine(Report, "index.html")));

@@ -10,22 +10,12 @@ public sealed class ReportVerbTests
 {
     private static readonly string[] _files =
     [
-        "answers.csv", "boundaries-outage-write-rate.csv", "boundary-rows-outage-write-rate.csv", "causes.csv",
-        "cluster-map-narrow.svg", "cluster-map.csv", "cluster-map.svg", "costs.csv", "deciding.csv",
-        "differences-narrow.svg", "differences.svg", "fates.csv", "index.html",
-        "limits-narrow.svg", "limits.csv", "limits.svg", "lost-writes-narrow.svg", "lost-writes.svg",
-        "pair-times-narrow.svg", "pair-times.csv", "pair-times.svg", "pair-timing.csv", "pairs.csv", "rare-safety-test.csv", "rare.csv",
-        "recovery-ccdf.csv", "recovery-limit.csv", "recovery-narrow.svg", "recovery.svg",
-        "regions-cells.csv", "regions-detail-narrow.svg", "regions-detail.svg", "regions-narrow.svg",
-        "regions-ratio-narrow.svg", "regions-ratio.csv", "regions-ratio.svg", "regions.svg", "review.pdf",
-        "right-choice-narrow.svg", "right-choice.csv", "right-choice.svg", "safety-test.csv", "safety-test.json",
-        "slide-boundary-break-even.png",
-        "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
-        "slide-boundary-retention.png", "slide-cluster-map.png", "slide-limits.png",
-        "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
-        "slide-right-choice.png", "slide-steps.png", "steps-narrow.svg", "steps.csv", "steps.json", "steps.svg",
-        "summary.csv", "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
-        "v2-chart-points.csv", "v2-choices.json", "v2-limits.csv", "verdict.json",
+        "boundary-break-even.svg", "boundary-examples.svg", "boundary-retention.svg", "causes.csv", "cluster-map.svg",
+        "deciding.csv", "index.html", "limits.csv", "limits.svg", "lost-writes.svg", "rare.csv", "recovery.svg", "regions.svg",
+        "review.pdf", "right-choice.svg", "safety-test.csv", "safety-test.json", "slide-boundary-break-even.png",
+        "slide-boundary-examples.png", "slide-boundary-retention.png", "slide-limits.png", "slide-lost-writes.png", "slide-regions.png",
+        "slide-right-choice.png", "slide-steps.png", "steps.csv", "steps.json", "steps.svg", "summary.csv", "v2-chart-points.csv",
+        "v2-choices.json", "verdict.json",
     ];
 
     [Fact]
@@ -148,7 +138,7 @@ public sealed class ReportVerbTests
         Assert.Equal(ExitCode.Incomplete, exitCode);
         MessageAssert.Names(errors, " 0 of 100 ");
         Assert.Contains("No results yet", PageOf(folder["out"]), StringComparison.Ordinal);
-        Assert.Equal([OwnFiles.ListName, "index.html", "sweep.csv", "verdict.json"],
+        Assert.Equal([OwnFiles.ListName, "index.html",  "verdict.json"],
             TemporaryFolder.HashesOf(ReportOf(folder["out"])).Keys);
     }
 
@@ -163,7 +153,7 @@ public sealed class ReportVerbTests
         File.WriteAllText(Path.Combine(ReportOf(folder["out"]), "regions.png"), "mine");
         File.Delete(RowsOf(folder["out"], 0));
         Assert.Equal(ExitCode.Incomplete, Run("report", folder["out"]).ExitCode);
-        Assert.Equal([OwnFiles.ListName, "index.html", "regions-retention.svg", "regions.png", "sweep.csv", "verdict.json"],
+        Assert.Equal([OwnFiles.ListName, "index.html", "regions-retention.svg", "regions.png",  "verdict.json"],
             TemporaryFolder.HashesOf(ReportOf(folder["out"])).Keys);
     }
 

@@ -40,7 +40,7 @@ public sealed class VariantSweepTests : IDisposable
             JsonNode.Parse(settings)!.AsObject(), setting => Assert.Contains(ParameterSpace.Find(setting.Key)!.Column, both[true].First()));
 
         // These count by the device, the rates and the retention, so they need the variant's own.
-        foreach (string table in (string[])["summary", "recovery-limit"])
+        foreach (string table in (string[])["summary"])
         {
             AssertSame(Table("alone", table), Table("both", table).FindAll(row => row["protocol"] == "mine"));
         }

@@ -27,13 +27,12 @@ public sealed class LabelTests
             File.WriteAllBytes(Path.Combine(folder, $"{name}.pdf"), Slide.ToPdf(name, slides.Select(one => one.Slide)));
         }
 
-        var figures = report.Page().Sections.SelectMany(section => section.Figures.Concat(section.Verdicts.Select(one => one.Chart)))
-            .SelectMany(figure => figure.Shapes.Union(figure.InPage)).ToList();
+        var figures = report.Page().Sections.SelectMany(section => section.Figures).SelectMany(figure => figure.Shapes).ToList();
         Assert.InRange(slides.Count, 2, 100);
-        Assert.InRange(figures.Count, 10, 1000);
+        Assert.InRange(figures.Count, 6, 1000);
         string[] faults =
         [
-            .. slides.SelectMany(one => FaultsOf(one.Slide, config).Select(fault => $"{one.Name}: {fault}")),
+            .. slides.SelectMany(one => FaultsOf(one.Slide, config).Select(fault => $"{one.Slide.Title}: {fault}")),
             .. figures.SelectMany(figure => FaultsOf(figure, config).Select(fault => $"{figure.Name}: {fault}")),
         ];
         Assert.True(faults.Length == 0, string.Join('\n', faults));

@@ -14,42 +14,38 @@ public sealed class ReviewTests
     public void The_twelve_slides_follow_the_proposal_and_have_short_titles()
     {
         var report = ReportOf("boundaries", 20_000);
-        var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
+        var (pdf, slides) = (ReviewOf(report), SlidesOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "If the primary fails during an outage, V1.5 loses writes in 3.5…of scenarios, and V2 in none.\n"
                 + "…V1.5 never reconnects, and V2 recovers in …\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
                 + "Against V1.5, V2 cuts lost writes* from 3.5…to none, mostly through strict failover\n"
                 + "…fits the retention…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
-                + "V2 can rebuild too soon for volumes over …\n"
-                + "Build V2 recommended…\nRebuild only if a copy is faster…\nV2 was left without a primary…",
+                + "Rebuild only if a copy is faster…\nV2 can rebuild too soon for volumes over …\n"
+                + "Build V2 recommended…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         MessageAssert.Names(pages[0], Packed("V2 recommended keeps the WAL"), Packed("where both recover"));
         MessageAssert.Names(pages[1], Packed("miss the new address, which never happens in the sweep"));
-        MessageAssert.Names(pages[9], Packed("If both stream"));
+        MessageAssert.Names(pages[10], Packed("If both stream"));
         MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("or 0.5 % as SeaweedFS built it"));
         MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("any version can do this"));
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
         MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("keeps the WAL that a replica needs"));
-        MessageAssert.Names(pages[8], Packed("by construction"), Packed("of its rebuilds"));
+        MessageAssert.Names(pages[9], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
-        MessageAssert.Names(pages[10], Packed(FourChoices.Formula), Packed("Both designs stream"));
-        var advice = BoundarySlide.Of(report.Findings(), AdviceRow.Of(report.Findings().LimitStudy!)!);
+        MessageAssert.Names(pages[8], Packed(FourChoices.Formula), Packed("Both designs stream"));
+        var advice = BoundarySlide.Of(AdviceRow.Of(report.Findings().LimitStudy!)!, origin: "");
         MessageAssert.Fits("If V2 keeps fixed limits, set the retention to … and the round limit to …", advice.Title);
         var (now, advised, _) = report.Findings().LimitStudy!.Confirmed!;
         MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], CaughtUp(now), CaughtUp(advised));
-        var choice = LimitRows.Of(report.Findings()).Single(row => row.Name == ChoiceRow.Name);
+        var choice = ChoiceRow.Of(report.Findings().LimitEvidence!.Forced!, ProtocolVersion.V2, report.Findings().Config.Protocols)!;
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
-        var progress = LimitRows.Of(report.Findings()).Single(row => row.Name == V2Limit.Progress.Name);
-        MessageAssert.Fits("The progress check keeps less WAL: peak WAL …GiB → …GiB at the dots", progress.Title);
         Assert.All(pages, page => Assert.DoesNotContain(Packed("the listed"), page, StringComparison.Ordinal));
-        var table = BoundarySlide.WithoutCharts(report.Findings()).First().Slide;
-        Assert.Matches(@"Itdecides[\d,]+of\d+,\d{3}scenarios", PagesOf(Slide.ToPdf("", [table]))[0]);
         Assert.Equal(pdf, ReviewOf(report));
         CheckBrevity(report);
 
@@ -70,7 +66,7 @@ public sealed class ReviewTests
     {
         static List<string> Titles(string horizon) =>
             ReportOf("boundaries", 10_000, new ConfigChange("--set", "parameters.horizon", horizon)) is var report
-                ? [.. report.Answer().Sentences, .. ReportSlides.InReview(report, ReportSlides.Of(report)).Select(slide => slide.Title)]
+                ? [.. report.Answer().Sentences, .. SlidesOf(report).Select(slide => slide.Title)]
                 : [];
         Assert.Equal(Titles("auto"), Titles("30d"));
     }
@@ -89,12 +85,10 @@ public sealed class ReviewTests
     /// <summary>Writes wait for the absent replica, so V1.5 and V2 always catch up.</summary>
     [Fact]
     [Heavy]
-    public void A_map_in_one_colour_gets_its_file_but_no_page()
+    public void A_map_in_one_colour_gets_no_slide()
     {
         var report = ReportOf("regions", 2000, new ConfigChange("--set", "durability", "sync_all"));
-        var all = ReportSlides.Of(report);
-        var map = all.Single(one => one.Name == "slide-regions.png").Slide;
-        Assert.DoesNotContain(map, ReportSlides.InReview(report, all));
+        Assert.DoesNotContain(ReportSlides.Of(report), one => one.File == "slide-regions.png");
     }
 
     /// <summary>The version that catches up more often here takes a day longer.</summary>
@@ -128,10 +122,9 @@ public sealed class ReviewTests
     private static void CheckBrevity(SweepReport report)
     {
         const int MostWords = 25;
-        var (findings, all) = (report.Findings(), ReportSlides.Of(report));
-        var review = ReportSlides.InReview(report, all);
+        var (findings, review) = (report.Findings(), SlidesOf(report));
         Assert.InRange(review.Count, 1, 12);
-        var charts = LimitRows.Of(findings).Union(BoundarySection.RowsInReview(findings)).SelectMany(row => row.Charts);
+        var charts = report.Sections().SelectMany(section => section.Slides).OfType<ChartsContent>().SelectMany(one => one.Row.Charts);
         Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
         bool IsTooLong(string caption)
         {
@@ -143,7 +136,7 @@ public sealed class ReviewTests
             return sentences.Length > 2 || sentences.Any(sentence => sentence.Split(' ').Length > MostWords);
         }
 
-        var tooLong = review.Concat(all.Select(one => one.Slide)).Select(slide => slide.Caption).Distinct().Where(IsTooLong).ToList();
+        var tooLong = review.Select(slide => slide.Caption).Distinct().Where(IsTooLong).ToList();
         Assert.True(tooLong.Count == 0, string.Join('\n', tooLong));
     }
 
@@ -152,6 +145,8 @@ public sealed class ReviewTests
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}"), .. changes]);
         return new(config, count, new SimulatedFindings(config, count).Findings.Counts);
     }
+
+    internal static List<Slide> SlidesOf(SweepReport report) => ReportSlides.Of(report).ConvertAll(one => one.Slide);
 
     private static byte[] ReviewOf(SweepReport report) =>
         ReportSlides.Draw(report).Single(file => file.Name == ReportSlides.ReviewFile).Content;

@@ -51,7 +51,8 @@ public sealed class StorySlideTests
         Assert.Equal(
             $"If the primary fails during an outage, V1.5 loses writes in {Lost(_v15)} of scenarios, and V2 in {Lost(_v2)}.", slide.Title);
         MessageAssert.Names(TextOf(slide), Packed($"fails too {Lost(_v15)} {Lost(_v2)}"), Packed("every version can lose"));
-        MessageAssert.Names(StorySlides.Steps(report)!.Title, $"from {Lost(_v15)} to {Lost(_v2)}, mostly through strict failover");
+        var steps = StorySlides.Steps(report.Findings().Steps!);
+        MessageAssert.Names(steps.Title, $"from {Lost(_v15)} to {Lost(_v2)}, mostly through strict failover");
     }
 
     [Fact]
@@ -165,14 +166,14 @@ public sealed class StorySlideTests
         var ofV2 = chart.Table.PlannedRows[^1][TrialMeasures.NeverResumes];
         Assert.True(chart.Table.PlannedRows.Max(row => row[TrialMeasures.NeverResumes]) > 2 * ofV2);
         MessageAssert.Names(chart.Title, $"Against V1.5, V2 raises permanent write stops* from none to {NumberText.Percent(ofV2)}");
-        MessageAssert.Names(TextOf(StorySlides.Steps(_nvme.Value.Report)!), Packed("writes never resume"));
+        MessageAssert.Names(TextOf(StorySlides.Steps(chart)), Packed("writes never resume"));
     }
 
     [Fact]
     public void The_slide_of_the_steps_leaves_minor_steps_and_measures_to_the_page()
     {
         var report = _rounds.Value.Report;
-        var onSlide = TextOf(StorySlides.Steps(report)!);
+        var onSlide = TextOf(StorySlides.Steps(report.Findings().Steps!));
         var onPage = Packed(StepSection.Of(report.Findings())!.Figures[0].Wide.Description);
         MessageAssert.Names(onSlide, Packed("major steps only"), Packed("abort slow replays"), Packed("strict failover = V2"));
         foreach (var minor in (string[])["faster restarts", "median write pause"])
@@ -185,12 +186,14 @@ public sealed class StorySlideTests
     [Fact]
     public void The_choices_say_what_to_build_only_if_the_answer_recommends_it()
     {
-        Assert.Equal("Build V2 recommended: V2 with these four choices.", StorySlides.Changes(_rounds.Value.Report)!.Title);
+        Assert.Equal("Build V2 recommended: V2 with these four choices.", ChangesOf(_rounds.Value.Report).Title);
 
-        var unsound = StorySlides.Changes(_wan.Value.Report)!;
+        var unsound = ChangesOf(_wan.Value.Report);
         Assert.Equal(ChangeSection.Subject, unsound.Title);
         MessageAssert.Names(unsound.Caption, "can still lose acknowledged writes");
     }
+
+    private static TableContent ChangesOf(SweepReport report) => (TableContent)ChangeSection.Of(report.Findings())!.Slides[0];
 
     private static ReportTable ShortTableOf(SweepReport report) => new ShortTable(report.Findings(), report.Answer()).Build(title: "");
 

@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The files of a report.</summary>
 /// <param name="Folder">Their folder.</param>
 /// <param name="Paths">Their paths.</param>
-/// <param name="Pictures">The figures among them in the wide layout.</param>
+/// <param name="Pictures">The figures among them.</param>
 internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<ReportPicture> Pictures)
 {
     private const string _pageFile = "index.html", _verdictFile = "verdict.json";
@@ -40,12 +40,12 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         string folder, ReportPage page, Func<OwnFiles, List<string>> writeSlides, CancellationToken stop)
     {
         ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
-        ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.FigureFiles)];
-        IFigure[] shapes = [.. figures.SelectMany(figure => figure.Shapes)];
+        ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.Figures)];
+        IFigure[] shapes = [.. figures.Select(figure => figure.Wide)];
         ReportConfig[] configs = [.. page.Sections.SelectMany(section => section.Configs)];
         string[] names =
         [
-            .. tables.Select(one => one.FileName), .. configs.Select(one => one.FileName), .. shapes.Select(FigureFile),
+            .. tables.Select(one => one.FileName), .. configs.Select(one => one.FileName), .. figures.Select(one => one.FileName),
             .. page.Verdict is null ? Array.Empty<string>() : [_verdictFile], _pageFile,
         ];
         var files = OwnFiles.Begin(folder, names);
@@ -74,7 +74,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         for (var index = 0; index < shapes.Length; index++)
         {
             stop.ThrowIfCancellationRequested();
-            WriteFigure(files, FigureFile(shapes[index]), drawings[index]);
+            WriteFigure(files, figures[index].FileName, drawings[index]);
         }
 
         stop.ThrowIfCancellationRequested();
@@ -91,7 +91,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         files.RemoveOthers();
         files.Write(_pageFile, Encoding.UTF8.GetBytes(SlideLinks.AddTo(text, linked)));
         return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)],
-            [.. figures.Select(figure => new ReportPicture(files.PathOf(FigureFile(figure.Wide)), figure.Wide.WidthPx))]);
+            [.. figures.Select(figure => new ReportPicture(files.PathOf(figure.FileName), figure.Wide.WidthPx))]);
     }
 
     /// <summary>Keeps the earlier slides if the page is unchanged. Returns those that it linked to and that still exist.</summary>
@@ -121,8 +121,6 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
             return "";
         }
     }
-
-    private static string FigureFile(IFigure figure) => figure.Name + SvgWriter.Extension;
 
     /// <summary>Writes a figure. If it has changed, its PNG is removed first, so that no stale picture remains.</summary>
     private static void WriteFigure(OwnFiles files, string name, byte[] content)

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
@@ -16,6 +16,7 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
 {
     private SweepFindings? _findings;
     private Lazy<SweepAnswer>? _answer;
+    private Lazy<List<ReportSection>>? _sections;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
     internal CancellationToken Stop { get; init; }
@@ -24,20 +25,6 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
 
     /// <summary>What the counts cannot show about the folder that they come from.</summary>
     internal IReadOnlyList<string> FolderWarnings { get; init; } = [];
-
-    /// <summary>The table of totals: a row for each protocol.</summary>
-    public ReportTable Totals() => SummarySection.Table(Summarize(), config.Durability.Modes, counts.Find<BoundaryCounts>()?.Failures);
-
-    /// <summary>The totals. Omits V2 on the older control plane if the report's opening covers it.</summary>
-    public ReportTable PrintedTotals()
-    {
-        var totals = Totals();
-        bool IsPrinted(ProtocolVersion version) => config.Shown.Contains(version) && !ControlPlaneShare.IsInOpening(Counted, version);
-        return totals with
-        {
-            Rows = [.. totals.Rows.Where((_, index) => IsPrinted(config.Protocols[index]))],
-        };
-    }
 
     /// <summary>The findings as far as the <see cref="Studies"/> have run. At first, they have only the counts.</summary>
     internal SweepFindings Counted => LazyInitializer.EnsureInitialized(ref _findings, () => new(config, scenarios, Summarize(), counts));
@@ -55,7 +42,7 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
     public ReportPage Page()
     {
         var (findings, answer) = (Findings(), Answer());
-        var sections = ReportSections.Arrange(ReportSections.Build(findings), answer.OwnSection);
+        var sections = Sections();
         var hasFailures = findings.Summary.Protocols.Any(line => line.Outcomes.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
         var warnings = string.Join(' ', FolderWarnings.Concat(Warnings(findings, hasFailures)));
@@ -77,6 +64,10 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
     /// <summary>The first call runs all studies, and other threads wait for it.</summary>
     internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, () => new(() => Studies.RunAll())).Value;
 
+    /// <summary>The page and the slides share them.</summary>
+    internal List<ReportSection> Sections() =>
+        LazyInitializer.EnsureInitialized(ref _sections, () => new(() => ReportSections.Build(Findings()))).Value;
+
     /// <inheritdoc cref="Answer"/>
     internal SweepFindings Findings()
     {
@@ -97,14 +88,9 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
             var choices = new MapPlan(config).CutsChoices ? " Several values of a choice share one range." : "";
             var isBound = findings.Summary.HasFailover || config.Specs.Support(WeatherParameters.Outages).Min == 0;
             var times = isBound && hasFailures ? " Medians and percentiles of recovery times may be too high." : "";
-            yield return "An earlier release counted this sweep, so the report lacks V2's boundaries, the causes of \"not recovered\", "
-                + $"the time without a primary, the finer maps and the recovery limit.{choices}{times} "
+            yield return "An earlier release counted this sweep, so the report lacks the causes of \"not recovered\", "
+                + $"the time without a primary and the finer map.{choices}{times} "
                 + "To get all of it, run the sweep again with another --out.";
-        }
-        else if (scenarios > 0 && counts.Find<BoundaryCounts>() is not null && counts.Find<RecoveryLimitCounts>() is null)
-        {
-            yield return "An earlier release counted this sweep, so the report lacks the recovery limit and the counts of "
-                + "clearly faster recoveries.";
         }
     }
 }

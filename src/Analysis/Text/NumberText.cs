@@ -78,27 +78,6 @@ internal static class NumberText
     /// <summary>The time that something still takes, at least a second until it is done. "?" if unknown.</summary>
     internal static string TimeLeft(double seconds) => seconds < TimeSpan.MaxValue.TotalSeconds ? Duration(Math.Ceiling(seconds)) : "?";
 
-    /// <summary>
-    /// Seconds, rounded up, in their two largest units: 14s, 3m14s, 2h05m, 3d04h. "?" if unknown. Kept for other programs: WalSweep itself
-    /// prints <see cref="Duration"/>.
-    /// </summary>
-    public static string DurationInTwoUnits(double seconds)
-    {
-        if (!double.IsFinite(seconds) || seconds > TimeSpan.MaxValue.TotalSeconds / 2)
-        {
-            return "?";
-        }
-
-        var time = TimeSpan.FromSeconds(Math.Ceiling(seconds));
-        return time switch
-        {
-            { TotalMinutes: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Seconds}s"),
-            { TotalHours: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Minutes}m{time.Seconds:00}s"),
-            { TotalDays: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Hours}h{time.Minutes:00}m"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalDays}d{time.Hours:00}h"),
-        };
-    }
-
     /// <summary>A count with its noun, such as 1 thread or 2 threads.</summary>
     /// <param name="count">How many.</param>
     /// <param name="noun">The singular; the plural adds an s.</param>
@@ -181,9 +160,6 @@ internal static class NumberText
     /// <summary>A difference of such durations, signed unless it is zero. A comparison precedes the sign: &lt;+1 µs.</summary>
     public static string DurationDifference(double seconds) =>
         seconds == 0 || double.IsNaN(seconds) ? Duration(seconds) : Signed(seconds < 0, CountedDuration(Math.Abs(seconds)));
-
-    /// <summary>A p-value, or "&lt; 10⁻⁶".</summary>
-    public static string Probability(double p) => p < 1e-6 ? "< 10⁻⁶" : p.ToString("0.######", CultureInfo.InvariantCulture);
 
     private static string Rough(double value, AxisUnit unit)
     {

@@ -15,21 +15,6 @@ namespace WalSweep.Cli;
 /// <summary><c>analyze</c>: prints the tables of a sweep's report, from the counts that the sweep stored or from its rows.</summary>
 internal sealed class AnalyzeVerb : Verb
 {
-    /// <summary>The outcomes come first, then their causes and costs, and the checks of the maps last.</summary>
-    private static readonly string[] _sectionsForPeople =
-    [
-        "summary", "causes", SafetySection.Id, SafetyTestSection.Id, DecidingSection.Id, BoundarySection.Id, "costs", RecoverySection.Id,
-        "pairs", AblationSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, ClusterSection.Id,
-        RegionSection.Id, "plane", "reproduce",
-    ];
-
-    /// <summary>This order never changes, because programs may read the output by position.</summary>
-    private static readonly string[] _sectionsForPrograms =
-    [
-        "regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "ablations", "reproduce",
-        "v2-boundaries", SafetyTestSection.Id, StepSection.Id, RareSection.Id, RightChoiceSection.Id, DecidingSection.Id,
-    ];
-
     /// <summary>The first format is the default.</summary>
     private static readonly Format[] _formats =
     [
@@ -98,10 +83,10 @@ internal sealed class AnalyzeVerb : Verb
                 result.GetValue(rows), SweepArguments.OrAllProcessors(result.GetValue(threads)), streams);
             return result.GetValue(map) is { } name ? call.PrintMap(name)
                 : result.GetResult(table) is null
-                    ? call.PrintTables(tables => call.Format.LinesOf(tables, streams), hasMap: call.Format.IsForPrograms)
+                    ? call.PrintTables(tables => call.Format.LinesOf(tables, streams), hasCaveats: !call.Format.IsForPrograms)
                 : result.GetValue(table) is { } one
-                    ? call.PrintTables(tables => call.Format.Lines(TableNamed(one, tables), streams), hasMap: true, wanted: one)
-                : call.PrintTables(tables => streams.Fit(tables.Select(table => (table.Name, table.Caption))), hasMap: true);
+                    ? call.PrintTables(tables => call.Format.Lines(TableNamed(one, tables), streams), wanted: one)
+                : call.PrintTables(tables => streams.Fit(tables.Select(table => (table.Name, table.Caption))));
         });
         return command;
     }
@@ -111,11 +96,11 @@ internal sealed class AnalyzeVerb : Verb
 
     private sealed record Call(ResultsLayout Layout, Format Format, bool FromRows, int Threads, Streams Streams)
     {
-        public int PrintTables(Func<ReportTable[], IEnumerable<string>> linesOf, bool hasMap, string? wanted = null)
+        public int PrintTables(Func<ReportTable[], IEnumerable<string>> linesOf, bool hasCaveats = false, string? wanted = null)
         {
-            var (sweep, tables, isEqual) = Interruption.Run(stop => InParallel.Within(Threads, () => Tables(hasMap, wanted, stop)));
+            var (sweep, tables, isEqual) = Interruption.Run(stop => InParallel.Within(Threads, () => Tables(wanted, stop)));
             Streams.Give(linesOf(tables));
-            Streams.Say(Format.IsForPrograms || hasMap ? [] : TableCaveats.OnLeases(sweep.Config.Specs));
+            Streams.Say(hasCaveats ? TableCaveats.OnLeases(sweep.Config.Specs) : []);
             if (!isEqual)
             {
                 Streams.Say(
@@ -133,7 +118,7 @@ internal sealed class AnalyzeVerb : Verb
             return sweep.CheckFinished("the tables cover", Streams);
         }
 
-        private (StoredSweep Sweep, ReportTable[] Tables, bool IsEqual) Tables(bool hasMap, string? wanted, CancellationToken stop)
+        private (StoredSweep Sweep, ReportTable[] Tables, bool IsEqual) Tables( string? wanted, CancellationToken stop)
         {
             var (sweep, stored) = StoredSweep.Count(Layout, Streams, stop);
             var (config, audit) = (sweep.Config, sweep.Audit);
@@ -147,9 +132,9 @@ internal sealed class AnalyzeVerb : Verb
             }
 
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
-            var sections = ReportSections.ForTables(report, hasMap, wanted);
-            var tables = Format.IsForPrograms ? InOrderForPrograms(sections) : InOrder(sections, _sectionsForPeople);
-            return (sweep, [.. tables], isEqual);
+            var counted = TablesOf(ReportSections.FromCounts(report.Counted));
+            var suffices = Array.Exists(counted, table => table.Name == wanted);
+            return (sweep, suffices ? counted : TablesOf(report.Sections()), isEqual);
         }
 
         private (StoredSweep Sweep, ReportTable Table) Map(string name, CancellationToken stop)
@@ -189,16 +174,8 @@ internal sealed class AnalyzeVerb : Verb
             Layout.Root, () => count(RowScan.Open([.. audit.Finished.Select(receipt => Layout.RowsPath(receipt.Part))])));
     }
 
-    private static IEnumerable<ReportTable> InOrder(List<ReportSection> sections, string[] ids) => sections
-        .OrderBy(section => Array.IndexOf(ids, section.Id))
-        .SelectMany(section => section.Tables)
-        .Where(table => table.Name != RareSection.OverviewName);
-
-    /// <summary>Tables that later releases added come last, so that the others keep their positions.</summary>
-    private static IEnumerable<ReportTable> InOrderForPrograms(List<ReportSection> sections) => InOrder(sections, _sectionsForPrograms)
-        .OrderBy(table => table.Name == DecidingSection.Id)
-        .ThenBy(table => table.Name == LimitOverview.Name)
-        .ThenBy(table => table.Name is LimitTable.PointsName or RightChoiceSection.Id);
+    private static ReportTable[] TablesOf(List<ReportSection> sections) =>
+        [.. sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
 
     private static ReportTable TableNamed(string name, ReportTable[] tables) => Array.Find(tables, table => table.Name == name)
         ?? throw new UsageException(NotOneOf("--table", tables.Select(table => table.Name), name));

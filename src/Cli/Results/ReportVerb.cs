@@ -103,11 +103,11 @@ internal sealed class ReportVerb : Verb
     {
         var (sweep, counted) = StoredSweep.Count(layout, streams, CancellationToken.None, map);
         var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(layout) };
-        IFigure[] figures = [.. report.Page().Sections.SelectMany(section => section.FigureFiles).SelectMany(figure => figure.Shapes)];
+        IFigure[] figures = [.. report.Sections().SelectMany(section => section.Figures).Select(figure => figure.Wide)];
         var figure = Array.Find(figures, figure => figure.Name == name) ?? throw new UsageException(figures.Length == 0
             ? $"--figure: the report of {layout.Root} has no figures, found \"{name}\""
             : NotOneOf("--figure", figures.Select(figure => figure.Name), name));
-        if (map.Length > 0 && !name.StartsWith(ClusterMap.Name, StringComparison.Ordinal))
+        if (map.Length > 0 && name != ClusterMap.Name)
         {
             streams.Say($"warning: the figure {name} ignores --across, --up and --at, which only change {ClusterMap.Name}.");
             streams.Say($"To plot the sweep over other axes, use {CommandText.Of("plot", layout.Root)} with --across, --up and --where.");

@@ -7,8 +7,6 @@ namespace WalSweep.Slides;
 /// <summary>Draws the page's shapes on a plot. For a whole figure, the plot's coordinates are the page's pixels.</summary>
 internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
 {
-    public bool TellsOfGrids => false;
-
     internal static void Draw(IFigure figure, SKCanvas canvas, SKPoint origin, float scale)
     {
         var styles = PlotStyles.AtScale(scale, figure.StyleRules(isDark: false));

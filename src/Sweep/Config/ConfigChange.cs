@@ -23,7 +23,6 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
     private static readonly string[] _sections =
     [
         ConfigKeys.Parameters, ConfigKeys.Weather, ServerSpec.Key, ConfigKeys.Map, $"{ConfigKeys.Map}.{ConfigKeys.At}",
-        ConfigKeys.BoundaryCharts, $"{ConfigKeys.BoundaryCharts}.{ConfigKeys.Parameters}",
     ];
 
     /// <summary>How a command line spells it.</summary>

@@ -50,7 +50,7 @@ internal static class ConfigLock
     internal static string Digest(SweepConfig config, Func<ParameterDefinition, bool> isNew)
     {
         var determining = Everything(config, definition => !isNew(definition) || !IsStoredDefault(config.Specs, definition));
-        string[] ofReport = [ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.BoundaryCharts, ConfigKeys.Superseded];
+        string[] ofReport = [ConfigKeys.Name, ConfigKeys.Title, ConfigKeys.Note, ConfigKeys.Superseded];
         foreach (var key in ofReport.Concat([ConfigKeys.Map, ConfigKeys.Compare, ConfigKeys.Count]))
         {
             determining.Remove(key);
@@ -66,12 +66,13 @@ internal static class ConfigLock
         return Convert.ToHexStringLower(SHA256.HashData(Write(determining)));
     }
 
-    /// <summary>A digest that also covers the map and the boundary charts, because a report's commands depend on them.</summary>
-    internal static string DigestWithCharts(SweepConfig config)
+    /// <summary>A digest that also covers the map, because a report's commands depend on it.</summary>
+    internal static string DigestWithMap(SweepConfig config)
     {
-        var charts = config.BoundaryCharts is { } own ? OnOneLine(ToJson(own)) : "";
         var map = OnOneLine(ToJson(config.StoredMap ?? config.Map));
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Digest(config)} {map} {charts}")));
+
+        // The last space stays, because the commands on stored pages have this digest.
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Digest(config)} {map} ")));
     }
 
     internal static bool IsDefault(SpaceSpecs specs, ParameterDefinition definition) =>
@@ -127,7 +128,6 @@ internal static class ConfigLock
     }
 
     private static JsonObject Everything(SweepConfig config, Func<ParameterDefinition, bool> isWanted) => WithoutNulls(
-        (ConfigKeys.BoundaryCharts, config.BoundaryCharts is { } charts ? ToJson(charts) : null),
         (ConfigKeys.Compare, config.Compare.Count > 0 ? List(config.Compare, term => term.ToString()) : null),
         (ConfigKeys.Count, config.Count),
         (ConfigKeys.Durability, ToJson(config.Durability)),
@@ -141,9 +141,6 @@ internal static class ConfigLock
         (ConfigKeys.Superseded, config.HidesSuperseded ? ConfigKeys.Hide : null),
         (ConfigKeys.Title, config.Title),
         (ConfigKeys.Weather, Section(config.Specs, ParameterSection.Weather, isWanted)));
-
-    private static JsonObject ToJson(BoundaryCharts charts) =>
-        new() { [ConfigKeys.Count] = charts.Count, [ConfigKeys.Parameters] = ToJson(charts.Changes) };
 
     private static JsonObject ToJson(MapChoice map) =>
         WithoutNulls((ConfigKeys.Across, map.Across?.Key), (ConfigKeys.At, ToJson(map.At)), (ConfigKeys.Up, map.Up?.Key));

@@ -128,7 +128,6 @@ public sealed class ConfigReader
             RowsEvery = ReadRows(),
             Specs = specs,
             HidesSuperseded = ReadSuperseded(),
-            BoundaryCharts = ReadBoundaryCharts(specs, protocols),
             Map = ReadMap(specs, protocols),
             Compare = CompareTerm.ReadAll(_root.Find(ConfigKeys.Compare), _errors),
             TypedChoices = IsLock ? [] : ReadTypedChoices(),
@@ -235,24 +234,6 @@ public sealed class ConfigReader
         }
 
         return given?.Text == ConfigKeys.Hide;
-    }
-
-    private BoundaryCharts? ReadBoundaryCharts(SpaceSpecs specs, IReadOnlyList<ProtocolVersion> protocols)
-    {
-        string[] keys = [ConfigKeys.Count, ConfigKeys.Parameters];
-        if (_root.Find(ConfigKeys.BoundaryCharts) is not { } given || !_errors.CheckKeys(given, keys, required: keys))
-        {
-            return null;
-        }
-
-        var changes = _parameters.ReadChanges(
-            given, definition => definition.Section == ParameterSection.Weather ? "the charts have the sweep's weather" : null);
-        foreach (var version in protocols.DistinctBy(version => version as Variant))
-        {
-            _parameters.CheckChanges(given, specs.For(version), specs.With(changes).For(version));
-        }
-
-        return new(_errors.ReadWhole(given.Find(ConfigKeys.Count), 1, BoundaryCharts.MaxCount, 1), changes);
     }
 
     private MapChoice ReadMap(SpaceSpecs specs, IReadOnlyList<ProtocolVersion> protocols)

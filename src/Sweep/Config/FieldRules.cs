@@ -164,7 +164,10 @@ internal static class ConfigKeys
     public const string Weather = "weather";
     public const string AllRows = "all";
     public const string Every = "every";
+
+    /// <summary>It has no effect, but stored locks have it.</summary>
     public const string BoundaryCharts = "boundary_charts";
+
     public const string Map = "map", Across = "across", Up = "up", At = "at";
     public const string Superseded = "superseded", Show = "show", Hide = "hide";
 

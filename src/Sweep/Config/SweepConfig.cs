@@ -66,8 +66,6 @@ public sealed class SweepConfig
     /// <summary>Whether the sweep is from a folder that Release 1 or 2 began.</summary>
     internal bool HasEarlierCounts => CountsVersionOf(StoredTally) == _firstReleasedCounts;
 
-    /// <summary>Null if the charts of V2's boundaries show the sweep's own scenarios.</summary>
-    internal BoundaryCharts? BoundaryCharts { get; init; }
 
     /// <summary>What the sweep compares instead of writing a report; empty for a report.</summary>
     internal IReadOnlyList<CompareTerm> Compare { get; set; } = [];
@@ -264,16 +262,4 @@ public sealed class SweepConfig
             GivesTimeLimit = GivesTimeLimit,
             Warnings = name == Name ? Warnings : [],
         };
-}
-
-/// <summary>
-/// The scenarios of the charts of V2's boundaries, if they are not the sweep's own. A chart needs clusters on both sides of its boundary,
-/// but a verdict should not rest on clusters that nobody would build.
-/// </summary>
-/// <param name="Count">The most scenarios. A smaller sweep gets as many as it has itself.</param>
-/// <param name="Changes">The parameters that differ from the sweep's.</param>
-internal sealed record BoundaryCharts(long Count, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Changes)
-{
-    /// <summary>The first report simulates them, which then takes about a minute.</summary>
-    public const long MaxCount = 10_000_000;
 }

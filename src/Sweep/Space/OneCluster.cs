@@ -114,23 +114,6 @@ internal sealed class OneCluster
         return unit is UnitKind.Count or UnitKind.Size ? Math.Round(digits) : digits;
     }
 
-    /// <summary>Up to three retentions to switch between, ascending. One of them is the cluster's own.</summary>
-    public List<double> Retentions()
-    {
-        var (own, (least, most)) = (Specs.Support(RetentionBytes).Min, Spread(RetentionBytes));
-        if (Across!.Parameter == RetentionBytes || Up!.Parameter == RetentionBytes || Specs[RetentionBytes] is not ConstantSpec)
-        {
-            return [own];
-        }
-
-        var whole = Spanning(Spanning(Specs, Across), Up);
-        double[] candidates = [least, most, 16 * own, own / 16, 128 * own, own / 128];
-        var useful = candidates.Select(bytes => Math.Round(bytes))
-            .Where(bytes => bytes > Specs.Support(CheckpointWindow).Min && bytes < Specs.Support(WalCapacityBytes).Min)
-            .Where(bytes => BreachIn(whole.With(RetentionBytes, new ConstantSpec(bytes))) is null);
-        return [.. useful.Prepend(own).Distinct().Take(3).Order()];
-    }
-
     /// <summary>Whether every point of the map is still a valid scenario after some changes.</summary>
     public bool Allows(Changes changes) => BreachIn(Spanning(Spanning(Specs.With(changes), Across!), Up!)) is null;
 

@@ -12,7 +12,7 @@ public sealed class CauseSectionTests
     [Heavy]
     public void The_table_of_causes_matches_the_trials()
     {
-        var table = CauseSection.Build(_failover.Findings).Tables.Single();
+        var table = CauseSection.Of(_failover.Findings).Tables.Single();
         Assert.Equal(
             ["reason", "v1", "v1_explicit", "v1_5", "v1_5_explicit", "v2", "v2_explicit"], table.Columns.Select(column => column.Name));
         string[][] expected =
@@ -39,43 +39,12 @@ public sealed class CauseSectionTests
     [Fact]
     public void The_by_rule_column_is_shown_only_for_versions_that_sometimes_decide_by_rule()
     {
-        var table = CauseSection.Build(
+        var table = CauseSection.Of(
             new SimulatedFindings(ConfigReader.Load(ShippedConfigs.PathOf("bursty")), 400).Findings).Tables.Single();
         Assert.Equal(
             ["v1_5_explicit", "v1_5_hardened_explicit"],
             table.Columns.Where(column => column.Heading == "of which by a rule").Select(column => column.Name));
         Assert.Contains(table.Columns, column => column is { Name: "v2_explicit", Heading: null });
-    }
-
-    [Fact]
-    [Heavy]
-    public void The_table_of_paired_outcomes_matches_the_trials()
-    {
-        var table = PairSection.Build(_failover.Findings).Tables.Single(table => table.Name == "fates");
-        Assert.Equal(
-            ["first", "second", "first_fate", "second_caught_up", "second_rebuilt_by_decision", "second_rebuilt_by_accident",
-                "second_not_recovered"], table.Columns.Select(column => column.Name));
-        OutcomeKind[] OutcomesOf(ProtocolVersion version) =>
-        [
-            .. _failover.Trials.Where(trial => trial.Version == version)
-                .Select(trial => OutcomeKinds.Of(trial.Outcome.Ended, trial.Outcome.Path, trial.Outcome.Explicit)),
-        ];
-        string[][] expected =
-        [
-            .. from version in (ProtocolVersion[])[ProtocolVersion.V1, ProtocolVersion.V15]
-               let both = OutcomesOf(version).Zip(OutcomesOf(ProtocolVersion.V2)).ToList()
-               from first in OutcomeKinds.All
-               select (string[])
-               [
-                   version.Name,
-                   "v2",
-                   OutcomeKinds.Column(first),
-                   .. OutcomeKinds.All.Select(second => Text(both.Count(pair => pair == (first, second)))),
-               ],
-        ];
-        Assert.Equal(expected, table.Rows.Select(row => row.Cells.Select(cell => cell.Value).ToArray()));
-        Assert.Equal(6_000, expected.Sum(row => row[3..].Sum(count => int.Parse(count, CultureInfo.InvariantCulture))));
-        Assert.InRange(expected.Count(row => row[3..].Count(count => count != "0") > 1), 3, 8);
     }
 
     private static string Text(int count) => count.ToString(CultureInfo.InvariantCulture);

@@ -81,17 +81,6 @@ public sealed class HeadlinePairTests
     }
 
     [Fact]
-    public void No_label_starts_a_formula_in_a_table()
-    {
-        using var sweep = Sweep(
-            """ "replicas": 2 """, """ "outage": { "log_uniform": ["2s", "2min"] } """,
-            """{ "name": "a", "label": "=A1", "of": "v1_5", "parameters": { "retention_time": "1h" } }""", count: 2_000);
-        var cells = BoundarySection.Build(sweep.Findings).Tables.SelectMany(table => table.Rows).SelectMany(row => row.Cells).ToList();
-        Assert.Contains(cells, cell => cell.Value.StartsWith("'=A1", StringComparison.Ordinal));
-        Assert.DoesNotContain(cells, cell => cell.Value.StartsWith('='));
-    }
-
-    [Fact]
     [Heavy]
     public void A_choice_that_the_config_has_made_is_not_needed_and_a_price_is_a_cost()
     {

@@ -31,11 +31,16 @@ public sealed partial class MissingDataTests
     [Heavy]
     public void The_suggested_config_has_the_data_that_the_section_lacks(string section, string config)
     {
-        var sweep = ConfigReader.Load(Golden.PathOf(config));
+        var sweep = ConfigReader.Load(ShippedConfigs.PathOf(config));
         var findings = section == "BoundarySection"
             ? new SimulatedFindings(sweep, 2000).Findings.WithLimits()
             : new SimulatedFindings(sweep, 400).Findings.WithMaps();
-        var built = ReportSections.All.Single(build => build.Method.DeclaringType!.Name == section)(findings)!;
+        var built = section switch
+        {
+            nameof(BoundarySection) => BoundarySection.Of(findings),
+            nameof(RegionSection) => RegionSection.Of(findings),
+            _ => RecoverySection.Of(findings),
+        };
         Assert.Null(built.Missing);
         Assert.True(built.Tables.Count + built.Figures.Count > 0, $"{section} of {config} has neither tables nor figures");
     }
@@ -47,12 +52,7 @@ public sealed partial class MissingDataTests
         var all = string.Concat(_sources.Select(File.ReadAllText));
         Assert.Equal(MadeMissing().Count(all), Missing().Count(all));
         string[] classes = [.. Named.Select(row => (string)row[0])];
-        Assert.Equal(
-            ["AblationSection", "BoundarySection", "PairSection", "PlaneSection", "RecoverySection", "RegionSection"],
-            classes.Distinct().Order(StringComparer.Ordinal));
-        string[] configs = [.. Configurations().Matches(all).Select(match => match.Value).Distinct()];
-        Assert.Contains("configs/retention.json", configs);
-        Assert.All(configs, config => Assert.True(File.Exists(Golden.PathOf(config)), config));
+        Assert.Equal(["BoundarySection", "RecoverySection", "RegionSection"], classes.Distinct().Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -62,8 +62,8 @@ public sealed partial class MissingDataTests
         var counts = SweepTally.CountsOf(config);
         var stalled = new RegionRow(1, 1, Ending.Stalled, RecoveryPath.None, false, false, double.NaN).Outcome;
         counts.Add([], 1, Durability.SyncQuorum, [stalled, stalled]);
-        var section = RecoverySection.Build(SimulatedFindings.In(counts, config, 1, hasFailover: false));
-        MessageAssert.InOrder(section.Missing?.Sentence, "nothing recovers", "walsweep run configs/regions.json");
+        var section = RecoverySection.Of(SimulatedFindings.In(counts, config, 1, hasFailover: false));
+        MessageAssert.InOrder(section.Missing?.Question, "nothing recovers");
         Assert.Empty(section.Figures);
         Assert.Empty(section.Tables);
 
@@ -71,33 +71,12 @@ public sealed partial class MissingDataTests
         counts.Add(
             [], 1, Durability.SyncQuorum, [stalled, new RegionRow(1, 1, Ending.Completed, RecoveryPath.Catchup, true, false, 5).Outcome]);
         Assert.Null(
-            RecoverySection.Build(SimulatedFindings.In(counts, config, 2, hasFailover: false)).Missing);
+            RecoverySection.Of(SimulatedFindings.In(counts, config, 2, hasFailover: false)).Missing);
     }
 
-    /// <summary>The suggested sweep must have a map by retention for all three generations, and V2.3.</summary>
-    [Fact]
-    public void A_sweep_with_a_fixed_retention_suggests_one_that_varies_it()
-    {
-        var config =
-            Configs.Parse(
-                """
-                { "name": "two", "count": 300, "protocols": ["v2"], "parameters": { "latency": { "uniform": ["1ms", "2ms"] } },
-                  "weather": { "outage": { "log_uniform": ["1s", "100s"] } } }
-                """);
-        var missing = Assert.Single(RegionSection.MissingMaps(new SimulatedFindings(config, 300).Findings));
-        var sweep = ConfigReader.Load(Golden.PathOf(missing.Config));
-        Assert.Contains(new MapPlan(sweep).Maps, map => map.Name == MapPlan.OutageByRetention);
-        Assert.Equal([.. ProtocolVersion.Generations, ProtocolVersion.V23], sweep.Protocols);
-        Assert.InRange(sweep.Count, 1, 1_000_000);
-        Assert.Empty(RegionSection.MissingMaps(new SimulatedFindings(sweep, 300).Findings));
-    }
-
-    [GeneratedRegex("new MissingData\\([^;]*?\"(?<config>configs/[a-z-]+\\.json)\"\\)")]
+    [GeneratedRegex("new MissingData\\([^;]*?\"(?<config>[a-z-]+)\"\\)")]
     private static partial Regex Missing();
 
     [GeneratedRegex("new MissingData\\(")]
     private static partial Regex MadeMissing();
-
-    [GeneratedRegex("configs/[a-z-]+\\.json")]
-    private static partial Regex Configurations();
 }

@@ -37,7 +37,6 @@ public sealed class NeverRecoversTests
 
         string[] expected = [NumberText.Duration(medianS), "never"];
         Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary, [Durability.SyncQuorum]), "recovery, median")[1..]);
-        Assert.Equal(expected, Shown(CostSection.Build(Findings).Tables[0], "median")[1..3].Select(text => text.Split(" (")[0]));
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
     }
 
@@ -62,32 +61,6 @@ public sealed class NeverRecoversTests
         Assert.Equal((1e9, (double)failed / Scenarios), (curve.PointsUpTo(1e9)[^1].At, curve.PointsUpTo(1e9)[^1].Share));
         var early = curve.Points.First(point => point.At > 10);
         Assert.Equal(TrialsOf(ProtocolVersion.V2).Count(trial => TimeOrNever(trial) >= early.At), early.Beyond);
-    }
-
-    [Fact]
-    public void A_mean_difference_comes_with_counts_of_sooner_later_and_omitted_scenarios()
-    {
-        var pairs = TrialsOf(ProtocolVersion.V2).Select(TimeOrNever).Zip(TrialsOf(ProtocolVersion.V15).Select(TimeOrNever)).ToList();
-        var compared = Findings.Pairs.Single(pair => (pair.First, pair.Second) == (ProtocolVersion.V15, ProtocolVersion.V2));
-        var sooner = pairs.Count(pair => pair.Second > (1.1 * pair.First) + 2);
-        var later = pairs.Count(pair => pair.First > (1.1 * pair.Second) + 2);
-        var leftOut = pairs.Count(pair => double.IsInfinity(pair.First + pair.Second));
-        var mean = NumberText.Duration(Math.Abs(compared.Counts.DifferencesOf(PairedTime.Recovery).MeanS));
-        static string Share(int count) => NumberText.Percent((double)count / Scenarios);
-        Assert.Equal((sooner, later), compared.Clearly);
-        Assert.Equal(
-            $"V2 recovers clearly sooner than V1.5 in {Share(sooner)} of the scenarios, and clearly later in {Share(later)}. "
-                + $"On average it is {mean} sooner, leaving out the {Share(leftOut)} where either has no recovery.",
-            TimeDifference.Describe(compared, Scenarios));
-
-        // Earlier releases did not count clear differences.
-        (sooner, later) = (pairs.Count(pair => pair.First < pair.Second - 1e-6), pairs.Count(pair => pair.First - 1e-6 > pair.Second));
-        var earlier = TimeDifference.Describe(compared with { Changes = compared.Changes with { AreOfTimes = false } }, Scenarios);
-        Assert.Contains($"in {Share(sooner)} of the scenarios, and later in {Share(later)},", earlier, StringComparison.Ordinal);
-
-        // The table of times has the same mean.
-        var times = PairTables.Times(ComparedPair.Others(Findings), "times", "");
-        Assert.Contains(Shown(times, "difference, mean"), text => text.StartsWith($"−{mean} ", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -138,7 +111,7 @@ public sealed class NeverRecoversTests
     public void The_failover_page_shows_the_time_without_a_primary()
     {
         var simulated = new SimulatedFindings(ConfigReader.Load(StoredFolder.LockOf("release-4/failover")), Scenarios);
-        var table = SafetySection.Build(simulated.Findings)!.Tables[0];
+        var table = SafetySection.Of(simulated.Findings)!.Tables[0];
         var column = table.Columns.ToList().FindIndex(found => found.Name == "unavailable_s_mean");
         foreach (var row in table.Rows)
         {

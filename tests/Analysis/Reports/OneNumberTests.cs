@@ -34,7 +34,6 @@ public sealed class OneNumberTests : IDisposable
         double Share(string version, string column) => Of("summary", version).Number(column) / count;
         AssertRow("Does recovery complete?", version => NumberText.Percent(1 - Share(version, "not_recovered")));
         AssertRow("Catch-up instead of a rebuild?", version => NumberText.Percent(Share(version, "caught_up")));
-        AssertRow("first recovery, if any", version => Measure.Mean.Text(Of("costs", version).Number("mean")));
 
         // The safety test.
         var tested = Of("safety-test", "v1_5");
@@ -52,7 +51,6 @@ public sealed class OneNumberTests : IDisposable
         if (count < WorkBudget.Scenarios)
         {
             Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Step(version, "not_recovered")));
-            Assert.Equal(Packed(Measure.Mean.Text(Of("costs", "v2_recommended").Number("mean"))), mean);
         }
 
         // The price of a shared link is that of a sweep of V2 recommended.
@@ -86,27 +84,10 @@ public sealed class OneNumberTests : IDisposable
     public void Every_output_advises_the_same_retention()
     {
         var terminal = Run("regions", "--count", "2000", "--no-slides");
-        var retention = Table("v2-limits")[0];
+        var retention = Assert.Single(Advised()).Split('=')[1];
 
-        Assert.Equal("raise", retention["advice"]);
-        Assert.Equal(retention["changes"].Split(' ').Order(), Advised().Order());
-        AssertIn([terminal, Page()], $"the retention to {NumberText.Bytes(retention.Number("value"))}");
-    }
-
-    /// <summary>On the config's own hardware, more retention would not help.</summary>
-    [Fact]
-    [Heavy]
-    public void Every_output_gives_a_retention_that_needs_new_hardware_only_with_that_hardware()
-    {
-        var terminal = Run("failover", "--count", "2000", "--no-slides");
-        var limits = Table("v2-limits");
-        var device = limits.Single(limit => limit["limit"] == "rebuild_grant");
-
-        Assert.Equal(("keep", ""), (limits[0]["advice"], limits[0]["changes"]));
-        Assert.Equal(device["changes"].Split(' ').Order(), Advised().Order());
-        var retention = Advised().Single(change => change.StartsWith("retention_bytes=", StringComparison.Ordinal)).Split('=')[1];
-        AssertIn([terminal, Page()], $"the WAL device to {NumberText.Bytes(device.Number("value"))} and the retention to {retention}");
-        AssertIn([terminal, Page()], "Without new hardware, keep the limits.");
+        Assert.Equal("raise", Table("limits").Single(limit => limit["limit"] == "retention_bytes")["advice"]);
+        AssertIn([terminal, Page()], $"the retention to {retention}");
     }
 
     private List<string> Advised() =>

@@ -26,7 +26,6 @@ public sealed partial class OpeningTests
         var opening = Studied.Answer(Findings(["v2", "v2_no_explicit_reassignment", "v2_no_promotion_hold"], rows, hasFailover));
         Assert.Equal(worst, opening.Sentences[0]);
         MessageAssert.InOrder(TextOf(opening.Table!), "new addresses 30 % 2.0 %");
-        Assert.Equal("ablations", opening.OwnSection);
     }
 
     [Fact]

@@ -203,29 +203,6 @@ public sealed partial class OpeningTests
         Assert.Equal(["reproduce"], ReportSections.Build(findings).Select(section => section.Id));
     }
 
-    /// <summary>Every scenario ends the same way, so a map of differences would be all grey.</summary>
-    [Fact]
-    public void Differences_are_not_drawn_where_there_are_none()
-    {
-        var config =
-            Configs.Parse(
-                """
-                { "name": "alike", "seed": 1, "count": 200, "protocols": ["v1_5", "v2"],
-                  "parameters": { "write_rate": { "log_uniform": ["100/s", "1k/s"] } },
-                  "weather": { "outage": { "log_uniform": ["1s", "100s"] } } }
-                """);
-        var counts = SweepTally.CountsOf(config);
-        for (var index = 0; index < 200; index++)
-        {
-            counts.Add([500.0], 5, Durability.SyncQuorum, [_caughtUp.Outcome, _caughtUp.Outcome]);
-        }
-
-        var section = new SweepReport(config, 200, counts).Page().Sections
-            .Single(section => section.Id == "pairs");
-        Assert.Empty(section.Figures);
-        Assert.NotEmpty(section.Tables);
-    }
-
     /// <summary>Sections follow the questions of a design review. Those that this sweep cannot answer are grouped near the end.</summary>
     [Fact]
     public void Sections_appear_in_a_fixed_order()
@@ -233,16 +210,11 @@ public sealed partial class OpeningTests
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).With(all => [() => all.RunAll()]));
         Assert.Equal(
             [
-                "promises", "build", "cluster", "v2-boundaries", "recovery-times", "safety-test", "rare", "causes", "summary", "costs",
-                "right-choice", "others", "reproduce",
+                "promises", "cluster", "v2-boundaries", "right-choice", "build", "rare", "recovery-times", "summary", "causes",
+                "safety-test", "others", "reproduce",
             ],
             sections.Select(section => section.Id));
-        Assert.Equal(
-            [
-                "configs/retention.json", "configs/regions.json", 
-                "configs/ablations.json",
-            ],
-            sections[^2].Commands.Select(command => command.Line["walsweep run ".Length..]));
+        Assert.Equal(["walsweep run regions"], sections[^2].Commands.Select(command => command.Line));
     }
 
     private static Outcome Taking(double recoveryS) => (_caughtUp with { RecoveryS = recoveryS }).Outcome;

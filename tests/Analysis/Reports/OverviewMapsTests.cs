@@ -12,26 +12,6 @@ public sealed class OverviewMapsTests
     private static readonly SweepFindings _findings = new SimulatedFindings(ConfigOf(Choice), Count).Findings.WithMaps();
 
     [Fact]
-    public void An_overview_has_a_panel_for_each_version_and_a_title_with_its_finding()
-    {
-        var config = Configs.Parse("""
-            {
-              "name": "band", "count": 2000, "protocols": ["v1", "v1_5", "v2", "v2_shared_control", "v2_1", "v2_2"],
-              "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "catchup_rate": "20k/s" },
-              "weather": { "outage": { "log_uniform": ["1s", "1d"] } }
-            }
-            """);
-        var findings = new SimulatedFindings(config, 2000).Findings.WithMaps();
-        var plane = Assert.IsType<RegionMapFigure>(PlaneSection.Build(findings).Figures[0].Wide);
-        MessageAssert.InOrder(plane.Description, "V1:", "V1.5:", "V2:", "V2.1:", "V2.2:");
-        MessageAssert.InOrder(plane.Title, "V2 catches up in", "within the retention, and in 0 % beyond it");
-
-        var stranded = RegionSection.Build(findings).Figures.Single(figure => figure.Wide.Name == "regions-not-recovered").Wide;
-        var worst = NumberText.Percent(findings.Summary.Protocols.Max(line => line.ShareOf(OutcomeKind.NotRecovered)));
-        MessageAssert.InOrder(stranded.Title, $"does not recover in {worst}", "mostly where the write rate is", "MiB/s or more");
-    }
-
-    [Fact]
     public void The_fine_cells_match_the_outcomes_of_their_scenarios()
     {
         var (config, fine) = (_findings.Config, _findings.Counts.Find<FineMaps>()!);
@@ -89,25 +69,23 @@ public sealed class OverviewMapsTests
 
         var findings = SimulatedFindings.In(counts, _findings.Config, (long)Count << Doublings, hasFailover: false).WithMaps();
         var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels;
-        var written = RegionTables.OfCells(panels).Rows.SelectMany(row => row.Cells.TakeLast(3));
-        Assert.Equal(findings.Scenarios, written.Sum(cell => long.Parse(cell.Value, CultureInfo.InvariantCulture)));
+        Assert.Equal(findings.Scenarios, panels.Sum(panel => panel.Cells.All.Total));
     }
 
     [Fact]
     public void Every_map_gives_the_write_rate_in_bytes()
     {
         _findings.With(all => [all.MapOfCluster]);
-        var figures = new[] { RegionSection.Build(_findings), ClusterSection.Build(_findings), PairSection.Build(_findings) }
+        var figures = new[] { RegionSection.Of(_findings), ClusterSection.Of(_findings) }
             .SelectMany(section => section!.Figures).Select(figure => figure.Wide)
             .Where(figure => figure.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
-        string[] expected = ["regions", "regions-detail", "regions-by-retention", "cluster-map", "differences"];
+        string[] expected = ["regions", "cluster-map"];
         Assert.Empty(expected.Except(figures.Select(figure => figure.Name)));
         Assert.All(figures, figure => Assert.Contains(">16\u00a0MiB/s<", Drawn.Alone(figure), StringComparison.Ordinal));
         Assert.All(figures, figure => Assert.DoesNotMatch(@"\dk?/s\b", Drawn.Alone(figure)));
     }
 
     [Fact]
-    [Heavy]
     public void Catch_ups_end_where_the_missed_WAL_reaches_each_retention()
     {
         var panels = FirstMap.Of(_findings, sample: null, [ProtocolVersion.V2])!.Panels;
@@ -117,34 +95,24 @@ public sealed class OverviewMapsTests
             var (x, y) = (cells.X.CellOf(retention!.FromBytes / 4096 / 1000), cells.Y.CellOf(1000));
             Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(OutcomeKind.CaughtUp), cells[x + 2, y].ShareOf(OutcomeKind.CaughtUp)));
         }
-
-        Assert.Contains(
-            ReportSlides.Draw(new SweepReport(_findings.Config, Count, _findings.Counts)), slide => slide.Name == "slide-retention.png");
-    }
-
-    [Fact]
-    public void The_titles_of_the_slides_quote_the_shares_that_they_draw()
-    {
-        var times = new SimulatedFindings(ConfigOf(Choice), 2000);
-        var late = times.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && !double.IsNaN(trial.Outcome.RecoveryS))
-            .Average(trial => trial.Outcome.RecoveryS > 60 ? 1.0 : 0);
-        MessageAssert.InOrder(RecoverySlide.Of(times.Findings)!.Title, $"After 1 min, {NumberText.Percent(late)} of", "under V2");
     }
 
     [Fact]
     public void A_range_of_retentions_is_shown_as_five_narrow_ranges()
     {
         var findings = new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings.WithMaps();
-        var figure = RegionCharts.Of(findings)!.ByRetention()!.OnPage("map").Wide;
-        MessageAssert.InOrder(figure.Description, "8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB", "2–4 GiB");
+        var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels.FindAll(panel => panel.Retention is not null);
+        MessageAssert.InOrder(
+            string.Join(' ', panels.Select(panel => PanelText.Heading(panel))), "8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB",
+                "2–4 GiB");
     }
 
     [Fact]
     public void Counts_that_mix_the_retentions_give_way_to_a_sample_and_the_map_says_so()
     {
         var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings.WithMaps();
-        MessageAssert.Names(RegionCharts.Of(findings)!.Map!.Text.Footer, "a sample, the first 600 scenarios");
-        MessageAssert.InOrder(RegionSection.Build(findings).Figures[0].Wide.Description, "V2, retention 256 MiB");
+        MessageAssert.Names(RegionCharts.Of(findings).ForPage!.Text.Footer, "a sample, the first 600 scenarios");
+        MessageAssert.InOrder(RegionSection.Of(findings).Figures[0].Wide.Description, "V2, retention 256 MiB");
     }
 
     [Fact]
@@ -160,8 +128,8 @@ public sealed class OverviewMapsTests
         Assert.Equal(300, findings.Summary.Protocols[0].Outcomes.NotRecovered);
 
         // The section itself draws nothing, because every scenario has the same outcome.
-        Assert.Empty(RegionSection.Build(findings).Figures);
-        var grid = MapFigures.HoverTexts(findings, RegionSection.FirstCounts(findings)!, ProtocolVersion.V2);
+        Assert.Empty(RegionSection.Of(findings).Figures);
+        var grid = MapFigures.HoverTexts(findings, FirstMap.Candidates(findings).First(), ProtocolVersion.V2);
         var median = grid.Fields.ToList().FindIndex(field => field.Label == "median recovery");
         Assert.Equal(
             ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>()

@@ -45,7 +45,7 @@ public sealed class RareSectionTests : IDisposable
         TestCli.Expect(
             ExitCode.Done, "run", "boundaries", "--count", "3000", "--protocols", "v1_5,v2", "--out", _folder["out"], "--no-slides");
         var findings = FindingsIn(_folder["out"]);
-        var section = RareSection.Build(findings);
+        var section = RareSection.Of(findings);
         var finding = section.Paragraphs[0].Replace('\u00a0', ' ');
         Assert.Equal("V2 was left without a primary in 1 of every 3,000 scenarios where the primary failed too.", finding);
         Assert.Contains(section.Tables[0].Rows, row => row.Cells[^1].Text == "1\u00a0in\u00a03,000");
@@ -100,9 +100,9 @@ public sealed class RareSectionTests : IDisposable
     public void A_folder_of_Release_8_says_that_it_lacks_these_counts()
     {
         StoredFolder.Copy("release-8/boundaries", _folder["out"]);
-        var section = RareSection.Build(FindingsIn(_folder["out"]));
+        var section = RareSection.Of(FindingsIn(_folder["out"]));
         MessageAssert.Names(section.Paragraphs[^1], "earlier release", "lacks the counts of rare failures");
-        Assert.Equal(["rare-safety-test"], section.Tables.Where(table => table.IsFileOnly).Select(table => table.Name));
+        Assert.DoesNotContain(section.Tables, table => table.IsFileOnly);
     }
 
     [Theory]
@@ -139,7 +139,7 @@ public sealed class RareSectionTests : IDisposable
         };
     }
 
-    private static SweepFindings FindingsIn(string folder)
+    internal static SweepFindings FindingsIn(string folder)
     {
         var layout = new ResultsLayout(folder);
         var (sweep, counted) = StoredSweep.Count(layout, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);

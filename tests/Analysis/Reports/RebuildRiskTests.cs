@@ -18,22 +18,6 @@ public sealed class RebuildRiskTests
             "disks", "V2 loses acknowledged writes", share, "rebuild", "none", "catch-up");
     }
 
-    [Fact]
-    [Heavy]
-    public void The_table_counts_the_trials_with_synchronous_durability()
-    {
-        var mixed = Sweep("\"disk_loss_probability\": 0.5", 1_000);
-        foreach (var sweep in (SimulatedFindings[])[_disks, mixed])
-        {
-            var table = SafetySection.Build(sweep.Findings)!.Tables.Single(table => table.Name == "rebuild-risk");
-            var expected = from version in sweep.Findings.Config.Protocols
-                           from way in (string[])["rebuild", "catch-up"]
-                           let count = Count(sweep, version, way)
-                           select FormattableString.Invariant($"{version.Name} {way} {count.Trials} {count.Lost}");
-            Assert.Equal(expected, table.Rows.Select(row => string.Join(' ', row.Cells.Take(4).Select(cell => cell.Value))));
-        }
-    }
-
     [Theory]
     [InlineData("\"disk_loss_probability\": 0", true)]
     [InlineData("\"disk_loss_probability\": 0.5", false)]

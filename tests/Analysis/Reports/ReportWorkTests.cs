@@ -22,7 +22,7 @@ public sealed class ReportWorkTests : IDisposable
     public void A_map_whose_trials_are_long_is_left_out_and_the_report_says_so()
     {
         Run($"\"count\": 1, {_slowSyncs}");
-        Assert.Contains("The maps of V1.5 are left out", File.ReadAllText(_folder["out/report/index.html"]), StringComparison.Ordinal);
+        Assert.Contains("The map of V1.5 is left out", File.ReadAllText(_folder["out/report/index.html"]), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -31,9 +31,8 @@ public sealed class ReportWorkTests : IDisposable
     {
         Run("\"count\": 200", "--no-report");
         var report = ReportOfFolder();
-        Assert.Contains(ReportSections.ForTables(report, hasMap: true, "summary"), section => section.Id == "summary");
+        Assert.Contains(ReportSections.FromCounts(report.Counted), section => section.Id == "summary");
         Assert.Equal(0, report.Start.Saved.Simulated);
-        Assert.Contains(ReportSections.ForTables(report, hasMap: true, ClusterMap.Name), one => one.Id == ClusterSection.Id);
     }
 
     [Fact]
@@ -50,19 +49,6 @@ public sealed class ReportWorkTests : IDisposable
         var config = SmallSweep.LongTrials(count: 50_000);
         var findings = new SweepReport(config, 1, SweepTally.CountsOf(config)).Counted.WithSafetyTest();
         Assert.InRange(findings.SafetyTest!.Config.Count, 400, 2_000);
-    }
-
-    [Fact]
-    public void The_boundary_charts_count_what_their_budget_leaves_out()
-    {
-        var path = ConfigFiles.Write(_folder, """
-            { "name": "x", "count": 1000, "boundary_charts": { "count": 1000, "parameters": { "write_rate": "2k/s" } } }
-            """);
-        var config = ConfigReader.Load(path);
-        Assert.Equal(0, ChartedScenarios.SimulateExtra(config, new())!.LeftOut);
-        var cut = ChartedScenarios.SimulateExtra(config, new(), events: 5_000)!;
-        Assert.InRange(cut.Config.Count, 50, 500);
-        Assert.Equal(1000, cut.Config.Count + cut.LeftOut);
     }
 
     [Fact]

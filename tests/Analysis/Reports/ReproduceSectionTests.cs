@@ -17,9 +17,9 @@ public sealed class ReproduceSectionTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures =
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
-        Assert.Equal(24, figures.Length);
+        Assert.Equal(10, figures.Length);
         Assert.All(
-            TestSample.Cases(figures, figure => figure is "regions" or "regions-narrow"),
+            TestSample.Cases(figures, figure => figure is "regions" ),
             figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
 
         // It prints the figure and writes no files.
@@ -74,7 +74,8 @@ public sealed class ReproduceSectionTests
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 50), "--out", folder["out"]);
         var config = ConfigReader.Load(new ResultsLayout(folder["out"]).ConfigLockPath);
-        string[] lines = File.ReadAllLines(Path.Combine(folder["out"], "report", "sweep.csv"));
+        var facts = RepeatSection.Of(RareSectionTests.FindingsIn(folder["out"])).Tables[0];
+        string[] lines = [.. facts.Rows.Select(row => $"{row.Cells[0].Value},{row.Cells[1].Value}")];
         Assert.Contains($"config_sha256,{ConfigLock.Digest(config)}", lines);
         Assert.Contains($"seed,{config.Seed}", lines);
         Assert.Contains($"schema_version,{RowColumns.SchemaVersion}", lines);

@@ -73,7 +73,7 @@ public sealed class SafetySectionTests
         Assert.Equal(string.Join("", shown), string.Join(
             "", TableText.Aligned(table).Last().Split("   ", StringSplitOptions.RemoveEmptyEntries).Select(text => text.Trim())));
         Assert.Contains(">0.0011\u00a0%</td>",
-            PageWriter.Write(new ReportPage("", "", "", [], config.Protocols, [SafetySection.Build(findings)!])), StringComparison.Ordinal);
+            PageWriter.Write(new ReportPage("", "", "", [], config.Protocols, [SafetySection.Of(findings)!])), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -82,13 +82,13 @@ public sealed class SafetySectionTests
         static SweepFindings Of(string name) =>
             new SimulatedFindings(ConfigReader.Load(ShippedConfigs.PathOf(name)).EndingAt(50), 50).Findings.WithSafetyTest();
         var (calm, failing) = (Of("bursty"), Of("failover"));
-        Assert.Null(SafetySection.Build(calm));
-        Assert.NotEmpty(SafetyTestSection.Build(calm)!.Tables);
-        Assert.NotEmpty(SafetySection.Build(failing)!.Tables);
-        Assert.Null(SafetyTestSection.Build(failing));
+        Assert.Null(SafetySection.Of(calm));
+        Assert.NotEmpty(SafetyTestSection.Of(calm)!.Tables);
+        Assert.NotEmpty(SafetySection.Of(failing)!.Tables);
+        Assert.Null(SafetyTestSection.Of(failing));
     }
 
-    private static ReportTable TableOf(SweepFindings findings) => SafetySection.Build(findings)!.Tables.Single();
+    private static ReportTable TableOf(SweepFindings findings) => SafetySection.Of(findings)!.Tables.Single();
 
     private static string Text(int count) => count.ToString(CultureInfo.InvariantCulture);
 

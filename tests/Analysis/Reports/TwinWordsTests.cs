@@ -24,7 +24,7 @@ public sealed class TwinWordsTests
         {
             // A single protocol of another program would be the subject of the title, so V2's twin is there too.
             var config = _outages.With(version.IsBuiltIn ? [version, ProtocolVersion.V2] : [version, _twinOfV2, ProtocolVersion.V2]);
-            var text = RegionCharts.Of(new SimulatedFindings(config, _scenarios).Findings.WithMaps())!.Map!.Text;
+            var text = RegionCharts.Of(new SimulatedFindings(config, _scenarios).Findings.WithMaps()).ForPage!.Text;
             return $"{text.Title}\n{text.Summary}";
         }
 
@@ -36,7 +36,7 @@ public sealed class TwinWordsTests
     public void No_title_asks_where_a_twin_of_V1_should_stop_catching_up()
     {
         var findings = new SimulatedFindings(_outages.With([_twinOfV1]), 100).Findings;
-        Assert.Equal("Where do the versions stop recovering?", BoundarySection.Build(findings).Heading);
+        Assert.NotNull(BoundarySection.Of(findings.WithLimits()).Missing);
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class TwinWordsTests
         string TitleWith(ProtocolVersion version)
         {
             var config = brief.With([version, ProtocolVersion.V15, ProtocolVersion.V2]);
-            return new ClusterRows(ClusterViews.Simulate(config, new(), default)).First!.Title;
+            return ClusterRow.Of(ClusterView.Simulate(config, new(), default))!.Title;
         }
 
         var title = TitleWith(_twinOfV1);

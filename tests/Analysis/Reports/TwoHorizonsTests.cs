@@ -62,17 +62,18 @@ public sealed class TwoHorizonsTests : IDisposable
 
         var verdict = report.Answer().Json();
         List<string> texts = [.. report.Answer().Lines(300, isTerminal: false), verdict.ToJsonString()];
-        string[] story = [RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, RareSection.Id];
+        string[] story =
+            [ExampleSection.Id, RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, RareSection.Id];
         foreach (var section in report.Page().Sections.Where(section => story.Contains(section.Id)))
         {
-            var figures = section.Figures.Concat(section.Verdicts.Select(verdict => verdict.Chart));
+            var figures = section.Figures;
             var rows = section.Tables.Where(table => table.IsOfPageOnly).SelectMany(table => table.Rows);
-            texts.AddRange([.. section.Paragraphs, .. section.Remarks, .. section.Verdicts.Select(verdict => verdict.Text)]);
+            texts.AddRange([.. section.Paragraphs, .. section.Remarks, .. figures.Select(figure => figure.Caption)]);
             texts.AddRange(figures.Select(figure => $"{figure.Wide.Title} {figure.Wide.Description}"));
             texts.AddRange(rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
         }
 
-        var slides = ReportSlides.InReview(report, ReportSlides.Of(report));
+        var slides = ReviewTests.SlidesOf(report);
         return [.. texts, .. ReviewTests.PagesOf(Slide.ToPdf("", slides)).Select(page => Regex.Replace(page, "config[0-9a-f]{12}", ""))];
     }
 

@@ -105,7 +105,8 @@ public sealed class NumberTextTests
     [InlineData("de-DE")]
     public void Numbers_do_not_depend_on_the_culture(string culture) =>
         Assert.Equal("1.5 h 12,345 9.5 %",
-            SweepSummaryTests.In(culture, () => Plain($"{NumberText.Duration(5400)} {NumberText.Count(12345)} {NumberText.Percent(0.095)}")));
+            SweepSummaryTests.In(
+                culture, () => Plain($"{NumberText.Duration(5400)} {NumberText.Count(12345)} {NumberText.Percent(0.095)}")));
 
     [Theory]
     [InlineData(13.2, "14 s")]
@@ -116,16 +117,6 @@ public sealed class NumberTextTests
     [InlineData(1e300, "?")]
     public void Waiting_times_are_whole_seconds_in_the_usual_form(double seconds, string expected) =>
         Assert.Equal(expected, Plain(NumberText.TimeLeft(seconds)));
-
-    [Theory]
-    [InlineData(13.2, "14s")]
-    [InlineData(60, "1m00s")]
-    [InlineData(7500, "2h05m")]
-    [InlineData(273_600, "3d04h")]
-    [InlineData(double.NaN, "?")]
-    [InlineData(1e300, "?")]
-    public void Other_programs_still_get_durations_in_two_units(double seconds, string expected) =>
-        Assert.Equal(expected, NumberText.DurationInTwoUnits(seconds));
 
     [Theory]
     [InlineData(0, "0 threads")]

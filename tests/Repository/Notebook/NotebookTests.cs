@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -36,21 +37,19 @@ public sealed partial class NotebookTests(ITestOutputHelper output, NotebookSwee
     {
         // A line without a mean has only replicas that never recovered.
         string[][] answer = [.. Answer("lead-query").Where(row => row[4] != "NULL")];
-        string[][] Reported(string table) =>
-        [
-            .. TestCli.Run("analyze", sweep.Results, "--table", table, "--format", "csv").Output.Split('\n')
-                .Select(line => line.Split(',')).Where(row => row is ["v1_5", "v2", ..]),
-        ];
-        string[][] kinds = Reported("fates");
-        double Stored(bool oldCopies, bool newCopies) =>
-            kinds.Where(row => row[2] == "caught_up" != oldCopies).Sum(row => newCopies ? Number(row[4]) + Number(row[5]) : Number(row[3]));
+        var pair = RareSectionTests.FindingsIn(sweep.Results).Pairs
+            .Single(one => (one.First, one.Second) == (ProtocolVersion.V15, ProtocolVersion.V2)).Counts;
+        OutcomeKind[] KindsOf(bool copies) =>
+            copies ? [OutcomeKind.RebuiltByDecision, OutcomeKind.RebuiltByAccident] : [OutcomeKind.CaughtUp];
+        double Stored(bool oldCopies, bool newCopies) => OutcomeKinds.All.Where(old => old != OutcomeKind.CaughtUp == oldCopies)
+            .Sum(old => KindsOf(newCopies).Sum(kind => pair.OutcomesOf(old, kind)));
         foreach (var (oldCopies, newCopies) in new[] { (false, false), (false, true), (true, false), (true, true) })
         {
             var lines = answer.Where(row => (row[0], row[1]) == (oldCopies ? "true" : "false", newCopies ? "true" : "false"));
             Assert.Equal(Stored(oldCopies, newCopies), lines.Sum(row => Number(row[3])));
         }
 
-        double difference = Number(Reported("pair-times").Single(row => row[2] == "recovery")[6]);
+        double difference = pair.DifferencesOf(PairedTime.Recovery).MeanS;
         Assert.Equal(difference, answer.Sum(row => Number(row[5])), 0.005 * answer.Length);
     }
 

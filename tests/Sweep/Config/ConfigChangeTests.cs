@@ -42,14 +42,6 @@ public sealed class ConfigChangeTests
         "--set: parameters: …drops catchup_rate, retention_bytes. …--set parameters.replicas=VALUE",
         Assert.Single(Load("parameters={'replicas':2}").Warnings).ToString());
 
-    [Fact]
-    public void Replacing_a_nested_section_warns_too()
-    {
-        const string Config = """{ "name": "own", "count": 5, "boundary_charts": { "count": 9, "parameters": { "max_sessions": 2 } } }""";
-        var changed = ConfigReader.ParseChanged(Config, "c.json", [new("--set", "boundary_charts.parameters", "{'max_rounds':4}")]);
-        MessageAssert.InOrder(Assert.Single(changed.Warnings).ToString(), "drops max_sessions", "boundary_charts.parameters.max_rounds=");
-    }
-
     [Theory]
     [InlineData("weather={'outage':'5s'}")]
     [InlineData("parameters.catchup_rate={'choice':['50k/s','90k/s']}")]

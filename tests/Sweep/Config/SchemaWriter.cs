@@ -54,17 +54,6 @@ internal static class SchemaWriter
                 AnyOf(Constant(ConfigKeys.AllRows), Form(ConfigKeys.Every, Whole("k", 1, SweepConfig.MaxCount)))),
             [ConfigKeys.Parameters] = Described("The cluster and its settings.", Parameters(ParameterSection.Parameters)),
             [ConfigKeys.Weather] = Described("The faults.", Parameters(ParameterSection.Weather)),
-            [ConfigKeys.BoundaryCharts] = Described(
-                "Draws the charts of V2's boundaries from scenarios of their own, which the rest of the report leaves out.",
-                Closed(
-                    new()
-                    {
-                        [ConfigKeys.Count] = Whole("The most scenarios.", 1, BoundaryCharts.MaxCount),
-                        [ConfigKeys.Parameters] =
-                            SharedParameters(ParameterSpace.All.Where(one => one.Section == ParameterSection.Parameters)),
-                    },
-                    ConfigKeys.Count,
-                    ConfigKeys.Parameters)),
             [ConfigKeys.Map] = Described("The report's map of one cluster.", Map()),
             [ServerSpec.Key] = Described("For \"walsweep server\": the volumes of a server, and the link that they share.", Server()),
         });
@@ -158,7 +147,8 @@ internal static class SchemaWriter
             var members = new JsonObject { [SpecReader.Of] = OneOf(keys), [SpecReader.Times] = Reference(SpecReader.Times) };
             if (unit == VolumeParameters.CatchupRate.Unit)
             {
-                members[SpecReader.AtLeast] = Described("Only for catchup_rate: a smaller multiple is raised to this rate.", AnyOf(Value(unit)));
+                members[SpecReader.AtLeast] =
+                    Described("Only for catchup_rate: a smaller multiple is raised to this rate.", AnyOf(Value(unit)));
             }
 
             return Closed(members, SpecReader.Of, SpecReader.Times);

@@ -54,8 +54,7 @@ public sealed class RefusedRunTests
         Assert.Equal(ExitCode.Done, TestCli.Run("status", folder.Path).ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder.Path, "--rows", "--table", "summary").ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run("report", "--no-slides", folder.Path).ExitCode);
-        Assert.Contains($"\nmodel_version,{StoredFolder.OtherModel}\n", File.ReadAllText(Path.Combine(layout.ReportFolder, "sweep.csv")),
-            StringComparison.Ordinal);
+        Assert.Matches($@"model version</th>\s*<td>{StoredFolder.OtherModel}<", File.ReadAllText(folder["report/index.html"]));
 
         File.Delete(layout.RowsPath(0));
         var (exitCode, _, errors) = TestCli.Run("status", folder.Path);

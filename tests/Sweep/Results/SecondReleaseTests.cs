@@ -21,8 +21,7 @@ public sealed class SecondReleaseTests
         StoredFolder.Copy(name, folder.Path);
         Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path, "--no-slides").ExitCode);
         Assert.Contains($"\nv2,{scenarios},", File.ReadAllText(folder["report/summary.csv"]), StringComparison.Ordinal);
-        MessageAssert.Names(File.ReadAllText(folder["report/index.html"]), "lacks V2's boundaries");
-        Assert.False(File.Exists(folder["report/v2-boundaries.csv"]));
+        MessageAssert.Names(File.ReadAllText(folder["report/index.html"]), "lacks the causes of");
         MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), figure);
     }
 

@@ -24,13 +24,13 @@ internal static class PageWriter
     public static string Write(ReportPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        var shapes = page.Sections.SelectMany(section => section.Figures.SelectMany(figure => figure.Shapes).Union(section.ShownShapes));
+        List<IFigure> shapes = [.. page.Sections.SelectMany(section => section.Figures).SelectMany(figure => figure.Shapes)];
         RequireDistinct("sections", page.Sections.Select(section => section.Id));
         RequireDistinct("figures", shapes.Select(figure => figure.Name));
         RequireDistinct("tables", page.Sections.SelectMany(section => section.Tables).Select(table => table.Name));
         return Html.Write(Html.Of(
             "html", ("lang", "en"),
-            Head(page.Title, [.. page.Sections.SelectMany(section => section.ShownShapes)]),
+            Head(page.Title, shapes),
             Html.Of(
                 "body",
                 Html.Of("a", "To the content", ("class", "skip"), ("href", "#main")),
@@ -79,21 +79,19 @@ internal static class PageWriter
     {
         var sections = page.Sections.ToLookup(section => section.Display);
         List<ReportSection> open = [.. sections[SectionDisplay.Open]];
-        var files = FileList.Write(page.Sections);
         return Html.Of(
             "main", ("id", "main"), Opening(page), Contents(open), Controls(page.Versions),
-            InParallel.Map(open, SectionWriter.Write), files, sections[SectionDisplay.Folded].Select(SectionWriter.Write));
+            InParallel.Map(open, SectionWriter.Write), sections[SectionDisplay.Folded].Select(SectionWriter.Write));
     }
 
     /// <summary>What follows the headline: the map, the table, the recommendations, and then the small print.</summary>
     private static XElement Opening(ReportPage page)
     {
-        var lead = page.Sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.IsLead);
         List<string> remarks = [.. page.Opening.Except(page.Cautions)];
         var notes = page.Note.Split('\n').Where(line => line.Trim().Length > 0);
         return Html.Of(
             "div", ("class", "opening"),
-            lead is null ? null : SectionWriter.Lead(lead),
+            page.Sections.Where(section => section.Display == SectionDisplay.BelowHeadline).Select(SectionWriter.Write),
             page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
             page.Sections.Where(section => section.Display == SectionDisplay.BelowNumbers).Select(SectionWriter.Write),
             page.Recommendations.Select(Recommendation),
@@ -118,7 +116,7 @@ internal static class PageWriter
             : null,
         Choices("Theme", "radio", "theme", [new("auto", "as the system", IsOn: true), new("light", "light"), new("dark", "dark")]));
 
-    internal static XElement Choices(string legend, string type, string name, IEnumerable<PageChoice> choices) => Html.Of(
+    private static XElement Choices(string legend, string type, string name, IEnumerable<PageChoice> choices) => Html.Of(
         "fieldset",
         Html.Of("legend", legend),
         choices.Select(choice => Html.Of(

@@ -19,7 +19,7 @@ internal sealed record ReportTable(string Name, string Caption, IReadOnlyList<Re
     /// <summary>Whether the page transposes it, which reads better for few rows of many values.</summary>
     public bool IsTurned { get; init; }
 
-    /// <summary>Whether it is too long to show, so that the page only links to its file.</summary>
+    /// <summary>Whether it holds the numbers of what its section shows in another form, so that the page only links to its file.</summary>
     public bool IsFileOnly { get; init; }
 
     /// <summary>Whether it has no file, like the key numbers at the top of the page.</summary>
@@ -27,9 +27,6 @@ internal sealed record ReportTable(string Name, string Caption, IReadOnlyList<Re
 
     /// <summary>Whether a narrow page lists each row's values below each other, so that none is scrolled out of sight.</summary>
     internal bool IsStackedOnPhones { get; init; }
-
-    /// <summary>Whether it is a detail. The page links to its file, or folds it away if it has none.</summary>
-    public bool IsFolded { get; init; }
 
     /// <summary>Writes it as CSV (RFC 4180, but with \n).</summary>
     /// <exception cref="InvalidOperationException">A row has more or fewer cells than there are columns.</exception>

@@ -40,15 +40,6 @@ internal static class TableCells
 
     internal static ReportCell Percent(double share) => Number(share, NumberText.Percent(share));
 
-    /// <summary>
-    /// A p-value and its decimal logarithm, from its natural logarithm. A tiny p is 0 in files, but the logarithm still ranks it.
-    /// </summary>
-    internal static ReportCell[] Probability(double logP) =>
-    [
-        Number(DeterministicMath.Exp(logP), NumberText.Probability(DeterministicMath.Exp(logP))),
-        Number(logP / DeterministicMath.Log(10), ""),
-    ];
-
     /// <summary>A share of harmful trials. None in a sample does not mean never, so it comes with the size of the sample.</summary>
     internal static ReportCell Harm((long Count, long Trials) harm) => harm.Trials == 0
         ? new("not tested", "")

@@ -5,7 +5,7 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Analysis.Advice;
 
 /// <summary>The further experiments behind the charts of a <see cref="LimitStudy"/>. Without V2, there is only the first.</summary>
-internal sealed record LimitEvidence(BreakEvenStudy BreakEven, RatioCurves? Curves, ReplayOrCopy? Forced, List<ProposalExample> Examples)
+internal sealed record LimitEvidence(BreakEvenStudy BreakEven, ChaseCurves? Chase, ReplayOrCopy? Forced, List<ProposalExample> Examples)
 {
     private const int _leastForced = 10_000;
 
@@ -24,10 +24,10 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, RatioCurves? Curv
             BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, BreakEvenStudy.LimitsOf(study), saved, stop);
         if (study.Findings.Count == 0)
         {
-            return config.Protocols.Contains(ProtocolVersion.V2Recommended) ? new(BreakEven(), Curves: null, Forced: null, []) : null;
+            return config.Protocols.Contains(ProtocolVersion.V2Recommended) ? new(BreakEven(), Chase: null, Forced: null, []) : null;
         }
 
-        var curves = InParallel.Begin(() => RatioCurves.Simulate(study, saved, stop));
+        var curves = InParallel.Begin(() => ChaseCurves.Simulate(study, saved, stop));
         var recommended = FourChoices.MadeBy(version, sweep: []);
         List<ProtocolVersion> judged = [.. study.Replaying.Union([recommended])];
         var forced = ReplayOrCopy.Of(config.EndingAt(ForcedIn(study).Count), Design.Of(version), judged, saved, stop);

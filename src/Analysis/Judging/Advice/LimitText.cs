@@ -191,17 +191,6 @@ internal static class LimitText
         return measure.IsRecoveryTime ? $"{statistic} {quantity}" : quantity;
     }
 
-    /// <summary>A measure as the object of a verb.</summary>
-    public static string Amount(Measure measure) => measure switch
-    {
-        _ when measure == Measure.Blocked => "the time that writes are blocked",
-        _ when measure == Measure.HeldBack => "the writes held back",
-        _ when measure == Measure.WalKept => "the WAL",
-        _ when measure == Measure.NotRecovered => "the share not recovered",
-        { Statistic: null } => $"the share with \"{measure.Heading}\"",
-        _ => $"the {Noun(measure)}",
-    };
-
     public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)
     {
         var changes = measures.Select(measure => $"{Noun(measure)} {measure.Text(before[measure])} → {measure.Text(after[measure])}");

@@ -208,7 +208,8 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
             }
 
             // The default replay has a least rate. The search leaves that out, so that quiet volumes get slow replays too.
-            var usual = parameter == CatchupRate ? AutoRule.CatchupOfWriteRate * specs.Support(WriteRate).Min : specs.Support(parameter).Min;
+            var usual = parameter == CatchupRate
+                ? AutoRule.CatchupOfWriteRate * specs.Support(WriteRate).Min : specs.Support(parameter).Min;
             var value = usual * dice.LogUniform(least, most);
             if (parameter == WriteRate)
             {

@@ -85,13 +85,6 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
 
     internal double ValueOf(ParameterDefinition parameter) => Cluster.Specs.Support(parameter).Min;
 
-    internal double ValueAt(PointPx place, ParameterDefinition parameter) => Cluster.Specs[parameter] switch
-    {
-        _ when parameter == Up.Parameter => Up.ValueAt(place.Y),
-        RelativeSpec { Ratio: ConstantSpec ratio } multiple => multiple.ValueAt(ValueAt(place, multiple.BaseParameter), ratio.Value, whole: false),
-        _ => ValueOf(parameter),
-    };
-
     internal string TextOf(ParameterDefinition parameter) =>
         MapAxis.Text(ValueOf(parameter), parameter.Unit, MapPlan.EntryBytesOf(parameter, Cluster.Specs, []));
 

@@ -53,18 +53,13 @@ internal sealed class ClusterMap
     /// <summary>What differs between the points of a map, or between its versions.</summary>
     private readonly ParameterDefinition[] _varied;
 
-    /// <summary>The cluster must have no <see cref="OneCluster.Problem"/>. Without a retention, it keeps its own.</summary>
-    internal ClusterMap(SweepConfig sweep, OneCluster cluster, MapFault fault, double? retentionBytes = null)
+    /// <summary>The cluster must have no <see cref="OneCluster.Problem"/>. </summary>
+    internal ClusterMap(SweepConfig sweep, OneCluster cluster, MapFault fault)
     {
         _varied = [cluster.Across!.Parameter, cluster.Up!.Parameter, .. sweep.OwnParameters];
         MapAxis AxisOver(ParameterRange range) => new(range, MapPlan.EntryBytesOf(range.Parameter, cluster.Specs, _varied));
         (Across, Up, Fault, _own) = (AxisOver(cluster.Across), AxisOver(cluster.Up), fault, new(sweep));
         var changes = fault.Changes;
-        if (retentionBytes is { } bytes && bytes != cluster.Specs.Support(VolumeParameters.RetentionBytes).Min)
-        {
-            changes[VolumeParameters.RetentionBytes] = new ConstantSpec(bytes);
-        }
-
         Changed = [.. ParameterSpace.All.Intersect(sweep.Map.At.Keys.Union(changes.Keys)).Except(Axes)];
         _scenario = sweep.HeldAt(cluster.Specs.With(changes));
         _scenario = ScenarioAt(Across.ValueAt(0), Up.ValueAt(0));
@@ -76,16 +71,10 @@ internal sealed class ClusterMap
 
     internal MapFault Fault { get; }
 
-    internal double RetentionBytes => ValueOf(VolumeParameters.RetentionBytes);
-
     /// <summary>The cluster and its fault in one line.</summary>
     internal string Description => Describe(Axes);
 
     internal bool HasOwnFault => _own.HasFault(Fault);
-
-    internal bool HasOwnRetention =>
-        Axes.Contains(VolumeParameters.RetentionBytes) || _scenario.Specs[VolumeParameters.RetentionBytes] is not ConstantSpec
-        || _own.HasRetention(RetentionBytes);
 
     /// <summary>The arguments with which <c>replay</c> finds this cluster. Those of a point follow them.</summary>
     internal IEnumerable<string> Arguments => Changed.SelectMany(one => _scenario.Specs[one] switch
@@ -119,26 +108,11 @@ internal sealed class ClusterMap
         new(_scenario, OneCluster.Fixed(version), Across, Up, stop);
 
     /// <summary>Traces each version's regions. One whose trials are long gets coarser edges, and in the end is left out.</summary>
-    internal List<ClusterPanel> Trace(IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop) =>
-        Trace([this], versions, cells, stop)[0];
-
-    /// <summary>The same for several maps over the same axes. Panels that would have the same trials are simulated once.</summary>
-    internal static List<List<ClusterPanel>> Trace(
-        List<ClusterMap> maps, IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop)
+    internal List<ClusterPanel> Trace(IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop)
     {
-        object IdentityOf(ClusterMap map, ProtocolVersion version) => new { map.Fault, Trials = map.TrialsOf(version, stop).Identity() };
-        var wanted = maps.SelectMany(map => versions.Select(version => new { map, version, identity = IdentityOf(map, version) }));
-        var distinct = wanted.DistinctBy(panel => panel.identity).ToList();
-        var events = Math.Min(_mostEventsOfPanel, _mostEvents / Math.Max(1, distinct.Count));
-        var traced = InParallel.Map(distinct, panel => panel.map.Trace(panel.version, cells, events, stop), stop);
-        ClusterPanel? Traced(ClusterMap map, ProtocolVersion version)
-        {
-            var identity = IdentityOf(map, version);
-            var same = traced[distinct.FindIndex(other => other.identity.Equals(identity))];
-            return same is null ? null : same with { Version = version };
-        }
-
-        return maps.ConvertAll(map => versions.Select(version => Traced(map, version)).OfType<ClusterPanel>().ToList());
+        var events = Math.Min(_mostEventsOfPanel, _mostEvents / Math.Max(1, versions.Count));
+        var traced = InParallel.Map(versions, version => Trace(version, cells, events, stop), stop);
+        return [.. traced.OfType<ClusterPanel>()];
     }
 
     /// <inheritdoc cref="OwnValues.CapOf"/>
@@ -152,7 +126,7 @@ internal sealed class ClusterMap
     private double? OwnPlaceOn(MapAxis axis) =>
         _own.OnlyValueOf(axis.Parameter) is { } value ? Math.Clamp(axis.Axis.FractionOf(value), 0.001, 0.999) : null;
 
-    internal string Describe(ParameterDefinition[] varied)
+    private string Describe(ParameterDefinition[] varied)
     {
         Fact[] main =
         [

@@ -3,9 +3,7 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
-/// <summary>
-/// One version's map of a cluster, and how many trials it took. Versions that have the same trials share one <c>Outlines</c>.
-/// </summary>
+/// <summary>One version's map of a cluster, and how many trials it took.</summary>
 internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, List<NamedEdge> NamedEdges, int Trials)
 {
     private const int _across = 32;
@@ -30,25 +28,11 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
     }
 }
 
-/// <summary>The panels of each view, as plain data. Panels that share their outlines are saved once, and still share them later.</summary>
-internal sealed record SavedPanels(List<SavedPanels.Traced> Distinct, List<List<SavedPanels.Use>> Views)
+/// <summary>A panel as plain data, for the report's cache.</summary>
+internal sealed record SavedPanel(string Version, Outlines Outlines, List<NamedEdge> NamedEdges, int Trials)
 {
-    internal static SavedPanels From(List<List<ClusterPanel>> views)
-    {
-        var distinct = views.SelectMany(panels => panels).DistinctBy(panel => panel.Outlines).ToList();
-        Use UseOf(ClusterPanel panel) => new(panel.Version.Name, distinct.FindIndex(one => one.Outlines == panel.Outlines));
-        var traced = distinct.ConvertAll(panel => new Traced(panel.Outlines, panel.NamedEdges, panel.Trials));
-        return new(traced, views.ConvertAll(panels => panels.ConvertAll(UseOf)));
-    }
+    internal static SavedPanel Of(ClusterPanel panel) => new(panel.Version.Name, panel.Outlines, panel.NamedEdges, panel.Trials);
 
-    internal List<List<ClusterPanel>> ToViews(List<ProtocolVersion> versions)
-    {
-        var distinct = Distinct.ConvertAll(one => new ClusterPanel(versions[0], one.Outlines, one.NamedEdges, one.Trials));
-        ClusterPanel PanelOf(Use use) => distinct[use.Index] with { Version = ProtocolVersion.Find(use.Version, versions)! };
-        return Views.ConvertAll(uses => uses.ConvertAll(PanelOf));
-    }
-
-    internal sealed record Traced(Outlines Outlines, List<NamedEdge> NamedEdges, int Trials);
-
-    internal sealed record Use(string Version, int Index);
+    internal ClusterPanel ToPanel(List<ProtocolVersion> versions) =>
+        new(ProtocolVersion.Find(Version, versions)!, Outlines, NamedEdges, Trials);
 }

@@ -59,25 +59,6 @@ internal sealed class ClusterTrials
         return isValid && !IsExhausted ? PointKind.Of(in Run(in changed)) : null;
     }
 
-    /// <summary>A value that is equal for two versions, or two retentions, if all their trials under one fault are the same.</summary>
-    internal object Identity()
-    {
-        // Every setting is a constant or a multiple of an axis, so the corners tell all.
-        var canFailOver = false;
-        ScenarioParameters At(double x, double y)
-        {
-            Draw(_across.ValueAt(x), _up.ValueAt(y));
-            canFailOver |= _timeline.Take(_faults).Any(fault => fault.Kind != FaultKind.WriteRate && (fault.Node == 0
-                || fault.Kind is not (FaultKind.LinkDown or FaultKind.LinkUp or FaultKind.Crash or FaultKind.RestartSameAddress
-                    or FaultKind.RestartNewAddress)));
-            return _parameters;
-        }
-
-        var corners = new { LowerLeft = At(0, 0), UpperLeft = At(0, 1), LowerRight = At(1, 0), UpperRight = At(1, 1) };
-        object design = _version.Rules is not { } rules ? _version : canFailOver ? rules : Unreached.WithoutFailover(rules);
-        return new { design, corners };
-    }
-
     internal MapPoint PointAt(PointPx place)
     {
         var outcome = Run(_across.ValueAt(place.X), _up.ValueAt(place.Y));
@@ -95,7 +76,8 @@ internal sealed class ClusterTrials
         {
             _ when one == _across.Parameter => across,
             _ when one == _up.Parameter => up,
-            RelativeSpec { Ratio: ConstantSpec times } multiple => multiple.ValueAt(ValueOf(multiple.BaseParameter), times.Value, whole: false),
+            RelativeSpec { Ratio: ConstantSpec times } multiple =>
+                multiple.ValueAt(ValueOf(multiple.BaseParameter), times.Value, whole: false),
             var spec => ((ConstantSpec)spec).Value,
         };
         _values[WeatherParameters.OutageStart] =

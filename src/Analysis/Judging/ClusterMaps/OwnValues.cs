@@ -10,11 +10,6 @@ namespace WalSweep.Analysis.ClusterMaps;
 /// <summary>Which faults and values of a map the config contains. Any other is a "what if".</summary>
 internal sealed class OwnValues(SweepConfig config)
 {
-    private const int _retentions = 3;
-
-    /// <summary>As on an axis, this much of each tail is left out of a distribution that has no bounds of its own.</summary>
-    private const double _tailShare = 0.001;
-
     private readonly SpaceSpecs _specs = config.Specs.With(config.Map.At);
 
     /// <summary>Says where the <see cref="RetainedWal"/> is not the retention, in some scenarios or all; otherwise null.</summary>
@@ -35,51 +30,10 @@ internal sealed class OwnValues(SweepConfig config)
         return leastBytes > kept.Min ? $"The checkpoint window keeps at least {NumberText.Bytes(leastBytes)}. {cap}".TrimEnd() : cap;
     }
 
-    /// <summary>The faults to switch between, starting with the sweep's most frequent. A map that sets its own gets no other.</summary>
-    internal List<MapFault> Faults()
-    {
-        if (MapFault.All.SelectMany(fault => fault.Certain).Any(config.Map.At.ContainsKey))
-        {
-            return [new("given", "as given")];
-        }
+    /// <summary>The sweep's most frequent fault, unless the config's map asks for another.</summary>
+    internal MapFault Fault() => GivenFault() ?? MapFault.All.Append(MapFault.SameAddress).MaxBy(ShareOf)!;
 
-        ParameterDefinition?[] ofBurst = [BurstFactor, BurstDuration, BurstDelay];
-        return ofBurst.Contains(config.Map.Across) || ofBurst.Contains(config.Map.Up)
-            ? [MapFault.All[^1]]
-            : [.. MapFault.All.Prepend(MapFault.All.Append(MapFault.SameAddress).MaxBy(ShareOf)!).Distinct()];
-    }
-
-    /// <summary>Up to three retentions, starting with the middle one. The config's lowest and highest go before any "what if".</summary>
-    internal List<double> Retentions(OneCluster cluster)
-    {
-        double[] drawn = _specs[RetentionBytes] switch
-        {
-            _ when cluster.Across!.Parameter == RetentionBytes || cluster.Up!.Parameter == RetentionBytes => [],
-            ChoiceSpec choice => [choice.Values.Min(), .. choice.Values.OrderDescending()],
-            FamilySpec { Family.IsPair: true, Distribution: var range } => [range.Min, range.Max, Math.Max(range.Min, range.Max / 2)],
-            DrawnSpec { Distribution: var any } => [any.Sample(_tailShare), any.Sample(1 - _tailShare)],
-            _ => [],
-        };
-        var valid = drawn.Where(double.IsFinite).Select(bytes => Math.Round(bytes)).Where(bytes =>
-            cluster.Allows(new Dictionary<ParameterDefinition, ParameterSpec> { [RetentionBytes] = new ConstantSpec(bytes) }));
-
-        // A retention that equals the device is the last choice: V1.5 blocks writes there before it drops any WAL.
-        valid = valid.OrderBy(bytes => bytes == cluster.Specs.Support(WalCapacityBytes).Min);
-        return [.. valid.Prepend(cluster.Specs.Support(RetentionBytes).Min).Union(cluster.Retentions()).Take(_retentions)];
-    }
-
-    internal bool HasFault(MapFault fault) => ShareOf(fault) > 0 || Faults().Count == 1;
-
-    internal bool HasRetention(double bytes)
-    {
-        if (_specs[RetentionBytes] is ChoiceSpec choice)
-        {
-            return choice.Values.Contains(bytes);
-        }
-
-        var (least, most) = _specs.Support(RetentionBytes);
-        return bytes >= least && bytes <= most;
-    }
+    internal bool HasFault(MapFault fault) => ShareOf(fault) > 0 || GivenFault() is not null;
 
     /// <summary>The config's only value on an axis; null if it has several, or asks for this axis.</summary>
     internal double? OnlyValueOf(ParameterDefinition axis)
@@ -93,7 +47,7 @@ internal sealed class OwnValues(SweepConfig config)
         return least == most ? least : null;
     }
 
-    /// <summary>The keys of the faults that most scenarios have, but the opening map lacks.</summary>
+    /// <summary>The keys of the faults that most scenarios have, but the map lacks.</summary>
     internal List<string> LeftOut()
     {
         ParameterDefinition[] faults =
@@ -101,9 +55,20 @@ internal sealed class OwnValues(SweepConfig config)
             Outages, CorrelatedProbability, BurstProbability, SpikeProbability, ControlOutageProbability, PrimaryLosses,
             PayloadLossProbability, BaseNewerProbability,
         ];
-        var missing = faults.Except(config.Map.At.Keys).Except(Faults()[0].Certain)
+        var missing = faults.Except(config.Map.At.Keys).Except(Fault().Certain)
             .Where(one => one != config.Map.Across && one != config.Map.Up);
         return [.. missing.Where(one => Mean(one, value => Math.Min(1, one == Outages ? value - 1 : value)) > 0.5).Select(one => one.Key)];
+    }
+
+    private MapFault? GivenFault()
+    {
+        if (MapFault.All.SelectMany(fault => fault.Certain).Any(config.Map.At.ContainsKey))
+        {
+            return new("given", "fault as given");
+        }
+
+        ParameterDefinition?[] ofBurst = [BurstFactor, BurstDuration, BurstDelay];
+        return ofBurst.Contains(config.Map.Across) || ofBurst.Contains(config.Map.Up) ? MapFault.All[^1] : null;
     }
 
     /// <summary>The map's burst has a timing of its own, so it counts as none of the sweep's.</summary>

@@ -4,24 +4,22 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
-/// <summary>What the pointer shows on a report's maps. A page cannot simulate, so the pointer snaps to a lattice of points.</summary>
-/// <remarks><c>Panels</c> has indexes into <c>Rows</c>, by view and panel. A row has indexes into <c>Texts</c>.</remarks>
-internal sealed record PointerTexts(List<List<int[]>> Panels, List<string> Rows, List<string> Texts)
+/// <summary>
+/// What the pointer shows on a report's map of one cluster. A page cannot simulate, so the pointer snaps to a lattice of points.
+/// </summary>
+/// <remarks><c>Panels</c> has indexes into <c>Rows</c>, by panel. A row has indexes into <c>Texts</c>.</remarks>
+internal sealed record PointerTexts(List<int[]> Panels, List<string> Rows, List<string> Texts)
 {
     private const int _steps = 20;
 
     internal static double[] LatticeOf(MapAxis axis) =>
         [.. Enumerable.Range(0, _steps + 1).Select(step => axis.RoundValueAt((double)step / _steps)).Distinct()];
 
-    internal static PointerTexts Simulate(List<ClusterView> views, CancellationToken stop)
+    internal static PointerTexts Simulate(ClusterMap map, List<ClusterPanel> panels, CancellationToken stop)
     {
-        var (across, up) = (LatticeOf(views[0].Map.Across), LatticeOf(views[0].Map.Up));
+        var (across, up) = (LatticeOf(map.Across), LatticeOf(map.Up));
         string[][][] Run(ClusterTrials trials) => Array.ConvertAll(up, y => Array.ConvertAll(across, x => TextsOf(trials.Run(x, y))));
-
-        // Panels that share their outlines have the same trials.
-        var all = views.SelectMany(view => view.Panels.Select(panel => new { view.Map, panel.Version, panel.Outlines }));
-        var distinct = all.DistinctBy(panel => panel.Outlines).ToList();
-        var points = InParallel.Map(distinct, panel => Run(panel.Map.TrialsOf(panel.Version, stop)), stop);
+        var points = InParallel.Map(panels, panel => Run(map.TrialsOf(panel.Version, stop)), stop);
 
         // Most texts, and many rows of points, occur again and again.
         var (texts, rows) = (new OrderedDictionary<string, int>(), new OrderedDictionary<string, int>());
@@ -32,9 +30,8 @@ internal sealed record PointerTexts(List<List<int[]>> Panels, List<string> Rows,
         string Packed(string[] point, string[]? before) =>
             string.Join('.', point.Select((text, part) => text == before?[part] ? "" : $"{Number(texts, text):x}")).TrimEnd('.');
         int Row(string[][] row) => Number(rows, string.Join(',', row.Zip(row.Prepend(null), Packed)));
-        int[] RowsOf(ClusterPanel panel) => Array.ConvertAll(points[distinct.FindIndex(one => one.Outlines == panel.Outlines)], Row);
-        var panels = views.ConvertAll(view => view.Panels.ConvertAll(RowsOf));
-        return new(panels, [.. rows.Keys], [.. texts.Keys]);
+        List<int[]> rowsByPanel = [.. points.Select(panel => Array.ConvertAll(panel, Row))];
+        return new(rowsByPanel, [.. rows.Keys], [.. texts.Keys]);
     }
 
     /// <summary>The recovery time, outcome, reason and blocked time.</summary>

@@ -72,17 +72,11 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     /// <summary>How many ranges a ratio has. The first begins at 0, and the last has no end.</summary>
     internal static int RangeCount => _edges.Length + 1;
 
-    /// <summary>The range that begins at 1.</summary>
-    internal static int FirstBeyond => RangeOf(1);
-
     public long Scenarios => _scenarios[0];
 
     internal FailureCounts Failures { get; }
 
     protected override IReadOnlyList<ICounts> Parts => [Counters(_scenarios), Counters(_fates), _recoveryS, _blocked, Failures];
-
-    /// <summary>The smallest ratio of a range; ∞ for the range after the last.</summary>
-    internal static double StartOf(int range) => range == 0 ? 0 : range == RangeCount ? double.PositiveInfinity : _edges[range - 1];
 
     /// <summary>Uses a lookup table, because a search would mispredict its branches. No slice has more than one edge.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -116,42 +110,12 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         }
     }
 
-    /// <summary>
-    /// One version's results in some ranges of a ratio, for scenarios inside the other boundaries. <paramref name="isStrict"/> takes
-    /// only those well inside, with one outage.
-    /// </summary>
-    internal BoundarySample SampleOf(BoundaryKind kind, int version, Range ranges, bool isStrict)
-    {
-        var (first, count) = ranges.GetOffsetAndLength(RangeCount);
-        IEnumerable<int> CellsOf(bool strict) =>
-            Enumerable.Range(first, count).Select(range => (version * _cellsPerVersion) + CellOf(kind, strict, range));
-        int[] cells = [.. CellsOf(strict: true), .. isStrict ? [] : CellsOf(strict: false)];
-        var outcomes = OutcomeCounts.Sum(cells.Select(cell => cell * OutcomeKinds.Count)
-            .Select(at => new OutcomeCounts(_fates[at], _fates[at + 1], _fates[at + 2], _fates[at + 3])));
-        return new BoundarySample(outcomes, () => Median(cells, outcomes), () => Blocked(cells, outcomes.Total));
-    }
-
     /// <summary>A double's top bits divide each doubling into 64 slices.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int SliceOf(double ratio) =>
         (int)((BitConverter.DoubleToInt64Bits(ratio) - BitConverter.DoubleToInt64Bits(_leastRatio)) >> 46);
 
     private static int CellOf(BoundaryKind kind, bool isStrict, int range) => ((((int)kind * 2) + (isStrict ? 0 : 1)) * RangeCount) + range;
-
-    private Measured Median(int[] cells, OutcomeCounts outcomes)
-    {
-        var all = new AllRecoveries(cells.Sum(_recoveryS.CountIn), outcomes.NotRecovered, outcomes.Total);
-        return new(
-            all.Quantile(500, rank => _recoveryS.InterpolatedAtRank(cells, rank)),
-            all.QuantileInterval(500, rank => _recoveryS.BoundsAtRank(cells, rank)));
-    }
-
-    private Measured Blocked(int[] cells, long trials)
-    {
-        const double PerS = CellPinned.UnitByteS * _blockedUnitsPerS;
-        var interval = _blocked.MeanIntervalByteS(cells, trials);
-        return new(_blocked.MeanByteS(cells, trials) / PerS, new Interval(interval.Low / PerS, interval.High / PerS));
-    }
 
     /// <summary>Finds the places of some scenarios on the four charts, and fills <see cref="_flaws"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -215,23 +179,4 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         _recoveryS.Add(_cells.AsSpan(0, places.Length), _slots);
         _blocked.Add(_blockedCells.AsSpan(0, blockedCount), _blockedUnits);
     }
-}
-
-/// <summary>One version's results in some scenarios. Times are calculated lazily.</summary>
-internal sealed class BoundarySample(OutcomeCounts outcomes, Func<Measured> medianRecoveryS, Func<Measured> meanBlockedS)
-{
-    private readonly Lazy<Measured> _medianRecoveryS = new(medianRecoveryS);
-    private readonly Lazy<Measured> _meanBlockedS = new(meanBlockedS);
-
-    internal OutcomeCounts Outcomes => outcomes;
-
-    internal long Scenarios => outcomes.Total;
-
-    /// <summary>Over all scenarios; ∞ means never.</summary>
-    internal Measured MedianRecoveryS => _medianRecoveryS.Value;
-
-    internal Measured MeanBlockedS => _meanBlockedS.Value;
-
-    internal Measured ShareOf(OutcomeKind outcome) =>
-        new((double)outcomes[outcome] / Scenarios, Proportion.Of(outcomes[outcome], Scenarios));
 }

@@ -56,23 +56,8 @@ internal sealed class ProtocolTotals : CountGroup
     /// <summary>Times of first recoveries in seconds. Trials without one are not in it.</summary>
     public LogHistogram RecoveryS => _numbers[0];
 
-    /// <summary>The same without the time spent in PromotionHold.</summary>
-    public LogHistogram RecoveryWithoutHoldS => _numbers[1];
-
-    /// <summary>How much longer first recoveries took than <see cref="Outcome.BestRecoveryS"/>, in seconds.</summary>
-    public LogHistogram RegretS => _numbers[2];
-
     /// <summary>How long writes were blocked, in seconds.</summary>
     public LogHistogram BlockedS => _numbers[3];
-
-    /// <summary>How long acknowledged entries had fewer durable copies than promised, in seconds.</summary>
-    public LogHistogram ExposedS => _numbers[4];
-
-    /// <summary>WAL pinned for recovering replicas, in MiB·s.</summary>
-    public LogHistogram PinnedMiBS => _numbers[5];
-
-    /// <summary>Bytes moved by catch-ups and rebuilds, in MiB.</summary>
-    public LogHistogram TransferredMiB => _numbers[6];
 
     /// <summary>Ranks <see cref="RecoveryS"/> among all trials, including those that never recover.</summary>
     internal AllRecoveries AllRecoveries
@@ -89,9 +74,6 @@ internal sealed class ProtocolTotals : CountGroup
 
     /// <summary>A recovery quantile over all trials; ∞ means never.</summary>
     internal double RecoveryOrNeverS(int perMille) => AllRecoveries.Quantile(perMille, RecoveryS);
-
-    /// <summary>The histograms of <see cref="TrialNumber.All"/>.</summary>
-    internal IReadOnlyList<LogHistogram> Numbers => _numbers;
 
     /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts =>

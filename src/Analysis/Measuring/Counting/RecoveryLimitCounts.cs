@@ -28,22 +28,9 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
 
     public long Scenarios => _totals[_seen];
 
-    /// <summary>Scenarios in the sample.</summary>
-    internal long Sampled => _totals[_sampled];
-
-    /// <summary>Those of them that have a limit, finite or not. Shares refer to these.</summary>
-    internal long WithLimit => _totals[_withLimit];
-
     protected override IReadOnlyList<ICounts> Parts => _unrecoverableOfVariants.Length == 0
         ? [Counters(_totals), Counters(_behind)]
         : [Counters(_totals), Counters(_behind), Counters(_unrecoverableOfVariants)];
-
-    /// <summary>The scenarios that nobody can recover without slowing writes, with a version's own device and rates.</summary>
-    internal long UnrecoverableOf(int version) =>
-        _ofVariants[version] is null ? _totals[_unrecoverable] : _unrecoverableOfVariants[version];
-
-    /// <summary>In how many scenarios a version is clearly behind the limit.</summary>
-    internal long BehindOf(int version) => _behind[version];
 
     public bool Reads(int variedIndex) => false;
 

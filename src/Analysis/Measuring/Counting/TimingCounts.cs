@@ -51,13 +51,6 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
     internal Func<Timing, OutcomeKind, OutcomeKind, long> TotalOf(int pairIndex) =>
         (timing, first, second) => _totals[IndexOf(pairIndex, timing, first, second)];
 
-    /// <summary>The same for a cell of <see cref="MapCounts.PairAt"/>. The map must not be of settings.</summary>
-    internal Func<Timing, OutcomeKind, OutcomeKind, long> CellOf(SweepMap map, int pairIndex, int xIndex, int yIndex)
-    {
-        var (_, cells, counts) = _maps.First(counted => counted.Map.Name == map.Name);
-        return (timing, first, second) => counts[cells.Of(IndexOf(pairIndex, timing, first, second), xIndex, yIndex)];
-    }
-
     /// <summary>The sweep's maps already read everything needed here.</summary>
     public bool Reads(int variedIndex) => false;
 

@@ -28,9 +28,6 @@ internal sealed record TrialNumber(string Name, string Label, AxisUnit Unit, Fun
         new("transferred_bytes", "data sent", AxisUnit.Bytes, batch => batch.TransferredBytes, _miB),
     ];
 
-    /// <summary>Whether only trials that recover have it.</summary>
-    internal bool NeedsRecovery => Name is "recovery_s" or "recovery_without_hold_s" or "regret_s";
-
     /// <summary>How many of these numbers Release 1's receipts have.</summary>
     internal const int ReleasedCount = 7;
 }

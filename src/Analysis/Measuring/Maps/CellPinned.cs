@@ -62,34 +62,6 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     /// <summary>The sum of a cell, in byte·s.</summary>
     public double ByteSIn(int cell) => (double)UnitsIn(cell) * UnitByteS;
 
-    /// <summary>The mean in byte·s over distinct cells with a given total of trials, rounded only at the end. NaN without trials.</summary>
-    public double MeanByteS(ReadOnlySpan<int> cells, long trials) => (double)UnitsIn(cells) / trials * UnitByteS;
-
-    /// <summary>
-    /// The confidence interval of that mean, from mean ÷ C to mean × C, where C = exp(z·√ln(1 + (standard error ÷ mean)²)).
-    /// <para>The mean is assumed log-normal: a few trials pin most of the WAL, so a normal interval could reach below 0. With a heavy
-    /// tail and few trials it is slightly too narrow (CellPinnedTests prints by how much). It is unbounded if nothing was pinned, with
-    /// fewer than two trials, or without squares.</para>
-    /// <para>Source: S. T. Buckland and others, Introduction to Distance Sampling, 2001, on intervals of density; W. G. Cochran,
-    /// Sampling Techniques, 1977, section 2.15.</para>
-    /// </summary>
-    /// <param name="cells">Distinct cells.</param>
-    /// <param name="trials">How many trials they have.</param>
-    /// <param name="confidence">Between 0 and 1.</param>
-    public Interval MeanIntervalByteS(ReadOnlySpan<int> cells, long trials, double confidence = Interval.DefaultConfidence)
-    {
-        var (standardErrors, sum) = (Interval.StandardErrors(confidence), UnitsIn(cells));
-        if (!hasSquares || trials < 2 || sum.IsZero)
-        {
-            return Interval.Unbounded;
-        }
-
-        var mean = MeanByteS(cells, trials);
-        var relative = MeanError.Of(trials, sum, SquaresIn(cells)) / ((double)sum / trials);
-        var factor = DeterministicMath.Exp(standardErrors * Math.Sqrt(DeterministicMath.Log(1 + (relative * relative))));
-        return new Interval(mean / factor, mean * factor);
-    }
-
     /// <inheritdoc/>
     public void Clear()
     {
@@ -142,26 +114,4 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     }
 
     private BigInteger UnitsIn(int cell) => ((BigInteger)_carries[cell] * _carryAt) + _sums[cell];
-
-    private BigInteger UnitsIn(ReadOnlySpan<int> cells)
-    {
-        var units = BigInteger.Zero;
-        foreach (var cell in cells)
-        {
-            units += UnitsIn(cell);
-        }
-
-        return units;
-    }
-
-    private BigInteger SquaresIn(ReadOnlySpan<int> cells)
-    {
-        var squares = BigInteger.Zero;
-        foreach (var cell in cells)
-        {
-            squares += _squares[cell].Value;
-        }
-
-        return squares;
-    }
 }

@@ -99,24 +99,6 @@ internal sealed class CellTimes : CountGroup
         return slot < 0 ? double.NaN : slot == 0 ? 0 : slot >= SlotCount - 1 ? double.PositiveInfinity : MiddleOf(slot);
     }
 
-    /// <summary>
-    /// The confidence interval of that quantile, including the slot width. An end is NaN if the sample is too small, 0 below
-    /// <see cref="LowestS"/>, and ∞ beyond <see cref="HighestS"/> or among unrecovered trials.
-    /// </summary>
-    /// <param name="cells">Distinct cells.</param>
-    /// <param name="perMille">1…999.</param>
-    /// <param name="never">As for <see cref="Quantile(ReadOnlySpan{int}, int, long)"/>.</param>
-    public Interval QuantileInterval(ReadOnlySpan<int> cells, int perMille, long never = 0) =>
-        QuantileInterval(cells, perMille, never, Interval.DefaultConfidence);
-
-    internal Interval QuantileInterval(ReadOnlySpan<int> cells, int perMille, long never, double confidence)
-    {
-        var count = CountIn(cells) + never;
-        var ranks = QuantileRanks.Of(count, perMille, confidence);
-        return new Interval(ranks.Low < 1 ? double.NaN : SlotBeginS(SlotAtRank(cells, ranks.Low)),
-            ranks.High > count ? double.NaN : SlotBeginS(Math.Min(SlotAtRank(cells, ranks.High) + 1, SlotCount)));
-    }
-
     /// <summary>A quantile over all trials of a cell; ∞ means never recovered.</summary>
     internal double QuantileOrNever(int cell, OutcomeCounts kinds, int perMille)
     {
@@ -127,22 +109,6 @@ internal sealed class CellTimes : CountGroup
         }
 
         return new AllRecoveries(CountIn(cell), kinds.NotRecovered, kinds.Total).Quantile(perMille, TimeAtRank);
-    }
-
-    /// <summary>The ends of the slot at a rank, counted from 1.</summary>
-    internal Interval BoundsAtRank(ReadOnlySpan<int> cells, long rank)
-    {
-        var slot = SlotAtRank(cells, rank);
-        return new(SlotBeginS(slot), SlotBeginS(slot + 1));
-    }
-
-    /// <summary>The time at a rank, interpolated within its slot. Slot midpoints would make a curve jagged.</summary>
-    internal double InterpolatedAtRank(int[] cells, long rank)
-    {
-        var slot = SlotAtRank(cells, rank);
-        long CountOf(int one) => cells.Sum(cell => CountIn(cell, one));
-        var share = (rank - Enumerable.Range(0, slot).Sum(CountOf) - 0.5) / CountOf(slot);
-        return SlotBeginS(slot) + (share * (SlotBeginS(slot + 1) - SlotBeginS(slot)));
     }
 
     private long CountIn(ReadOnlySpan<int> cells)

@@ -154,19 +154,6 @@ internal sealed class CellKinds : CountGroup
         }
     }
 
-    /// <summary>A copy with some of the protocols, in the given order.</summary>
-    internal CellKinds Of(IReadOnlyList<int> protocols)
-    {
-        var copy = new CellKinds(X, Y, protocols.Count);
-        var length = Cells.PerProtocol * TrialKind.CountInCells;
-        for (var place = 0; place < protocols.Count; place++)
-        {
-            copy._kinds.AddPart(_kinds, protocols[place] * length, place * length, length);
-        }
-
-        return copy;
-    }
-
     internal OutcomeGrid GridOf(int protocolIndex) => new(X, Y, (column, row) => CellAt(protocolIndex, column, row));
 
     /// <summary>The counts of one cell.</summary>
@@ -265,20 +252,6 @@ internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecis
         }
     }
 
-    /// <summary>
-    /// The second most frequent outcome if the exact test cannot separate it from the first, else null. Such a cell is mixed; otherwise
-    /// its region would look like noise that changes with the seed.
-    /// </summary>
-    public OutcomeKind? Contender
-    {
-        get
-        {
-            var (counts, dominant) = (this, Dominant);
-            var second = OutcomeKinds.All.Where(outcome => outcome != dominant).MaxBy(outcome => counts[outcome]);
-            return this[second] > 0 && !Differ(this[dominant], this[second]) ? second : null;
-        }
-    }
-
     internal long Rebuilt => RebuiltByDecision + RebuiltByAccident;
 
     internal static OutcomeCounts Sum(IEnumerable<OutcomeCounts> counts) =>
@@ -302,11 +275,4 @@ internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecis
         OutcomeKind.RebuiltByAccident => RebuiltByAccident,
         _ => NotRecovered,
     };
-
-    /// <summary>
-    /// Whether two outcomes differ in frequency. Hoeffding's bound, p ≤ 2·exp(−(more − fewer)²/(2·(more + fewer))),
-    /// decides most cells without the slower exact test.
-    /// </summary>
-    private static bool Differ(long more, long fewer) =>
-        (Int128)(more - fewer) * (more - fewer) > 8 * ((Int128)more + fewer) || McNemar.PValue(more, fewer) < ChangeCounts.Significance;
 }

@@ -191,7 +191,8 @@ internal sealed class MapPlan
 
         // If the catch-up rate is a multiple of the write rate, only the multiple varies.
         var (min, max) =
-            _specs[VolumeParameters.CatchupRate] is RelativeSpec { Least: 0 } relative && relative.BaseParameter == VolumeParameters.WriteRate
+            _specs[VolumeParameters.CatchupRate] is RelativeSpec { Least: 0 } relative
+                && relative.BaseParameter == VolumeParameters.WriteRate
                 ? relative.Ratio is FamilySpec ? Inverse(Product((1, 1), relative.Ratio)) : Wider(Inverse(Product((1, 1), relative.Ratio)))
                 : Quotient(Range(_specs, VolumeParameters.WriteRate), Range(_specs, VolumeParameters.CatchupRate));
         return min > 0 && min < max

@@ -27,9 +27,6 @@ internal sealed class MapQuantity
     /// <summary>Its range, cut into cells. The axis has the name of its column.</summary>
     public Axis Axis { get; }
 
-    /// <summary>Whether a larger value means a larger backlog, so that the share that catches up never rises along the axis.</summary>
-    public bool CountsWhatWasMissed => _kind is Kind.FirstOutage or Kind.BacklogShare;
-
     /// <summary>Whether it differs between the trials of a scenario.</summary>
     public bool IsOfTrial => _kind == Kind.BacklogShare || _above.IsOwn || _below.IsOwn;
 

@@ -31,46 +31,9 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
     /// <summary>The kind without a change. It is the last.</summary>
     internal const int None = 4;
 
-    private static readonly (string Label, string Meaning)[] _ofTimes =
-    [
-        ("clearly sooner", "clearly sooner"),
-        ("recovers instead", "recovers, unlike the other"),
-        ("clearly later", "clearly later"),
-        ("does not recover", "does not recover, unlike the other"),
-        ("about the same", "about the same"),
-    ];
-
     internal long Gains => Counts[0] + Counts[1];
 
     internal long Losses => Counts[2] + Counts[3];
-
-    internal long Total => Gains + Losses + Counts[None];
-
-    /// <summary>
-    /// The kind that a cell shows, and by how many scenarios its direction leads. Whether replicas recover at all comes first, so that
-    /// faster recoveries do not hide lost replicas.
-    /// </summary>
-    internal (int Kind, long Net) Shown
-    {
-        get
-        {
-            var (recovered, lost) = (Counts[(int)TimeChange.RecoversInstead], Counts[(int)TimeChange.DoesNotRecover]);
-            return AreOfTimes && Differ(recovered, lost)
-                ? ((int)(recovered > lost ? TimeChange.RecoversInstead : TimeChange.DoesNotRecover), Math.Abs(recovered - lost))
-                : !Differ(Gains, Losses) ? (None, 0)
-                : (Gains > Losses ? MoreFrequent(0, 1) : MoreFrequent(2, 3), Math.Abs(Gains - Losses));
-        }
-    }
-
-    /// <summary>The kind of a typical scenario: <see cref="Shown"/> if the cell shows a change, else the most frequent one.</summary>
-    internal int Typical
-    {
-        get
-        {
-            var shown = Shown.Kind;
-            return shown != None ? shown : Enumerable.Range(0, None + 1).Aggregate(MoreFrequent);
-        }
-    }
 
     private static TimeChange TimeChangeOf(Timing timing, OutcomeKind first, OutcomeKind second) => timing switch
     {
@@ -104,17 +67,4 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
 
         return new Changes(counts, timingsOf is not null);
     }
-
-    /// <summary>A kind's name in figures.</summary>
-    internal string Label(int kind) => AreOfTimes ? _ofTimes[kind].Label : OutcomeChanges.Label((OutcomeChange)kind);
-
-    /// <summary>A longer label, for legends.</summary>
-    internal string Meaning(int kind) => AreOfTimes ? _ofTimes[kind].Meaning : OutcomeChanges.Meaning((OutcomeChange)kind);
-
-    /// <summary>Whether a lead is both sizeable and significant. In a large sweep, every lead is significant.</summary>
-    private bool Differ(long gains, long losses) =>
-        100 * Math.Abs(gains - losses) >= Margins.InPicture.LeastNetPercent * Total
-        && McNemar.PValue(losses, gains) < ChangeCounts.Significance;
-
-    private int MoreFrequent(int one, int other) => Counts[one] >= Counts[other] ? one : other;
 }

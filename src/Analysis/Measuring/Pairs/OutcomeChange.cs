@@ -26,24 +26,6 @@ internal enum OutcomeChange : byte
 /// <summary>Classifies and names changes of outcome.</summary>
 internal static class OutcomeChanges
 {
-    /// <summary>How many there are.</summary>
-    public const int Count = 5;
-
-    /// <summary>All changes, in the order of legends.</summary>
-    public static ImmutableArray<OutcomeChange> Changes { get; } =
-        [OutcomeChange.CatchesUp, OutcomeChange.RebuildsBetter, OutcomeChange.RebuildsInstead, OutcomeChange.FaresWorse];
-
-    private static readonly string[] _labels = ["catches up instead", "recovers better", "rebuilds instead", "recovers worse", "unchanged"];
-
-    private static readonly string[] _meanings =
-    [
-        "catches up instead",
-        "recovers better: by a rule, or at all",
-        "rebuilds instead, which may be faster",
-        "recovers worse: by accident, or never",
-        "the same outcome",
-    ];
-
     /// <summary>The change from one outcome to another. <see cref="OutcomeKind"/> is ordered from good to bad.</summary>
     public static OutcomeChange Of(OutcomeKind first, OutcomeKind second) => second switch
     {
@@ -53,18 +35,6 @@ internal static class OutcomeChanges
         _ when first == OutcomeKind.CaughtUp && second != OutcomeKind.NotRecovered => OutcomeChange.RebuildsInstead,
         _ => OutcomeChange.FaresWorse,
     };
-
-    /// <summary>Whether a change is one for the better.</summary>
-    public static bool IsBetter(OutcomeChange change) => change is OutcomeChange.CatchesUp or OutcomeChange.RebuildsBetter;
-
-    /// <summary>Whether a change is for the worse.</summary>
-    public static bool IsWorse(OutcomeChange change) => change != OutcomeChange.Unchanged && !IsBetter(change);
-
-    /// <summary>The name in figures.</summary>
-    public static string Label(OutcomeChange change) => _labels[(int)change];
-
-    /// <summary>A longer label, for legends.</summary>
-    public static string Meaning(OutcomeChange change) => _meanings[(int)change];
 }
 
 /// <summary>How outcomes change from the first version of a pair to the second, over a set of scenarios.</summary>
@@ -81,12 +51,6 @@ internal sealed class ChangeCounts
         PValue = McNemar.PValue(Worse, Better);
     }
 
-    /// <summary>Scenarios with a certain change.</summary>
-    public long this[OutcomeChange change] => Changes.Counts[(int)change];
-
-    /// <summary>All scenarios.</summary>
-    public long Total => Changes.Total;
-
     /// <summary>Scenarios with a better outcome under the second version.</summary>
     public long Better => Changes.Gains;
 
@@ -95,18 +59,6 @@ internal sealed class ChangeCounts
 
     /// <summary>McNemar's exact p-value of "neither version is better more often".</summary>
     public double PValue { get; }
-
-    /// <summary>
-    /// The change that a cell shows: the most frequent one in the prevailing direction, or <see cref="OutcomeChange.Unchanged"/> if
-    /// neither direction prevails significantly and by a tenth of the scenarios.
-    /// </summary>
-    public OutcomeChange Leading => (OutcomeChange)Changes.Shown.Kind;
-
-    /// <summary>The change of a typical scenario: <see cref="Leading"/> if the cell shows a change, else the most frequent one.</summary>
-    public OutcomeChange Typical => (OutcomeChange)Changes.Typical;
-
-    /// <summary>Scenarios that change in the direction of <see cref="Leading"/>; 0 if it shows no change.</summary>
-    public long InDirection => Leading == OutcomeChange.Unchanged ? 0 : Math.Max(Better, Worse);
 
     internal Changes Changes { get; }
 }

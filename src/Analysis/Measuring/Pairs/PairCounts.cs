@@ -25,27 +25,12 @@ internal sealed class PairCounts : CountGroup
     public long OutcomesOf(OutcomeKind first, OutcomeKind second) =>
         CountOf((one, other) => TrialKind.OutcomeOf(one) == first && TrialKind.OutcomeOf(other) == second);
 
-    /// <summary>Scenarios by whether every step followed a rule, under the first protocol and under the second.</summary>
-    public long ExplicitOf(bool first, bool second) =>
-        CountOf((one, other) => (one & TrialKind.Explicit) != 0 == first && (other & TrialKind.Explicit) != 0 == second);
-
     /// <summary>Scenarios by whether nothing was lost or leaked, under the first protocol and under the second.</summary>
     public long SafeOf(bool first, bool second) =>
         CountOf((one, other) => (one & TrialKind.Unsafe) == 0 == first && (other & TrialKind.Unsafe) == 0 == second);
 
     /// <summary>The time under the second protocol minus that under the first, over the scenarios that have both.</summary>
     public PairedDifferences DifferencesOf(PairedTime time) => _differences[(int)time];
-
-    /// <summary>
-    /// Scenarios by whether each protocol has a time. <see cref="DifferencesOf"/> omits recoveries that never end, so without this
-    /// count a protocol that fails the hard scenarios would look fast.
-    /// </summary>
-    public long HavingOf(PairedTime time, bool first, bool second) => time switch
-    {
-        PairedTime.Recovery or PairedTime.RecoveryWithoutHold => _having[(int)PairedTime.Recovery][IndexOf(first, second)],
-        PairedTime.Regret => _having[(int)PairedTime.Regret][IndexOf(first, second)],
-        _ => first && second ? DifferencesOf(time).Count : 0,
-    };
 
     /// <summary>Counts one pair's trials in a batch.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -74,8 +59,6 @@ internal sealed class PairCounts : CountGroup
 
         return count;
     }
-
-    private static int IndexOf(bool first, bool second) => (first ? 2 : 0) + (second ? 1 : 0);
 }
 
 /// <summary>A time that is compared between two versions in the same scenario, in table order.</summary>
@@ -103,16 +86,11 @@ internal static class PairedTimes
     /// <summary>All of them, in the order of tables.</summary>
     public static ImmutableArray<PairedTime> All { get; } = [.. Enum.GetValues<PairedTime>()];
 
-    private static readonly string[] _columns = ["recovery", "recovery_without_hold", "regret", "blocked", "exposed"];
-
     private static readonly string[] _labels =
     [
         "recovery", "recovery without PromotionHold", "recovery minus fastest possible", "writes blocked",
         "fewer durable copies than promised",
     ];
-
-    /// <summary>The name in data files.</summary>
-    public static string Column(PairedTime time) => _columns[(int)time];
 
     /// <summary>The display name.</summary>
     public static string Label(PairedTime time) => _labels[(int)time];

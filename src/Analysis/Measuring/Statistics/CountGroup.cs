@@ -143,16 +143,6 @@ internal sealed class CountTable(int length) : ICounts
         return _beingAdded;
     }
 
-    /// <summary>Adds some counters of another table.</summary>
-    internal void AddPart(CountTable other, int from, int to, int count)
-    {
-        Widen();
-        for (var at = 0; at < count; at++)
-        {
-            _added[to + at] += other[from + at];
-        }
-    }
-
     /// <inheritdoc/>
     public void Clear()
     {

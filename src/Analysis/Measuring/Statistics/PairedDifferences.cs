@@ -43,9 +43,6 @@ internal sealed class PairedDifferences : ICounts
     /// <summary>The mean difference in seconds, rounded only at the end. NaN without pairs.</summary>
     public double MeanS => (double)_sum / _microseconds / Count;
 
-    /// <summary>The natural logarithm of the sign test's p-value: <see cref="McNemar.LogPValue"/> without the ties.</summary>
-    public double LogSignTestPValue => McNemar.LogPValue(Above, Below);
-
     /// <summary>Adds one pair.</summary>
     /// <param name="vS">The time under one version, s.</param>
     /// <param name="wS">The time under the other, s.</param>

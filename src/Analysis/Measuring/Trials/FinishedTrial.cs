@@ -42,9 +42,6 @@ internal sealed class FinishedTrial
 
     public bool LosesDisk => Record.LosesDisk;
 
-    /// <summary>The trial's scenario. Only the trials that <see cref="VersionTrials.FinishRange"/> simulates have it.</summary>
-    public Scenario Scenario => Batch!.ScenarioAt(_index);
-
     public ScenarioBatch? Batch { private get; init; }
 
     /// <summary>Whether a primary fails in the scenario.</summary>

@@ -57,9 +57,6 @@ internal static class Margins
     /// <summary>For a picture, in which a smaller difference could hardly be seen.</summary>
     internal static class InPicture
     {
-        /// <summary>A cell of a map shows a change only if gains and losses differ by this share of its scenarios, in percent.</summary>
-        internal const int LeastNetPercent = 10;
-
         /// <summary>A share that moves by less from bar to bar looks level.</summary>
         internal const double LeastChange = 0.02;
     }
@@ -95,15 +92,5 @@ internal static class Margins
         /// <summary>A time of "never" is left to the share that does not recover.</summary>
         internal static bool IsWorse(double value, double than, double floor, double margin = Margin) =>
             double.IsFinite(value) && value - than > (margin * than) + floor;
-    }
-
-    /// <summary>For the two sides of one of V2's boundaries. The verdict is a chart's title, so the step must show in the chart.</summary>
-    internal static class AtBoundary
-    {
-        private const double _leastShare = 0.05, _leastTimes = 1.25, _leastS = 1;
-
-        internal static bool SharesDiffer(double low, double high) => high - low >= _leastShare;
-
-        internal static bool TimesDiffer(double lowS, double highS) => highS >= Math.Max(_leastTimes * lowS, lowS + _leastS);
     }
 }

@@ -20,7 +20,6 @@ internal enum Study
     BreakEvenGap,
     RangesOfRatios,
     CurvesOfRules,
-    ChartsOfBoundaries,
     TypicalScenarios,
     MapOfRegions,
     MapOfOneCluster,

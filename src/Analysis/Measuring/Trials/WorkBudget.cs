@@ -8,9 +8,6 @@ internal static class WorkBudget
     /// <summary>About five seconds of CPU time.</summary>
     internal const long Events = 100_000_000;
 
-    /// <summary>For a sample whose size the config sets: about two minutes. That is enough for ten million usual scenarios.</summary>
-    internal const long EventsOnRequest = 25 * Events;
-
     /// <summary>The usual size of a sample: enough to know a share of 3 % to within a tenth of itself.</summary>
     internal const int Scenarios = 20_000;
 

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;

@@ -41,7 +41,7 @@ internal static class PageMaps
     internal static JsonObject Of(ClusterMap map, SweepConfig config, PageRequest request, bool isFinal, CancellationToken stop)
     {
         var panels = map.Trace(config.Protocols, isFinal ? ClusterMap.FinestCells : _quickCells, stop);
-        var row = ClusterRows.Of(map, panels, ClusterMap.Name);
+        var row = ClusterRow.Of(map, panels, ClusterMap.Name);
         var maps = Frame(row.Subtitle, row.X, row.Y, config, request);
         maps["looks"] = Json(row.Looks, row.Legend);
         maps["panels"] = List(config.Protocols, version => row.Panels.FirstOrDefault(panel => panel.Version == version) is { } traced

@@ -8,11 +8,8 @@ internal static class ReportCharts
     /// <summary>The first chart that shares a word with the request applies.</summary>
     private static readonly (string File, string Subject, string[] Words)[] _charts =
     [
-        ("pair-times", "two versions' recovery times side by side", ["pair", "pairs", "speedup", "faster", "scatter"]),
         ("recovery", "the distribution of recovery times", ["recovery", "distribution", "histogram", "hist", "cdf", "ccdf", "ecdf"]),
-        ("differences", "where the versions differ", ["difference", "differences", "diff", "winner"]),
-        ("regions-ratio", "the share caught up over missed WAL ÷ retention", ["ratio", "cliff"]),
-        ("v2-boundaries", "V2's limits", ["boundary", "boundaries", "limits"]),
+        ("limits", "V2's limits", ["boundary", "boundaries", "limits"]),
         ("cluster-map", "one cluster's outcomes and their causes", ["cluster", "cause", "causes", "reason", "reasons"]),
         ("lost-writes", "a timeline of lost writes", ["timeline"]),
     ];

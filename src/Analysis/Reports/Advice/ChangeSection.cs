@@ -62,6 +62,7 @@ internal static class ChangeSection
         {
             Paragraphs = [Subject],
             Tables = [TableOf(headings, RowsOf(findings).Select(row => row.OnPage))],
+            Slides = [SlideOf(findings, choices)],
             Remarks = [FourChoices.Condition, Outcome(choices), Origin(findings)],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
@@ -78,6 +79,13 @@ internal static class ChangeSection
         }
 
         return harms.Length > 0 ? $"{name} can still {harms}." : $"Our trials do not show that {name} survives every fault.";
+    }
+
+    private static TableContent SlideOf(SweepFindings findings, OpenChoices choices)
+    {
+        var title = findings.RecommendsChoices ? Advice(choices) : Subject;
+        var caption = choices.IsSound ? FourChoices.Condition : $"{FourChoices.Condition} {Outcome(choices)}";
+        return new(title, ShortOrigin(findings), ShortTable(findings), caption);
     }
 
     private static Row[] RowsOf(SweepFindings findings)

@@ -120,7 +120,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
         columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit).With));
         columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit).Without));
-        return columns.Of(_effects, _ => null).ToReport(Name, "What each limit does") with { IsFileOnly = true, IsFolded = true };
+        return columns.Of(_effects, _ => null).ToReport(Name, "What each limit does") with { IsFileOnly = true };
     }
 
     private static string WhyNotComparable(PairedCost cost) => cost switch

@@ -62,9 +62,6 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
     /// <summary>What the table assumes. Only the page has room for it.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
 
-    /// <summary>The report's section that supports a headline about rules; null for any other headline.</summary>
-    internal string? OwnSection { get; private init; }
-
     /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
     internal VersionVerdict? Versions { get; private init; }
 
@@ -99,8 +96,7 @@ internal sealed record SweepAnswer(string Question, List<string> Sentences)
         var rules = RuleWorth.For(findings);
         if (rules is not null)
         {
-            var answer = Assemble(findings, "Which rule of V2 matters most?", [rules.Sentence], ownTable: rules.Table);
-            return answer with { OwnSection = AblationSection.Id };
+            return Assemble(findings, "Which rule of V2 matters most?", [rules.Sentence], ownTable: rules.Table);
         }
 
         var verdict = VersionVerdict.For(findings);

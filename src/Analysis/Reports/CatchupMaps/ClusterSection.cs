@@ -7,7 +7,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The map of one cluster in the report, with switches for the fault and the retention.</summary>
+/// <summary>The map of one cluster in the report. It is the first picture if the sweep itself has no map.</summary>
 internal static class ClusterSection
 {
     internal const string Id = "cluster";
@@ -16,9 +16,7 @@ internal static class ClusterSection
     [
         "Each point is one scenario. Only the two axes vary. Every other parameter has the sweep's middle value, unless the config's "
             + "\"map\" gives it another. A variant keeps its own settings.",
-        "The map opens on the config's most frequent kind of outage, and on its own retention. \"What if\" marks a fault or value "
-            + "that the config does not contain. The map's burst is always one, because it has its own start and length.",
-        "A fault or retention that the config's \"map\" sets is kept.",
+        "The fault is the config's most frequent kind of outage, unless its \"map\" sets another.",
         "Versions with the same map share a panel. A version with the same outcome everywhere gets a sentence instead.",
         "An edge is named after a setting only if that setting moves that edge in the simulator. Otherwise it is named after the "
             + "cause that the simulator reports beyond it.",
@@ -28,38 +26,31 @@ internal static class ClusterSection
         "Point at the map for each version's result, and click to keep the command that replays the point.",
     ];
 
-    internal static ReportSection Build(SweepFindings findings)
+    internal static ReportSection  Of(SweepFindings findings)
     {
-        var (maps, section) = (findings.ClusterViews!, new ReportSection(Id, "The map of one cluster"));
-        var rows = new ClusterRows(maps);
-        var shortfalls = Shortfalls(maps, new(findings.Config));
-        if (rows.First is not { } first)
+        var view = findings.ClusterView!;
+        var section = new ReportSection(Id, "The map of one cluster") { Display = SectionDisplay.Folded };
+        var shortfalls = Shortfalls(view, new(findings.Config));
+        if (ClusterRow.Of(view) is not { } row)
         {
-            return section with { Paragraphs = maps.Obstacle is { } why ? [$"There is no map: {why}."] : [.. shortfalls] };
+            return section with { Paragraphs = view.Obstacle is { } why ? [$"There is no map: {why}."] : [.. shortfalls] };
         }
 
-        static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
-        if (maps.IsFlat)
+        if (view.Pointer is not { } texts)
         {
-            var sentences = string.Join(' ', first.FlatSentences.Prepend(first.Subtitle).Append("The map would have no edges."));
-            return section with { Paragraphs = [sentences, .. shortfalls], OffPage = [FigureOf(first)], Tables = [Table(maps.Views)] };
+            var sentences = string.Join(' ', row.FlatSentences.Prepend(row.Subtitle).Append("The map would have no edges."));
+            return section with { Paragraphs = [sentences, .. shortfalls] };
         }
 
-        static string Marked(string label, bool isOwn) => isOwn ? label : $"{label} (what if)";
-        var others = Enumerable.Range(1, rows.Shown.Count - 1).Select(index => FigureOf(rows.At(index)));
-        var shown = rows.Shown.ConvertAll(views => (views[0].Map, IsAlone: views.Count == 1));
-        var faults = new FigureSwitch("Fault", shown.ConvertAll(one =>
-            (Marked(one.Map.Fault.Label, one.Map.HasOwnFault), (double)shown.FindIndex(other => other.Map.Fault == one.Map.Fault))));
-        var retentions = new FigureSwitch("Retention", shown.ConvertAll(one => one.IsAlone
-            ? (Marked(NumberText.Bytes(one.Map.RetentionBytes), one.Map.HasOwnRetention), one.Map.RetentionBytes)
-            : ("side by side", -1)));
-        var pointer = PointerData.Of(maps.Views, rows.Shown, maps.Pointer!, findings.Commands.Replay);
+        var pointer = PointerData.Of(view.Map!, view.Panels, texts, findings.Commands.Replay);
+        var isFirstPicture = !RegionSection.HasPicture(findings);
         return section with
         {
-            Paragraphs = [.. shortfalls],
+            Display = isFirstPicture ? SectionDisplay.BelowHeadline : SectionDisplay.Folded,
+            Remarks = [.. shortfalls],
             Guide = _guide,
-            Figures = [FigureOf(first) with { Views = new([.. others], [faults, retentions], pointer) }],
-            Tables = [Table(maps.Views)],
+            Figures = [ReportFigure.Of(shape => new MapRowFigure(row, shape)) with { Pointer = pointer }],
+            Slides = isFirstPicture ? [new ClusterContent(row)] : [],
             Commands =
             [
                 findings.Commands.Of(
@@ -69,58 +60,31 @@ internal static class ClusterSection
         };
     }
 
-    private static IEnumerable<string> Shortfalls(ClusterViews maps, OwnValues own)
+    private static IEnumerable<string> Shortfalls(ClusterView view, OwnValues own)
     {
-        var views = maps.Views;
-        if (views.Count > 0 && own.LeftOut() is [_, ..] keys)
+        if (view.Panels.Count > 0 && own.LeftOut() is [_, ..] keys)
         {
             yield return $"Most scenarios have more faults than this map, so they can end differently: see {DisplayText.Listed(keys)}.";
         }
 
-        if (views.Count > 0 && maps.OmitsViews)
+        foreach (var version in view.Versions)
         {
-            yield return "The maps for other faults and retentions are left out, because their trials take too many events.";
-        }
-
-        foreach (var version in maps.Versions)
-        {
-            var cells = views.Select(view => view.Panels.Find(panel => panel.Version == version)?.Outlines.Cells ?? 0)
-                .DefaultIfEmpty().Min();
+            var cells = view.Panels.Find(panel => panel.Version == version)?.Outlines.Cells;
             if (version.Record is not null)
             {
                 yield return $"{version.Label} has no map, because only the program that defines it can simulate it.";
             }
+            else if (cells is null)
+            {
+                yield return $"The map of {version.Label} is left out: its trials take too many events.";
+            }
             else if (cells < ClusterMap.FinestCells)
             {
-                yield return cells == 0
-                    ? $"{(views.Count == 0 ? "The" : "Some")} maps of {version.Label} are left out: its trials take too many events."
-                    : $"Some edges of {version.Label} are accurate to only 1/{cells} of the map. Its trials are long, or its regions tiny.";
+                yield return $"The edges of {version.Label} are accurate to only 1/{cells} of the map. "
+                    + "Its trials are long, or its regions tiny.";
             }
         }
     }
-
-    private static ReportTable Table(List<ClusterView> views)
-    {
-        var (across, up) = (views[0].Map.Across, views[0].Map.Up);
-        string[] columns = ["fault", "retention", "protocol", "outline", "outcome", "writes_slowed", across.Axis.Column, up.Axis.Column];
-        var isFixed = across.Parameter != VolumeParameters.RetentionBytes && up.Parameter != VolumeParameters.RetentionBytes;
-        var rows =
-            from view in views
-            from panel in view.Panels
-            from outline in panel.Outlines.Regions.Index()
-            let kind = outline.Item.Kind
-            from point in outline.Item.Points
-            select new ReportRow(
-            [
-                ReportCell.Of(view.Map.Fault.Name), TableCells.Number(isFixed ? view.Map.RetentionBytes : double.NaN, ""),
-                TableCells.Version(panel.Version), TableCells.Count(outline.Index),
-                ReportCell.Of(kind == PointKind.CutOff ? "cut_off" : OutcomeKinds.Column(PointKind.OutcomeOf(kind))),
-                ReportCell.Of(PointKind.SlowsWrites(kind) ? "true" : "false"),
-                TableCells.Number(across.ValueAt(point.X), ""), TableCells.Number(up.ValueAt(point.Y), ""),
-            ]);
-        return new(ClusterMap.Name, "Outlines of the cluster's map", [.. columns.Select(name => new ReportColumn(name, null))], [.. rows])
-        {
-            IsFileOnly = true,
-        };
-    }
 }
+
+internal sealed record ClusterContent(MapRow Row) : SlideContent(ClusterMap.Name);

@@ -25,7 +25,7 @@ internal sealed record FirstMap(List<RegionPanel> Panels, MapCounts? Counts)
     /// </summary>
     internal static FirstMap? Of(SweepFindings findings, RegionSample? sample, List<ProtocolVersion> versions)
     {
-        var counts = RegionSection.FirstCounts(findings);
+        var counts = Candidates(findings).FirstOrDefault(map => MapFigures.HasTrials(map, findings.Summary));
         List<RegionPanel> panels = counts is null ? [] : [.. versions.SelectMany(version => Counted(findings, counts, version))];
         var mixesRetentions = sample?.Retentions.Count > 1 && findings.Counts.Find<FineMaps>()?.ByRetention is null;
         var countsServe = panels is [{ IsOverWriteBytes: true }, ..] && !mixesRetentions;
@@ -42,6 +42,13 @@ internal sealed record FirstMap(List<RegionPanel> Panels, MapCounts? Counts)
         var map = new FirstMap(panels.ConvertAll(panel => ReadyToDraw(findings, panel, sample)), counts);
         var standIns = countsServe && sample is not null ? sample.Versions.SelectMany(map.SplitByRetention) : [];
         return map with { StandIns = [.. standIns.Select(panel => ReadyToDraw(findings, panel, sample))] };
+    }
+
+    /// <summary>The counted maps that could be the first, the best first.</summary>
+    internal static IEnumerable<MapCounts> Candidates(SweepFindings findings)
+    {
+        string[] names = [MapPlan.OutageByWriteRate, MapPlan.OutageByRetention, MapPlan.OutageByLoad, MapPlan.FirstTwo];
+        return names.Select(findings.MapOf).OfType<MapCounts>();
     }
 
     /// <summary>Merges the cells of a small sweep, and adds the retention if the version has only one.</summary>

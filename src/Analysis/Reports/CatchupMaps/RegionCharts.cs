@@ -18,19 +18,13 @@ internal sealed record RegionChart(RegionText Text, Func<RegionText, FigureFrame
         new(text, (words, frame) => new RegionMapFigure(map, words, frame)) { IsBlank = map.IsBlank };
 
     internal ReportFigure OnPage(string name) => ReportFigure.Of(shape => LayOut(Text, FigureFrame.OnPage(name, shape)));
-
-    /// <summary>The page only links to it.</summary>
-    internal ReportFigure AsFile(string name) => OnPage(name) with { IsFolded = true };
 }
 
-/// <summary>The charts of where catch-up ends: the first map, the map by retention, and the cliff.</summary>
+/// <summary>The picture of where catch-up ends: a map, or the cliff if only one quantity varies.</summary>
 internal sealed class RegionCharts
 {
     /// <summary>A version that keeps no WAL, such as V1, gets a panel only if this share of it is not rebuilt.</summary>
     private const double _leastShareNotRebuilt = 0.2;
-
-    /// <summary>With fewer, a retention's panel is too coarse for a figure of its own.</summary>
-    private const int _leastScenariosByRetention = 2000;
 
     private const int _leastCliffPoints = 3;
     private const int _mostPanelsOnSlide = 6, _mostSentencesOnSlide = 2;
@@ -56,7 +50,7 @@ internal sealed class RegionCharts
         _sample = findings.RegionSample;
         _drawn = _versions.FindAll(version => version == _main || !MostlyRebuildsWithoutWal(version));
         _map = FirstMap.Of(findings, _sample, _drawn);
-        if (_sample is not null)
+        if (_map is null && _sample is not null)
         {
             var curves = _sample.Versions.Where(one => _drawn.Contains(one.Version)).Append(_sample.WithoutTimer).OfType<VersionRegions>();
             _byVersion = [.. curves.Select(CliffCurve.OverAllRetentions)];
@@ -64,14 +58,11 @@ internal sealed class RegionCharts
         }
     }
 
-    /// <summary>Null if no two quantities vary.</summary>
-    internal RegionChart? Map => _map is null ? null : MapOf(_map, _drawn);
+    /// <summary>Null if neither two quantities vary, nor missed WAL ÷ retention.</summary>
+    internal RegionChart? ForPage => _map is null ? CliffOf(_byRetention, _byVersion) : MapOf(_map, _drawn);
 
-    /// <summary>Null without a sample, or if missed WAL ÷ retention hardly varies.</summary>
-    internal RegionChart? Cliff => CliffOf(_byRetention, _byVersion);
-
-    /// <summary>The page and the slides share the charts. Null without results.</summary>
-    internal static RegionCharts? Of(SweepFindings findings) => findings.Scenarios == 0 ? null : _shared.GetValue(findings, of => new(of));
+    /// <summary>The sections share the charts.</summary>
+    internal static RegionCharts Of(SweepFindings findings) => _shared.GetValue(findings, of => new(of));
 
     /// <summary>The page's first picture, with no more versions than fit on a slide.</summary>
     internal RegionChart? ForSlide()
@@ -90,36 +81,6 @@ internal sealed class RegionCharts
         }
 
         return MapOf(_map, [.. _drawn.Intersect(chosen)], _mostSentencesOnSlide);
-    }
-
-    /// <summary>One version at every retention that was counted. Null unless outage, write rate and retention vary.</summary>
-    internal RegionChart? ByRetention()
-    {
-        var index = FineMaps.MainVersion(_findings.Config.Protocols);
-        var counted = _findings.Counts.Find<FineMaps>()?.PanelsByRetention(_findings.Config.Protocols[index], index) ?? [];
-        var panels = counted.FindAll(panel => panel.Retention is not null && panel.Cells.All.Total >= _leastScenariosByRetention);
-        if (panels.Count < 2)
-        {
-            return null;
-        }
-
-        panels = panels.ConvertAll(panel => FirstMap.ReadyToDraw(_findings, panel, _sample));
-        var origin = RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, panels);
-        var title = RegionText.TitleByRetention(panels[0], panels[^1]) ?? RegionText.CaughtUpTitle(panels[0].Version, OutcomesOf(panels));
-        return RegionChart.Of(new(panels, HoverTexts), new(title, "", origin));
-    }
-
-    internal IEnumerable<ReportTable> Tables()
-    {
-        if (_map is { Panels: [{ IsOverWriteBytes: true }, ..] })
-        {
-            yield return RegionTables.OfCells(_map.Panels);
-        }
-
-        if (_sample is not null)
-        {
-            yield return RegionTables.OfCliff(_byVersion.Concat(_byRetention));
-        }
     }
 
     private static OutcomeCounts OutcomesOf(List<RegionPanel> panels) => OutcomeCounts.Sum(panels.ConvertAll(panel => panel.Cells.All));
@@ -144,7 +105,7 @@ internal sealed class RegionCharts
             return null;
         }
 
-        var words = RegionText.ForCliff(_findings.NameAndProgress, _sample, _map is null ? Summary(_drawn, mostSentences) : null);
+        var words = RegionText.ForCliff(_findings.NameAndProgress, _sample, Summary(_drawn, mostSentences));
         var isBlank = RegionText.IsOneOutcome(byVersion.ConvertAll(curve => curve.Source.Outcomes));
         return new(words, (text, frame) => new CliffFigure(byRetention, byVersion, text, frame)) { IsBlank = isBlank };
     }
@@ -186,7 +147,7 @@ internal sealed class RegionCharts
         return counts is null ? RegionText.CaughtUpTitle(_main, outcomes) : OverviewMaps.CaughtUpTitle(_findings, counts);
     }
 
-    /// <summary>The detailed map's texts mix all retentions. They serve a panel that does so too, and has no examples of its own.</summary>
+    /// <summary>The counts' texts mix all retentions. They serve a panel that does so too, and has no examples of its own.</summary>
     private CellGrid HoverTexts(RegionPanel panel)
     {
         var hasExamples = panel.IsOverWriteBytes && panel.Sampled.Count > 0;

@@ -27,6 +27,7 @@ internal static class StepSection
             Figures = [ReportFigure.Of(shape => new StepFigure(chart, FigureFrame.OnPage(StepFigure.FileName, shape)))],
             Guide = [.. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}.")],
             Tables = [Table(chart.Table, rows)],
+            Slides = [new StepsContent(chart)],
             Configs = [file],
             Commands = [findings.Commands.RunSaved("Run the steps as a sweep, with its own safety test", file)],
         };
@@ -45,7 +46,7 @@ internal static class StepSection
             { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
         };
         var lines = rows.SelectMany(row => TrialMeasures.OfSteps.Select(measure => new Line(row, measure)));
-        return columns.Of(Id, "Every measure after each step", lines) with { IsFileOnly = true, IsFolded = true };
+        return columns.Of(Id, "Every measure after each step", lines) with { IsFileOnly = true };
     }
 
     private sealed record Line(StepRow Row, Measure Measure)
@@ -53,3 +54,5 @@ internal static class StepSection
         internal double Value => Row.Results.For(Measure)[Measure];
     }
 }
+
+internal sealed record StepsContent(StepChart Chart) : SlideContent(StepSection.Id);

@@ -53,7 +53,6 @@ internal static class DecidingSection
                 "\"Most WAL\" is the largest peak in these scenarios. More scenarios can need more.",
             ],
             Commands = hasChanges ? [.. lines.Select(CommandOf).Where(command => command.Line.Length > 0)] : [],
-            FoldsCommands = true,
         };
     }
 

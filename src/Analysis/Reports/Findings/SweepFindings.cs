@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
@@ -21,9 +20,6 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
-    private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _catchupLimits = [];
-
-    private readonly Lazy<LimitsOfSweep> _analyticLimits = new(() => new LimitsOfSweep(Config));
 
     /// <summary>The scenarios on which the report compares designs that the sweep did not run.</summary>
     internal ScenarioSet First { get; set; } = new(Config, Count: 0);
@@ -50,11 +46,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     internal RegionSample? RegionSample { get; set; }
 
-    internal ClusterViews? ClusterViews { get; set; }
+    internal ClusterView? ClusterView { get; set; }
 
     internal RightChoice? RightChoice { get; set; }
-
-    internal ChartedScenarios? Charted { get; set; }
 
     /// <summary>Null without results, or if another program defines the main version.</summary>
     internal LimitStudy? LimitStudy { get; set; }
@@ -66,11 +60,11 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     internal LimitEvidence? LimitEvidence { get; set; }
 
-    /// <summary>From the scenarios that the config sets aside for the charts.</summary>
-    internal RatioCurves? ExtraCurves { get; set; }
-
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
     internal OpenChoices? Choices { get; set; }
+
+    /// <summary>Whether the answer says to build V2 recommended.</summary>
+    internal bool RecommendsChoices { get; set; }
 
     /// <summary>Null if the answer compares no two versions whose rules we know.</summary>
     internal StepChart? Steps { get; set; }
@@ -90,13 +84,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
     internal FailureCounts? Failures => Counts.Find<BoundaryCounts>()?.Failures;
 
-    /// <summary>How often versions are behind the recovery limit; null if no scenario has one, or an earlier release counted.</summary>
-    internal RecoveryLimitCounts? RecoveryLimit => Counts.Find<RecoveryLimitCounts>() is { WithLimit: > 0 } counts ? counts : null;
 
     internal List<ComparedPair> Pairs => field ??= ComparedPair.All(this);
-
-    /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
-    internal IReadOnlyList<BoundaryVerdict> Verdicts => Charted?.Verdicts ?? [];
 
     /// <summary>The share of all scenarios that a limit of the simulator cut off under a version.</summary>
     internal double ShareCutOff(ProtocolVersion version) => CutOff[version].All * ShareUnrecovered(version);
@@ -129,12 +118,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal ProtocolTotals TotalsOf(ProtocolVersion version) => Counts.TotalsOf(IndexOf(version));
 
     internal MapCounts? MapOf(string name) => Counts.Maps.FirstOrDefault(map => map.Map.Name == name);
-
-    /// <summary>
-    /// The catch-up limit on a map, found when first needed; null if the map has none (<see cref="MapBoundary.Of"/>).
-    /// </summary>
-    internal MapBoundary? CatchupLimitOf(MapCounts map) =>
-        _catchupLimits.GetOrAdd(map.Map.Name, _ => new(() => MapBoundary.Of(map, Config.Protocols, _analyticLimits.Value))).Value;
 
     internal bool IsComplete => Scenarios == Config.Count;
 

@@ -3,7 +3,7 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>Which sweep a printed command is for, such as <c>5e8e292d-1000</c>.</summary>
-/// <param name="Digits">The start of <see cref="ConfigLock.DigestWithCharts"/>.</param>
+/// <param name="Digits">The start of <see cref="ConfigLock.DigestWithMap"/>.</param>
 /// <param name="Count">The number of scenarios.</param>
 internal readonly record struct SweepId(string Digits, long Count)
 {
@@ -11,7 +11,7 @@ internal readonly record struct SweepId(string Digits, long Count)
 
     private const int _digitCount = 8;
 
-    internal static SweepId Of(SweepConfig config) => new(ConfigLock.DigestWithCharts(config)[.._digitCount], config.Count);
+    internal static SweepId Of(SweepConfig config) => new(ConfigLock.DigestWithMap(config)[.._digitCount], config.Count);
 
     /// <summary>Null if the text is no id.</summary>
     internal static SweepId? Parse(string text) =>

@@ -39,6 +39,7 @@ internal static class PromiseSection
         {
             Paragraphs = [CheckText.Verdict(check.Versions)],
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
+            Slides = safety.Loss is null ? [] : [new LossContent(safety.Loss)],
             Tables = [Table(check)],
             Remarks = [.. openRemarks, .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
             OpenRemarkCount = openRemarks.Length,
@@ -146,3 +147,5 @@ internal static class PromiseSection
         return new(text, "") { IsBroken = true, Detail = $"{found.Version.Label}: {finding}" };
     }
 }
+
+internal sealed record LossContent(LossStory Story) : SlideContent(LossFigure.FileName);

@@ -18,7 +18,7 @@ internal static class RareSection
         "An earlier release ran this sweep, so it lacks the counts of rare failures: run it again with another --out.";
 
     /// <summary>If some failure is rare, the first paragraph is the finding, and the remarks are about it.</summary>
-    internal static ReportSection Build(SweepFindings findings)
+    internal static ReportSection  Of(SweepFindings findings)
     {
         var rare = new RareFailures(findings);
         var found = rare.Lines.FindAll(line => line.Cases.Count > 0);
@@ -26,21 +26,21 @@ internal static class RareSection
         List<ReportTable> tables = found.Count == 0 ? [] : [Overview(findings, rare.Lines)];
         if (isCounted)
         {
-            tables.Add(FileOf(findings, rare, isInTest: false));
-        }
-
-        if (findings.SafetyTest is { Obstacle: null })
-        {
-            tables.Add(FileOf(findings, rare, isInTest: true));
+            tables.Add(FileOf(findings, rare));
         }
 
         var finding = rare.Featured is { } featured ? Finding(featured, rare.Lines) : "No failure here is rarer than 1 in 1,000.";
         var replayable = found.Where(line => line.Version.IsBuiltIn && line.Cases.Worst is not null).OrderBy(line => !line.IsRare);
+        List<string> paragraphs = isCounted ? [finding] : rare.Featured is null ? [_notCounted] : [finding, _notCounted];
+        List<string> remarks = [.. Remarks(findings, rare)];
+        var caption = string.Join(' ', remarks.Concat(paragraphs.Skip(1)));
         return new(Id, "Rare failures")
         {
-            Paragraphs = isCounted ? [finding] : rare.Featured is null ? [_notCounted] : [finding, _notCounted],
+            Display = rare.Featured is null ? SectionDisplay.Folded : SectionDisplay.Open,
+            Paragraphs = paragraphs,
             Tables = tables,
-            Remarks = [.. Remarks(findings, rare)],
+            Slides = rare.Featured is null ? [] : [new TableContent(finding, Origin(findings), tables[0], caption)],
+            Remarks = remarks,
             Guide = [Origin(findings)],
             Commands = [.. replayable.Select(line => Replay(findings, line))],
         };
@@ -144,8 +144,8 @@ internal static class RareSection
             "replay", source, "--scenario", FormattableString.Invariant($"{line.Cases.Worst}"), "--protocol", line.Version.Name);
     }
 
-    /// <summary>The sweep and its test have a file each, because their scenario numbers are replayed from different configs.</summary>
-    private static ReportTable FileOf(SweepFindings findings, RareFailures rare, bool isInTest)
+    /// <summary>It leaves out the safety test, whose scenario numbers are replayed from another config.</summary>
+    private static ReportTable FileOf(SweepFindings findings, RareFailures rare)
     {
         static ReportColumn Words(string name) => new(name, name, IsNumber: false);
         static ReportCell Number(long? scenario) => ReportCell.Of(scenario?.ToString(CultureInfo.InvariantCulture) ?? "");
@@ -168,12 +168,11 @@ internal static class RareSection
         List<FileRow> rows = [];
         foreach (var mode in findings.Config.Durability.Modes)
         {
-            var lines = rare.LinesOf(findings.Config.Protocols, [mode]).Where(line => line.IsInTest == isInTest);
+            var lines = rare.LinesOf(findings.Config.Protocols, [mode]).Where(line => !line.IsInTest);
             rows.AddRange(lines.Select(line => new FileRow(mode, line)));
         }
 
-        var (name, caption) = isInTest ? ($"{Id}-safety-test", "The failures if the primary fails too") : (Id, "The sweep's failures");
-        return columns.Of(name, caption, rows) with { IsFileOnly = true, IsFolded = true };
+        return columns.Of(Id, "The sweep's failures, by durability mode", rows) with { IsFileOnly = true };
     }
 
     /// <summary>What the version did in its worst scenario.</summary>

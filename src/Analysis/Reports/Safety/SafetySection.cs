@@ -11,7 +11,7 @@ internal static class SafetySection
     internal const string Id = "safety";
 
     /// <summary>Null if no primary fails in the sweep and nothing is lost. <see cref="SafetyTestSection"/> then takes its place.</summary>
-    internal static ReportSection? Build(SweepFindings findings)
+    internal static ReportSection?  Of(SweepFindings findings)
     {
         if (!findings.Summary.TellsSafety)
         {
@@ -49,11 +49,8 @@ internal static class SafetySection
                     select (mode, version.Item, findings.Counts.TotalsOf(version.Index));
         return new ReportSection(Id, "What is lost with a primary")
         {
-            Tables =
-            [
-                columns.Of("safety", "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name),
-                .. RebuildRisk.Tables(findings),
-            ],
+            Display = SectionDisplay.Folded,
+            Tables = [columns.Of(Id, "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name)],
         };
     }
 

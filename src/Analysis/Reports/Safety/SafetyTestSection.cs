@@ -11,14 +11,14 @@ internal static class SafetyTestSection
     internal const string Id = "safety-test";
 
     /// <summary>The section; null if primaries fail in the sweep itself.</summary>
-    internal static ReportSection? Build(SweepFindings findings)
+    internal static ReportSection?  Of(SweepFindings findings)
     {
         if (findings.SafetyTest is not { } test)
         {
             return null;
         }
 
-        var section = new ReportSection(Id, "What is lost if the primary fails too?");
+        var section = new ReportSection(Id, "What is lost if the primary fails too?") { Display = SectionDisplay.Folded };
         if (test.Obstacle is not null)
         {
             return section with { Paragraphs = [$"Safety is not tested: {test.Obstacle}."] };

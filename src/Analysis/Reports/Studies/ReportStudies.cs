@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
@@ -24,17 +23,18 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     private readonly SweepConfig _config = findings.Config, _done = findings.Config.EndingAt(findings.Scenarios);
 
     /// <summary>Three rounds. A study may read the findings of an earlier round, and of the studies before it in its own list.</summary>
-    internal SweepAnswer RunAll(bool withClusterMaps = true)
+    internal SweepAnswer RunAll()
     {
         SweepAnswer? answer = null;
         if (findings.Scenarios > 0)
         {
-            AtOnce([Limits], [Versions, Promises], [Maps], withClusterMaps ? [MapOfCluster] : []);
+            AtOnce([Limits], [Versions, Promises], [Maps], [MapOfCluster]);
             AtOnce([Choices], [EffectsOfLimits]);
             AtOnce(
                 [() => answer = Answer(), () => Steps(answer!), () => answer = Decide(answer!)],
-                [LimitCharts], withClusterMaps ? [MapOfChoices] : []);
+                [LimitCharts], [MapOfChoices]);
             findings.RightChoice = findings.RightChoice?.WithSweepOf(findings.LimitEvidence);
+            findings.RecommendsChoices = answer!.ToBuild is { IsOfFourChoices: true };
         }
 
         return answer ?? Answer();
@@ -66,13 +66,9 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         findings.RegionSample = RegionSample.Simulate(_done, versions, OverviewMaps.MainOf(_config), _saved, stop);
     }
 
-    internal void MapOfCluster() => findings.ClusterViews = ClusterViews.Simulate(_config, _saved, stop);
+    internal void MapOfCluster() => findings.ClusterView = ClusterView.Simulate(_config, _saved, stop);
 
-    internal void Limits()
-    {
-        findings.LimitStudy = LimitStudy.For(_done, _saved, stop);
-        findings.Charted = ChartedScenarios.For(_config, findings.Counts, _saved, stop);
-    }
+    internal void Limits() => findings.LimitStudy = LimitStudy.For(_done, _saved, stop);
 
     internal void EffectsOfLimits() =>
         findings.LimitEffects = findings.LimitStudy is { } study ? LimitEffects.For(study, findings.Scenarios, _saved, stop) : [];
@@ -131,11 +127,6 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
             findings.Limits = RefusedCopies.AddTo(study, findings.SafetyTest, _saved, stop);
             findings.LimitEvidence = LimitEvidence.Simulate(study, _saved, stop);
         }
-
-        if (findings.Charted is { ChangedKeys: not null } extra && LimitStudy.For(extra.Config, _saved, stop) is { Findings: [_, ..] } own)
-        {
-            findings.ExtraCurves = RatioCurves.Simulate(own, _saved, stop);
-        }
     }
 
     internal void MapOfChoices() => findings.RightChoice =
@@ -156,9 +147,8 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         var testCost = SweepTally.CanLosePrimary(sweep) ? 0 : FailoverCost;
         var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
         var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
-        var ofCharts = Math.Min(sweep.BoundaryCharts?.Count ?? 0, sweep.Count) * sweep.Protocols.Count;
         var inParallel = ofSteps + ofSafetyTest + LimitEffects.TrialsFor(sweep.Count);
-        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + (inParallel / threads);
+        var trials = OtherTrials + LimitStudy.TrialsFor(sweep)  + (inParallel / threads);
         return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 
@@ -202,9 +192,8 @@ internal sealed class HeadStart
         void Others()
         {
             SafetyStudy.Prepare(config, Saved, stop);
-            ClusterViews.Simulate(config, Saved, stop);
+            ClusterView.Simulate(config, Saved, stop);
             var test = SafetyTest.Of(config, stop, Saved, swept: config.Count);
-            ChartedScenarios.SimulateExtra(config, Saved, stop: stop);
             var first = ScenarioSet.FirstOf(config, config.Count, stop);
             var hasV15AndV2 = config.Protocols.Contains(ProtocolVersion.V15) && config.Protocols.Contains(ProtocolVersion.V2);
             if (hasV15AndV2 && StepPlan.Between(config, ProtocolVersion.V15, ProtocolVersion.V2) is { } plan)

@@ -45,7 +45,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(SafetyTest.SavedTest))]
 [JsonSerializable(typeof(TypicalScenarios.SavedScenarios))]
 [JsonSerializable(typeof(SavedCheck))]
-[JsonSerializable(typeof(SavedPanels))]
+[JsonSerializable(typeof(List<SavedPanel>))]
 internal sealed partial class SavedTypes : JsonSerializerContext;
 
 internal sealed class MeasureAsIndex() : AsIndex<Measure>([.. Measure.All, Measure.Sent, Measure.Endless]);

@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What decided first recoveries, and whether it was decided explicitly.</summary>
 internal static class CauseSection
 {
-    internal static ReportSection Build(SweepFindings findings)
+    internal static ReportSection  Of(SweepFindings findings)
     {
         var columns = new TableColumns<Cause>
         {
@@ -31,6 +31,7 @@ internal static class CauseSection
         var causes = Causes.Reasons.Where(Occurs);
         return new ReportSection("causes", "Why replicas rebuild or fail")
         {
+            Display = SectionDisplay.Folded,
             Tables = [columns.Of("causes", "What decided the first recovery (number of scenarios)", causes)],
         };
     }

@@ -10,13 +10,13 @@ internal static class RecoverySection
 {
     internal const string Id = "recovery-times";
 
-    internal static ReportSection Build(SweepFindings findings)
+    internal static ReportSection  Of(SweepFindings findings)
     {
-        var section = new ReportSection(Id, "How long does recovery take?");
+        var section = new ReportSection(Id, "How long does recovery take?") { Display = SectionDisplay.Folded };
         RecoveryCurve[] curves = [.. findings.Config.Protocols.Select(version => RecoveryCurve.Of(version, findings.TotalsOf(version)))];
         if (curves.All(curve => curve.RecoveryS.Count == 0))
         {
-            return section with { Missing = new MissingData("How long recovery takes: nothing recovers here", "configs/regions.json") };
+            return section with { Missing = new MissingData("How long recovery takes: nothing recovers here", "regions") };
         }
 
         if (curves.All(curve => curve.Times.Points.Count == 0))
@@ -37,29 +37,7 @@ internal static class RecoverySection
                 .Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol)),
         ];
         var content = new RecoveryFigureContent("recovery", Title(findings, drawn), MapFigures.Subtitle(findings), drawn);
-        var columns = new TableColumns<Line>
-        {
-            { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
-            { "recovery_s", "longer than", line => TableCells.Time(line.Point.At) },
-            { "share_beyond", null, line => TableCells.Percent(line.Point.Share) },
-            { "low", null, line => TableCells.Percent(line.Point.Band.Low) },
-            { "high", null, line => TableCells.Percent(line.Point.Band.High) },
-            { "share_of_all_beyond", "share", line => TableCells.Percent(line.OfAll.Share) },
-            { "share_of_all_low", null, line => TableCells.Percent(line.OfAll.Band.Low) },
-            { "share_of_all_high", null, line => TableCells.Percent(line.OfAll.Band.High) },
-        };
-        const string Caption = "Share of recoveries that take longer than each time";
-        var table = columns.Of("recovery-ccdf", Caption, curves.SelectMany(LinesOf), line => line.Version.Name);
-        var figure = ReportFigure.Of(shape => new RecoveryFigure(content, shape));
-        return section with { Figures = [figure], Tables = [table with { IsFileOnly = true }] };
-    }
-
-    private static IEnumerable<Line> LinesOf(RecoveryCurve curve)
-    {
-        for (var point = 0; point < curve.Points.Count; point++)
-        {
-            yield return new(curve.Protocol, curve.Times.Points[point], curve.Points[point]);
-        }
+        return section with { Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))] };
     }
 
     /// <summary>The lowest median, and the highest if it differs.</summary>
@@ -82,8 +60,6 @@ internal static class RecoverySection
         var end = medians.Count > 1 ? $", and {highest.Time} under {highest.Label}" : "";
         return $"{start} under {lowest.Label}{end}";
     }
-
-    private sealed record Line(ProtocolVersion Version, SurvivalPoint Point, SurvivalPoint OfAll);
 
     private sealed record Median(string Label, double TimeS)
     {

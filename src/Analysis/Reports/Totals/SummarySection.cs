@@ -8,9 +8,10 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The totals of the sweep: outcomes and recovery times under each version.</summary>
 internal static class SummarySection
 {
-    internal static ReportSection Build(SweepFindings findings) => new("summary", "Totals by version")
+    internal static ReportSection  Of(SweepFindings findings) => new("summary", "Totals by version")
     {
-        Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures), .. RecoveryLimitShares.Tables(findings)],
+        Display = SectionDisplay.Folded,
+        Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures)],
     };
 
     /// <summary>The file has exact counts and times in seconds; the printed table has shares and times with units.</summary>

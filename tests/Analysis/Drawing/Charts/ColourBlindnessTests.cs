@@ -28,22 +28,17 @@ public sealed class ColourBlindnessTests
 
     private static readonly int[] _channels = [1, 3, 5];
 
-    /// <summary>The distances that the comments of Theme and DifferenceTheme state.</summary>
+    /// <summary>The distances that the comments of Theme state.</summary>
     [Theory]
-    [InlineData(false, 23.11, 7.09, 5.26, 5.65)]
-    [InlineData(true, 12.94, 12.94, 4.83, 4.83)]
-    public void Shades_stay_the_documented_distance_apart_for_colour_blind_readers(
-        bool isDark, double ofKinds, double ofOutcomes, double ofChanges, double ofBetterAndWorse)
+    [InlineData(false, 23.11, 7.09)]
+    [InlineData(true, 12.94, 12.94)]
+    public void Shades_stay_the_documented_distance_apart_for_colour_blind_readers(bool isDark, double ofOutcomes, double ofKinds)
     {
         var outcomes = OutcomeKinds.All.SelectMany(
             outcomeKind => Shades(outcomeKind, shade => Theme.OutcomeStyle(outcomeKind, shade), Theme.PageRules(isDark))).ToList();
-        var changes = OutcomeChanges.Changes.SelectMany(change =>
-            Shades(change, shade => DifferenceTheme.StyleOf((int)change, shade), DifferenceTheme.Rules(isDark))).ToList();
-        Assert.Equal((16, 16), (outcomes.Count, changes.Count));
+        Assert.Equal(16, outcomes.Count);
         Assert.Equal(ofOutcomes, Least(outcomes, AreOtherOutcomes), 2);
         Assert.Equal(ofKinds, Least(outcomes, (one, other) => one != other), 2);
-        Assert.Equal(ofChanges, Least(changes, (one, other) => one != other), 2);
-        Assert.Equal(ofBetterAndWorse, Least(changes, (one, other) => OutcomeChanges.IsBetter(one) != OutcomeChanges.IsBetter(other)), 2);
     }
 
     [Theory]

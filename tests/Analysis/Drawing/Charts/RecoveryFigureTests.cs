@@ -32,7 +32,7 @@ public sealed class RecoveryFigureTests
     [Fact]
     public void Each_version_has_a_group_with_its_curve_band_and_legend_entry()
     {
-        var groups = RegionFigureTests.Parse(DrawForPage(Content())).Descendants(_svg + "g")
+        var groups = Drawn.Parse(DrawForPage(Content())).Descendants(_svg + "g")
             .Where(group => group.Attribute("data-versions") is not null)
             .GroupBy(group => (string)group.Attribute("data-versions")!, group => group.Elements()).ToList();
         Assert.Equal(["v1", "v1_5", "v2"], groups.Select(group => group.Key));
@@ -54,7 +54,7 @@ public sealed class RecoveryFigureTests
         // 1,000 recoveries, half of 1 s and half of 100 s. The curve is flat at 50 % in between, and nearly vertical at both ends.
         var content = new RecoveryFigureContent("recovery", "", "",
             [new RecoveryCurve(ProtocolVersion.V2, Histogram([.. Enumerable.Repeat(1.0, 500), .. Enumerable.Repeat(100.0, 500)]))]);
-        XElement svg = RegionFigureTests.Parse(Draw(content));
+        XElement svg = Drawn.Parse(Draw(content));
         XElement curve = svg.Descendants(_svg + "path").First(path => (string?)path.Attribute("class") == "v2");
         double[][] points =
         [
@@ -88,7 +88,7 @@ public sealed class RecoveryFigureTests
         Assert.Contains(" V1.5: no recovery.", description, StringComparison.Ordinal);
         Assert.Contains(" V2: 1 recovery, too few for a curve.", description, StringComparison.Ordinal);
         MessageAssert.InOrder(description, "V2 no reservation: 50 recoveries", "too alike", "median 5 s", "99 % within 5 s");
-        XElement svg = RegionFigureTests.Parse(Draw(content));
+        XElement svg = Drawn.Parse(Draw(content));
         Assert.DoesNotContain(svg.Descendants(_svg + "path"), path => (string?)path.Attribute("class") is "v1" or "v2" or "v3");
         Assert.Contains(svg.Descendants(_svg + "text"), text => text.Value == "V1.5: no recovery");
     }
@@ -102,7 +102,7 @@ public sealed class RecoveryFigureTests
         RecoveryFigureContent content = Content() with { Title = text, Subtitle = text };
         foreach (string svg in (string[])[Draw(content), DrawForPage(content)])
         {
-            XElement root = RegionFigureTests.Parse(svg);
+            XElement root = Drawn.Parse(svg);
             Assert.DoesNotContain(root.DescendantsAndSelf(), element =>
                 element.Name.LocalName is not ("svg" or "title" or "desc" or "style" or "pattern" or "path" or "rect" or "g" or "text"));
             Assert.DoesNotContain(root.DescendantsAndSelf().Attributes(), attribute =>

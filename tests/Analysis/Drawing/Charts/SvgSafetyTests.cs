@@ -29,7 +29,7 @@ public sealed class SvgSafetyTests
         "&lt;b&gt; &amp; &#60;",
     ];
 
-    private static readonly int _plainCount = RegionFigureTests.Parse(Draw("plain")).Elements().Count(IsCounted);
+    private static readonly int _plainCount = Drawn.Parse(Draw("plain")).Elements().Count(IsCounted);
 
     [Fact]
     public void Hostile_text_is_escaped_everywhere() => Assert.All(_hostile, text => Assert.True(IsHarmless(text)));
@@ -46,7 +46,7 @@ public sealed class SvgSafetyTests
     [Fact]
     public void Ordinary_text_is_preserved()
     {
-        XElement svg = RegionFigureTests.Parse(Draw("R&D <night> \"sweep\" 10 µs – Straße 夜 🌒"));
+        XElement svg = Drawn.Parse(Draw("R&D <night> \"sweep\" 10 µs – Straße 夜 🌒"));
         Assert.Contains(
             svg.Elements(), element => element.Name.LocalName == "text" && element.Value == "R&D <night> \"sweep\" 10 µs – Straße 夜 🌒");
     }
@@ -65,20 +65,19 @@ public sealed class SvgSafetyTests
     [InlineData("a\"><script>")]
     public void An_empty_or_unsafe_figure_name_is_rejected(string name)
     {
-        RegionFigureContent content = RegionFigureTests.Content(SyntheticSweep.Accumulate(1, 2, 2)) with { Name = name };
-        Assert.Throws<ArgumentException>(() => RegionFigureTests.Draw(content));
+        Assert.Throws<ArgumentException>(() => Drawn.Alone(SampleMap.WithText("title", name)));
     }
 
     [Fact]
     public void A_figure_has_alt_text_a_dark_theme_and_no_external_references()
     {
-        XElement svg = RegionFigureTests.Parse(Draw("title"));
+        XElement svg = Drawn.Parse(Draw("title"));
         Assert.Equal("img", (string?)svg.Attribute("role"));
         string[] labels = ((string)svg.Attribute("aria-labelledby")!).Split(' ');
         XElement[] named = [.. labels.Select(id => svg.Elements().Single(element => (string?)element.Attribute("id") == id))];
         Assert.Equal(["title", "desc"], named.Select(element => element.Name.LocalName));
         Assert.Equal("title", named[0].Value);
-        Assert.Equal("1 map over title (0 to 1) and title (0 to 1). Caught up: V2 100\u00a0%.", named[1].Value);
+        MessageAssert.InOrder(named[1].Value, "title (0 to 1) and title (0 to 1)", "V1", "100 %");
         string style = svg.Elements().Single(element => element.Name.LocalName == "style").Value;
         Assert.Contains("@media screen and (prefers-color-scheme:dark)", style, StringComparison.Ordinal);
         Assert.DoesNotContain("http", style, StringComparison.Ordinal);
@@ -88,7 +87,7 @@ public sealed class SvgSafetyTests
 
     private static bool IsHarmless(string text)
     {
-        XElement svg = RegionFigureTests.Parse(Draw(text));
+        XElement svg = Drawn.Parse(Draw(text));
         bool elementsKnown = svg.DescendantsAndSelf().All(element => _elements.Contains(element.Name.LocalName));
         bool noHandlers = !svg.DescendantsAndSelf().Attributes()
             .Any(attribute => attribute.Name.LocalName.StartsWith("on", StringComparison.OrdinalIgnoreCase));
@@ -98,15 +97,5 @@ public sealed class SvgSafetyTests
     /// <summary>Elements whose number does not depend on how many lines a text takes.</summary>
     private static bool IsCounted(XElement element) => element.Name.LocalName is not "text";
 
-    /// <summary>The text as title, subtitle, name of an axis, label and meaning of a curve.</summary>
-    private static string Draw(string text)
-    {
-        var x = new Axis("x", text, AxisUnit.None, AxisScale.Linear, 0, 1, 2);
-        var accumulator = SyntheticSweep.Accumulator(x, x, 1);
-        accumulator.Add(new RegionRow(0.1, 0.1, default, default, true, false, 1));
-        SweepSummary summary = accumulator.Summarize([ProtocolVersion.V2], hasFailover: false);
-        var curve = new ReferenceCurve(text, text, [(0, 0), (1, 1)]);
-        var content = new RegionFigureContent("hostile", text, text, accumulator.Maps[0].Kinds, summary, [curve]);
-        return RegionFigureTests.Draw(content);
-    }
+    private static string Draw(string text) => Drawn.Alone(SampleMap.WithText(text));
 }

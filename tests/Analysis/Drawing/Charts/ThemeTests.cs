@@ -5,28 +5,6 @@ namespace WalSweep.Tests.Analysis.Charts;
 
 public sealed partial class ThemeTests
 {
-    [Theory]
-    [InlineData(1, 4, 0)]
-    [InlineData(49, 100, 0)]
-    [InlineData(50, 100, 1)]
-    [InlineData(74, 100, 1)]
-    [InlineData(75, 100, 2)]
-    [InlineData(94, 100, 2)]
-    [InlineData(95, 100, 3)]
-    [InlineData(100, 100, 3)]
-    [InlineData(long.MaxValue / 2, long.MaxValue, 0)]
-    public void Shades_begin_at_50_75_and_95_percent(long count, long total, int shade) => Assert.Equal(shade, Theme.ShadeOf(count, total));
-
-    /// <summary>Where a label does not fit, only the dashes identify a limit.</summary>
-    [Fact]
-    public void Every_limit_has_its_own_dash_pattern()
-    {
-        Assert.Equal(AnalyticLimit.KindCount, Theme.DashesCount);
-        string[] dashes = [.. DashRule().Matches(Theme.PageRules(isDark: false)).Select(match => match.Groups["dashes"].Value)];
-        Assert.Equal(AnalyticLimit.KindCount, dashes.Length);
-        Assert.Equal(dashes.Length, dashes.Distinct().Count());
-    }
-
     [GeneratedRegex(@"\.curve\d*\{[^}]*stroke-dasharray:(?<dashes>[^;}]+)")]
     private static partial Regex DashRule();
 

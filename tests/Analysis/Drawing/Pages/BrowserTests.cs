@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Playwright;
 
 namespace WalSweep.Tests.Analysis.Pages;
@@ -7,7 +8,6 @@ namespace WalSweep.Tests.Analysis.Pages;
 public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
     private const string MapOfV2 = ".opening svg:visible [data-versions=v2] .grid";
-    private const string DetailedMaps = "#regions-detail-figure .grid";
 
     private static readonly string[] _versions = ["v1", "v1_5", "v2"];
 
@@ -23,21 +23,21 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync("p.note"));
         Assert.Equal(0, await opened.Page.Locator("img").CountAsync());
         await opened.UnfoldAsync();
-        Assert.Equal(["Versions", "Theme", "Fault", "Retention"], await opened.Page.Locator("legend").AllInnerTextsAsync());
+        Assert.Equal(["Versions", "Theme"], await opened.Page.Locator("legend").AllInnerTextsAsync());
     }
 
-    /// <summary>Compares with the standalone SVG file, which uses neither the script nor its data.</summary>
+    /// <summary>Compares with the page's data, unpacked without its script.</summary>
     [BrowserFact]
     public async Task Hovering_over_a_cell_shows_its_numbers()
     {
-        await using var opened = await browser.OpenAsync(report.PathWithEveryMap);
-        await opened.Page.Locator(DetailedMaps).Last.EvaluateAsync("map => map.scrollIntoView({ block: 'center' })");
-        var map = (await opened.Page.Locator(DetailedMaps).Last.BoundingBoxAsync())!;
+        await using var opened = await browser.OpenAsync(report.Path);
+        await opened.Page.Locator(MapOfV2).EvaluateAsync("map => map.scrollIntoView({ block: 'center' })");
+        var map = (await opened.Page.Locator(MapOfV2).BoundingBoxAsync())!;
         Assert.Null(await opened.CardAsync());
-        foreach ((string text, double x, double y) in _places.Select(place => report.CellOfFigure(2, place.X, place.Y)))
+        foreach (var (x, y) in _places)
         {
             await opened.Page.Mouse.MoveAsync((float)(map.X + (x * map.Width)), (float)(map.Y + (y * map.Height)));
-            AssertCard("V2", text, await opened.CardAsync());
+            AssertCard(x, y, await opened.CardAsync());
         }
 
         await opened.Page.Mouse.MoveAsync(2, 2);
@@ -70,12 +70,10 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_keyboard_moves_between_cells_and_between_maps()
     {
-        await using var opened = await browser.OpenAsync(report.PathWithEveryMap);
+        await using var opened = await browser.OpenAsync(report.Path);
         var keys = opened.Page.Keyboard;
-        await opened.Page.FocusAsync("a[href='regions-ratio.svg']");
-        await keys.PressAsync("Tab");
-        Assert.StartsWith("V1\n", await opened.CardAsync(), StringComparison.Ordinal);
-        await keys.PressAsync("Tab");
+        await opened.Page.FocusAsync(".opening svg:visible [data-versions=v1_5] .grid");
+        Assert.StartsWith("V1.5, ", await opened.CardAsync(), StringComparison.Ordinal);
         await keys.PressAsync("Tab");
         foreach (string key in (string[])["Home", "PageDown", "ArrowRight", "ArrowRight", "ArrowUp", "ArrowDown", "ArrowLeft"])
         {
@@ -83,16 +81,16 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         }
 
         // One cell from the lower left corner.
-        AssertCard("V2", report.CellOfFigure(2, 1.5 / 24, 1 - (0.5 / 18)).Text, await opened.CardAsync());
-        Assert.StartsWith("V2, outage ", await opened.Page.Locator("#said").TextContentAsync(), StringComparison.Ordinal);
+        AssertCard(column: 1, row: 0, await opened.CardAsync());
+        Assert.StartsWith("V2, retention ", await opened.Page.Locator("#said").TextContentAsync(), StringComparison.Ordinal);
         Assert.NotEqual("none", await opened.Page.EvaluateAsync<string>("() => getComputedStyle(document.activeElement).outlineStyle"));
         await keys.PressAsync("Escape");
         Assert.Null(await opened.CardAsync());
         await keys.PressAsync("ArrowLeft");
         await keys.PressAsync("ArrowLeft");
-        AssertCard("V2", report.CellOfFigure(2, 0.5 / 24, 1 - (0.5 / 18)).Text, await opened.CardAsync());
+        AssertCard(column: 0, row: 0, await opened.CardAsync());
         await keys.PressAsync("Shift+Tab");
-        Assert.StartsWith("V1.5\n", await opened.CardAsync(), StringComparison.Ordinal);
+        Assert.StartsWith("V1.5, ", await opened.CardAsync(), StringComparison.Ordinal);
     }
 
     [BrowserFact]
@@ -163,7 +161,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#cluster>details>summary");
         string[] figures =
         [
-            "regions", "boundary-examples", "lost-writes", "steps", "limits", "boundary-retention-bytes", "boundary-break-even",
+            "regions", "boundary-examples", "lost-writes", "steps", "limits", "boundary-retention", "boundary-break-even",
             "right-choice", "cluster-map",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
@@ -209,18 +207,22 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         Assert.False(await opened.Page.IsVisibleAsync("#tip"));
     }
 
-    /// <summary>Compares a card with the cell's text in the SVG file.</summary>
-    private static void AssertCard(string version, string expected, string? card)
+    private JsonElement GridOfV2() =>
+        PageNotes.GridsOf(SamplePages.ContentsOf(File.ReadAllText(report.Path), "script").First(script => script.StartsWith('{')))[^1];
+
+    private int CellsAlong(string axis) => GridOfV2().GetProperty(axis).GetProperty("edges").GetArrayLength() - 1;
+
+    private void AssertCard(double x, double y, string? card) =>
+        AssertCard(column: (int)(x * CellsAlong("x")), row: (int)((1 - y) * CellsAlong("y")), card);
+
+    private void AssertCard(int column, int row, string? card)
     {
-        var (ranges, values) = PicturedMap.Parts(expected);
-        string[] lines = [.. card!.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0)];
-        Assert.Equal([version, .. ranges, "scenarios", values["scenarios"]], lines[..5]);
-        var kinds = OutcomeKinds.All.Select(OutcomeKinds.Label).ToArray();
-        Assert.Equal(kinds, kinds.Intersect(lines));
-        double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
-        Assert.All(kinds, kind =>
-            Assert.Equal(NumberText.Percent(CountOf(kind) / CountOf("scenarios")), lines[Array.IndexOf(lines, kind) + 1]));
-        Assert.Matches(@"^walsweep replay \S+ --sweep-id \S+ --scenario \d+ --protocol v2$", lines[^1]);
+        var grid = GridOfV2();
+        string[] values = [.. grid.GetProperty("cells")[(row * CellsAlong("x")) + column].EnumerateArray().Select(one => one.GetString()!)];
+        string EdgeOf(string axis, int cell) => grid.GetProperty(axis).GetProperty("edges")[cell].GetString()!;
+        MessageAssert.InOrder(
+            card, "V2, retention", EdgeOf("x", column), EdgeOf("y", row), "scenarios", values[0], "caught up", values[1],
+            "rebuilt", values[2], $"--scenario {values[4]} --protocol v2");
     }
 
     private static async Task<string[]> Shown(OpenPage opened, string parts) => await opened.Page.EvaluateAsync<string[]>(

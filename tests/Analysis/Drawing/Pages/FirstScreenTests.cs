@@ -13,10 +13,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
     [BrowserFact]
     [Nightly]
-    public Task The_boundaries_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("boundaries", 20_000, boundaries: 9);
+    public Task The_boundaries_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("boundaries", 20_000);
 
     [BrowserFact]
-    public Task The_regions_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("regions", 20_000, boundaries: 3);
+    public Task The_regions_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("regions", 20_000);
 
     [BrowserFact]
     public async Task A_long_key_stays_within_its_column_in_a_comparison()
@@ -36,7 +36,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     [GeneratedRegex(" can (lose acknowledged|bring discarded|have two primaries|be left without)| leaves writes stuck ")]
     private static partial Regex RowOnSafety();
 
-    private async Task CheckAsync(string name, int count, int boundaries)
+    private async Task CheckAsync(string name, int count)
     {
         using var folder = new TemporaryFolder();
         using var terminal = new StringWriter();
@@ -89,9 +89,11 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
         string[] story =
-            [ReportSections.ExamplesId, PromiseSection.Id, StepSection.Id, BoundarySection.Id, RightChoiceSection.Id, ChangeSection.Id];
+            [ExampleSection.Id, PromiseSection.Id, StepSection.Id, BoundarySection.Id, RightChoiceSection.Id, ChangeSection.Id];
+        string[] ending = name == "boundaries" ? [RareSection.Id] : [];
+        string[] open = [RegionSection.Id, DecidingSection.Id, .. story, .. ending];
         Assert.Equal(
-            name == "boundaries" ? [DecidingSection.Id, .. story, RareSection.Id] : [DecidingSection.Id, .. story],
+            open,
             await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
         Assert.InRange(
             await page.EvaluateAsync<double>(
@@ -100,17 +102,18 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
             14, 20);
 
         var links = await page.Locator("main a").EvaluateAllAsync<string[]>("all => all.map(one => one.getAttribute('href'))");
-        Assert.Empty(Directory.GetFiles(folder["out/report"], "*.csv").Select(Path.GetFileName).Except(links));
+        var files = Directory.GetFiles(folder["out/report"]).Select(path => Path.GetFileName(path)).ToList();
+        Assert.Empty(files.Where(file => Path.GetExtension(file) is ".csv" or ".svg").Except(links));
         Assert.All(links.Where(link => link[0] != '#'), link => Assert.True(File.Exists(folder[$"out/report/{link}"]), link));
 
         await CheckSlidesAsync(opened, folder["out/report"]);
         await CheckNamesOnPhoneAsync(opened);
         await CheckSafetyOnPhoneAsync(opened);
 
-        // The page has only the charts of the deck, even unfolded. Every boundary has a slide.
+        // The page has only the charts of the deck, even unfolded. 
         await opened.UnfoldAsync();
         Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), 3, 4);
-        Assert.InRange(Directory.GetFiles(folder["out/report"], "slide-boundary-*.png").Length, boundaries, 13);
+        Assert.InRange(Directory.GetFiles(folder["out/report"], "slide-boundary-*.png").Length, 3, 4);
     }
 
     /// <summary>The headline, the map, both tables and the advice each take the whole width, with room between them.</summary>
@@ -142,8 +145,9 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "GainoverV2", "FailureV1"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
         var deck = slides.Skip(1).Where(slide => !others.Any(slide.Contains)).ToList();
-        var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
-        Assert.Equal(deck.Count, captions.Count);
+        var captions = await page.Locator("figcaption.verdict:visible")
+            .EvaluateAllAsync<string[]>("all => all.map(one => one.firstChild.data)");
+        Assert.Equal(deck.Count, captions.Length);
         Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Xml.Linq;
 using FsCheck;
 using FsCheck.Fluent;
+using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Pages;
@@ -113,8 +114,7 @@ public sealed class HostileTextTests
         var section = new ReportSection("section", text)
         {
             Paragraphs = [text],
-            Missing = new MissingData(text, text),
-            Figures = [new ReportFigure(Figure(text))],
+            Figures = [new ReportFigure(SampleMap.WithText(text)) { Caption = $"{text}." }],
             Tables =
             [
                 // The second row keeps the column on the page if the text is empty.
@@ -125,16 +125,5 @@ public sealed class HostileTextTests
         };
         return PageWriter.Write(
             new ReportPage(text, note, text, [text], [ProtocolVersion.V1, ProtocolVersion.V2], [section]) { Warning = text });
-    }
-
-    private static RegionFigure Figure(string text)
-    {
-        var x = new Axis("x", text, AxisUnit.None, AxisScale.Linear, 0, 1, 2);
-        var accumulator = SyntheticSweep.Accumulator(x, x, 1);
-        accumulator.Add(new RegionRow(0.1, 0.1, Ending.Completed, RecoveryPath.Catchup, true, false, 1));
-        SweepSummary summary = accumulator.Summarize([ProtocolVersion.V2], hasFailover: false);
-        return new RegionFigure(
-            new RegionFigureContent("hostile", text, text, accumulator.Maps[0].Kinds, summary,
-                [new ReferenceCurve(text, text, [(0, 0), (1, 1)])]), FigureShape.Wide);
     }
 }

@@ -1,126 +1,88 @@
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Pages;
 
-/// <summary>Compares the numbers shown for map cells with a recount of the sweep's rows.</summary>
-[Collection(CountedPage.Name)]
-[Heavy]
-public sealed partial class PageCellTests(CountedPage page)
+/// <summary>Compares the numbers shown for the cells of a map with a recount of the trials.</summary>
+public sealed partial class PageCellTests
 {
+    private const int _count = 6000;
+
     /// <summary>Numbers are shown with three digits.</summary>
     private const double _rounding = 0.005;
 
-    /// <summary>Covers every cell of every outcome map, for each version that has maps.</summary>
-    [Fact]
-    public void The_shares_and_medians_of_each_cell_match_the_rows()
-    {
-        var (medians, apart) = (0, 0);
-        foreach (var map in CountedPage.Maps.Select(map => page.MapOf(map.Map)))
+    /// <summary>Its replay is slow, so every kind of cell occurs.</summary>
+    private static readonly SweepConfig _config = Configs.Parse($$"""
         {
-            foreach (var (protocolIndex, version) in page.Mapped)
-            {
-                var cells = page.Trials.Where(trial => trial.ProtocolIndex == protocolIndex).ToLookup(trial => page.CellOf(map, trial));
-                foreach (var (cell, card) in page.CardsOf(map, version.Label).Index())
-                {
-                    Assert.Equal(cells[cell].Any(), card is not null);
-                    if (card is null)
-                    {
-                        continue;
-                    }
+          "name": "cells", "count": {{_count}}, "protocols": ["v1_5", "v2"],
+          "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "catchup_rate": "20k/s", "rebuild_tail": "held" },
+          "weather": { "outage": { "log_uniform": ["100ms", "1h"] }, "restart_probability": 0.5, "address_change_probability": 0.5 }
+        }
+        """);
 
-                    Assert.Equal(cells[cell].Count(), CountIn(card["scenarios"]));
-                    Assert.All(OutcomeKinds.All, outcome => Assert.Equal(
-                        NumberText.Percent((double)cells[cell].Count(trial => trial.OutcomeKind == outcome) / cells[cell].Count()),
-                        card[OutcomeKinds.Label(outcome)]));
-                    var timesS = cells[cell].Select(trial => trial.OutcomeKind == OutcomeKind.NotRecovered
-                        ? double.PositiveInfinity : trial.RecoveryS);
-                    double[] times = [.. timesS.Where(timeS => !double.IsNaN(timeS)).Order()];
-                    Assert.Equal(times.Length > 0, card["median recovery"].Length > 0);
-                    if (times.Length > 0)
-                    {
-                        AssertTime(Quantile(times, 0.5), card["median recovery"]);
-                        medians++;
-                        apart += Quantile(times, 0.9) > 1.5 * Quantile(times, 0.5) ? 1 : 0;
-                    }
+    [Fact]
+    [Heavy]
+    public void The_shares_the_median_and_the_example_of_each_cell_match_the_trials()
+    {
+        var findings = new SimulatedFindings(_config, _count).Findings.WithMaps();
+        var map = findings.MapOf(MapPlan.OutageByWriteRate)!;
+        var (medians, examples) = (0, 0);
+        foreach (var version in _config.Protocols)
+        {
+            var grid = MapFigures.HoverTexts(findings, map, version);
+            var trials = TrialsOf(version, grid);
+            foreach (var cell in trials.GroupBy(trial => (trial.X, trial.Y)))
+            {
+                var card = grid.Fields.Select(field => field.Label).Zip(grid.ValuesAt(cell.Key.X, cell.Key.Y)!).ToDictionary();
+                Assert.Equal($"{cell.Count()}", card["scenarios"]);
+                Assert.All(OutcomeKinds.All, kind => Assert.Equal(
+                    NumberText.Percent(cell.Average(trial => trial.Kind == kind ? 1.0 : 0)), card[OutcomeKinds.Label(kind)]));
+
+                double[] timesS = [.. cell.Select(trial => trial.TimeS).Where(timeS => !double.IsNaN(timeS)).Order()];
+                Assert.Equal(timesS.Length > 0, card["median recovery"].Length > 0);
+                if (timesS.Length > 0)
+                {
+                    AssertTime(timesS[(timesS.Length - 1) / 2], card["median recovery"]);
+                    medians++;
+                }
+
+                if (card["typical"].Length > 0)
+                {
+                    var example = trials[int.Parse(card["typical"], CultureInfo.InvariantCulture)];
+                    Assert.Equal(cell.Key, (example.X, example.Y));
+                    Assert.Equal(cell.CountBy(trial => trial.Kind).Max(count => count.Value), cell.Count(one => one.Kind == example.Kind));
+                    examples++;
                 }
             }
         }
 
-        // Enough cells must have a median, and in many of them the wrong quantile must give a different number.
-        Assert.True(medians > 2000 && apart > 500, $"{medians} medians, {apart} of them far from the 90th percentile");
+        Assert.True(medians > 500 && examples > 500, $"{medians} medians and {examples} examples");
     }
 
-    /// <summary>Every cell of every difference map: its shares in the page, and its counts in the picture's file.</summary>
-    [Fact]
-    public void The_differences_in_each_cell_match_the_rows()
+    private static List<Trial> TrialsOf(ProtocolVersion version, CellGrid grid)
     {
-        string[] kinds = ["clearly sooner", "recovers instead", "clearly later", "does not recover", "about the same"];
-        List<string> seen = [];
-        foreach (var (name, suffix) in CountedPage.Maps)
+        var source = _config.CreateSource();
+        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
+        List<Trial> trials = [];
+        for (var scenario = 0; scenario < _count; scenario++)
         {
-            var map = page.MapOf(name);
-            var panels = PicturedMap.AllOf(page.PathOf($"differences{suffix}.svg"));
-            foreach (var (panelIndex, first) in ((int, ProtocolVersion)[])[(0, ProtocolVersion.V1), (1, ProtocolVersion.V15)])
-            {
-                // If an axis depends on the trial, the second version decides the scenario's cell.
-                var cells = Pairs(first, ProtocolVersion.V2)
-                    .ToLookup(pair => page.CellOf(map, pair.Second), pair => ChangeOf(pair.First, pair.Second));
-                var texts =
-                    panels[panelIndex].Cells().ToDictionary(cell => (cell.Row * map.X.Axis.CellCount) + cell.Column, cell => cell.Text);
-                foreach (var (cell, card) in page.CardsOf(map, $"V2 against {first.Label}").Index())
-                {
-                    Assert.Equal(cells[cell].Any(), card is not null);
-                    Assert.Equal(card is not null, texts.ContainsKey(cell));
-                    if (card is null)
-                    {
-                        continue;
-                    }
-
-                    var (scenarios, pictured) = (cells[cell].Count(), PicturedMap.Parts(texts[cell]).Values);
-                    Assert.Equal((scenarios, scenarios), (CountIn(card["scenarios"]), CountIn(pictured["scenarios"])));
-                    foreach (var kind in kinds)
-                    {
-                        var count = cells[cell].Count(change => change == kind);
-                        Assert.Equal(count, CountIn(pictured.GetValueOrDefault(kind, "0")));
-                        Assert.Equal(NumberText.Percent((double)count / scenarios), card[kind]);
-                    }
-
-                    seen.AddRange(cells[cell]);
-                }
-            }
+            var faults = source.Draw(scenario, out var parameters, timeline, varied, out var weather);
+            var outcome = Simulation.Run(version, new Scenario(in parameters, timeline.AsSpan(0, faults)));
+            var kind = OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit);
+            var timeS = kind == OutcomeKind.NotRecovered ? double.PositiveInfinity : outcome.RecoveryS;
+            trials.Add(new(grid.X.CellOf(weather.FirstOutageS), grid.Y.CellOf(parameters.WriteRatePerS), kind, timeS));
         }
 
-        Assert.All(["clearly sooner", "clearly later", "about the same"], kind => Assert.True(seen.Count(one => one == kind) > 100, kind));
+        return trials;
     }
 
-    private static string ChangeOf(StoredTrial first, StoredTrial second)
-    {
-        static bool IsLost(StoredTrial trial) => trial.OutcomeKind == OutcomeKind.NotRecovered;
-        static double TimeS(StoredTrial trial) =>
-            double.IsNaN(trial.RecoveryS) ? IsLost(trial) ? double.PositiveInfinity : 0 : trial.RecoveryS;
-        return TimeS(first) > (1.1 * TimeS(second)) + 2 ? IsLost(first) && !IsLost(second) ? "recovers instead" : "clearly sooner"
-            : TimeS(second) > (1.1 * TimeS(first)) + 2 ? IsLost(second) && !IsLost(first) ? "does not recover" : "clearly later"
-            : "about the same";
-    }
-
-    private IEnumerable<(StoredTrial First, StoredTrial Second)> Pairs(ProtocolVersion first, ProtocolVersion second)
-    {
-        var versions = page.Config.Protocols.ToList();
-        return page.Trials.Chunk(versions.Count)
-            .Select(scenario => (scenario[versions.IndexOf(first)], scenario[versions.IndexOf(second)]));
-    }
-
-    /// <summary>The nearest-rank quantile of ascending times.</summary>
-    private static double Quantile(double[] times, double share) => times[(int)Math.Ceiling((share * times.Length) - 1e-9) - 1];
-
-    /// <summary>
-    /// Checks that a displayed time is within its stated error of the exact one. Below the counted range, only the bound is shown.
-    /// </summary>
+    /// <summary>A displayed time must be within its stated error of the exact one. Outside the counted range, it is only a bound.</summary>
     private static void AssertTime(double exactS, string card)
     {
-        if (exactS < CellTimes.LowestS)
+        if (exactS < CellTimes.LowestS || double.IsInfinity(exactS))
         {
-            Assert.Equal("less than 7.81\u00a0ms", card);
+            Assert.StartsWith(double.IsInfinity(exactS) ? "never" : "less than 7.8", card, StringComparison.Ordinal);
             return;
         }
 
@@ -132,8 +94,8 @@ public sealed partial class PageCellTests(CountedPage page)
         Assert.InRange(shownS / exactS, (1 - CellTimes.RelativeError) * (1 - _rounding), (1 + CellTimes.RelativeError) * (1 + _rounding));
     }
 
-    private static int CountIn(string text) => int.Parse(text.Split(' ')[0], NumberStyles.AllowThousands, CultureInfo.InvariantCulture);
-
     [GeneratedRegex(@"^(?<number>[\d.]+)\u00a0(?<unit>[a-z]+) \(within (?<percent>\d+)\u00a0%\)$")]
     private static partial Regex Time();
+
+    private sealed record Trial(int X, int Y, OutcomeKind Kind, double TimeS);
 }

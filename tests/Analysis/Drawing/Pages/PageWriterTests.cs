@@ -103,46 +103,24 @@ public sealed class PageWriterTests
         var maps = SamplePages.Maps(10);
         var page = SamplePages.Page(10) with
         {
-            Sections = [maps with { Figures = [maps.Figures[0] with { IsLead = true }] }],
+            Sections = [maps with { Display = SectionDisplay.BelowHeadline }],
             Recommendations = [new("Build this.", "walsweep check"), new("Keep that.", "")],
         };
         var body = SamplePages.Parse(PageWriter.Write(page)).Named("body").Single();
-        MessageAssert.InOrder(body.ToString(), "<h1", "<figure", "<table", "Build this.", "walsweep check", "Keep that.", "<section");
+        MessageAssert.InOrder(body.ToString(), "<h1", "<figure", "<table", "Build this.", "walsweep check", "Keep that.");
         Assert.Single(body.Named("code"));
     }
 
     [Fact]
-    public void A_further_section_is_only_links_that_say_what_its_files_hold()
+    public void Guides_are_folded_and_the_numbers_behind_a_picture_are_a_link()
     {
         var page = SamplePages.Page(10);
-        var html = PageWriter.Write(page with { Sections = ReportSections.Arrange(page.Sections, own: null) });
-        var sections = SamplePages.Parse(html).Named("section").ToList();
-        var map = page.Sections[0].Figures[0].Wide;
-        Assert.Equal([FileList.Id, "lacking"], sections.Select(section => (string?)section.Attribute("id")));
-        Assert.Equal(
-            [$"{map.Title}: {map.Name}.svg", "Upright: upright.csv", "Turned: turned.csv"],
-            sections[0].Named("a").Select(link => link.Parent!.Value));
-        Assert.DoesNotContain($"{map.Name}-figure", html, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Guides_are_folded_and_a_further_table_stays_only_if_it_has_no_file()
-    {
-        var page = SamplePages.Page(10);
-        var tables = page.Sections[1].Tables.Select(table => table with { IsFolded = true, IsOfPageOnly = table.IsTurned });
-        var shown = SamplePages.Parse(PageWriter.Write(page with { Sections = [page.Sections[0] with { Tables = [.. tables] }] }));
-        Assert.Equal(["How to read this", "Tables"], shown.Named("section").First().Named("summary").Select(summary => summary.Value));
-        Assert.Equal("How to read them.", shown.Named("details").First().Named("li").Single().Value);
-        Assert.Equal("Turned", shown.Named("details").ElementAt(1).Named("caption").Single().Value);
-        Assert.Equal("upright.csv", shown.Named("section").Last().Named("a").Single().Value);
-    }
-
-    [Fact]
-    public void A_section_without_data_suggests_a_config_that_has_it()
-    {
-        XElement section = _page.Named("section").Single(section => (string?)section.Attribute("id") == "lacking");
-        MessageAssert.InOrder(section.Named("p").Single().Value, "nothing flaps", "walsweep run configs/regions.json");
-        Assert.True(File.Exists(Golden.PathOf(SamplePages.Lacking().Missing!.Config)));
+        var numbers = page.Sections[1].Tables[0] with { IsFileOnly = true };
+        var shown = SamplePages.Parse(PageWriter.Write(page with { Sections = [page.Sections[0] with { Tables = [numbers] }] }));
+        var section = shown.Named("section").Single();
+        Assert.Equal("How to read them.", section.Named("details").Single().Named("li").Single().Value);
+        Assert.Empty(section.Named("table"));
+        Assert.Equal(["regions.svg", "upright.csv"], section.Named("a").Select(link => link.Value));
     }
 
     [Fact]
@@ -253,26 +231,11 @@ public sealed class PageWriterTests
             Assert.Equal(["v1", "v1_5", "v2"], svg.Named("g").Attributes("data-versions").Select(version => version.Value)));
     }
 
-    /// <summary>Even with both layouts and all cell data, a map takes less space in the page than as a file.</summary>
-    [Fact]
-    public void A_page_is_smaller_than_its_pictures()
-    {
-        RegionFigureContent content = RegionFigureTests.Content(SyntheticSweep.Accumulate(20_000));
-        var section = new ReportSection("maps", "Maps")
-        {
-            Figures = [new ReportFigure(new RegionFigure(content, FigureShape.Wide), new RegionFigure(content, FigureShape.Narrow))],
-        };
-        int bytes = Encoding.UTF8.GetByteCount(PageWriter.Write(SamplePages.Page() with { Sections = [section] }));
-        Assert.InRange(bytes, 1, Encoding.UTF8.GetByteCount(RegionFigureTests.Draw(content)));
-    }
-
     [Fact]
     public void Layouts_with_different_grids_are_refused()
     {
-        var three = new RegionFigure(RegionFigureTests.Content(SyntheticSweep.Accumulate(10, 8, 6)), FigureShape.Wide);
-        var one = SyntheticSweep.Accumulator(SyntheticSweep.Outage(), SyntheticSweep.WriteRate(), 1);
-        var other = new RegionFigure(new RegionFigureContent(
-            "other", "", "", one.Maps[0].Kinds, one.Summarize([ProtocolVersion.V2], hasFailover: false), []), FigureShape.Narrow);
+        var three = SampleMap.Of(SyntheticSweep.Accumulate(10, 8, 6), FigureShape.Wide);
+        var other = SampleMap.WithText("one panel", "other");
         var section = new ReportSection("maps", "Maps") { Figures = [new ReportFigure(three, other)] };
         Assert.Throws<InvalidOperationException>(() => PageWriter.Write(SamplePages.Page() with { Sections = [section] }));
     }

@@ -158,9 +158,8 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
     [Theory]
     [InlineData("count=100", "has only 100 of its scenarios")]
     [InlineData("map.at.volume_bytes=1GiB", "holds another sweep")]
-    [InlineData("boundary_charts.count=300", "holds another sweep")]
-    [InlineData("boundary_charts.count=300", "with new commands: walsweep report")]
-    public void A_folder_with_fewer_scenarios_or_other_charts_is_refused(string change, string message)
+    [InlineData("map.at.volume_bytes=1GiB", "with new commands: walsweep report")]
+    public void A_folder_with_fewer_scenarios_or_another_map_is_refused(string change, string message)
     {
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", new ResultsLayout(sweeps.Own).ConfigLockPath, "--set", change, "--out", folder["x"], "--no-report");
@@ -271,7 +270,6 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         private const string _config = """
             {
               "name": "x", "count": 600, "protocols": ["v1_5", "v2"],
-              "boundary_charts": { "count": 200, "parameters": { "max_rounds": 3 } },
               "parameters": {
                 "write_rate": { "log_uniform": ["100/s", "20k/s"] }, "retention_bytes": "64MiB", "volume_bytes": "200GiB",
                 "catchup_rate": "400MiB/s", "rebuild_rate": "100MiB/s"

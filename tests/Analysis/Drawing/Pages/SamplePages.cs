@@ -22,17 +22,17 @@ internal static partial class SamplePages
 
     public static ReportSection Maps(int scenarios)
     {
-        RegionFigureContent content = RegionFigureTests.Content(SyntheticSweep.Accumulate(scenarios, 8, 6));
+        var counts = SyntheticSweep.Accumulate(scenarios, 8, 6);
         return new ReportSection("maps", "Maps")
         {
             Paragraphs = ["What the maps show."],
             Guide = ["How to read them."],
-            Figures = [new ReportFigure(new RegionFigure(content, FigureShape.Wide), new RegionFigure(content, FigureShape.Narrow))],
+            Figures = [ReportFigure.Of(shape => SampleMap.Of(counts, shape))],
         };
     }
 
     public static ReportSection Lacking() =>
-        new("lacking", "Lacking") { Missing = new MissingData("In this sweep nothing flaps", "configs/regions.json") };
+        new("lacking", "Lacking") { Paragraphs = ["In this sweep nothing flaps."] };
 
     /// <summary>Parses a page without the content of its styles and scripts, which is not XML.</summary>
     public static XElement Parse(string html)

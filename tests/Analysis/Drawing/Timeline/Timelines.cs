@@ -23,7 +23,7 @@ internal static class Timelines
 
     public static string Draw(string script, ProtocolVersion version) => Draw(Replays.Script(script), version);
 
-    public static XElement Parse(string svg) => RegionFigureTests.Parse(svg);
+    public static XElement Parse(string svg) => Drawn.Parse(svg);
 
     public static bool HasClass(XElement element, string name) => ((string?)element.Attribute("class") ?? "").Split(' ').Contains(name);
 

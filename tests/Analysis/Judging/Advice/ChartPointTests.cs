@@ -17,32 +17,30 @@ public sealed class ChartPointTests
         "retention_bytes", "worst_recovery_s",
     ];
 
-    /// <summary>What docs/boundaries.md says that each rule's second line changes.</summary>
-    private static readonly Dictionary<string, string> _lifts = new()
-    {
-        ["full_device"] = "retention=v1_5",
-        ["no_progress_rounds"] = "no_progress_rounds=none",
-        ["rebuild_grant"] = "rebuild_grant=v1_5",
-    };
-
     [Fact]
     [Heavy]
-    [Sampled]
     public void The_curves_are_those_of_sweeps_with_variants()
     {
         using var folder = new TemporaryFolder();
         TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", $"{_count}", "--no-slides", "--out", folder.Path);
         var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
-        string[] numbers = ["retention_bytes", "max_rounds", "reservation_ttl"], overRatios = ["chase", .. _lifts.Keys];
-        Assert.All([.. numbers, .. overRatios, "replay_or_copy"], name => Assert.NotEmpty(charts[name]));
-        var lines = TestSample.Cases(numbers, name => name == "max_rounds").SelectMany(name => charts[name].GroupBy(one => one["line"]));
-        Assert.All(lines, line => CheckValues([.. line]));
-        Assert.All(TestSample.Cases(overRatios, name => name == "no_progress_rounds"), name => CheckRanges([.. charts[name]]));
+        Assert.Equal(["retention_bytes", "chase", "break_even"], charts.Select(chart => chart.Key));
+        Assert.All(charts["retention_bytes"].GroupBy(one => one["line"]), line => CheckValues([.. line]));
+        CheckRanges([.. charts["chase"]]);
         CheckBreakEven([.. charts["break_even"]]);
-        if (TestSample.IsFull)
-        {
-            CheckChoices([.. charts["replay_or_copy"]]);
-        }
+    }
+
+    /// <summary>A report draws this chart in place of the break-even gap's, where that shows nothing.</summary>
+    [Fact]
+    [Nightly]
+    public void The_forced_replays_and_copies_are_those_of_sweeps_with_variants()
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--count", "count", $"{_count}")]);
+        var study = LimitStudy.For(config, new(), default)!;
+        var forced = LimitEvidence.Simulate(study, new(), default)!.Forced!;
+        using var csv = new StringWriter();
+        ChartPoints.Of([ChoiceRow.Of(forced, study.Version, config.Protocols)!]).WriteCsv(csv);
+        CheckChoices(StoredRows.OfCsv(csv.ToString()));
     }
 
     /// <summary>NaN if the row does not count.</summary>
@@ -90,26 +88,15 @@ public sealed class ChartPointTests
 
     private static void CheckRanges(List<Row> points)
     {
-        var isOfCopies = points[0]["chart"] == "rebuild_grant";
         string DesignOf(Row point) => point["line"] switch
         {
-            "without it" or "block writes" => $"{point["changes"]} {_lifts[point["chart"]]}",
-            "with the rule" or "give up" => isOfCopies ? "v2" : point["changes"],
             "V2 recommended" => "v2_recommended",
             "on a shared link" => $"{_choices} rebuild_tail=shared",
             var version => version,
         };
-        double RatioOf(Row row)
-        {
-            var (load, device) = (row.Number("write_rate_per_s") / row.Number("catchup_rate_per_s"), row.Number("wal_capacity_bytes"));
-            var needsCopy = 4096 * Optional(row, "backlog_entries") > Math.Min(device, row.Number("retention_bytes"));
-            var written = 4096 * row.Number("write_rate_per_s") * row.Number("volume_bytes") / row.Number("rebuild_rate_bytes_per_s");
-            return !isOfCopies ? load : needsCopy && load < 0.5 ? ((4 << 20) + written) / device : double.NaN;
-        }
-
+        static double RatioOf(Row row) => row.Number("write_rate_per_s") / row.Number("catchup_rate_per_s");
         var rows = Run(points.Select(DesignOf).Append("v2"));
-        var (ratios, edges) =
-            (rows["v2"].ConvertAll(RatioOf), RatioCurves.EdgesOf(isOfCopies ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate));
+        var (ratios, edges) = (rows["v2"].ConvertAll(RatioOf), ChaseCurves.Edges);
         foreach (var point in points)
         {
             var (from, to) = (edges.Last(edge => edge < point.Number("x")), edges.First(edge => edge > point.Number("x")));

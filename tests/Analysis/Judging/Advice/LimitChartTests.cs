@@ -58,7 +58,7 @@ public sealed class LimitChartTests
             }
             """).EndingAt(2000);
         var rows = LimitRows.Of(new SimulatedFindings(config, 2000).Findings.WithLimits());
-        var chase = rows.Single(row => row.Name == RuleRows.Chase);
+        var chase = rows.Single(row => row.Name == ChaseRow.Name);
         MessageAssert.InOrder(chase.Title, $"V2 leaves 100 % unrecovered; {condition}V2 recommended leaves 0 %");
         Assert.DoesNotContain("every replay", chase.Text, StringComparison.Ordinal);
         var examples = rows.Single(row => row.Name == ExampleRow.Name);

@@ -111,7 +111,7 @@ public sealed class LimitOverviewTests
     [Fact]
     public void The_page_has_no_second_number_for_a_cost_in_the_chart()
     {
-        var remarks = string.Join(' ', BoundarySection.Build(ReviewTests.ReportOf("boundaries", 5000).Findings()).Remarks);
+        var remarks = string.Join(' ', BoundarySection.Of(ReviewTests.ReportOf("boundaries", 5000).Findings()).Remarks);
         MessageAssert.Names(remarks, "progress check", "It decides");
         Assert.DoesNotContain("data sent", remarks, StringComparison.Ordinal);
     }

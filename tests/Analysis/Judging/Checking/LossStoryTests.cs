@@ -35,7 +35,7 @@ public sealed class LossStoryTests
 
         foreach (var shape in Enum.GetValues<FigureShape>())
         {
-            var svg = RegionFigureTests.Parse(System.Text.Encoding.UTF8.GetString(SvgWriter.ToBytes(new LossFigure(story, shape))));
+            var svg = Drawn.Parse(System.Text.Encoding.UTF8.GetString(SvgWriter.ToBytes(new LossFigure(story, shape))));
             List<string> texts = [.. svg.Descendants().Where(one => one.Name.LocalName == "text").Select(text => text.Value)];
             Assert.Single(texts, text => text.Contains("only copy", StringComparison.Ordinal));
             Assert.Single(texts, "× lost");

@@ -73,10 +73,10 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     [Theory]
     [InlineData("""{ "at": { "restart_probability": 1 } }""", "given", "A replica restarts")]
     [InlineData("""{ "up": "burst_factor" }""", "burst", "writes burst to")]
-    public void A_map_that_implies_its_fault_offers_no_other(string choice, string fault, string words)
+    public void A_map_that_implies_its_fault_has_that_fault(string choice, string fault, string words)
     {
         var config = Configs.Parse($$"""{ "name": "own", "count": 1, "protocols": ["v2"], "map": {{choice}} }""");
-        var map = Assert.Single(ClusterViews.Simulate(config, new(), default).Views.DistinctBy(view => view.Map.Fault)).Map;
+        var map = ClusterView.Simulate(config, new(), default).Map!;
         Assert.Equal(fault, map.Fault.Name);
         Assert.Contains(words, map.Description, StringComparison.Ordinal);
     }
@@ -87,10 +87,11 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     [Sampled]
     public void Random_points_of_a_shipped_map_have_the_outcome_of_their_region(string name)
     {
-        var views = ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf(name)), new(), default).Views;
+        var view = ClusterView.Simulate(ConfigReader.Load(ShippedConfigs.PathOf(name)), new(), default);
+        var map = view.Map!;
         var random = new Random(1);
-        var (fewestRight, mostTrials) = (int.MaxValue, views.SelectMany(view => view.Panels).Max(panel => panel.Trials));
-        foreach (var (map, panel) in views.SelectMany(view => view.Panels, (view, panel) => (view.Map, panel)))
+        var (fewestRight, mostTrials) = (int.MaxValue, view.Panels.Max(panel => panel.Trials));
+        foreach (var panel in view.Panels)
         {
             var trials = map.TrialsOf(panel.Version, default);
             var right = Enumerable.Range(0, 10_000).Select(_ => (X: random.NextDouble(), Y: random.NextDouble()))
@@ -115,7 +116,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
             var config = Configs.Parse(new PlausibleConfigs(seed).Next(count: 1).ToJsonString());
             var map = MapOf(config, seed % MapFault.All.Count);
             var panels = map.Trace(config.Protocols, ClusterMap.FinestCells, default);
-            var figure = new MapRowFigure(ClusterRows.Of(map, panels, "map"), FigureShape.Wide);
+            var figure = new MapRowFigure(ClusterRow.Of(map, panels, "map"), FigureShape.Wide);
             foreach (var labels in figure.Layout.Pictures.Select(picture => picture.Value.Labels))
             {
                 Assert.NotEmpty(labels);

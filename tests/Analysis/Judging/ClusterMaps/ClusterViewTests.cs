@@ -15,7 +15,7 @@ public sealed class ClusterViewTests
     [Heavy]
     public void A_bursty_sweep_opens_on_its_retention_and_its_most_frequent_fault()
     {
-        var row = new ClusterRows(ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf("bursty")), new(), default)).First!;
+        var row = ClusterRow.Of(ClusterView.Simulate(ConfigReader.Load(ShippedConfigs.PathOf("bursty")), new(), default))!;
         MessageAssert.InOrder(row.Subtitle, "64 MiB retention", "new address");
         MessageAssert.InOrder(row.Title, "V2 stops catching up when the missed WAL exceeds the retention", "% of this map");
         Assert.Equal(["V1.5", "V1.5 hardened", "V2", "V2.3"], row.Panels.Select(map => map.Heading));
@@ -23,74 +23,22 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void The_configs_own_fault_and_retention_win_and_the_table_keeps_every_version()
+    public void The_configs_own_fault_and_retention_win()
     {
         var config = Small(""" "v1", "v1_5", "v1_5_built" """, """ "restart_probability": 0, "retention_bytes": "1GiB" """);
-        var section = ClusterSection.Build(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster]));
+        var section = ClusterSection.Of(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster, all.Maps]));
         var svg = Drawn.ForPage(section.Figures[0].Wide);
         MessageAssert.InOrder(svg, "1 GiB retention", "is disconnected", "v1_5|v1_5_built", "V1.5, V1.5 as built", "V1: always rebuilt");
-        using var csv = new StringWriter();
-        section.Tables[0].WriteCsv(csv);
-        MessageAssert.Names(csv.ToString(), ",v1,", ",v1_5,", ",v1_5_built,");
     }
 
     [Fact]
     public void A_map_without_edges_is_a_sentence()
     {
         var findings = new SimulatedFindings(Small(""" "v1" """, """ "restart_probability": 0 """), 1).Findings;
-        var section = ClusterSection.Build(findings.With(all => [all.MapOfCluster]));
+        var section = ClusterSection.Of(findings.With(all => [all.MapOfCluster]));
         Assert.Empty(section.Figures);
-        Assert.True(MapSlide.OfCluster(findings)!.IsBlank);
+        Assert.Empty(section.Slides);
         MessageAssert.Names(section.Paragraphs[0], "V1: always rebuilt by accident");
-        Assert.Single(section.Tables);
-    }
-
-    [Theory]
-    [InlineData("", true)]
-    [InlineData(""" "primary_losses": 1 """, false)]
-    [InlineData(""" "control_outage_probability": 1 """, false)]
-    public void Rules_of_failover_share_their_trials_only_if_no_primary_can_be_replaced(string at, bool isShared)
-    {
-        var config = Small(""" "v1_5", "v1_5_built" """, at);
-        var map = new ClusterMap(config, new(config.Specs, config.Protocols, config.Map), MapFault.All[0]);
-        var panels = map.Trace(config.Protocols, 64, default);
-        Assert.Equal(isShared, ReferenceEquals(panels[0].Outlines, panels[1].Outlines));
-    }
-
-    [Fact]
-    [Heavy]
-    public void Panels_that_are_simulated_once_have_the_same_outcomes_at_random_points()
-    {
-        var (random, shared) = (new Random(1), 0);
-        var configs = Enumerable.Range(0, 12).Select(seed => new PlausibleConfigs(seed).Next(count: 1)).Select(json =>
-        {
-            json["protocols"] = JsonNode.Parse("""
-                ["v1", "v1_5", "v1_5_built", "v2", "v2_3",
-                 { "name": "a", "of": "v1", "rules": { "promotion": "v2", "fencing": "v2", "epoch_on_restart": "v2", "truncation": "v2" } },
-                 { "name": "b", "of": "v2", "rules": { "promotion": "v1", "fencing": "v1", "epoch_on_restart": "v1", "truncation": "v1" } },
-                 { "name": "c", "of": "v2_3", "rules": { "promotion": "established" } }]
-                """);
-            return Configs.Parse(json.ToJsonString());
-        });
-        foreach (var config in configs.Append(ConfigReader.Load(ShippedConfigs.PathOf("fleet"))))
-        {
-            var cluster = new OneCluster(config.Specs, config.Protocols, config.Map);
-            var all = from fault in MapFault.All
-                      from bytes in cluster.Retentions()
-                      let map = new ClusterMap(config, cluster, fault, bytes)
-                      from version in config.Protocols
-                      let trials = map.TrialsOf(version, default)
-                      group (Map: map, Trials: trials) by (fault, trials.Identity());
-            foreach (var same in all.Where(same => same.Count() > 1).SelectMany(same => Enumerable.Repeat(same, 50)))
-            {
-                var (x, y) = (same.First().Map.Across.ValueAt(random.NextDouble()), same.First().Map.Up.ValueAt(random.NextDouble()));
-                Assert.Single(same.Select(one => one.Trials.Run(x, y)).DistinctBy(outcome =>
-                    (PointKind.Of(in outcome), outcome.Reason, outcome.RecoveryS, outcome.BlockedS, outcome.BacklogEntries)));
-                shared++;
-            }
-        }
-
-        Assert.InRange(shared, 10_000, 1_000_000);
     }
 
     [Theory]
@@ -100,8 +48,11 @@ public sealed class ClusterViewTests
     [Heavy]
     public void Every_edge_has_a_name_on_its_map_or_a_number_in_the_legend(string name)
     {
-        foreach (var (map, panels) in ClusterViews.Simulate(ConfigReader.Load(ShippedConfigs.PathOf(name)), new(), default).Views)
+        var config = ConfigReader.Load(ShippedConfigs.PathOf(name));
+        foreach (var fault in MapFault.All)
         {
+            var map = new ClusterMap(config, new(config.Specs, config.Protocols, config.Map), fault);
+            var panels = map.Trace(config.Shown, ClusterMap.FinestCells, default);
             foreach (var (panel, edge) in panels.SelectMany(panel => panel.Outlines.Edges, (panel, edge) => (panel, edge)))
             {
                 var isNamed = panel.NamedEdges.Exists(named => named.Points.TrueForAll(point =>
@@ -109,7 +60,7 @@ public sealed class ClusterViewTests
                 Assert.True(isNamed || VisibleLength(panel.Outlines, edge) < 0.07, $"{panel.Version}: {map.Description}");
             }
 
-            var row = ClusterRows.Of(map, panels, "map").WithoutFlatMaps().Merged();
+            var row = ClusterRow.Of(map, panels, "map").WithoutFlatMaps().Merged();
             foreach (var figure in Enum.GetValues<FigureShape>().Select(shape => new MapRowFigure(row, shape)))
             {
                 var legend = DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure)))

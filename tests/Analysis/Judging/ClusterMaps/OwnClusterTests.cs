@@ -10,7 +10,6 @@ namespace WalSweep.Tests.Analysis.ClusterMaps;
 public sealed class OwnClusterTests
 {
     private const string _writes = """ "write_rate": { "log_uniform": ["200/s", "8k/s"] }, "catchup_rate": "30k/s", """;
-    private const string _retentions = _writes + """ "retention_bytes": { "choice": ["128MiB", "1GiB", "24GiB"] } """;
 
     [Theory]
     [InlineData(0, 0)]
@@ -20,15 +19,15 @@ public sealed class OwnClusterTests
     public void The_opening_map_agrees_with_the_rows(int restarts, int moves)
     {
         using var folder = new TemporaryFolder();
-        var json = Json(_retentions, "40min", $""", "restart_probability": {restarts}, "address_change_probability": {moves} """);
+        var json = Json(_writes + """ "retention_bytes": "1GiB" """, "40min",
+            $""", "restart_probability": {restarts}, "address_change_probability": {moves} """);
         File.WriteAllText(folder["own.json"], json);
         TestCli.Expect(ExitCode.Done, "run", folder["own.json"], "--out", folder["out"], "--no-report");
-        var map = new ClusterRows(ClusterViews.Simulate(Configs.Parse(json), new(), default)).First!;
+        var map = ClusterRow.Of(ClusterView.Simulate(Configs.Parse(json), new(), default))!;
         var rows = StoredRows.Of(folder["out"]);
         var agreeing = rows.Count(row =>
         {
-            var kept = NumberText.Bytes(row.Number("retention_bytes"));
-            var panel = map.Panels.Single(one => one.Version!.Name == row["protocol"] && one.Detail == kept);
+            var panel = map.Panels.Single(one => one.WithTwins.Any(twin => twin.Version.Name == row["protocol"]));
             var kind = panel.Outlines.KindAt(map.X.FractionOf(row.Number(map.X.Column)), map.Y.FractionOf(row.Number(map.Y.Column)));
             var stored = row["ended"] != "completed" ? OutcomeKind.NotRecovered
                 : row["path"] is "catchup" or "no_gap" ? OutcomeKind.CaughtUp
@@ -48,19 +47,16 @@ public sealed class OwnClusterTests
     public void The_most_frequent_fault_comes_first(string restarts, string moves, string fault)
     {
         var config = Configs.Parse(Json("", "1min", $""", "restart_probability": {restarts}, "address_change_probability": {moves} """));
-        Assert.Equal(fault, new OwnValues(config).Faults()[0].Name);
+        Assert.Equal(fault, new OwnValues(config).Fault().Name);
     }
 
     [Fact]
     [Heavy]
-    public void If_nothing_differs_the_title_says_so_and_other_views_are_marked()
+    public void If_nothing_differs_the_title_says_so()
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
-        var figure = ClusterSection.Build(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster])).Figures[0];
+        var figure = ClusterSection.Of(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster])).Figures[0];
         MessageAssert.InOrder(figure.Wide.Title, "V1.5 and V2 agree", "always catches up");
-        Assert.All(figure.Views!.Others, other => Assert.StartsWith("What if", other.Wide.Title, StringComparison.Ordinal));
-        var labels = figure.Views.Switches.SelectMany(one => one.Positions).Select(at => at.Label).Distinct();
-        Assert.Equal(["disconnect", "3\u00a0GiB"], labels.Where(label => !label.EndsWith("(what if)", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -68,7 +64,7 @@ public sealed class OwnClusterTests
     public void With_a_fixed_write_rate_the_title_names_the_edge_at_that_rate()
     {
         const string Settings = """ "write_rate": "2k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "reservation_ttl": "2min" """;
-        var map = new ClusterRows(ClusterViews.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default)).First!;
+        var map = ClusterRow.Of(ClusterView.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default))!;
         MessageAssert.InOrder(map.Title, "At write rate 7.81 MiB/s", "the replay outlasts its 2 min reservation");
         Assert.Equal(map.Y.FractionOf(2000), Assert.Single(map.Marks)[0].Y);
     }
@@ -80,18 +76,17 @@ public sealed class OwnClusterTests
         const string Settings = """
             "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB", "rebuild_rate": "200MiB/s"
             """;
-        var panel = ClusterViews.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default).Views[0].Panels[^1];
+        var panel = ClusterView.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default).Panels[^1];
         Assert.Contains(panel.NamedEdges, edge => !edge.EndsCatchup && edge.Words.Label == "replay takes 32 rounds");
     }
 
     [Fact]
     [Heavy]
-    public void Varied_retentions_are_side_by_side_even_if_the_device_caps_one()
+    public void The_map_says_if_the_device_caps_its_retention()
     {
-        var map = new ClusterRows(ClusterViews.Simulate(Configs.Parse(Json(_retentions, "40min")), new(), default)).First!;
-        MessageAssert.InOrder(
-            new MapRowFigure(map, FigureShape.Wide).Description, "V1.5: 128 MiB", "V2: 128 MiB", "V1.5: 1 GiB", "V2: 1 GiB", "V1.5: 24 GiB",
-            "V2: 24 GiB", "caps the retention at 16 GiB");
+        var config = Configs.Parse(Json(_writes + """ "retention_bytes": "24GiB" """, "40min"));
+        var map = ClusterRow.Of(ClusterView.Simulate(config, new(), default))!;
+        MessageAssert.Names(new MapRowFigure(map, FigureShape.Wide).Description, "caps the retention at 16 GiB");
     }
 
     [Theory]

@@ -44,7 +44,6 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
             """);
         var map = RightChoice.Of(config, ProtocolVersion.V2, [new(VolumeParameters.RetentionBytes, _gib)], new(), default)!;
         var (plane, panels) = map.Rows[1];
-        Assert.Equal(plane.Up.ValueAt(0.3), plane.ValueAt(new(0, 0.3), VolumeParameters.RetentionBytes));
         Assert.All([ChoiceKind.RebuildsTooSoon, ChoiceKind.ReplaysTooLong], kind => Assert.True(panels[^2].Outlines.ShareOf(kind) < 0.005));
         Assert.Contains("keeps 1 × volume", new RightChoiceText(map).HeadingOf(plane, panels[^2]));
     }
@@ -150,7 +149,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {
         var map = MapOf(Shipped(name, change), advisedGiB);
-        var slide = MapSlide.OfChoices(map)!;
+        var slide = MapSlide.Of(map);
         var figures = Enum.GetValues<FigureShape>().Select(shape => RightChoiceFigure.OnPage(map, shape)).ToList();
         if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } folder)
         {

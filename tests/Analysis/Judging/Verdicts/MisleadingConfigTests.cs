@@ -145,6 +145,6 @@ public sealed class MisleadingConfigTests
     public void No_title_asks_where_V1_should_stop_catching_up()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("two"));
-        Assert.Equal("Where do the versions stop recovering?", BoundarySection.Build(sweep.Findings).Heading);
+        Assert.Equal("Where do the versions stop recovering?", BoundarySection.Of(sweep.Findings).Heading);
     }
 }

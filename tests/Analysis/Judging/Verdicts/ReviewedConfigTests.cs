@@ -125,7 +125,7 @@ public sealed class ReviewedConfigTests
               "parameters": { "sync_interval": { "choice": { "values": ["10ms", "10s"], "weights": [1, 49] } } } }
             """);
         MessageAssert.InOrder(sweep.Remarks, "failing primary", "cut off", "under V1.5");
-        var table = SafetyTestSection.Build(sweep.Findings)!.Tables[0];
+        var table = SafetyTestSection.Of(sweep.Findings)!.Tables[0];
         var column = table.Columns.ToList().FindIndex(one => one.Name == "loss_high");
         var limits = table.Rows.Select(row => double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture)).ToList();
         Assert.InRange(limits[0], 2 * limits[1], 0.1);

@@ -73,8 +73,6 @@ public sealed class SweepCountsTests
 
         foreach (var (first, second) in ((bool, bool)[])[(false, false), (false, true), (true, false), (true, true)])
         {
-            Assert.Equal(_scenarios.Count(one => one.Trials[0].Explicit == first && one.Trials[1].Explicit == second),
-                _counts.CountsOf(0).ExplicitOf(first, second));
             Assert.Equal(_scenarios.Count(one => IsSafe(one.Trials[0]) == first && IsSafe(one.Trials[1]) == second),
                 _counts.CountsOf(0).SafeOf(first, second));
         }
@@ -96,10 +94,6 @@ public sealed class SweepCountsTests
             Assert.Equal(1.959963984540054 * deviation / Math.Sqrt(differences.Length), counted.MeanIntervalS().HalfWidth, 1e-6);
             Assert.Equal((differences.Count(difference => difference < 0), differences.Count(difference => difference > 0)),
                 (counted.Below, counted.Above));
-            Assert.Equal(
-                times.Count(pair => double.IsNaN(pair[1]) && !double.IsNaN(pair[0])), _counts.CountsOf(0).HavingOf(time, true, false));
-            Assert.Equal(
-                times.Count(pair => double.IsNaN(pair[0]) && !double.IsNaN(pair[1])), _counts.CountsOf(0).HavingOf(time, false, true));
         }
     }
 
@@ -125,8 +119,6 @@ public sealed class SweepCountsTests
             }
 
             Assert.Equal(_scenarios.Sum(one => one.Trials[protocol].LostEntries), totals.LostEntries);
-            Assert.Equal(_scenarios.Count(one => !double.IsNaN(one.Trials[protocol].RecoveryS + one.Trials[protocol].BestRecoveryS)),
-                totals.RegretS.Count);
             Assert.Equal(_scenarios.Max(one => one.Trials[protocol].BlockedS), totals.BlockedS.Max);
         }
     }

@@ -31,33 +31,6 @@ public sealed class CellTimesTests
     }
 
     [Fact]
-    public void A_quantile_interval_encloses_its_order_statistics()
-    {
-        var random = new Random(Seed);
-        foreach (var count in (int[])[5, 6, 40, 1_000])
-        {
-            var times = new CellTimes(3);
-            double[] all = [.. Enumerable.Range(0, count).Select(_ => 0.01 * Math.Exp(10 * random.NextDouble()))];
-            foreach (var (index, timeS) in all.Index())
-            {
-                times.Add(2 * (index % 2), timeS);
-            }
-
-            Array.Sort(all);
-            var ranks = QuantileRanks.Of(count, 500);
-            var interval = times.QuantileInterval([0, 2], 500);
-            Assert.Equal((count < 6, count < 6), (double.IsNaN(interval.Low), double.IsNaN(interval.High)));
-            if (count >= 6)
-            {
-                // A slot is a quarter of a doubling: at most a quarter of its lower end wide.
-                var (low, high) = (all[ranks.Low - 1], all[ranks.High - 1]);
-                Assert.True(interval.Low <= low && low < interval.Low * 1.25 && high < interval.High && interval.High <= high * 1.25,
-                    $"{count}: {interval} for {low} and {high}");
-            }
-        }
-    }
-
-    [Fact]
     public void Times_out_of_range_are_counted_as_zero_or_infinite()
     {
         var times = new CellTimes(1);
@@ -65,12 +38,6 @@ public sealed class CellTimesTests
         times.Add(0, CellTimes.LowestS / 2);
         times.Add(0, CellTimes.HighestS * 3);
         Assert.Equal((3, 0.0, double.PositiveInfinity), (times.CountIn(0), times.Quantile(0, 500), times.Quantile(0, 1000)));
-        for (var i = 0; i < 20; i++)
-        {
-            times.Add(0, i % 2 == 0 ? 0 : CellTimes.HighestS * 2);
-        }
-
-        Assert.Equal(new Interval(0, double.PositiveInfinity), times.QuantileInterval([0], 500));
     }
 
     /// <summary>Compares with a sorted list in which unfinished recoveries are infinite.</summary>
@@ -89,15 +56,9 @@ public sealed class CellTimesTests
         all.ForEach(timeS => times.Add(1, timeS));
         all.AddRange(Enumerable.Repeat(double.PositiveInfinity, never));
         all.Sort();
-        var (median, interval, ranks) =
-            (all[(all.Count - 1) / 2], times.QuantileInterval([0, 1], 500, never), QuantileRanks.Of(all.Count, 500));
-        double[] found = [times.Quantile([0, 1], 500, never), interval.Low, interval.High];
-        double[] expected = [median, all[(int)ranks.Low - 1], all[(int)ranks.High - 1]];
-        Assert.All(found.Zip(expected), two =>
-            Assert.True(two.First == two.Second || (two.First <= two.Second * 1.25 && two.First >= two.Second / 1.25), $"{two}"));
-        Assert.Equal(never > 50, double.IsInfinity(found[0]));
-        Assert.True(double.IsInfinity(times.Quantile([0], 500, 1)));
-        Assert.True(double.IsNaN(times.Quantile([0], 500)));
+        var (median, found) = (all[(all.Count - 1) / 2], times.Quantile([0, 1], 500, never));
+        Assert.InRange(found, median / 1.25, median * 1.25);
+        Assert.Equal(never > 50, double.IsInfinity(found));
     }
 
     /// <summary>A rebuild of 20 TiB at 10 MiB/s takes 24 days.</summary>

@@ -111,26 +111,6 @@ public sealed class ChoiceAxisTests
             StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void With_a_choice_of_outages_the_catch_up_limit_lies_between_two_of_them()
-    {
-        var config = Configs.Parse("""
-            {
-              "name": "between", "count": 4000, "protocols": ["v2"],
-              "parameters": { "write_rate": "5k/s", "retention_bytes": { "choice": ["512MiB", "800MiB"] } },
-              "weather": { "outage": { "choice": ["10s", "20s", "40s", "10min"] }, "restart_probability": 1 }
-            }
-            """);
-        var findings = new SimulatedFindings(config, 4000).Findings;
-        var limit = findings.CatchupLimitOf(findings.MapOf(MapPlan.OutageByRetention)!)!;
-        Assert.Equal([(2.0, 2, 2), (3.0, 3, 3)], limit.Bands[0].Rows.Select(row => (row.EstimateCells, row.LowEdge, row.HighEdge)));
-        Assert.Empty(limit.Comparisons[0].Disagreeing);
-        var rows =
-            RegionSection.Build(findings.WithMaps()).Tables
-                .Single(table => table.Name.StartsWith("boundary-rows", StringComparison.Ordinal)).Rows;
-        Assert.Equal([("536870912", "20"), ("838860800", "40")], rows.Select(row => (row.Cells[2].Value, row.Cells[5].Value)));
-    }
-
     private static SweepConfig With(ParameterDefinition definition, params double[] choice)
     {
         var config =

@@ -40,7 +40,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
     public void Two_samples_of_one_version_differ_significantly_only_at_the_stated_rate()
     {
         var (first, second) = (Outcomes(FirstSeed, Replications * PairsEach), Outcomes(SecondSeed, Replications * PairsEach));
-        var (significant, missed) = (new int[3], new int[PairedTimes.All.Length]);
+        var (significant, missed) = (new int[2], new int[PairedTimes.All.Length]);
         var counts = new PairCounts();
         for (var replication = 0; replication < Replications; replication++)
         {
@@ -52,7 +52,6 @@ public sealed class PairNullTests(ITestOutputHelper output)
 
             significant[0] += McNemar.PValue(Only(counts, isFirst: true), Only(counts, isFirst: false)) <= Level ? 1 : 0;
             significant[1] += McNemar.PValue(counts.SafeOf(true, false), counts.SafeOf(false, true)) <= Level ? 1 : 0;
-            significant[2] += counts.DifferencesOf(PairedTime.Recovery).LogSignTestPValue <= Math.Log(Level) ? 1 : 0;
             foreach (var time in PairedTimes.All)
             {
                 missed[(int)time] += counts.DifferencesOf(time).MeanIntervalS().Contains(0) ? 0 : 1;
@@ -60,7 +59,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
         }
 
         output.WriteLine($"seeds {FirstSeed} and {SecondSeed}, {Replications} replications of {PairsEach} pairs, 5 %: "
-            + $"caught up significant {significant[0]}, safe {significant[1]}, recovery by signs {significant[2]}; "
+            + $"caught up significant {significant[0]}, safe {significant[1]}; "
             + $"means missed {string.Join(", ", PairedTimes.All.Select(time => $"{PairedTimes.Label(time)} {missed[(int)time]}"))}");
         Assert.All(significant, count => AssertRate(count, 0.02, Level));
         Assert.All(missed, count => AssertRate(count, 0.03, 0.06));
@@ -82,7 +81,6 @@ public sealed class PairNullTests(ITestOutputHelper output)
         foreach (var (onlyFirst, onlySecond) in new[]
         {
             (Only(counts, true), Only(counts, false)),
-            (counts.ExplicitOf(true, false), counts.ExplicitOf(false, true)),
             (counts.SafeOf(true, false), counts.SafeOf(false, true)),
         })
         {
@@ -93,10 +91,9 @@ public sealed class PairNullTests(ITestOutputHelper output)
         foreach (var time in PairedTimes.All)
         {
             var differences = counts.DifferencesOf(time);
-            Assert.Equal((0, 0, new Interval(0, 0)), (differences.MeanS, differences.LogSignTestPValue, differences.MeanIntervalS()));
+            Assert.Equal((0, new Interval(0, 0)), (differences.MeanS,  differences.MeanIntervalS()));
             Assert.Equal(differences.Count, differences.Equal);
             Assert.InRange(differences.Count, 1_000, 5_000);
-            Assert.Equal((0, 0), (counts.HavingOf(time, true, false), counts.HavingOf(time, false, true)));
         }
     }
 

@@ -26,22 +26,6 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
 
     private const string Totals = Differing + " select concat_ws(' ', kind, count(*)) from differing group by kind";
 
-    /// <summary>On the plane, each version of a scenario can be in another cell.</summary>
-    private const string OnPlane = Differing + """
-         select concat_ws(' ', x_cell, y_cell, kind, count(*)) from differing join 'cells/plane.parquet' cells
-          on cells.protocol = 'v2'
-          and backlog_entries * 4096 / retention_bytes >= from_backlog_share and backlog_entries * 4096 / retention_bytes < to_backlog_share
-          and write_rate_per_s / catchup_rate_per_s >= from_load and write_rate_per_s / catchup_rate_per_s < to_load
-        group by x_cell, y_cell, kind
-        """;
-
-    private const string OnFirstMap = Differing + """
-         select concat_ws(' ', x_cell, y_cell, kind, count(*)) from differing join 'cells/outage-write-rate.parquet' cells
-          on cells.protocol = 'v2' and outage_s >= from_outage_s and outage_s < to_outage_s
-          and write_rate_per_s >= from_write_rate_per_s and write_rate_per_s < to_write_rate_per_s
-        group by x_cell, y_cell, kind
-        """;
-
     private static readonly (Timing Timing, OutcomeKind First, OutcomeKind Second)[] _kinds =
     [
         .. from timing in new[] { Timing.ClearlySooner, Timing.ClearlyLater }
@@ -52,7 +36,7 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
 
     [NodeFact]
     [Nightly]
-    public void The_clear_differences_in_the_receipts_match_a_DuckDB_recount_in_total_and_per_cell()
+    public void The_clear_differences_in_the_receipts_match_a_DuckDB_recount()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
         using var folder = new TemporaryFolder();
@@ -75,14 +59,7 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
             select $"{place}{config.Protocols[pair.Item.First].Name} {config.Protocols[pair.Item.Second].Name} {kind.Timing} "
                 + $"{OutcomeKinds.Column(kind.First)} {OutcomeKinds.Column(kind.Second)} {count}";
 
-        IEnumerable<string> Cells(string name) =>
-            from map in counted.Counts.Maps.Select(counts => counts.Map).Where(map => map.Name == name)
-            from x in Enumerable.Range(0, map.X.Axis.CellCount)
-            from y in Enumerable.Range(0, map.Y.Axis.CellCount)
-            from line in Lines($"{x} {y} ", pair => timings.CellOf(map, pair, x, y))
-            select line;
-
-        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Totals, OnPlane, OnFirstMap }));
+        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Totals }));
         Node.Install(output);
         var (queried, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
         Assert.True(queried == 0, text);
@@ -91,7 +68,6 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         IEnumerable<string>[] stored =
         [
             Lines("", timings.TotalOf),
-            Cells(MapPlan.Plane), Cells(MapPlan.OutageByWriteRate),
         ];
         foreach (var (answer, lines) in answers.Zip(stored))
         {

@@ -9,7 +9,7 @@ using Row = System.Collections.Generic.Dictionary<string, string>;
 
 namespace WalSweep.Tests.Analysis.Regions;
 
-/// <summary>The report's first two charts: the map of regions, and the cliff.</summary>
+/// <summary>The report's first picture: the map of regions, or the cliff in its place.</summary>
 public sealed class RegionChartTests
 {
     private const string _fiveRetentions = """ "retention_bytes": { "choice": ["64MiB", "256MiB", "1GiB", "2GiB", "4GiB"] } """;
@@ -30,27 +30,30 @@ public sealed class RegionChartTests
 
     [Fact]
     [Heavy]
-    public void The_cells_the_cliff_and_the_score_agree_with_the_stored_rows()
+    public void The_cells_and_the_score_agree_with_the_stored_rows()
     {
         using var folder = new TemporaryFolder();
         TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", "4k", "--set", "rows=all", "--set", "seed=77", "--out", folder.Path);
         var rows = StoredRows.Of(folder.Path).ToLookup(row => row["protocol"]);
-        List<Row> Table(string name) => StoredRows.OfCsv(File.ReadAllText(folder[$"report/{name}.csv"]));
         static double BytesPerS(Row row) => 4096 * row.Number(VolumeParameters.WriteRate.Column);
         static double Ratio(Row row) =>
             row.Number("outage_s") * BytesPerS(row) / Math.Min(row.Number("retention_bytes"), row.Number("wal_capacity_bytes"));
 
-        var cells = Table("regions-cells");
-        Assert.Equal(6 + 6 + 2, cells.DistinctBy(cell => (cell["protocol"], cell["retention_bytes"])).Count());
-        Assert.Contains(cells, cell => cell.Number("not_recovered") > 0);
-        Assert.All(cells, cell => AssertCounts(cell, rows[cell["protocol"]].Where(row =>
-            (cell["retention_bytes"] == "" || row.Number("retention_bytes") == cell.Number("retention_bytes"))
-            && IsIn(cell, "outage_s", row.Number("outage_s")) && IsIn(cell, "write_bytes_per_s", BytesPerS(row)))));
+        var config = SweepFolder.ReadLocked(new ResultsLayout(folder.Path))!;
+        var findings = new SimulatedFindings(config, 4000).Findings.WithMaps();
+        var panels = FirstMap.Of(findings, findings.RegionSample, [ProtocolVersion.V15, ProtocolVersion.V2])!.Panels;
+        Assert.Equal(6 + 6, panels.Count);
+        foreach (var (version, cells, retention) in panels)
+        {
+            var byCell = rows[version.Name].Where(row => row.Number("retention_bytes") == retention!.FromBytes).ToLookup(
+                row => (cells.X.CellOf(row.Number("outage_s")), cells.Y.CellOf(row.Number(VolumeParameters.WriteRate.Column))));
+            Assert.All(PlotArea.CellsOf(cells.X, cells.Y), at => AssertCounts(cells[at.Item1, at.Item2], byCell[at]));
+        }
 
-        var points = Table("regions-ratio").FindAll(point => rows.Contains(point["protocol"]));
-        Assert.InRange(points.Count, 60, 200);
-        Assert.All(points, point => AssertCounts(point, rows[point["protocol"]].Where(row =>
-            IsIn(point, "retention_bytes", row.Number("retention_bytes")) && IsIn(point, "ratio", Ratio(row)))));
+        var points = CliffCurve.OverAllRetentions(findings.RegionSample!.Main).Points;
+        Assert.InRange(points.Count, 10, 200);
+        Assert.All(
+            points, point => AssertCounts(point.Outcomes, rows["v2"].Where(row => Ratio(row) >= point.From && Ratio(row) <= point.To)));
 
         static string CaughtUp(IEnumerable<Row> some) => NumberText.Percent(some.Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0));
         double[] drawnBytes = [64 << 20, 1 << 30, 48L << 30];
@@ -69,7 +72,7 @@ public sealed class RegionChartTests
     public void Each_version_has_a_panel_for_three_retentions_with_the_formula_and_the_timer()
     {
         var figures = FiguresOf(_fiveRetentions);
-        Assert.Equal(["regions", "regions-ratio"], figures.Select(figure => figure.Name));
+        Assert.Equal(["regions"], figures.Select(figure => figure.Name));
         MessageAssert.Fits($"V2 catches up in … {_rule}, and in … if not", figures[0].Title);
         MessageAssert.InOrder(figures[0].Description, "V1.5, retention 64 MiB", "V1.5, retention 1 GiB", "V2, retention 4 GiB");
         MessageAssert.InOrder(TextOf(figures[0]), "V1 always rebuilds", "catches up", "rebuilds", "V1.5 drops WAL after 5 min");
@@ -134,7 +137,7 @@ public sealed class RegionChartTests
         TextOf(FiguresOf(""" "entry_bytes": { "choice": ["1KiB", "16KiB"] } """)[0]), _rule, "MiB/s", "a sample, the first 1,500");
 
     [Fact]
-    public void Where_writes_stop_both_charts_say_so_and_neither_states_the_rule() => Assert.All(FiguresOf("\"replicas\": 1"), figure =>
+    public void Where_writes_stop_the_map_says_so_and_does_not_state_the_rule() => Assert.All(FiguresOf("\"replicas\": 1"), figure =>
     {
         Assert.DoesNotMatch("(fits|exceeds) the retention", figure.Title);
         MessageAssert.Names(TextOf(figure), "Writes are blocked during");
@@ -155,7 +158,7 @@ public sealed class RegionChartTests
         // The legend has one shape, and each version another.
         var figures = FiguresOf(Rates);
         Assert.Equal(1 + 3, ShapesOf(figures[0])[StrandedSquare.Style].Count());
-        MessageAssert.Names(TextOf(figures[1]), "not recovered under V");
+        MessageAssert.Names(TextOf(FiguresOf(Rates, outage: "\"1min\"")[0]), "not recover");
     }
 
     [Fact]
@@ -177,8 +180,7 @@ public sealed class RegionChartTests
         Assert.InRange(score.RightShare, 0.9, 1);
         Assert.InRange(score.Fitting.ShareOf(OutcomeKind.CaughtUp), 0.5, 0.9);
         var stranded = NumberText.Percent(findings.Summary.Protocols[0].ShareOf(OutcomeKind.NotRecovered));
-        var charts = RegionCharts.Of(findings)!;
-        Assert.All([charts.Map!, charts.Cliff!], chart => MessageAssert.Fits($"…and does not recover in {stranded}", chart.Text.Title));
+        MessageAssert.Fits($"…and does not recover in {stranded}", RegionCharts.Of(findings).ForPage!.Text.Title);
     }
 
     [Theory]
@@ -215,14 +217,11 @@ public sealed class RegionChartTests
     [InlineData(_outages, true)]
     [InlineData("\"1min\"", true)]
     [InlineData(_outages, false)]
-    public void A_picture_in_one_colour_is_blank(string outage, bool writesWait)
+    public void A_picture_in_one_colour_gets_no_slide(string outage, bool writesWait)
     {
         var parameters = $""" "replicas": {(writesWait ? 1 : 2)}, "retention_time": "none", "catchup_rate": "1M/s" """;
-        Assert.Equal(writesWait, MapSlide.OfSweep(FindingsOf(parameters, """ "v1", "v1_5", "v2" """, outage))!.IsBlank);
+        Assert.Equal(writesWait, RegionSection.Of(FindingsOf(parameters, """ "v1", "v1_5", "v2" """, outage)).Slides.Count == 0);
     }
-
-    private static bool IsIn(Row cell, string range, double value) =>
-        value >= cell.Number($"{range}_from") && (cell[$"{range}_to"] == "inf" || value <= cell.Number($"{range}_to"));
 
     private static string OutcomeOf(Row row) => (row["ended"], row["path"]) switch
     {
@@ -231,10 +230,12 @@ public sealed class RegionChartTests
         _ => "rebuilt",
     };
 
-    private static void AssertCounts(Row cell, IEnumerable<Row> rows)
+    private static void AssertCounts(OutcomeCounts cell, IEnumerable<Row> rows)
     {
         var outcomes = rows.ToLookup(OutcomeOf);
-        Assert.All(["caught_up", "rebuilt", "not_recovered"], (string name) => Assert.Equal(outcomes[name].Count(), cell.Number(name)));
+        Assert.Equal(
+            (outcomes["caught_up"].Count(), outcomes["rebuilt"].Count(), outcomes["not_recovered"].Count()),
+            (cell.CaughtUp, cell.Rebuilt, cell.NotRecovered));
     }
 
     private static ILookup<string, XElement> ShapesOf(IFigure figure) =>
@@ -244,7 +245,7 @@ public sealed class RegionChartTests
         ' ', XDocument.Parse(Drawn.Alone(figure)).Descendants().Where(one => one.Name.LocalName == "text").Select(one => one.Value));
 
     private static List<IFigure> FiguresOf(string parameters, string versions = """ "v1", "v1_5", "v2" """, string outage = _outages) =>
-        [.. RegionSection.Build(FindingsOf(parameters, versions, outage)).Figures.Where(one => !one.IsFolded).Select(one => one.Wide)];
+        [.. RegionSection.Of(FindingsOf(parameters, versions, outage)).Figures.Select(one => one.Wide)];
 
     private static SweepFindings FindingsOf(string parameters, string versions, string outage)
     {

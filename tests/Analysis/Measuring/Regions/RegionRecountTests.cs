@@ -1,4 +1,5 @@
 using System.Text.Json;
+using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Running;
 using Xunit.Abstractions;
@@ -60,15 +61,37 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
                 """);
             output.WriteLine(File.ReadAllText(folder["config.json"]));
             TestCli.Expect(ExitCode.Done, "run", folder["config.json"], "--out", folder["out"], "--no-report");
-            var table = TestCli.Run("analyze", folder["out"], "--table", "regions-cells", "--format", "csv");
-            Assert.True(table.ExitCode == ExitCode.Done, table.Errors);
-            File.WriteAllText(folder["out/cells.csv"], table.Output);
+            File.WriteAllLines(folder["out/cells.csv"], CellsOf(RareSectionTests.FindingsIn(folder["out"]).WithMaps()));
             File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Query(retention, entryBytes) }));
             var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
             Assert.True(exitCode == 0, text);
             var versions = JsonSerializer.Deserialize<string[][][]>(text)![0][1..];
             Assert.InRange(versions.Length, 2, 4);
             Assert.All(versions, row => Assert.Equal([row[0], $"{count}", "0"], row));
+        }
+    }
+
+    /// <summary>The cells of the first map as CSV. A panel's scenarios beyond the axes get one more row, without a place.</summary>
+    private static IEnumerable<string> CellsOf(SweepFindings findings)
+    {
+        static string Line(params object?[] values) =>
+            string.Join(',', values.Select(value => Convert.ToString(value, CultureInfo.InvariantCulture)));
+        yield return "protocol,retention_bytes,retention_bytes_to,outage_s_from,outage_s_to,write_bytes_per_s_from,write_bytes_per_s_to,"
+            + "caught_up,rebuilt,not_recovered";
+        foreach (var (version, cells, kept) in FirstMap.Of(findings, findings.RegionSample, [.. findings.Config.Shown])!.Panels)
+        {
+            string Row(string place, OutcomeCounts counts) =>
+                Line(version.Name, kept?.FromBytes, kept?.ToBytes, place, counts.CaughtUp, counts.Rebuilt, counts.NotRecovered);
+            foreach (var (x, y) in PlotArea.CellsOf(cells.X, cells.Y).Where(at => cells[at.Item1, at.Item2].Total > 0))
+            {
+                var (outageS, rate, entryBytes) = (cells.X.RangeOf(x), cells.Y.RangeOf(y), cells.Y.EntryBytes ?? 1);
+                yield return Row(Line(outageS.From, outageS.To, entryBytes * rate.From, entryBytes * rate.To), cells[x, y]);
+            }
+
+            if (cells.Outside.Total > 0)
+            {
+                yield return Row(",,,", cells.Outside);
+            }
         }
     }
 

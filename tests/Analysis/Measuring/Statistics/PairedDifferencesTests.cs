@@ -179,7 +179,7 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     {
         var random = new Random(Seed);
         var checks = TestSample.IsLong ? 20_000 : 2000;
-        var (significant, meanHeld) = (0, 0);
+        var meanHeld = 0;
         var differences = new PairedDifferences();
         for (var check = 0; check < checks; check++)
         {
@@ -192,12 +192,10 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
                     random.Next(10) == 0 ? w : w - Math.Log(1 - random.NextDouble()));
             }
 
-            significant += differences.LogSignTestPValue <= Math.Log(0.05) ? 1 : 0;
             meanHeld += differences.MeanIntervalS().Contains(0) ? 1 : 0;
         }
 
-        output.WriteLine($"seed {Seed}, {pairs} pairs: significant {significant}, mean held {meanHeld} of {checks}");
-        Assert.True(1 - Binomial.CDF(0.05, checks, significant - 1) > ErrorRate, $"seed {Seed}: significant {significant} of {checks}");
+        output.WriteLine($"seed {Seed}, {pairs} pairs:  mean held {meanHeld} of {checks}");
         Assert.True(Binomial.CDF(0.94, checks, meanHeld) > ErrorRate && 1 - Binomial.CDF(0.96, checks, meanHeld - 1) > ErrorRate,
             $"seed {Seed}: the mean's interval held {meanHeld} of {checks}");
     }

@@ -33,15 +33,4 @@ public sealed class OutcomeKindTests
         Assert.Equal(OutcomeKind.RebuiltByDecision, new OutcomeCounts(2, 5, 5, 1).Dominant);
         Assert.Equal(OutcomeKind.CaughtUp, new OutcomeCounts(5, 5, 5, 5).Dominant);
     }
-
-    /// <summary>A split of ten tosses at least as uneven as 8 to 2 has a chance of 11 %. For 9 to 1 it is 2 %.</summary>
-    [Fact]
-    public void The_second_outcome_is_a_contender_unless_it_is_significantly_rarer()
-    {
-        Assert.Equal(OutcomeKind.RebuiltByAccident, new OutcomeCounts(0, 8, 2, 1).Contender);
-        Assert.Null(new OutcomeCounts(0, 9, 1, 1).Contender);
-        Assert.Equal(OutcomeKind.RebuiltByDecision, new OutcomeCounts(5, 5, 5, 5).Contender);
-        Assert.Null(new OutcomeCounts(3, 0, 0, 0).Contender);
-        Assert.Null(new OutcomeCounts(0, 0, 0, 0).Contender);
-    }
 }

@@ -30,22 +30,15 @@ public sealed class SavedTrialsTests : IDisposable
     [Heavy]
     public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
     {
-        var findings = ReportTwice("fleet", "--count", "600", "--set", "boundary_charts.count=500");
+        var findings = ReportTwice("fleet", "--count", "600");
         AssertSaved(
-            Study.ChartsOfBoundaries, Study.CurvesOfRules, Study.RangesOfRatios, Study.ForcedReplaysAndCopies, Study.SafetyTest,
+             Study.CurvesOfRules, Study.RangesOfRatios, Study.ForcedReplaysAndCopies, Study.SafetyTest,
             Study.MapOfOneCluster, Study.HoverTexts, Study.MapOfRegions, Study.TypicalScenarios, Study.Designs, Study.MapOfChoices);
         Assert.Contains(findings.LimitStudy!.Findings, finding => finding.Curve is not null);
         Assert.NotNull(findings.Safety.Loss!.Counts);
 
         var page = File.ReadAllText(_folder["out/report/index.html"]);
         Assert.Equal(2, PageAgain(new ConfigChange("--at", "map.at.write_rate", "2k/s")).Simulated);
-
-        // Release 5 wrote rows for the hidden versions, so the files still have them.
-        foreach (var table in (string[])["safety-test", "v2-boundaries"])
-        {
-            var lines = StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"]));
-            Assert.Equal(["v2_1", "v2_2", "v2_3"], lines.Select(line => line["protocol"]).Intersect(["v2_1", "v2_2", "v2_3"]));
-        }
 
         // The typical scenarios came from the sweep itself, and are now simulated.
         var cache = File.ReadAllBytes(Layout.SavedTrialsPath);

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
@@ -42,29 +41,8 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
     internal static string HeadingOf(Measure measure, bool strands) =>
         strands && measure == Verdicts.Measure.Mean ? "Mean time, if recovered" : DisplayText.Capital(measure.Heading);
 
-    /// <summary>The line of V2 recommended; none if it would hardly differ from V2's own.</summary>
-    internal static IEnumerable<(Series Look, List<ExperimentResult> Points)> Recommended(
-        ProtocolVersion version, List<ExperimentResult> own, List<ExperimentResult> recommended, List<Measure> measures)
-    {
-        var look = LookOf(ProtocolVersion.V2Recommended, []) with { Version = version };
-        bool Differ(ExperimentResult first, ExperimentResult second) =>
-            measures.Exists(measure => first.IsWorseThan(second, measure) || second.IsWorseThan(first, measure));
-        return own.Zip(recommended, Differ).Contains(true) ? [(look, recommended)] : [];
-    }
-
     internal static Series LookOf(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep) =>
         new(version.Label, VersionTheme.IndexOf(version, sweep), []) { Version = version };
-
-    /// <summary><paramref name="marked"/> is where the boundary lies, if that is not at 1.</summary>
-    internal Chart Over(BoundaryKind kind, double? marked = null)
-    {
-        var chart = OverRatio(BoundaryVerdict.RatioOf(kind), isLinear: kind == BoundaryKind.ReplayRate);
-        return marked is not { } limit ? chart : chart with
-        {
-            X = chart.X with { OwnTicks = [(limit, BoundaryVerdict.RatioText(limit))] },
-            VerticalLines = [.. chart.VerticalLines, (limit, Theme.CurveStyle(1))],
-        };
-    }
 
     /// <summary>The first curve must have points.</summary>
     internal Chart OverRatio(string ratio, bool isLinear)

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
@@ -17,8 +16,10 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     /// <summary>An audience cannot follow more lines in one chart.</summary>
     internal const int MostLines = 4;
 
-    /// <summary>Which of the four ratios it is about; null for none.</summary>
-    internal BoundaryKind? Kind { get; init; }
+    internal string FigureName => Name == V2Limit.Retention.Name ? "boundary-retention" : $"boundary-{Name.Replace('_', '-')}";
+
+    /// <summary>Whether its curves are shaded with their intervals.</summary>
+    internal bool HasBands { get; init; }
 
     /// <summary>Which scenarios it shows, and what was changed for all its curves.</summary>
     internal string Origin { get; init; } = "";
@@ -32,9 +33,6 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     /// <summary>The height of its charts on the page.</summary>
     internal double PlotHeightPx { get; init; } = 150;
 
-    /// <summary>Whether it only shows the sweep's counts, and is no experiment.</summary>
-    internal bool IsCounted { get; private init; }
-
     /// <summary>One curve for each name; none if there is only one name.</summary>
     internal List<Series> Named =>
         Charts.SelectMany(chart => chart.Series).DistinctBy(curve => curve.Label).ToList() is [_, _, ..] several ? several : [];
@@ -42,45 +40,8 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     /// <summary>Whether the designs that it compares do about equally well, even though its lines are not level.</summary>
     internal bool IsTie { get; init; }
 
-    /// <summary>A review leaves out a tie, and a row whose charts are each one level line.</summary>
+    /// <summary>The report leaves out a tie, and a row whose charts are each one level line.</summary>
     internal bool IsBlank => IsTie || Charts.TrueForAll(IsLevel);
-
-    internal static BoundaryKind? KindOf(V2Limit limit) => limit == V2Limit.Retention ? BoundaryKind.Retention
-        : limit == V2Limit.Rounds || limit == V2Limit.Progress ? BoundaryKind.ReplayRate
-        : limit == V2Limit.Expiry ? BoundaryKind.ReservationTime
-        : limit == V2Limit.Grant ? BoundaryKind.WalDevice
-        : null;
-
-    /// <summary>The sweep's versions side by side, from its counts.</summary>
-    internal static BoundaryRow Of(BoundaryVerdict verdict)
-    {
-        var (boundary, versions) = (verdict.Boundary, verdict.Config.Protocols);
-        BoundaryChart ChartOf(BoundaryMeasure measure)
-        {
-            Series Curve(int version) => BoundaryChart.LookOf(versions[version], versions) with
-            {
-                Emphasis = version == boundary.Main ? Series.Main : null,
-                Points =
-                [
-                    .. from point in boundary.Points
-                       let sample = boundary.SampleOf(version, point.Ranges)
-                       let found = measure.ValueIn(sample)
-                       select new ChartPoint(point.At, found.Value, found.Interval) { Scenarios = sample.Scenarios },
-                ],
-            };
-            Series[] curves = [.. verdict.Versions.OrderBy(version => version != boundary.Main).Select(Curve)];
-            return new(measure.Name, measure.Label, measure.IsShare ? AxisUnit.None : AxisUnit.Seconds, curves)
-            {
-                IsLogarithmic = measure == BoundaryMeasure.Recovery,
-            };
-        }
-
-        double? marked = boundary.Limit is { Value: var limit } && BoundaryVerdict.RatioText(limit) != "1" ? limit : null;
-        List<BoundaryChart> plotted = [.. BoundaryMeasure.ShownAt(boundary).Select(ChartOf)];
-        var charts = plotted.ConvertAll(one => one.Over(boundary.Kind, marked));
-        return new(BoundaryVerdict.NameOf(boundary.Kind), verdict.Title, verdict.Effect, plotted, charts)
-        { Kind = boundary.Kind, IsCounted = true };
-    }
 
     private static bool IsLevel(Chart chart)
     {

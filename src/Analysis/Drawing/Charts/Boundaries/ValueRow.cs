@@ -23,10 +23,6 @@ internal static class ValueRow
     /// <summary>With more charts, only the short heading of a share has room for a value.</summary>
     private const int _mostWideCharts = 3;
 
-    /// <summary>The results decide which measures are drawn. Scripts find these in the file of points in any case.</summary>
-    private static readonly Measure[] _alwaysInFile =
-        [Measure.CaughtUp, Measure.NotRecovered, Measure.Mean, Measure.Blocked, Measure.Stuck, Measure.WalKept];
-
     internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
     {
         var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
@@ -46,10 +42,9 @@ internal static class ValueRow
         }
 
         List<Chart> charts = [.. plotted.Zip(measures, DrawWithValue)];
-        plotted.AddRange(_alwaysInFile.Except(measures).Select(Plot));
         return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
         {
-            Kind = BoundaryRow.KindOf(found.Limit),
+            HasBands = true,
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
                 + (others.Count == 0 ? "" : ", with the other limits as advised")
                 + $". Headings: the values at {TextOf(curve, curve.Value)}"
@@ -57,14 +52,6 @@ internal static class ValueRow
             Setup = string.Join(' ', others),
         };
     }
-
-    /// <summary>Such as "Raise the round limit to 128."</summary>
-    internal static string Instruction(LimitFinding found) => LimitText.Advice(found).Split(' ', 2) switch
-    {
-        [var verb, var value] =>
-            $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.SettingChange is null ? "at " : "")}{value}.",
-        _ => found.SettingChange is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
-    };
 
     private static bool HasMisleadingMean(ValueCurve curve, ExperimentResult point) =>
         point[Measure.NotRecovered] > curve.Advised[Measure.NotRecovered] + _misleadingShare;

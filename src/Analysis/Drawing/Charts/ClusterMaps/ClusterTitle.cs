@@ -17,19 +17,6 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
         return title with { Text = At(partName, title.Text) };
     }
 
-    /// <summary>For V1.5 and V2 at several retentions, ascending: V2's edge if it is always the same, or else what more WAL does.</summary>
-    internal static string OfRetentions(List<List<ClusterPanel>> views, OwnPart part, string partName)
-    {
-        var panels = views.ConvertAll(pair => pair[1]);
-        var (label, clauses) = (panels[0].Version.Label, panels.Select(panel => ClauseOf(panel, part)).OfType<string>().Distinct());
-        var (least, most) = (ShareOf(panels[0], part), ShareOf(panels[^1], part));
-        var where = part.IsWhole ? "its maps" : NameOf(part);
-        var text = clauses.ToList() is [var clause]
-            ? $"{label} stops catching up when {clause}; it catches up on {least} to {most} of {where}"
-            : $"{label} catches up on {least} of {where} with the least retention, and on {most} with the most";
-        return At(partName, OfSameOutcome([.. views.SelectMany(pair => pair)], part)?.Text ?? text);
-    }
-
     private static string At(string partName, string claim) => partName.Length == 0 ? claim : $"At {partName}, {claim}";
 
     private static string NameOf(OwnPart part) => part.IsWhole ? "this map" : "the white line";

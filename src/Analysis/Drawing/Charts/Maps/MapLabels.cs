@@ -88,16 +88,6 @@ internal sealed record LabelPlace(PointPx At, double Weight);
 /// <summary>Finds room for the names on a map, clear of its lines and each other. A name without room is left to the legend.</summary>
 internal sealed class MapLabels
 {
-    /// <summary>The gap that keeps two texts from reading as one.</summary>
-    private const double _apartPx = 6;
-
-    /// <summary>Positions along a curve to try for its name, in percent of the length. The ends come last.</summary>
-    private static readonly int[] _placesAlong = [.. Enumerable.Range(0, 39).Select(step => 12 + (2 * step)), 92, 94, 96, 8, 6, 4];
-
-    /// <summary>Ways to name a curve, from the best. With free space beyond it, a name cannot be taken for the next curve's.</summary>
-    private static readonly (int Lines, double BesidePx, double BeyondPx)[] _ways =
-        [(1, 8, 8), (2, 8, 8), (1, 5, 0), (2, 5, 0), (3, 5, 0), (1, 14, 0), (2, 14, 0), (3, 14, 0)];
-
     private readonly BoxPx _box;
 
     /// <summary>The frame, the edges and the labels so far.</summary>
@@ -158,78 +148,11 @@ internal sealed class MapLabels
         return mostPx > 0 ? Moved(lines, best) : null;
     }
 
-    /// <summary>Names the regions of a map of cells. Call it last, because no later label could cross their borders.</summary>
-    internal void NameCells(int columns, int rows, Func<int, int, string?> nameOf)
-    {
-        var (width, height) = (_box.Width / columns, _box.Height / rows);
-        PointPx Corner(int x, int y) => new(_box.X + (x * width), _box.Bottom - (y * height));
-        for (var cell = 0; cell < columns * rows; cell++)
-        {
-            var (y, x) = Math.DivRem(cell, columns);
-            Avoid(x > 0 && nameOf(x, y) != nameOf(x - 1, y) ? [Corner(x, y), Corner(x, y + 1)] : []);
-            Avoid(y > 0 && nameOf(x, y) != nameOf(x, y - 1) ? [Corner(x, y), Corner(x + 1, y)] : []);
-        }
-
-        string? NameAt(PointPx at) => nameOf((int)((at.X - _box.X) / width), Math.Min(rows - 1, (int)((_box.Bottom - at.Y) / height)));
-        foreach (var places in PlacesIn(_box, 36, 36).GroupBy(place => NameAt(place.At)).Where(places => places.Key is not null))
-        {
-            Add(MapLabel.Breaks(places.Key!).Select(lines => Roomiest(Upright(lines, Anchor.Middle), places, _ => true))
-                .FirstOrDefault(lines => lines is not null));
-        }
-    }
-
-    /// <summary>Names a curve, as near its start as possible. The name covers no flag, and never lies beyond another curve.</summary>
-    internal void NameCurve(string name, List<PointPx> points, IEnumerable<List<PointPx>> others, BoxPx[] flags)
-    {
-        foreach (var (lineCount, besidePx, beyondPx) in _ways)
-        {
-            var lines = MapLabel.Breaks(name).Take(lineCount).Last();
-            var (right, left) = (Upright(lines, Anchor.Start), Upright(lines, Anchor.End));
-            var halfPx = (lines.Length * MapLabel.RadiusPx) + 2;
-            (MapLabel[], int, double)[] corners = [(right, 1, -halfPx), (left, -1, -halfPx), (right, 1, halfPx), (left, -1, halfPx)];
-            foreach (var percent in _placesAlong)
-            {
-                var point = points[(points.Count - 1) * percent / 100];
-                foreach (var (label, side, downPx) in corners)
-                {
-                    var at = new PointPx(point.X + (side * besidePx), point.Y + downPx);
-                    if (_box.Contains(BoxPx.Around(at, 0), 0) && IsFree(label, at) && IsFree(label, at.Moved(new(side, 0), beyondPx))
-                        && !Moved(label, at).Any(line => Covers(line, flags)) && !others.Any(other => Crosses(other, point, at)))
-                    {
-                        Add(Moved(label, at), _apartPx);
-                        return;
-                    }
-                }
-            }
-        }
-    }
-
-    /// <summary>The names of cells and curves with a halo. The latter are in italics, to set them apart.</summary>
-    internal List<MapLabel> WithHalos(BoxPx[] flags) => Placed.ConvertAll(line => line with
-    {
-        Style = (line.IsOfEdge ? "curvelabel limit" : "region") + (Covers(line, flags) ? $" {Theme.CoveringStyle}" : ""),
-    });
-
-    private static bool Crosses(List<PointPx> line, PointPx from, PointPx to) =>
-        Polyline.PiecesOf(line).Any(piece => Polyline.Distance((piece.From, piece.To), (from.Moved(from.DirectionTo(to), 1), to)) == 0);
-
     internal static bool Covers(MapLabel line, params BoxPx[] flags) =>
         Array.Exists(flags, BoxPx.Spanned(line.Spine.From, line.Spine.To, MapLabel.RadiusPx).Overlaps);
 
     private static MapLabel[] Moved(MapLabel[] lines, PointPx shift) =>
         Array.ConvertAll(lines, line => line with { Middle = line.Middle.Moved(shift, 1) });
-
-    /// <summary>Horizontal lines with their anchor at the origin.</summary>
-    private static MapLabel[] Upright(string[] lines, Anchor anchor)
-    {
-        MapLabel Anchored(MapLabel line)
-        {
-            var widthPx = DisplayText.WidthPx(line.Text, Theme.LabelSizePx * DisplayText.BoldFactor) - (MapLabel.RadiusPx / 2);
-            return line with { Middle = new(-MapLabel.ToAnchorPx(anchor, widthPx), line.Middle.Y), WidthPx = widthPx, Anchor = anchor };
-        }
-
-        return Array.ConvertAll(MapLabel.Lines(lines, default, new(1, 0), kind: 0, isOfEdge: anchor != Anchor.Middle), Anchored);
-    }
 
     /// <summary>The free space around some lines of text. To save time, it is exact only between the two limits.</summary>
     private double RoomPx(MapLabel[] lines, PointPx shift, double leastPx, double mostPx)

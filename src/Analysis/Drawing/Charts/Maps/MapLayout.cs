@@ -2,9 +2,6 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>How many scenarios of a map have one colour.</summary>
-internal sealed record ColourShare(string Style, string Label, long Count);
-
 /// <summary>A map before it has a place. Its heading breaks only between the parts.</summary>
 internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<PlotArea, MapPicture> PictureIn)
 {
@@ -12,13 +9,10 @@ internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<PlotAr
     internal string? Versions { get; init; }
 
     internal CellGrid? Texts { get; init; }
-
-    /// <summary>All its scenarios by colour, for a bar below the heading.</summary>
-    internal IReadOnlyList<ColourShare> Shares { get; init; } = [];
 }
 
-/// <summary>The width of a figure, and the least width and the height of its maps. A group of neighbours stays in one row.</summary>
-internal sealed record MapSize(double WidthPx, double LeastPanelPx, double PanelHeightPx, int GroupSize = 1)
+/// <summary>The width of a figure, and the least width and the height of its maps. </summary>
+internal sealed record MapSize(double WidthPx, double LeastPanelPx, double PanelHeightPx)
 {
     /// <summary>The room below each map.</summary>
     internal double AxisPx { get; init; } = 44;
@@ -32,7 +26,7 @@ internal sealed record MapSize(double WidthPx, double LeastPanelPx, double Panel
 /// <summary>Places maps over the same axes side by side. Those that do not fit go into further rows.</summary>
 internal sealed class MapLayout
 {
-    private const double _gapPx = 23, _headingPx = 18, _barPx = 7;
+    private const double _gapPx = 23, _headingPx = 18;
 
     /// <summary>A heading may reach this far into the gap after its map.</summary>
     private const double _overhangPx = 9;
@@ -46,14 +40,14 @@ internal sealed class MapLayout
         var leftPx = Math.Ceiling(36 + Math.Max(labelsPx, size.LeastLabelsPx));
         var leastPx = Math.Max(size.LeastPanelPx, LeastWidthPx(maps.SelectMany(map => map.HeadingParts), x.Title));
         var roomPx = size.WidthPx - leftPx - 10 + _gapPx;
-        var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))), size.GroupSize);
+        var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))));
         var widthPx = Math.Min(size.MostPanelPx, Math.Floor(roomPx / columns) - _gapPx);
 
         // When a version is hidden, page.js moves these maps into the gap. So each needs ticks, and rows must be equally high.
         var canMove = maps[0].Texts is not null;
         foreach (var row in maps.Chunk(columns))
         {
-            topPx += (canMove ? maps : row).Max(map => (_headingPx * HeadingOf(map.HeadingParts, widthPx).Count) + BarRoomPx(map));
+            topPx += (canMove ? maps : row).Max(map => _headingPx * HeadingOf(map.HeadingParts, widthPx).Count);
             foreach (var (index, map) in row.Index())
             {
                 var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
@@ -78,14 +72,11 @@ internal sealed class MapLayout
     internal bool IsOneRow => Panels[0].Area.Box.Y == Panels[^1].Area.Box.Y;
 
     /// <summary>Rows have about equal length: three and three, not five and one.</summary>
-    private static int Columns(int maps, int fitting, int groupSize)
+    private static int Columns(int maps, int fitting)
     {
         var rows = (maps + fitting - 1) / fitting;
-        var columns = (maps + rows - 1) / rows;
-        return columns > groupSize ? columns - (columns % groupSize) : columns;
+        return (maps + rows - 1) / rows;
     }
-
-    private static double BarRoomPx(HeadedMap map) => map.Shares.Count > 0 ? 2 * _barPx : 0;
 
     /// <summary>The width that a map needs for its heading and the title of its axis.</summary>
     private static double LeastWidthPx(IEnumerable<string> headingParts, string title) => Math.Max(
@@ -112,27 +103,8 @@ internal sealed class MapLayout
     private static void DrawHeading(ICanvas canvas, HeadedMap map, BoxPx box)
     {
         var lines = HeadingOf(map.HeadingParts, box.Width);
-        var y = box.Y - BarRoomPx(map) - 6 - ((lines.Count - 1) * _headingPx);
+        var y = box.Y  - 6 - ((lines.Count - 1) * _headingPx);
         Figure.DrawLines(canvas, lines, "headline", box.X, _headingPx, ref y);
-        if (map.Shares.Count == 0)
-        {
-            return;
-        }
-
-        var bar = box with { Y = box.Y - BarRoomPx(map) + 1, Height = _barPx };
-        var (left, total) = (bar.X, map.Shares.Sum(share => share.Count));
-        canvas.BeginGroup("cells");
-        foreach (var (style, label, count) in map.Shares.Where(share => share.Count > 0))
-        {
-            // In a page, the tables have the numbers.
-            var width = bar.Width * count / total;
-            canvas.Rectangle(bar with { X = left, Width = width }, style,
-                canvas.TellsOfGrids ? null : $"{NumberText.Count(count)} of {NumberText.Count(total)} {label}");
-            left += width;
-        }
-
-        canvas.EndGroup();
-        canvas.Outline(bar, "frame");
     }
 
     private Panel Filled(Panel panel, HeadedMap map)

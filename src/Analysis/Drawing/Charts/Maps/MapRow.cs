@@ -44,9 +44,6 @@ internal sealed record MapPanel(ProtocolVersion Version, string Heading, Outline
 internal sealed record MapRow(
     string Name, string Title, string Subtitle, Axis X, Axis Y, IReadOnlyList<RegionLook> Looks, IReadOnlyList<MapPanel> Panels)
 {
-    /// <summary>This many neighbours belong together. They stay in one row, and share the least width of one map.</summary>
-    internal int GroupSize { get; init; } = 1;
-
     /// <summary>Straight white lines on every map, in fractions of the axes.</summary>
     internal IReadOnlyList<PointPx[]> Marks { get; init; } = [];
 

@@ -19,9 +19,7 @@ internal sealed class MapRowFigure : Figure
     internal MapRowFigure(MapRow row, FigureShape shape)
         : this(
             shape == FigureShape.Wide ? row : row with { Name = $"{row.Name}-narrow" },
-            shape == FigureShape.Wide
-                ? new MapSize(_pagePx, _sidePx / row.GroupSize, _sidePx, row.GroupSize)
-                : new MapSize(_phonePx, 140, 170, row.GroupSize))
+            shape == FigureShape.Wide ? new MapSize(_pagePx, _sidePx, _sidePx) : new MapSize(_phonePx, 140, 170))
     {
     }
 

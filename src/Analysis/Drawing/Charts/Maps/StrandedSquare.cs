@@ -50,9 +50,6 @@ internal static class StrandedSquare
         }
     }
 
-    /// <summary>A legend item, if any of the shares gets a square.</summary>
-    internal static LegendItem[] Legend(IEnumerable<double> shares) => shares.Any(IsDrawn) ? [Item(hasSpecks: false)] : [];
-
     internal static LegendItem Item(bool hasSpecks) => new(hasSpecks ? _meaning : Label, 14, DrawSample);
 
     private static void DrawSample(ICanvas canvas, BoxPx sample)

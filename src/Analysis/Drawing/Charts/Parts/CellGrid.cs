@@ -18,44 +18,7 @@ internal sealed record CellGrid(
     Axis Y,
     IReadOnlyList<CellField> Fields,
     Func<int, int, IReadOnlyList<string>?> ValuesAt,
-    string NothingToTell)
-{
-    /// <summary>
-    /// A cell's first values for the tooltips of an SVG file, which have counts or intervals that a page omits; null without data.
-    /// </summary>
-    internal Func<int, int, IReadOnlyList<string>?>? TooltipAt { get; init; }
-
-    /// <summary>Gives a cell's text in one line, by column and row, for the tooltips of an SVG file.</summary>
-    internal Func<int, int, string> Tooltips()
-    {
-        // A report has many thousands of cells, so the range of each column and row is formatted only once.
-        var columns = RangesOf(X);
-        var rows = RangesOf(Y);
-        return (x, y) => TextOf(Y.CellCount > 1 ? $"{columns[x]}, {rows[y]}" : columns[x], (TooltipAt ?? ValuesAt)(x, y) ?? []);
-    }
-
-    private static string[] RangesOf(Axis axis) =>
-        [.. Enumerable.Range(0, axis.CellCount).Select(cell => $"{axis.Label} {AxisText.Range(axis, cell)}")];
-
-    private string TextOf(string ranges, IReadOnlyList<string> values)
-    {
-        const int UsualLength = 200;
-        var text = new StringBuilder(ranges, UsualLength).Append(": ");
-        var isFirst = true;
-        for (var index = 0; index < values.Count; index++)
-        {
-            if (values[index] is not ("" or "0"))
-            {
-                var field = Fields[index];
-                text.Append(isFirst ? "" : "; ").Append(field.Label).Append(": ").Append(field.Before).Append(values[index])
-                    .Append(field.After);
-                isFirst = false;
-            }
-        }
-
-        return text.Append(isFirst ? NothingToTell : "").ToString();
-    }
-}
+    string NothingToTell);
 
 /// <summary>A line of a cell's hover text. What all cells share is stored once, which keeps pages small.</summary>
 /// <param name="Label">What the value is.</param>
@@ -70,6 +33,6 @@ internal sealed record CellField(string Label, string Before = "", string After 
 }
 
 /// <summary>Extra lines for the hover texts of cells.</summary>
-/// <param name="Fields">The lines of a panel.</param>
-/// <param name="ValuesAt">A value for each line, by panel, column and row; an empty value leaves its line out.</param>
-internal sealed record CellNotes(Func<int, IReadOnlyList<CellField>> Fields, Func<int, int, int, IReadOnlyList<string>> ValuesAt);
+/// <param name="Fields">The lines.</param>
+/// <param name="ValuesAt">A value for each line, by column and row; an empty value leaves its line out.</param>
+internal sealed record CellNotes(IReadOnlyList<CellField> Fields, Func<int, int, IReadOnlyList<string>> ValuesAt);

@@ -6,12 +6,6 @@ namespace WalSweep.Analysis.Charts;
 /// </summary>
 internal interface ICanvas
 {
-    /// <summary>
-    /// Whether the canvas shows the texts of a <see cref="Grid"/> on hover. Figures then omit the tooltips of cells, and may merge
-    /// cells that look alike.
-    /// </summary>
-    bool TellsOfGrids { get; }
-
     /// <summary>Begins a group of shapes, such as a panel.</summary>
     /// <param name="style">Its style.</param>
     /// <param name="versions">

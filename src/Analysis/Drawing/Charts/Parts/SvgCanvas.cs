@@ -24,8 +24,6 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     private readonly StringBuilder _lines = new();
     private string _linesStyle = "";
 
-    public bool TellsOfGrids => grids is not null;
-
     public void BeginGroup(string style, string? versions = null)
     {
         Start("g", style);

@@ -9,9 +9,6 @@ namespace WalSweep.Analysis.Charts;
 /// </summary>
 internal static class Theme
 {
-    /// <summary>The name of the palette.</summary>
-    public const string PaletteName = "Okabe–Ito";
-
     // Text sizes, shared by the layouts and the style sheet.
     internal const double TitleSizePx = 19;
     internal const double HeadlineSizePx = 14;
@@ -29,9 +26,6 @@ internal static class Theme
     /// <summary>The style of a cell without scenarios.</summary>
     public const string NoDataStyle = "nodata";
 
-    /// <summary>The style of the flags on cells. They are hollow, because a solid square means "not recovered".</summary>
-    internal const string FlagStyle = "flag";
-
     /// <summary>Added to a name that covers squares, so that they do not show between its letters.</summary>
     internal const string CoveringStyle = "covering";
 
@@ -43,12 +37,8 @@ internal static class Theme
     private const string _fonts =
         """system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica Neue",Arial,"Noto Sans","DejaVu Sans",sans-serif""";
 
-    private static readonly string[] _colourNames = ["blue", "sand", "dark sand", "black (white on a dark ground)"];
-
     /// <summary>The opacity of each shade, in percent.</summary>
     private static readonly int[] _strengths = [40, 60, 80, 100];
-
-    private static readonly string[] _shadeLabels = ["<50", "50–75", "75–95", "≥95"];
 
     /// <summary>Dashes and gaps in px. Each limit has its own, because a line may have no room for a label.</summary>
     private static readonly string[] _dashes =
@@ -60,16 +50,6 @@ internal static class Theme
     private static readonly Lazy<string> _lightRules = new(() => ColourRules(isDark: false));
     private static readonly Lazy<string> _darkRules = new(() => ColourRules(isDark: true));
 
-    internal static int DashesCount => _dashes.Length;
-
-    /// <summary>The name of an outcome's colour.</summary>
-    public static string ColourName(OutcomeKind kind) => _colourNames[(int)kind];
-
-    /// <summary>The shares that a shade stands for, in percent.</summary>
-    public static string ShadeLabel(int shade) => _shadeLabels[shade];
-
-    internal static int StrengthOf(int shade) => _strengths[shade];
-
     /// <summary>The style of an outcome at a shade 0…<see cref="ShadeCount"/> − 1.</summary>
     public static string OutcomeStyle(OutcomeKind kind, int shade) => string.Create(CultureInfo.InvariantCulture, $"f{(int)kind}{shade}");
 
@@ -79,12 +59,6 @@ internal static class Theme
             [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.NotRecovered(isDark)];
         return OnGround(kinds[(int)kind], _strengths[shade], isDark);
     }
-
-    /// <summary>
-    /// The shade of a share; it changes at 50 %, 75 % and 95 %. Calculated in integers, so it is exact.
-    /// </summary>
-    public static int ShadeOf(long count, long total) =>
-        100 * (Int128)count >= 95 * (Int128)total ? 3 : 4 * (Int128)count >= 3 * (Int128)total ? 2 : 2 * (Int128)count >= total ? 1 : 0;
 
     /// <summary>The style sheet of a standalone figure. <paramref name="ownRules"/> is called with <c>isDark</c>.</summary>
     internal static string StyleSheet(string hatchId, Func<bool, string> ownRules) =>
@@ -137,10 +111,6 @@ internal static class Theme
             {{string.Concat(outcomes)}}
             """;
     }
-
-    /// <summary>The style of a curve with dash pattern 0…<see cref="DashesCount"/> − 1.</summary>
-    internal static string CurveStyle(int dashes) =>
-        dashes == 0 ? "curve" : string.Create(CultureInfo.InvariantCulture, $"curve curve{dashes}");
 
     /// <summary>Blends a colour with the background at an opacity in percent.</summary>
     internal static string OnGround(string colour, int percent, bool isDark) => Blend(colour, percent, Palette.Ground(isDark));

@@ -8,9 +8,6 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>Panels of outcomes over the same two quantities.</summary>
 internal sealed record RegionMap(List<RegionPanel> Panels, Func<RegionPanel, CellGrid> HoverTexts)
 {
-    /// <summary>The outcome that the map is about.</summary>
-    internal OutcomeKind Subject { get; init; } = OutcomeKind.CaughtUp;
-
     /// <summary>Above 1, the first rows each show one version at this many retentions.</summary>
     internal int RetentionsInRow { get; init; } = 1;
 
@@ -23,8 +20,6 @@ internal sealed class RegionMapFigure : Figure
 {
     private const string _formula = "formula-line", _timer = "formula-line timer-line", _lineGround = "formula-ground";
     private const double _headingPx = 26, _ticksPx = 18, _axisPx = 46;
-
-    private static readonly CellLook[] _looks = [.. RegionPicture.Looks.Select(look => new CellLook(look.Style))];
 
     private readonly RegionMap _map;
 
@@ -84,9 +79,14 @@ internal sealed class RegionMapFigure : Figure
         canvas.Line(line, style);
     });
 
-    private static List<MapLine> Clipped(PlotArea area, Func<double, double> outageSAt, string style) =>
-        area.Clip(ReferenceCurve.ForInverse("", "", area.Y, outageSAt).Points)
-            .ConvertAll(part => new MapLine([.. Polyline.Simplified([.. part], 0.1)], style, _lineGround));
+    /// <summary>A line has a gap where its outage is not finite.</summary>
+    private static List<MapLine> Clipped(PlotArea area, Func<double, double> outageSAt, string style)
+    {
+        const int Segments = 96;
+        static double FiniteOrGap(double outageS) => double.IsFinite(outageS) ? outageS : double.NaN;
+        var points = area.Y.CurveValues(Segments).Select(rate => (FiniteOrGap(outageSAt(rate.Value)), rate.DrawnAt));
+        return area.Clip([.. points]).ConvertAll(part => new MapLine([.. Polyline.Simplified([.. part], 0.1)], style, _lineGround));
+    }
 
     private static List<MapLine> FormulaLine(PlotArea area, FormulaEdge? edge) =>
         edge is null ? [] : Clipped(area, edge.OutageSAt, _formula);
@@ -111,9 +111,9 @@ internal sealed class RegionMapFigure : Figure
         return mixesRetentions ? $"{panel.Version.Label}, all retentions" : PanelText.Heading(panel, isShort);
     }
 
-    private string Percent(RegionPanel panel) => NumberText.Percent(panel.Cells.All.ShareOf(_map.Subject));
+    private static string Percent(RegionPanel panel) => NumberText.Percent(panel.Cells.All.ShareOf(OutcomeKind.CaughtUp));
 
-    private string Share(RegionPanel panel) => $"{Percent(panel)} {(_map.Subject == OutcomeKind.CaughtUp ? "catch up" : "do not recover")}";
+    private static string Share(RegionPanel panel) => $"{Percent(panel)} catch up";
 
     private void DrawHeading(ICanvas canvas, BoxPx box, RegionPanel panel)
     {
@@ -130,7 +130,7 @@ internal sealed class RegionMapFigure : Figure
 
     private MapPicture PictureIn(PlotArea area, RegionPanel panel)
     {
-        var picture = new RegionPicture(panel.Cells, area.Box, _map.Subject);
+        var picture = new RegionPicture(panel.Cells, area.Box, OutcomeKind.CaughtUp);
         var timers = TimerLine(area, panel);
         List<MapLine> lines = [.. FormulaLine(area, panel.Edge), .. timers];
         var labels = new MapLabels(area.Box);
@@ -139,7 +139,7 @@ internal sealed class RegionMapFigure : Figure
         timers.ForEach(line => NameTimer(labels, line, panel.Timer!, area.Box));
         return new()
         {
-            Cells = (x, y) => picture.KindAt(x, y) is { } kind ? _looks[kind] : null,
+            Cells = (x, y) => picture.KindAt(x, y) is { } kind ? RegionPicture.Looks[kind].Style : null,
             Stranded = picture.Stranded()
                 .FindAll(square => !labels.Placed.Exists(name => MapLabels.Covers(name, Polyline.BoxAround(square)))),
             Lines = lines,
@@ -158,7 +158,7 @@ internal sealed class RegionMapFigure : Figure
 
     private IEnumerable<LegendItem> LegendItems()
     {
-        var pictures = _map.Panels.ConvertAll(panel => new RegionPicture(panel.Cells, new(0, 0, 1, 1), _map.Subject));
+        var pictures = _map.Panels.ConvertAll(panel => new RegionPicture(panel.Cells, new(0, 0, 1, 1), OutcomeKind.CaughtUp));
         foreach (var look in pictures[0].Legend)
         {
             yield return LegendItem.OfArea(look.Label, look.Style);

@@ -61,13 +61,13 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         $"{version.Label} catches up in {CaughtUp(outcomes)} of these scenarios";
 
     /// <summary>The cliff needs a <paramref name="summary"/> only where it replaces the map.</summary>
-    internal static RegionText ForCliff(string sweep, RegionSample sample, string? summary)
+    internal static RegionText ForCliff(string sweep, RegionSample sample, string summary)
     {
         var main = sample.Main;
         var title = FormulaTitle(main, main.Trials)
             ?? StrandedTitle(main.Version, main.Outcomes)
             ?? CaughtUpTitle(main.Version, main.Outcomes);
-        return new(title, summary ?? string.Concat(StoppedWrites(sample)), FirstScenarios(sweep, sample));
+        return new(title, summary, FirstScenarios(sweep, sample));
     }
 
     /// <summary>Null if both panels have the same share, as a version's only panel has.</summary>

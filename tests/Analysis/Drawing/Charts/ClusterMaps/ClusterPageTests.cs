@@ -5,7 +5,7 @@ using Browser = WalSweep.Tests.Analysis.Pages.Browser;
 
 namespace WalSweep.Tests.Analysis.Charts;
 
-/// <summary>The map of one cluster in a report: its options, its table, its switches and its pointer.</summary>
+/// <summary>The map of one cluster in a report: its options and its pointer.</summary>
 public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -27,12 +27,6 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
         TestCli.Expect(ExitCode.Done, "report", _folder.Path, "--no-slides", "--up", "volume_bytes", "--at", "write_rate=8192/s");
         Assert.Equal(locked, File.ReadAllBytes(_folder["config.lock.json"]));
         MessageAssert.InOrder(File.ReadAllText(_folder["report/cluster-map.svg"]), "volume bytes", "writes 32 MiB/s");
-
-        // 1 GiB of WAL lasts 32 s at this rate, for a volume of any size.
-        var corners = StoredRows.OfCsv(File.ReadAllText(_folder["report/cluster-map.csv"])).FindAll(row =>
-            (row["fault"], row["retention"], row["protocol"], row["outcome"]) == ("disconnect", "1073741824", "v2", "caught_up"));
-        Assert.InRange(corners.Max(row => row.Number("outage_s")), 31, 32);
-        Assert.Equal(1L << 40, corners.Max(row => row.Number("volume_bytes")));
     }
 
     [Theory]
@@ -55,21 +49,10 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
     {
         TestCli.Expect(ExitCode.Done, "report", _folder.Path, "--no-slides", "--at", "volume_bytes=100GiB");
         await using var opened = await _browser.OpenAsync(_folder["report/index.html"]);
-        var (page, frames) = (opened.Page, opened.Page.Locator("[data-view] .panel > .frame:visible"));
+        var (page, frames) = (opened.Page, opened.Page.Locator(".pointed .panel > .frame:visible"));
         await page.SetViewportSizeAsync(1280, 900);
         await opened.UnfoldAsync();
 
-        // Side by side, the card is about the retention of the map that was clicked.
-        Assert.Equal(6, await frames.CountAsync());
-        await frames.Nth(1).ClickAsync();
-        MessageAssert.InOrder(await page.InnerTextAsync(".card"), "retention 64 MiB", "retention_bytes=64MiB");
-        await frames.Nth(4).ClickAsync();
-        MessageAssert.InOrder(await page.InnerTextAsync(".card"), "retention 16 GiB", "retention_bytes=16GiB");
-        await page.Keyboard.PressAsync("Escape");
-
-        await page.GetByLabel("restart at a new address", new() { Exact = true }).CheckAsync();
-        await page.Locator(".switches input").Last.CheckAsync();
-        MessageAssert.InOrder((await page.Locator("[data-view] .subtitle:visible").TextContentAsync())!, "16 GiB retention", "new address");
         await frames.Last.ClickAsync();
         await page.Keyboard.PressAsync("ArrowRight");
         var card = (await page.Locator(".card").BoundingBoxAsync())!;

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Analysis.Pages;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -12,15 +13,13 @@ public sealed class RightChoicePageTests(Browser browser) : IClassFixture<Browse
 {
     /// <summary>With WALSWEEP_MAPS set to a folder, screenshots are saved there.</summary>
     [BrowserFact]
-    public async Task Pointing_at_a_region_gives_the_times_of_its_table_on_a_desktop_and_a_dark_phone()
+    public async Task Pointing_at_a_region_gives_the_times_of_its_trials_on_a_desktop_and_a_dark_phone()
     {
         using var folder = new TemporaryFolder();
         TestCli.Expect(ExitCode.Done, "run", "regions", "--count", "2000", "--out", folder.Path, "--no-slides");
-        var table = StoredRows.OfCsv(await File.ReadAllTextAsync(folder["report/right-choice.csv"]));
-        var ofV2 = table.FindAll(row => (row["up"], row["protocol"]) == ("write_rate", "v2"));
-        var cell = ofV2[(6 * 16) + 10];
-        Assert.Equal(("rebuilds_too_soon", "1073741824"), (cell["region"], cell["retention_bytes"]));
-        string Time(string column) => NumberText.Duration(cell.Number(column));
+        var config = SweepFolder.ReadLocked(new ResultsLayout(folder.Path))!;
+        var map = RightChoice.Of(config, ProtocolVersion.V2, [], new(), default)!;
+        var cell = map.Rows[0].Panels.Single(panel => map.VersionOf(panel) == ProtocolVersion.V2).Centres[(6 * 16) + 10];
 
         await using var opened = await browser.OpenAsync(folder["report/index.html"]);
         var page = opened.Page;
@@ -34,8 +33,8 @@ public sealed class RightChoicePageTests(Browser browser) : IClassFixture<Browse
             var box = (await maps.Nth(1).BoundingBoxAsync())!;
             await maps.Nth(1).HoverAsync(new() { Position = new() { X = box.Width * 10.5f / 16, Y = box.Height * 0.35f } });
             MessageAssert.InOrder(
-                (await opened.CardAsync())!, "V2, keeps", "rebuilds too soon", Time("recovery_s"), "forced replay", Time("replay_s"),
-                "forced copy", Time("copy_s"));
+                (await opened.CardAsync())!, "V2, keeps", "rebuilds too soon", NumberText.Duration(cell.OwnS),
+                "forced replay", NumberText.Duration(cell.ReplayS), "forced copy", NumberText.Duration(cell.CopyS));
             Assert.Equal(widthPx, await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } pictures)
             {

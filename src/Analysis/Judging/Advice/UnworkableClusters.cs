@@ -4,7 +4,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Boundaries;
+namespace WalSweep.Analysis.Advice;
 
 /// <summary>Estimates, without simulating, how many of a config's clusters lie beyond a boundary where V2 cannot recover.</summary>
 internal static class UnworkableClusters
