@@ -17,7 +17,7 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
         (ExitCode.Internal, "The program has a bug."),
         (ExitCode.Usage, "Bad command line, config or folder."),
         (ExitCode.Incomplete, "The sweep is unfinished. Run it again to resume."),
-        (ExitCode.Unequal, "A check failed, or a file is damaged."),
+        (ExitCode.Unequal, "A check failed, no version meets the goal, or a file is damaged."),
         (ExitCode.OtherSweep, "The results folder contains another sweep."),
         (ExitCode.Interrupted, "Interrupted. Run the same command again to resume."),
     ];

@@ -34,10 +34,10 @@ internal sealed class EstimateSlide
         // If Skia cannot be loaded, this throws before a finalizer can end the process.
         _ = SkiaSharpVersion.Native;
         var warnings = comparison.Defaults.Select(notice => notice.Text).Concat(comparison.Warnings);
-        var drawing = new EstimateSlide(comparison.Table, warnings, ComparisonNotes.Of(comparison));
+        var drawing = new EstimateSlide(comparison.Table, warnings, comparison.Notes);
         var scale = LargestScale(_legibleScale, tried => drawing.FigureAt(tried, heightPx: 0).Chart.FitsWidth);
         var neededPx = _marginsPx + drawing.TextPx + (scale * drawing.FigureAt(scale, heightPx: 0).Chart.HeightPx);
-        return new(comparison.Question.Title, ComparisonNotes.Origin(comparison), drawing.Draw)
+        return new(comparison.Title, comparison.Origin, drawing.Draw)
         {
             Size = new(Slide.WidthPx, Math.Max(Slide.HeightPx, (int)neededPx)),
         };

@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Text;
 
-internal static class SpecText
+internal static partial class SpecText
 {
     /// <summary>A setting's value in a few words: a number, a multiple, or the ends of a range.</summary>
     public static string Text(this ParameterSpec spec, UnitKind unit) => spec switch
@@ -19,10 +20,14 @@ internal static class SpecText
         multiple.Least > 0 ? $" (at least {Units.Format(multiple.Least, unit)})" : "";
 
     /// <summary>A value as written in a config: 1 GB, not 954 MiB.</summary>
-    public static string AsWritten(double value, UnitKind unit)
-    {
-        var written = Units.Format(value, unit);
-        var digits = written.TakeWhile(letter => !char.IsAsciiLetter(letter)).Count();
-        return digits == 0 || unit == UnitKind.EntryRate ? written : $"{written[..digits]}\u00a0{written[digits..]}".TrimEnd();
-    }
+    public static string AsWritten(double value, UnitKind unit) => Spaced(Units.Format(value, unit));
+
+    /// <summary>The same for a value that has its text.</summary>
+    public static string Spaced(ComparedValue value) => Spaced(value.Text);
+
+    /// <summary>Times and bytes get a space before their unit. Counts, such as 10k and 5k/s, do not.</summary>
+    private static string Spaced(string written) => Unit().Replace(written, UnitText.Space);
+
+    [GeneratedRegex(@"(?<=\d)(?=(us|ms|s|min|h|d|[kKMGT]?i?B(/s)?)$)")]
+    private static partial Regex Unit();
 }

@@ -1,11 +1,12 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Goals;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
-/// <summary>The option <c>--compare</c>.</summary>
+/// <summary>The option <c>--compare</c>, and <c>--goal</c>, which goes with it.</summary>
 internal sealed class CompareOption : Option<string[]>
 {
     public CompareOption()
@@ -16,12 +17,26 @@ internal sealed class CompareOption : Option<string[]>
             + "KEY is a parameter, weather, durability or protocol, as in protocol=v1_5,v2. Alone, it takes its values from the config. "
             + "Repeat for a second key. If the config has \"compare\", none gives the report.";
         CompletionSources.Add([.. CompareTerm.Keys]);
+        Goals.CompletionSources.Add([.. TableMeasure.All.Select(measure => measure.Key)]);
     }
+
+    public Option<string[]> Goals { get; } = new(Goal.Option)
+    {
+        HelpName = "MEASURE<LIMIT",
+        Description = "Finds the values of --compare's KEY that meet a goal, such as \"recovery_p99<2h\", \"no_rebuild>90%\" or "
+            + "lost_writes=0. Quote it for the shell. Can be repeated. Exits with 4 if no version meets it. MEASURE is one of "
+            + $"{string.Join(", ", TableMeasure.All.Select(measure => measure.Key))}.",
+    };
 
     public string[] WordsIn(ParseResult call) => call.GetValue(this) ?? [];
 
-    /// <summary>The option as it was typed, for another command.</summary>
-    public string[] ArgumentsIn(ParseResult call) => [.. WordsIn(call).SelectMany(word => new[] { Name, word })];
+    /// <summary>The options as they were typed, for another command.</summary>
+    public string[] ArgumentsIn(ParseResult call) =>
+        [.. new[] { this, Goals }.SelectMany(option => (call.GetValue(option) ?? []).SelectMany(word => new[] { option.Name, word }))];
+
+    /// <inheritdoc cref="GoalQuestion.Read"/>
+    public ComparisonQuestion? QuestionIn(ParseResult call, SweepConfig sweep) =>
+        GoalQuestion.Read(sweep, WordsIn(call), call.GetValue(Goals) ?? []);
 
     /// <summary>
     /// Makes each list of values a "choice", as <c>--set</c> would. That is a new sweep, which remembers the question for when it is
@@ -36,7 +51,7 @@ internal sealed class CompareOption : Option<string[]>
             return [];
         }
 
-        var question = ComparisonReader.Read(readSweep(), words)!;
+        var question = QuestionIn(call, readSweep())!;
         if (question.Keys.FirstOrDefault(key => key.IsListed && settings.Any(setting => setting.Sets(key.Name))) is { } both)
         {
             throw new UsageException($"{Name}: {both.Name} also gets a value from --set. Leave out one of the two.");
@@ -61,7 +76,7 @@ internal sealed class CompareOption : Option<string[]>
 
     private ConfigChange ChoiceOf(ComparedKey key)
     {
-        static JsonNode ToJson(ComparedValue value) => ConfigChange.IsNumber(value.Text) ? ((ConstantSpec)value.Spec).Value : value.Text;
+        static JsonNode ToJson(ComparedValue value) => ConfigChange.IsNumber(value.Text) ? value.Number : value.Text;
         return new(Name, key.Parameter?.Path ?? key.Name, $$"""{"{{SpecReader.Choice}}": {{ListOf(key.Values.Select(ToJson))}}}""");
     }
 }

@@ -102,7 +102,7 @@ internal sealed class ConfigArguments(Argument<string> path)
 
         var config = ReadWithComparedValues();
         string root = SweepArguments.FolderFor(config.Name, folder);
-        var question = ComparisonReader.Read(config, Compare?.WordsIn(call) ?? []);
+        var question = Compare?.QuestionIn(call, config);
         streams.Warn(config.Warnings);
 
         // A comparison warns for each of its values instead.

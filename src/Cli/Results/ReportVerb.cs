@@ -33,12 +33,13 @@ internal sealed class ReportVerb : Verb
         var compare = new CompareOption();
         var command = new Command(Name, Purpose)
         {
-            folder, compare, map.Across, map.Up, map.At, figure, open, noSlides, png, verbose, threads,
+            folder, compare, compare.Goals, map.Across, map.Up, map.At, figure, open, noSlides, png, verbose, threads,
         };
         Option[] ofReportOnly = [figure, map.Across, map.Up, map.At];
         command.Validators.Add(result =>
         {
-            var compares = result.GetResult(compare)?.Tokens.Any(word => word.Value != Units.None) == true;
+            var compares = result.GetResult(compare)?.Tokens.Any(word => word.Value != Units.None) == true
+                || result.GetResult(compare.Goals) is not null;
             if (compares && Array.Find(ofReportOnly, option => result.GetResult(option) is not null) is { } other)
             {
                 result.AddError($"{other.Name}: works with the report, not with {compare.Name}");
@@ -63,7 +64,7 @@ internal sealed class ReportVerb : Verb
                 Threads = SweepArguments.OrAllProcessors(result.GetValue(threads)),
             };
             var asksForReport = Array.Exists(ofReportOnly, option => result.GetResult(option) is not null);
-            var question = asksForReport ? null : ComparisonReader.Read(StoredSweep.ConfigOf(layout), compare.WordsIn(result));
+            var question = asksForReport ? null : compare.QuestionIn(result, StoredSweep.ConfigOf(layout));
             if (question is not null)
             {
                 streams.Warn(StoredSweep.ConfigOf(layout).Warnings);

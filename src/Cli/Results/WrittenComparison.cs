@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Goals;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
@@ -10,7 +11,7 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
 
-/// <summary>Simulates what <c>--compare</c> asks, prints its table, and writes <c>comparison/</c>.</summary>
+/// <summary>Simulates what <c>--compare</c> and <c>--goal</c> ask, prints its table, and writes <c>comparison/</c>.</summary>
 internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion question, ReportRequest request, Streams streams)
 {
     private const int _widestLine = 100;
@@ -19,7 +20,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
     private static readonly string[] _pictureNames = [ComparisonPage.PngName, ComparisonPage.SvgName];
 
     private ExperimentRunner? _runner;
-    private Task<ValueComparison>? _simulation;
+    private Task<IComparison>? _simulation;
 
     /// <summary>Whether <c>--set</c> can be added to the command: it is a <c>run</c> that names no folder.</summary>
     public bool TakesSettings { get; init; }
@@ -62,7 +63,8 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
             Browser.Open(page, streams);
         }
 
-        return sweep.CheckFinished("its stored rows cover", streams);
+        var exitCode = sweep.CheckFinished("its stored rows cover", streams);
+        return exitCode == ExitCode.Done && comparison is GoalAnswer { IsMet: false } ? ExitCode.Unequal : exitCode;
     }
 
     private void WarnOfOtherPrograms(SweepConfig config)
@@ -78,33 +80,37 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         }
     }
 
-    private ValueComparison AwaitResult(StoredSweep sweep, CancellationToken stop)
+    private IComparison AwaitResult(StoredSweep sweep, CancellationToken stop)
     {
         var swept = sweep.Audit.FinishedScenarios;
-        streams.Say($"Comparing on the first {NumberText.Counted(ValueComparison.SizeFor(sweep.Config, swept), "scenario")}");
+        var search = question as GoalQuestion;
+        var scenarios = search?.SizeFor(sweep.Config, swept) ?? ValueComparison.SizeFor(sweep.Config, swept);
+        streams.Say($"{(search is null ? "Comparing" : "Searching")} on the first {NumberText.Counted(scenarios, "scenario")}");
         string Work() => _runner?.DoneShare < 1 ? $"the comparison ({NumberText.Percent(_runner.DoneShare)})" : "short sequences of faults";
-        using var progress = ProgressDisplay.SayWhileWaiting(streams, () => [Work()]);
+        using var progress = ProgressDisplay.SayWhileWaiting(streams, () => [search is null ? Work() : $"values of {search.Setting.Key}"]);
         return _simulation?.GetAwaiter().GetResult() ?? Simulate(sweep.Config, swept, stop);
     }
 
-    private ValueComparison Simulate(SweepConfig config, long swept, CancellationToken stop)
+    private IComparison Simulate(SweepConfig config, long swept, CancellationToken stop)
     {
         _runner = new(stop);
-        return InParallel.Within(request.Threads, () => ValueComparison.Run(config, question, swept, _runner, stop));
+        return InParallel.Within<IComparison>(request.Threads, () => question is GoalQuestion search
+            ? GoalAnswer.Run(config, search, swept, _runner)
+            : ValueComparison.Run(config, question, swept, _runner, stop));
     }
 
-    private void Give(ValueComparison comparison)
+    private void Give(IComparison comparison)
     {
         IEnumerable<string> Wrap(string text) => TerminalLayout.Wrap(text, Math.Min(streams.Width, _widestLine));
-        streams.Give(["", .. Wrap(DisplayText.Clean(question.Title)), ""]);
+        streams.Give(["", .. Wrap(DisplayText.Clean(comparison.Title)), ""]);
         foreach (var notice in comparison.Defaults)
         {
-            streams.Give([.. Wrap(notice.Text), .. Remedy(notice, comparison)]);
+            streams.Give([.. Wrap(notice.Text), .. Remedy(notice, (ValueComparison)comparison)]);
         }
 
         streams.Give(comparison.Defaults.Count > 0 ? [""] : []);
         streams.Give(comparison.Table.Lines(streams.Width));
-        streams.Give(["", .. ComparisonNotes.Of(comparison).SelectMany(Wrap)]);
+        streams.Give(comparison.Notes is [_, ..] notes ? ["", .. notes.SelectMany(Wrap)] : []);
     }
 
     private string[] Remedy(DefaultNotice notice, ValueComparison comparison)
@@ -122,7 +128,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         return [$"{notice.Purpose}:", $"    {CommandText.Of(["run", layout.ConfigLockPath, .. changes, "--out", folder])}"];
     }
 
-    private void WriteFiles(ValueComparison comparison, CancellationToken stop)
+    private void WriteFiles(IComparison comparison, CancellationToken stop)
     {
         var pictures = request.Slides ? Draw(comparison) : [];
         using var taken = ReportLock.Take(layout, () => streams.Say($"Waiting for another process that writes in {layout.Root}"), stop);
@@ -144,12 +150,12 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         folder.Write(ComparisonPage.FileName, Encoding.UTF8.GetBytes(page));
     }
 
-    private Dictionary<string, byte[]> Draw(ValueComparison comparison)
+    private Dictionary<string, byte[]> Draw(IComparison comparison)
     {
         Dictionary<string, byte[]> pictures = [];
         var problem = PngPictures.ProblemOf(() =>
         {
-            var slide = EstimateSlide.Of(comparison);
+            var slide = comparison is GoalAnswer answer ? GoalSlide.Of(answer) : EstimateSlide.Of((ValueComparison)comparison);
             var png = InParallel.Within(request.Threads, () => InParallel.Begin(slide.ToPng));
             pictures = new() { [ComparisonPage.SvgName] = slide.ToSvg(), [ComparisonPage.PngName] = png.GetAwaiter().GetResult() };
         });

@@ -30,7 +30,7 @@ internal sealed class MergeVerb : Verb
         var compare = new CompareOption();
         var noSlides = SweepArguments.NoSlides();
         var threads = SweepArguments.Threads();
-        var command = new Command(Name, Purpose) { folder, others, compare, noReport, noSlides, threads };
+        var command = new Command(Name, Purpose) { folder, others, compare, compare.Goals, noReport, noSlides, threads };
         command.SetAction(result =>
         {
             var (root, sources) = (result.GetRequiredValue(folder), result.GetValue(others) ?? []);
@@ -38,8 +38,8 @@ internal sealed class MergeVerb : Verb
             {
                 Threads = SweepArguments.OrAllProcessors(result.GetValue(threads)),
             };
-            return Interruption.Run(stop =>
-                InParallel.Within(request.Threads, () => Merge(root, sources, compare.WordsIn(result), request, streams, stop)));
+            ComparisonQuestion? Ask(SweepConfig sweep) => compare.QuestionIn(result, sweep);
+            return Interruption.Run(stop => InParallel.Within(request.Threads, () => Merge(root, sources, Ask, request, streams, stop)));
         });
         return command;
     }
@@ -57,7 +57,9 @@ internal sealed class MergeVerb : Verb
         _ => StoredSweep.Hint(failure, Name),
     };
 
-    private static int Merge(string root, string[] others, string[] compare, ReportRequest request, Streams streams, CancellationToken stop)
+    private static int Merge(
+        string root, string[] others, Func<SweepConfig, ComparisonQuestion?> ask, ReportRequest request, Streams streams,
+        CancellationToken stop)
     {
         // The first existing folder defines the sweep.
         string known = PathSuggestion.IsResults(root) || others.Length == 0 ? root : others[0];
@@ -98,7 +100,7 @@ internal sealed class MergeVerb : Verb
         }
 
         var results = new ResultsLayout(root);
-        var question = request.Report ? ComparisonReader.Read(StoredSweep.ConfigOf(results), compare) : null;
+        var question = request.Report ? ask(StoredSweep.ConfigOf(results)) : null;
         return question is null
             ? WrittenReport.Write(results, request, streams, stop).Conclude(streams)
             : new WrittenComparison(results, question, request, streams).Write(open: false, stop);

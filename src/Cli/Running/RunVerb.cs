@@ -39,6 +39,7 @@ internal sealed class RunVerb : Verb
         const string Purpose = "Runs a sweep and writes its report. Run it again to resume, or with a larger count to add scenarios.";
         var command = new Command(Name, Purpose) { folder, duration, threads, noReport, open, noSlides, png, check, verbose, shard };
         config.AddTo(command);
+        command.Add(config.Compare.Goals);
         command.Validators.Add(result =>
         {
             string? without = result.GetValue(noReport) ? "--no-report" : result.GetResult(shard) is not null ? "--shard" : null;
@@ -50,6 +51,11 @@ internal sealed class RunVerb : Verb
             if (without is not null && result.GetValue(open))
             {
                 result.AddError($"--open: without a report there is no page to open. Leave out {without} or --open.");
+            }
+
+            if (result.GetValue(noReport) && result.GetResult(config.Compare.Goals) is not null)
+            {
+                result.AddError("--goal: --no-report would skip the search. Leave out one of the two.");
             }
 
             if (result.GetResult(duration) is not null && result.GetResult(shard) is not null)

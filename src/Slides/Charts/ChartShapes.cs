@@ -95,6 +95,7 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
 
         if (dots.Count > 0)
         {
+            Painter.ClearDashesAfter(plot, line);
             var sizePx = Math.Max(_dotPx * styles.Scale, 2 * line.LineWidth);
             plot.Add.Markers(dots.ToArray(), MarkerShape.FilledCircle, sizePx, line.LineColor);
         }

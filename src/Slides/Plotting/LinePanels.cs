@@ -80,7 +80,7 @@ internal sealed class LinePanels
             var never = _counts.CellsOf(version, panel).Select((cell, bin) => new Coordinates(SpreadX(version, bin), StripOf(cell)));
             AddDots(plot, never, line.LineColor);
             AddNotRecovered(plot, version, panel, line.LineColor);
-            ClearDashesAfter(plot, line);
+            Painter.ClearDashesAfter(plot, line);
         }
 
         if (_plan.Baseline is not null)
@@ -131,10 +131,6 @@ internal sealed class LinePanels
             plot.Remove<Markers>();
         }
     }
-
-    /// <summary>ScottPlot fills a shape with the dashes of the line before it, and Skia's SVG canvas then prints a complaint.</summary>
-    private static void ClearDashesAfter(Plot plot, Scatter line) =>
-        plot.PlottableList.Insert(plot.PlottableList.IndexOf(line) + 1, new Painter((pack, _) => pack.Paint.SKPathEffect = null!));
 
     private void AddDots(Plot plot, IEnumerable<Coordinates> points, Color colour) => Painter.Add(plot, (pack, axes) =>
     {

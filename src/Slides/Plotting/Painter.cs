@@ -21,6 +21,10 @@ internal sealed class Painter(Action<RenderPack, IAxes> draw) : IPlottable
 
     internal static void Add(Plot plot, Action<RenderPack, IAxes> draw) => plot.Add.Plottable(new Painter(draw));
 
+    /// <summary>ScottPlot fills a shape with the dashes of the line before it, and Skia's SVG canvas then prints a complaint.</summary>
+    internal static void ClearDashesAfter(Plot plot, IPlottable line) =>
+        plot.PlottableList.Insert(plot.PlottableList.IndexOf(line) + 1, new Painter((pack, _) => pack.Paint.SKPathEffect = null!));
+
     internal static void Fill(SKCanvas canvas, SKRect box, Color colour)
     {
         using var paint = new SKPaint { Color = colour.ToSKColor(), IsAntialias = true };

@@ -5,10 +5,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Experiments;
 
 /// <summary>Consecutive values of a <see cref="SettingSearch"/>, as indexes. Both ends belong to it.</summary>
-internal readonly record struct ValueRange(int First, int Last)
-{
-    public bool Contains(int index) => index >= First && index <= Last;
-}
+internal readonly record struct IndexRange(int First, int Last);
 
 /// <summary>
 /// Finds the values of a setting that pass a test. It tries only two-digit values, and each end of a range has passed. So an edge is
@@ -22,13 +19,7 @@ internal sealed class SettingSearch
     /// <summary>It takes the values with which the version can run in this sweep, up to <paramref name="most"/>.</summary>
     public SettingSearch(SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double most = double.PositiveInfinity)
     {
-        bool IsValid(ComparedValue value)
-        {
-            var specs = sweep.Specs.With(setting, value.Spec);
-            return new[] { specs, specs.For(version) }.Distinct().All(own => SpaceRules.Check(own).Count == 0);
-        }
-
-        Values = ValueLadder.Of(setting, sweep.Specs).FindAll(value => value.Number <= most && IsValid(value));
+        Values = ValueLadder.Of(setting, sweep.Specs).FindAll(value => value.Number <= most && IsValid(sweep, version, value));
         for (var index = 0; index < Values.Count; index++)
         {
             var isEnd = index == 0 || index == Values.Count - 1 || double.IsInfinity(Values[index + 1].Number);
@@ -45,8 +36,14 @@ internal sealed class SettingSearch
     /// <summary>The indexes that <see cref="Find"/> always tries.</summary>
     public List<int> Grid { get; } = [];
 
+    public static bool IsValid(SweepConfig sweep, ProtocolVersion version, ComparedValue value)
+    {
+        var specs = sweep.Specs.With(value.Parameter!, value.Spec);
+        return new[] { specs, specs.For(version) }.Distinct().All(own => SpaceRules.Check(own).Count == 0);
+    }
+
     /// <summary>Tries the grid in parallel, and narrows each edge. The ranges ascend.</summary>
-    public List<ValueRange> Find(Func<ComparedValue, bool> passes, CancellationToken stop)
+    public List<IndexRange> Find(Func<ComparedValue, bool> passes, CancellationToken stop)
     {
         var passed = InParallel.Map(Grid, index => passes(Values[index]), stop);
         int EdgeToward(int point, int next) => next < 0 || next == Grid.Count ? Grid[point] : Narrow(Grid[point], Grid[next], passes);
@@ -54,7 +51,7 @@ internal sealed class SettingSearch
         var points = Enumerable.Range(0, Grid.Count).Where(point => passed[point]).ToList();
         var firsts = points.Where(point => !points.Contains(point - 1)).Select(point => EdgeToward(point, point - 1));
         var lasts = points.Where(point => !points.Contains(point + 1)).Select(point => EdgeToward(point, point + 1));
-        return [.. firsts.Zip(lasts, (first, last) => new ValueRange(first, last))];
+        return [.. firsts.Zip(lasts, (first, last) => new IndexRange(first, last))];
     }
 
     /// <summary>For a setting of which more never fails: it needs about ten tests, and no grid. Null if the largest value fails.</summary>
@@ -65,7 +62,7 @@ internal sealed class SettingSearch
     /// Moves the edges of a range to where a costlier test puts them. That takes few tests if they are nearly right. An end of the valid
     /// values is no edge, and stays. Null if nothing is left.
     /// </summary>
-    public ValueRange? Confirm(ValueRange range, Func<ComparedValue, bool> passes)
+    public IndexRange? Confirm(IndexRange range, Func<ComparedValue, bool> passes)
     {
         var end = Values.Count - 1;
         if ((range.First == 0 ? 0 : MoveEdge(range.First, outermost: 0, innermost: range.Last, passes)) is not { } first)

@@ -45,6 +45,8 @@ internal sealed record TableMeasure(string Key, string Heading, Measure Counted,
     /// <summary>The columns of the answer's table, in order.</summary>
     public static IReadOnlyList<TableMeasure> OfAnswer { get; } = [NoRebuild, NeverRecovers, WriteStall, LostWrites, RecoveryP99, PeakWal];
 
+    public static IReadOnlyList<TableMeasure> All { get; } = [.. OfAnswer, Rebuilt, Failover, MeanStall, MeanRecovery, MeanSent];
+
     public bool IsShare => Unit == AxisUnit.None;
 
     public bool IsMoreBetter => Counted.ShowsComplement;

@@ -11,7 +11,7 @@ internal static class ComparisonColumns
 {
     private const string _reason = "reason";
 
-    public static EstimateTable TableOf(ComparisonQuestion question, IReadOnlyList<ComparedRow> rows)
+    public static EstimateColumns<ComparedRow> Of(ComparisonQuestion question)
     {
         var columns = new EstimateColumns<ComparedRow> { { "protocol", "version", ColumnRole.Key, row => EstimateCell.Of(row.Version) } };
         foreach (var (index, key) in question.Keys.Index())
@@ -29,7 +29,7 @@ internal static class ComparisonColumns
         columns.Add(_reason, "stated reason", ColumnRole.Remark, row => EstimateCell.Of(row.Reason, ReasonInFile(row)));
         columns.Add(Measure.Stuck.Name, null, row => EstimateCell.Percent(row.Result[Measure.Stuck]));
         columns.Add("lost_writes_scenarios", null, row => EstimateCell.Count(row.WithFailingPrimary?.Scenarios ?? 0));
-        return columns.Of(rows, row => row.Version).WithoutConstants();
+        return columns;
     }
 
     /// <summary>The sentence for the measures that do not move; null if all do.</summary>

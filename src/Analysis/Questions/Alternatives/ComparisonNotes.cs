@@ -18,9 +18,6 @@ internal static class ComparisonNotes
     private static readonly string[] _keysOfCommitLatency =
         [ConfigKeys.Durability, VolumeParameters.Latency.Key, VolumeParameters.Fsync.Key];
 
-    public static string Origin(ValueComparison comparison) =>
-        $"Every row uses the same {NumberText.Counted(comparison.Scenarios, "scenario")}.";
-
     /// <summary>What follows the table, a line each.</summary>
     public static List<string> Of(ValueComparison comparison)
     {
@@ -33,7 +30,7 @@ internal static class ComparisonNotes
             OnLostWrites(comparison),
             .. OnSafety(comparison.Safety),
             .. OnCutOffTrials(comparison),
-            .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison, key)),
+            .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison.Sweep, comparison.Rows[0].Values, key.Parameter)),
             .. OnMildFaults(comparison),
             .. OnAssumptions(comparison),
             OnMissingVersion(comparison),
@@ -281,20 +278,20 @@ internal static class ComparisonNotes
     }
 
     /// <summary>The settings that change together with a key, and the variants that ignore it.</summary>
-    private static IEnumerable<string> OnTiedSettings(ValueComparison comparison, ComparedKey key)
+    public static IEnumerable<string> OnTiedSettings(SweepConfig sweep, ComparedValue[] values, ParameterDefinition? compared)
     {
-        if (key.Parameter is not { } compared)
+        if (compared is null)
         {
             yield break;
         }
 
-        var specs = ComparedValue.SetAll(comparison.Sweep, comparison.Rows[0].Values).Specs;
+        var specs = ComparedValue.SetAll(sweep, values).Specs;
         bool Follows(ParameterDefinition one) =>
             specs[one] is RelativeSpec multiple && (multiple.BaseParameter == compared || Follows(multiple.BaseParameter));
         foreach (var tied in ParameterSpace.All.Where(Follows))
         {
             var source = ConfigLock.IsDefault(specs, tied) ? "its default is" : "the config sets it to";
-            yield return $"{tied.Key} moves with {key.Name}, because {source} {specs[tied].Text(tied.Unit)}.";
+            yield return $"{tied.Key} moves with {compared.Key}, because {source} {specs[tied].Text(tied.Unit)}.";
         }
 
         if (compared == VolumeParameters.EntryBytes)
@@ -302,15 +299,15 @@ internal static class ComparisonNotes
             yield return "write_rate and catchup_rate stay the same in entries per second, so their MB/s move with entry_bytes.";
         }
 
-        foreach (var version in comparison.Sweep.Protocols)
+        foreach (var version in sweep.Protocols)
         {
             if (ComparedCluster.HasOwn(version, compared))
             {
-                yield return $"{version.Label} has its own {key.Name}, so these values do not apply to it.";
+                yield return $"{version.Label} has its own {compared.Key}, so these values do not apply to it.";
             }
             else if (compared == RecoveryParameters.RebuildTail && version.CopiesLive)
             {
-                yield return $"{version.Label} has its own {key.Name}: it always streams, so only \"shared\" changes it.";
+                yield return $"{version.Label} has its own {compared.Key}: it always streams, so only \"shared\" changes it.";
             }
         }
     }

@@ -18,9 +18,9 @@ internal static class ComparisonPage
         """;
 
     /// <summary><paramref name="slideSvg"/> is null without a slide.</summary>
-    public static string Write(ValueComparison comparison, byte[]? slideSvg)
+    public static string Write(IComparison comparison, byte[]? slideSvg)
     {
-        var title = comparison.Question.Title;
+        var title = comparison.Title;
         var head = Html.Of(
             "head",
             Html.Of("meta", ("charset", "utf-8")),
@@ -33,21 +33,21 @@ internal static class ComparisonPage
             "main",
             Html.Of("h1", title, ("dir", "auto")),
             comparison.Defaults.Select(notice => Html.Of("p", notice.OnPage, ("class", "warning"))),
-            TableWriter.Write(comparison.Table.ToReport(ValueComparison.Name, ComparisonNotes.Origin(comparison))),
-            ComparisonNotes.Of(comparison).Select(note => Html.Of("p", note)),
+            TableWriter.Write(comparison.Table.ToReport(ValueComparison.Name, comparison.Origin)),
+            comparison.AllNotes.Select(note => Html.Of("p", note)),
             comparison.Warnings.Select(warning => Html.Of("p", warning, ("class", "warning"))),
             slideSvg is null ? null : Html.Of("h2", "As a slide"),
-            slideSvg is null ? null : Figure(slideSvg));
+            slideSvg is null ? null : Figure(slideSvg, comparison.PictureText));
         return Html.Write(Html.Of("html", ("lang", "en"), head, Html.Of("body", main)));
     }
 
-    private static XElement Figure(byte[] svg)
+    private static XElement Figure(byte[] svg, string description)
     {
         static XElement Link(string file) => Html.Of("a", file, ("href", file));
 
         // Html.Of would cut so long a text.
         var source = new XAttribute("src", $"data:image/svg+xml;base64,{Convert.ToBase64String(svg)}");
-        var picture = Html.Of("img", source, ("alt", "The table as bars, with a panel for each measure that moves"));
+        var picture = Html.Of("img", source, ("alt", description));
         return Html.Of("figure", picture, Html.Of("figcaption", ("class", "files"), Link(PngName), Link(SvgName)));
     }
 }

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -16,7 +17,7 @@ namespace WalSweep.Analysis.Alternatives;
 /// <param name="Rows">By version, and then by combination.</param>
 /// <param name="Safety">What the search for harmful faults found.</param>
 internal sealed record ValueComparison(
-    SweepConfig Sweep, ComparisonQuestion Question, IReadOnlyList<ComparedRow> Rows, IReadOnlyList<SafetyFinding> Safety)
+    SweepConfig Sweep, ComparisonQuestion Question, IReadOnlyList<ComparedRow> Rows, IReadOnlyList<SafetyFinding> Safety) : IComparison
 {
     public const string Name = "comparison";
 
@@ -28,7 +29,15 @@ internal sealed record ValueComparison(
     /// <summary>Roughly what the search for faults and the slide take.</summary>
     private const double _otherWorkS = 1;
 
-    private readonly EstimateTable _allRows = ComparisonColumns.TableOf(Question, Rows);
+    private readonly EstimateTable _allRows = ComparisonColumns.Of(Question).Of(Rows, row => row.Version).WithoutConstants();
+
+    public string Title => Question.Title;
+
+    public string Origin => $"Every row uses the same {NumberText.Counted(Scenarios, "scenario")}.";
+
+    public string PictureText => "The table as bars, with a panel for each measure that moves";
+
+    public List<string> Notes => ComparisonNotes.Of(this);
 
     /// <summary>The table for people, in which a version whose rows are all equal has only one.</summary>
     public EstimateTable Table => _allRows.Folded(runLength: Rows.Count / Sweep.Protocols.Count);
@@ -106,7 +115,7 @@ internal sealed record ValueComparison(
     }
 
     /// <summary>Nothing is taken from stored rows, so today's model serves for a folder of any release.</summary>
-    private static SweepConfig WithComparedVersions(SweepConfig config, ComparisonQuestion question)
+    public static SweepConfig WithComparedVersions(SweepConfig config, ComparisonQuestion question)
     {
         var areListed = question.Versions.Count > 0;
         var chosen = areListed ? config.With(question.Versions) : config;
@@ -134,7 +143,8 @@ internal sealed record ValueComparison(
         return [.. sweep.Protocols.SelectMany(version => combinations.Select(values => RowOf(version, values)))];
     }
 
-    private static Experiment? SafetyTestOf(SweepConfig config, ComparedValue[] values, int scenarios)
+    /// <summary>For a config of one version that has the values set. Null if the test cannot run.</summary>
+    public static Experiment? SafetyTestOf(SweepConfig config, ComparedValue[] values, int scenarios)
     {
         if (SafetyTest.ObstacleOf(config) is not null)
         {

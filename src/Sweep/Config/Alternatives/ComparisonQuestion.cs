@@ -3,7 +3,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Sweep.Config;
 
 /// <summary>What a user asks to compare. Without keys, it compares only the versions.</summary>
-internal sealed record ComparisonQuestion(string Title, IReadOnlyList<ComparedKey> Keys)
+internal record ComparisonQuestion(string Title, IReadOnlyList<ComparedKey> Keys)
 {
     /// <summary>What was asked, by the option or by the config.</summary>
     public IReadOnlyList<CompareTerm> Terms { get; init; } = [];

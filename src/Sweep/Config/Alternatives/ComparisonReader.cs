@@ -26,7 +26,7 @@ internal sealed class ComparisonReader
 
     /// <summary>What the words of <c>--compare</c> ask, or else the config. Null if neither asks anything, or for "none".</summary>
     /// <exception cref="ConfigException">A key or a value is invalid, or there are too many combinations.</exception>
-    public static ComparisonQuestion? Read(SweepConfig sweep, IReadOnlyList<string> words)
+    public static ComparisonQuestion? Read(SweepConfig sweep, IReadOnlyList<string> words, bool isSearch = false)
     {
         if (words is [Units.None] || (words.Count == 0 && sweep.Compare.Count == 0))
         {
@@ -46,6 +46,12 @@ internal sealed class ComparisonReader
             Versions = versions,
             GivesTimeLimit = sweep.GivesTimeLimit || keys.Exists(key => key.Parameter == VolumeParameters.RetentionTime),
         };
+        if (isSearch)
+        {
+            // A search chooses its own values.
+            return question;
+        }
+
         var problem = words.Count > 0 ? FindSingleValue(keys) : null;
         problem ??= reader.FindTooManyRows(question) ?? reader.FindInvalidCombination(question);
         return problem is null ? question : throw new ConfigException([new(terms[0].Place, "", problem)]);

@@ -1,0 +1,66 @@
+using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Goals;
+
+/// <summary>Which values of one key meet all the goals?</summary>
+internal sealed record GoalQuestion : ComparisonQuestion
+{
+    /// <summary>With this many expected cases, a share is known to a fifth. With the least, a sample that has none confirms it.</summary>
+    private const double _wantedCases = 100, _leastCases = 3;
+
+    /// <summary>A rare share gets more scenarios than the config has, but not more than this.</summary>
+    private const int _mostAddedScenarios = 1_000_000, _mostScenarios = 1_000_000_000;
+
+    private GoalQuestion(ComparisonQuestion question, List<Goal> goals)
+        : base(question) => Goals = goals;
+
+    public List<Goal> Goals { get; }
+
+    public ParameterDefinition Setting => Keys[0].Parameter!;
+
+    /// <summary>The smallest share that a goal allows, other than 0. It is 1 if there is none.</summary>
+    public double RarestShare => Goals.Select(goal => goal.AllowedShare).Where(share => share > 0).Append(1).Min();
+
+    public double NeededScenarios => Math.Ceiling(_leastCases / RarestShare);
+
+    public double WantedScenarios => Math.Round(_wantedCases / RarestShare);
+
+    /// <summary>What <c>--compare</c> and <c>--goal</c> ask. Without goals, that is a plain comparison or nothing.</summary>
+    /// <exception cref="ConfigException">A goal or a key is invalid.</exception>
+    public static ComparisonQuestion? Read(SweepConfig sweep, IReadOnlyList<string> compared, IReadOnlyList<string> goalTexts)
+    {
+        List<Goal> goals = [.. goalTexts.Select(Goal.Parse)];
+        var question = ComparisonReader.Read(sweep, compared, isSearch: goals.Count > 0);
+        if (goals.Count == 0)
+        {
+            return question;
+        }
+
+        var problem = question?.Keys switch
+        {
+            null or [] => $"name the key to search, as in {CompareTerm.Option} retention_bytes",
+            [_, _, ..] => "it searches one key at a time. Give the other a value with --set",
+            [var key] when key.Parameter is null || Units.Words(key.Parameter.Unit).Length > 0 =>
+                $"it searches numbers, and {key.Name} takes words. Leave out {Goal.Option} to compare them",
+            [{ IsListed: true } key] when compared.Count > 0 =>
+                $"it finds the values itself, so write {CompareTerm.Option} {key.Name} alone",
+            _ when goals.CountBy(goal => goal.Measure).FirstOrDefault(same => same.Value > 1).Key is { } twice =>
+                $"{twice.Heading} has two goals. Keep the stricter one",
+            _ => null,
+        };
+        return problem is null ? new GoalQuestion(question!, goals) : throw Goal.Refusal(problem);
+    }
+
+    /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a rare share.</summary>
+    public int SizeFor(SweepConfig sweep, long swept)
+    {
+        var most = Math.Clamp(sweep.Count, _mostAddedScenarios, _mostScenarios);
+        return (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Min(WantedScenarios, most));
+    }
+
+    /// <summary>How many of these the safety test takes, whose trials are slower.</summary>
+    public int TestSizeFor(int scenarios) => (int)Math.Min(scenarios, Math.Max(WorkBudget.Scenarios, WantedScenarios));
+}

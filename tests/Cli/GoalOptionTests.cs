@@ -1,0 +1,73 @@
+using WalSweep.Tests.Analysis.Goals;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Cli;
+
+/// <summary><c>--goal</c>: its exit codes, its files, and what it refuses.</summary>
+public sealed class GoalOptionTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    private string[] Run => ["run", ConfigFiles.Write(_folder, GoalAnswerTests.Cluster), "--out", _folder["out"], "--protocols", "v2"];
+
+    private string Csv => File.ReadAllText(_folder["out/comparison/comparison.csv"]);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("outage", "no_rebuild", "in quotes, or the shell takes < and > for a file: --goal \"no_rebuild>90%\"")]
+    [InlineData("outage", "recovery_p98<2h", "Did you mean recovery_p99?")]
+    [InlineData("outage", "<2h", "expected one of no_rebuild, ")]
+    [InlineData("outage", "recovery_p99<2", "expected a limit as in \"recovery_p99<10min\"")]
+    [InlineData("outage", "peak_wal<", "expected a limit as in \"peak_wal<20GiB\"")]
+    [InlineData("outage", "rebuilt<1", "expected a limit as in \"rebuilt<1%\"")]
+    [InlineData("outage", "rebuilt<101%", "expected a limit")]
+    [InlineData("outage", "write_stall<5s", "use write_stall_mean")]
+    [InlineData("outage", "recovery_p99>2h", "recovery_p99 takes < or <=")]
+    [InlineData("outage", "no_rebuild=90%", "no_rebuild takes > or >=")]
+    [InlineData("outage", "lost_writes<0%", "Did you mean \"lost_writes=0%\"?")]
+    [InlineData("outage", "rebuilt<5% no_rebuild>90%", "no rebuild has two goals")]
+    [InlineData("", "rebuilt<5%", "name the key to search")]
+    [InlineData("protocol", "rebuilt<5%", "name the key to search")]
+    [InlineData("outage replicas", "rebuilt<5%", "one key at a time")]
+    [InlineData("durability", "rebuilt<5%", "durability takes words")]
+    [InlineData("rebuild_tail", "rebuilt<5%", "rebuild_tail takes words")]
+    [InlineData("outage=1s,2s", "rebuilt<5%", "write --compare outage alone")]
+    public void A_mistake_is_refused_before_anything_is_written(string keys, string goals, string message)
+    {
+        static IEnumerable<string> Each(string option, string words) =>
+            words.Split(' ', StringSplitOptions.RemoveEmptyEntries).SelectMany(word => new[] { option, word });
+        var (_, errors) = TestCli.Expect(ExitCode.Usage, [.. Run, .. Each("--compare", keys), .. Each("--goal", goals)]);
+
+        MessageAssert.InOrder(errors, "--goal: ", message);
+        Assert.False(Path.Exists(_folder["out"]));
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_met_goal_writes_the_tried_values_and_a_page_with_its_curve()
+    {
+        string[] goal = ["--compare", "rebuild_rate", "--goal", "p99 recovery < 2 h"];
+        var (table, _) = TestCli.Expect(ExitCode.Done, [.. Run, .. goal]);
+
+        Assert.Matches(@"\nv2,56MiB/s,10000,[^\n]*,,false,[^\n]*\nv2,57MiB/s,10000,[^\n]*,,true,", Csv);
+        Assert.Matches(@"\nv2,87MiB/s,10000,[^\n]*,rebuild_tail=shared,true,", Csv);
+        MessageAssert.Names(File.ReadAllText(_folder["out/comparison/index.html"]), "on a shared link", "<img", "write_rate 30MiB/s");
+        Assert.Matches(@"goal: 2\sh", File.ReadAllText(_folder["out/comparison/comparison.svg"]));
+
+        var csv = Csv;
+        Assert.Equal(table, TestCli.Expect(ExitCode.Done, ["report", _folder["out"], "--no-slides", "--threads", "1", .. goal]).Output);
+        Assert.Equal(csv, Csv);
+        Assert.Equal(table, TestCli.Expect(ExitCode.Done, ["merge", _folder["out"], "--no-slides", .. goal]).Output);
+    }
+
+    [Fact]
+    [Heavy]
+    public void It_exits_with_4_only_if_no_version_meets_the_goal()
+    {
+        string[] goal = ["--compare", "rebuild_rate", "--goal", "no_rebuild>90%", "--no-slides"];
+
+        MessageAssert.Names(TestCli.Expect(ExitCode.Unequal, [.. Run, .. goal]).Output, "no value");
+        TestCli.Expect(ExitCode.Done, ["report", _folder["out"], .. goal, "--compare", "protocol=v2,v2_recommended"]);
+    }
+}
