@@ -59,7 +59,7 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
         using var pdf = PdfDocument.Open(_folder["a.pdf"]);
         foreach (var text in new[] { pdf.GetPage(1).Text, XDocument.Load(_folder["a.svg"]).Root!.Value })
         {
-            MessageAssert.Names(text, Title, "V1.5", "share caught up", "Sweep plotted: 36,000 rows.");
+            MessageAssert.Names(text, Title, "V1.5", "caught up", "Sweep plotted: 36,000 rows.");
         }
     }
 

@@ -29,8 +29,8 @@ internal sealed class PlotVerb : Verb
             Description = "Keeps only some rows, such as restarted=true or \"outage<1min\". Can be repeated.",
             HelpName = "CONDITION",
         };
-        var show = TextOption("--show", "MEASURE", "caught_up, rebuilt, not_recovered, outcome (all three), lost_writes, "
-            + "or a numeric column with _mean, _median or _p99, such as recovery_p99. [default: caught_up]");
+        var show = TextOption("--show", "MEASURE", $"{string.Join(", ", PlotMeasure.Named.Select(measure => measure.Name))}, "
+            + "or a numeric column with _mean, _median or _p99. outcome shows the next three at once. [default: caught_up]");
         show.CompletionSources.Add([.. PlotMeasure.Named.Select(measure => measure.Name)]);
         var protocols = TextOption("--protocols", "LIST", "The versions to draw, separated by commas. [default: all]");
         var minus = TextOption("--minus", "VERSION", "Plots the difference from this version, in the same scenarios.");

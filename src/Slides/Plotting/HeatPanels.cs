@@ -105,7 +105,7 @@ internal sealed class HeatPanels
         var (field, isNever) = (_plan.Measure.Field, _counts.Values.IsNever(cell));
         Swatch? swatch = _counts.Values.ValueOf(cell) switch
         {
-            _ when isNever && field!.CanBeNever => new(PlotColours.NotRecovered, "never (not recovered)"),
+            _ when isNever && field!.CanBeNever => new(PlotColours.NotRecovered, "never recovers"),
             _ when isNever => new(PlotStyles.Muted, field!.WordForInfinity),
             double.NegativeInfinity => new(PlotColours.Grey, $"{field!.WordForInfinity}, but only under {_plan.Baseline!.Version.Label}"),
             0 when _plan is { Measure.IsFailure: true, Baseline: null } => new(PlotColours.Zero, "exactly 0 %"),

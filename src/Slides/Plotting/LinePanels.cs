@@ -152,7 +152,7 @@ internal sealed class LinePanels
             return;
         }
 
-        _panels.Explain(new(PlotColours.NotRecovered, "share not recovered, framed in its version's colour", Size: 0.4f));
+        _panels.Explain(new(PlotColours.NotRecovered, "share that never recovers, framed in its version's colour", Size: 0.4f));
         Painter.Add(plot, (pack, axes) =>
         {
             foreach (var middle in squares.Select(axes.GetPixel))

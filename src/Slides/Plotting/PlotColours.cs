@@ -17,7 +17,7 @@ internal static class PlotColours
     [
         (PlotMeasure.CaughtUp, new(CaughtUp, "caught up")),
         (PlotMeasure.Rebuilt, new(Rebuilt, "rebuilt")),
-        (PlotMeasure.NotRecovered, new(NotRecovered, "not recovered")),
+        (PlotMeasure.NotRecovered, new(NotRecovered, "never recovers")),
     ];
 
     // From ColorBrewer's RdPu, PRGn and Reds, which suit colour-blind readers.
@@ -31,7 +31,7 @@ internal static class PlotColours
         _ when plan.Baseline is not null => new CustomInterpolated(_differences),
         { Field: not null } => new CustomInterpolated(_amounts),
         _ when plan.Measure == PlotMeasure.NotRecovered => new FailureColours(_greys),
-        _ when plan.Measure == PlotMeasure.LostWrites => new FailureColours(_losses),
+        _ when plan.Measure.IsFailure => new FailureColours(_losses),
         _ when plan.Measure == PlotMeasure.Rebuilt => new CustomInterpolated([CaughtUp, Rebuilt]),
         _ => new CustomInterpolated([Rebuilt, CaughtUp]),
     };

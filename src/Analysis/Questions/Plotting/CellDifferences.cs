@@ -17,13 +17,13 @@ internal sealed class ShareDifferences(PlotMeasure measure, Baseline baseline, i
     /// <summary>The first counters take the rows that are left out, which saves a branch.</summary>
     private readonly long[] _counts = new long[(1 + cellCount) * _pairs];
 
-    internal override IReadOnlyList<RowField> Fields { get; } = CellShares.FieldsFor(measure);
+    internal override IReadOnlyList<RowField> Fields { get; } = measure.Flag is null ? [] : [measure.Flag];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     internal override void Add(PlotBatch batch)
     {
         var cells = batch.Cells;
-        var kinds = Fields is [var safe] ? batch.Losses(safe) : batch.Outcomes();
+        var kinds = batch.KindsFor(measure);
         lock (Gate)
         {
             for (var row = 0; row < cells.Length; row++)

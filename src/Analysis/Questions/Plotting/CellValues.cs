@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -41,7 +40,7 @@ internal abstract class CellValues
     internal abstract Interval IntervalOf(int cell);
 }
 
-/// <summary>Counts the trials of each outcome, or those with and without lost writes.</summary>
+/// <summary>Counts the trials of each outcome, or those with and without a flag.</summary>
 internal sealed class CellShares(PlotMeasure measure, int cellCount) : CellValues
 {
     internal const int Kinds = 4;
@@ -49,27 +48,18 @@ internal sealed class CellShares(PlotMeasure measure, int cellCount) : CellValue
     /// <summary>The first counters take the rows that are left out, which saves a branch.</summary>
     private readonly long[] _counts = new long[(1 + cellCount) * Kinds];
 
-    internal override IReadOnlyList<RowField> Fields { get; } = FieldsFor(measure);
-
-    internal static RowField[] FieldsFor(PlotMeasure measure) =>
-        measure == PlotMeasure.LostWrites ? [new(RowColumns.CommittedSafe, null)] : [];
+    internal override IReadOnlyList<RowField> Fields { get; } = measure.Flag is null ? [] : [measure.Flag];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     internal override void Add(PlotBatch batch)
     {
         var cells = batch.Cells;
-        var safe = Fields is [var field] ? batch.ValuesOf(field) : [];
-        var outcomes = safe.IsEmpty ? batch.Outcomes() : [];
+        var kinds = batch.KindsFor(measure);
         lock (Gate)
         {
-            for (var row = 0; row < outcomes.Length; row++)
+            for (var row = 0; row < kinds.Length; row++)
             {
-                _counts[((1 + cells[row]) * Kinds) + outcomes[row]]++;
-            }
-
-            for (var row = 0; row < safe.Length; row++)
-            {
-                _counts[((1 + cells[row]) * Kinds) + (safe[row] == 0 ? Kinds - 1 : 0)]++;
+                _counts[((1 + cells[row]) * Kinds) + kinds[row]]++;
             }
         }
     }
@@ -169,6 +159,11 @@ internal sealed class CellQuantiles(RowField field, int perMille, int cellCount)
 
     internal override Interval IntervalOf(int cell)
     {
+        if (perMille == PlotMeasure.Largest)
+        {
+            return new(double.NaN, double.NaN);
+        }
+
         var (low, high) = QuantileRanks.Of(TrialsIn(cell), perMille);
         return new(low < 1 ? double.NaN : At(cell, low).Low, high > TrialsIn(cell) ? double.NaN : At(cell, high).High);
     }

@@ -80,6 +80,18 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
             return values;
         }
 
+        if (field.Formula is { } formula)
+        {
+            var firsts = ValuesOf(field.Terms[0], ref _terms);
+            var seconds = ValuesOf(field.Terms[1], ref _windows);
+            for (var row = 0; row < values.Length; row++)
+            {
+                values[row] = formula(firsts[row], seconds[row]);
+            }
+
+            return values;
+        }
+
         RowTrials.Copy(_rows[Array.IndexOf(columns, field.Column)], first: 0, step: 1, values);
         if (field.CanBeNever)
         {
@@ -98,9 +110,9 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
         return values;
     }
 
-    /// <summary>Each row's outcome, as an index of <see cref="PlotMeasure.Shares"/>.</summary>
+    /// <summary>Each row's outcome, as an index of <see cref="PlotMeasure.Outcomes"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal Span<int> Outcomes()
+    private Span<int> Outcomes()
     {
         var (endings, paths, table) = (BytesOf(RowColumns.Ended), BytesOf(RowColumns.Path), _outcomes);
         var outcomes = _bins.AsSpan(0, _rows.RowCount);
@@ -112,16 +124,21 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
         return outcomes;
     }
 
-    /// <summary>The kind of <see cref="PlotMeasure.LostWrites"/> for each row that lost some, and 0 for the others.</summary>
+    /// <summary>Each row's counter for a share: its outcome, or the share's <see cref="PlotMeasure.Kind"/> if its flag is set.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal Span<int> Losses(RowField committedSafe)
+    internal Span<int> KindsFor(PlotMeasure share)
     {
-        var lost = PlotMeasure.LostWrites.Kind;
-        var safe = ValuesOf(committedSafe);
-        var kinds = _bins.AsSpan(0, safe.Length);
+        if (share.Flag is null)
+        {
+            return Outcomes();
+        }
+
+        var flagged = share.Kind;
+        var flags = ValuesOf(share.Flag);
+        var kinds = _bins.AsSpan(0, flags.Length);
         for (var row = 0; row < kinds.Length; row++)
         {
-            kinds[row] = safe[row] == 0 ? lost : 0;
+            kinds[row] = flagged * (int)flags[row];
         }
 
         return kinds;
@@ -180,7 +197,7 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
     private byte[] BytesOf(RowColumn column) => _rows[Array.IndexOf(columns, column)].Bytes;
 
     private static int OutcomeOf(int code) => Array.IndexOf(
-        PlotMeasure.Shares,
+        PlotMeasure.Outcomes,
         OutcomeKinds.Of((Ending)(code >> _pathBits), (RecoveryPath)(code % (1 << _pathBits)), isExplicit: true) switch
         {
             OutcomeKind.CaughtUp => PlotMeasure.CaughtUp,

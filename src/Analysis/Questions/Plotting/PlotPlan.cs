@@ -193,7 +193,9 @@ internal sealed record PlotPlan
             up ??= free.ElementAtOrDefault(1);
 
             // A durability mode decides whether writes can be lost at all.
-            by ??= Measure == PlotMeasure.LostWrites ? Fields.All.FirstOrDefault(one => one.Key == DurabilitySpec.Column) : null;
+            by ??= Measure.Flag == TrialValues.LosesWrites
+                ? Fields.All.FirstOrDefault(one => one.Key == DurabilitySpec.Column)
+                : null;
             by ??= free.Where(one => one != across && one != up)
                 .FirstOrDefault(one => one.Parameter == VolumeParameters.RetentionBytes && ValueCount(one) <= _mostDefaultPanels);
         }

@@ -95,7 +95,7 @@ internal static class PlotText
         string Share(PlotMeasure outcome) => NumberText.Percent(counts.ShareOf(outcome, counts.AllCellsOf(version)));
         return counts.AlwaysRebuilds(version)
             ? $"{name} always rebuilds."
-            : $"{name} keeps no WAL for catch-ups: {Share(PlotMeasure.Rebuilt)} rebuilt, {Share(PlotMeasure.NotRecovered)} not recovered.";
+            : $"{name} keeps no WAL for catch-ups: {Share(PlotMeasure.Rebuilt)} rebuilt, {Share(PlotMeasure.NotRecovered)} never recover.";
     }
 
     /// <summary>A difference in catch-ups or rebuilds does not show that one side's replicas never came back.</summary>
@@ -113,7 +113,7 @@ internal static class PlotText
             .Append((baseline.Version.Label, Share: ofBaseline)).ToList();
         if (shares.Exists(one => one.Share > 0))
         {
-            yield return $"Not recovered: {string.Join(", ", shares.Select(one => $"{NumberText.Percent(one.Share)} for {one.Label}"))}.";
+            yield return $"Never recovers: {string.Join(", ", shares.Select(one => $"{NumberText.Percent(one.Share)} for {one.Label}"))}.";
         }
     }
 

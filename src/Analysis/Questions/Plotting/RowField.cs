@@ -12,15 +12,15 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     private static readonly Dictionary<RowColumn, string> _labels = new()
     {
         [RowColumns.OutageTotalS] = "total outage",
-        [RowColumns.RecoveryS] = "recovery time",
+        [RowColumns.RecoveryS] = "first recovery",
         [RowColumns.HoldS] = "promotion hold",
         [RowColumns.WorstRecoveryS] = "longest recovery",
         [RowColumns.BestRecoveryS] = "fastest possible recovery",
         [RowColumns.CatchupTimeS] = "time in catch-ups",
         [RowColumns.RebuildTimeS] = "time in rebuilds",
-        [RowColumns.BlockedS] = "time with writes blocked",
+        [RowColumns.BlockedS] = "time with writes stalled",
         [RowColumns.UnavailableS] = "time without a primary",
-        [RowColumns.ExposedS] = "time with too few copies",
+        [RowColumns.ExposedS] = "time under-replicated",
         [RowColumns.WalPeakBytes] = "peak WAL",
         [RowColumns.WalPinnedByteS] = "WAL kept over time",
     };
@@ -28,14 +28,17 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     /// <summary>Null for a stored column.</summary>
     internal DerivedValue? Derived { get; init; }
 
-    /// <summary>Where to find each parameter of <see cref="Derived"/>.</summary>
+    /// <summary>For one of the <see cref="TrialValues"/>: its value, from those of its two terms.</summary>
+    internal Func<double, double, double>? Formula { get; init; }
+
+    /// <summary>Where to find each parameter of <see cref="Derived"/>, or each argument of <see cref="Formula"/>.</summary>
     internal RowTerm[] Terms { get; init; } = [];
 
     /// <summary>The entry size, if this is a rate of entries and the size is fixed. Its bins are then labelled in bytes.</summary>
     internal double? EntryBytes { get; init; }
 
     /// <summary>The columns that a scan must read for it.</summary>
-    internal IEnumerable<RowColumn> Sources => Derived is null ? [Column] : Terms.Select(term => term.Column).OfType<RowColumn>();
+    internal IEnumerable<RowColumn> Sources => Terms.Length == 0 ? [Column] : Terms.Select(term => term.Column).OfType<RowColumn>();
 
     /// <summary>The config's key, or else the column's name without its unit.</summary>
     internal string Key => Derived?.Key ?? Parameter?.Key ?? Column.Unit switch
@@ -55,7 +58,7 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     internal bool IsWhole => Column.Type != ColumnType.Double;
 
     /// <summary>Whether a trial without a recovery has the value "never".</summary>
-    internal bool CanBeNever => Column is { Unit: "s", NullMeans: not null };
+    internal bool CanBeNever => Column.Unit == "s" && (Column.NullMeans is not null || Formula is not null);
 
     internal string WordForInfinity => CanBeNever ? NumberText.Never : Units.None;
 

@@ -11,7 +11,7 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
         Assert.Equal(["retention_bytes", "write_rate", "outage"], counts.Plan.Splits.Select(bins => bins.Field.Key));
         Assert.Equal([1, 2, 3], counts.DrawnVersions);
         Assert.Matches(
-            @"^Sweep plotted: 36,000 rows\. Durability modes are mixed\. V1 keeps no WAL for catch-ups: .+% rebuilt, .+% not recovered\.$",
+            @"^Sweep plotted: 36,000 rows\. Durability modes are mixed\. V1 keeps no WAL for catch-ups: .+% rebuilt, .+% never recover\.$",
             PlotText.Footer(counts));
     }
 

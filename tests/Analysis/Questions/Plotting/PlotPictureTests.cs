@@ -34,8 +34,8 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
 
     [Theory]
     [InlineData("--show rebuilt", "area: share not recovered")]
-    [InlineData("--across outage", "share not recovered")]
-    [InlineData("--across outage --minus v1_5", "Not recovered: ")]
+    [InlineData("--across outage", "share that never recovers")]
+    [InlineData("--across outage --minus v1_5", "Never recovers: ")]
     [InlineData("--across burst_factor", "Only scenarios with a burst.")]
     [InlineData("--across burst_factor --by burst", "12,000 rows.")]
     [InlineData("--across outage_gap --where outages<3", "Only scenarios with a second outage.")]

@@ -13,6 +13,7 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
 {
     private const string Failed = "(ended <> 'completed' or path = 'none')";
     private const string Recovery = $"(case when {Failed} then 'inf'::double else recovery_s end)";
+    private const string Slowest = $"(case when {Failed} then 'inf'::double else coalesce(worst_recovery_s, 0) end)";
 
     private static readonly (string Key, string Column)[] _axes =
     [
@@ -36,9 +37,14 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
         ("rebuilt", $"(not {Failed} and path like '%rebuild')::int", "avg(v)", 1e-12),
         ("not_recovered", $"{Failed}::int", "avg(v)", 1e-12),
         ("lost_writes", "(lost_entries > 0)::int", "avg(v)", 1e-12),
-        ("recovery_mean", Recovery, "avg(v)", 1e-6),
-        ("recovery_median", Recovery, "quantile_disc(v, 0.5)", LogHistogram.RelativeError),
-        ("recovery_p99", Recovery, "quantile_disc(v, 0.99)", LogHistogram.RelativeError),
+        ("no_rebuild", $"(not {Failed} and rebuilds = 0)::int", "avg(v)", 1e-12),
+        ("write_stall", "(blocked_s + unavailable_s >= 60.5)::int", "avg(v)", 1e-12),
+        ("failover", "(promotions > 0)::int", "avg(v)", 1e-12),
+        ("write_stall_mean", "blocked_s + unavailable_s", "avg(v)", 1e-6),
+        ("peak_wal", "wal_peak_bytes", "max(v)", LogHistogram.RelativeError),
+        ("recovery_mean", Slowest, "avg(v)", 1e-6),
+        ("recovery_s_median", Recovery, "quantile_disc(v, 0.5)", LogHistogram.RelativeError),
+        ("recovery_p99", Slowest, "quantile_disc(v, 0.99)", LogHistogram.RelativeError),
         ("wal_peak_bytes_p99", "wal_peak_bytes", "quantile_disc(v, 0.99)", LogHistogram.RelativeError),
         ("transferred_mean", "transferred_bytes", "avg(v)", 1e-4),
         ("rebuilds_median", "rebuilds", "quantile_disc(v, 0.5)", 0),
