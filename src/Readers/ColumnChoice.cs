@@ -55,8 +55,8 @@ internal sealed record ColumnChoice
     public string? Repeats { get; init; }
 
     /// <summary>
-    /// What a gap between rows counts as: <see cref="Idle"/> or <see cref="Held"/> among writes, <see cref="AsUp"/> or
-    /// <see cref="AsDown"/> among checks.
+    /// What a gap between rows counts as: <see cref="Idle"/>, <see cref="Held"/> or <see cref="Skip"/> among writes;
+    /// <see cref="AsUp"/>, <see cref="AsDown"/> or <see cref="Held"/> among checks.
     /// </summary>
     public string? Gaps { get; init; }
 
@@ -83,6 +83,9 @@ internal sealed record ColumnChoice
 
     /// <summary>Whether to <see cref="Skip"/> the fields beyond the header, or <see cref="Refuse"/> their rows.</summary>
     public string? Extra { get; init; }
+
+    /// <summary>Whether to <see cref="Skip"/> data that are damaged or cannot be read, or to <see cref="Refuse"/> the file.</summary>
+    public string? Unread { get; init; }
 
     /// <summary>The size of a WAL segment. It comes from the cluster, so it is none of the <see cref="Options"/>.</summary>
     public double SegmentBytes { get; init; } = 16 << 20;
@@ -116,7 +119,7 @@ internal sealed record ColumnChoice
             ("sheet", Sheet), ("column", Column), ("are", Are), ("start", Start), ("end", End), ("time", Time), ("unit", Unit),
             ("time-unit", TimeUnit), ("zone", Zone), ("dates", Dates), ("decimal", Decimal), ("totals", Totals), ("repeats", Repeats),
             ("gaps", Gaps), ("jumps", Jumps), ("rounding", Rounding), ("interval", Interval), ("ongoing", Ongoing), ("reversed", Reversed),
-            ("rate", Rate), ("rate-unit", RateUnit), ("nested", Nested), ("extra", Extra), ("check-every", CheckEvery),
+            ("rate", Rate), ("rate-unit", RateUnit), ("nested", Nested), ("extra", Extra), ("unread", Unread), ("check-every", CheckEvery),
             ("state", State), .. Down.Select(text => ("down", text)), .. Host.Select(name => ("host", name)),
             .. Where.Select(filter => ("where", filter.Column + filter.Operator + filter.Text)),
         ]
@@ -131,6 +134,16 @@ internal sealed record ColumnChoice
 
     /// <summary>Also keeps the rows that have this text in a column.</summary>
     public ColumnChoice With(string column, string text) => this with { Where = [.. Where, new(column, RowFilter.Equal, text)] };
+
+    /// <summary>Data that are damaged or unread may be those that decide the answer, so the user must agree to skip them.</summary>
+    public void RefuseUnread(int line, string cause)
+    {
+        if (Unread != Skip)
+        {
+            Alternative skip = new("without the unreadable data", other => other with { Unread = Skip });
+            throw new LogException(line, cause) { Repair = Unread is null ? skip : null };
+        }
+    }
 
     /// <summary>The ticks of a <see cref="CheckEvery"/>; 0 if the text is no duration.</summary>
     public static long ParseInterval(string? text) =>

@@ -7,7 +7,7 @@ namespace WalSweep.Readers;
 internal sealed record VolumeRequest(double EntryBytes, int MostVolumes, Func<string, double?> ParseEntryRate);
 
 /// <summary>The volumes of a list, and a note on how it was read.</summary>
-internal sealed record ListedVolumes(List<ListedVolume> All, string Note, IReadOnlyList<Alternative> Rivals) : IReading;
+internal sealed record ListedVolumes(List<ListedVolume> All, string Note, IReadOnlyList<Doubt> Doubts, Alternative Source) : IReading;
 
 /// <summary>A real volume: its line, its size, and the entries that clients write per second if the file has them.</summary>
 internal readonly record struct ListedVolume(int LineNumber, double Bytes, double? WritesPerS);

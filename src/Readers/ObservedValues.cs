@@ -49,10 +49,9 @@ internal sealed record ObservedValues(
 {
     public const int Shown = 3, MaxValues = 2_000_000;
 
-    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
+    public IReadOnlyList<Doubt> Doubts { get; init; } = [];
 
-    /// <inheritdoc cref="LogTable.FirstUnreadLine"/>
-    public int? FirstUnreadLine { get; init; }
+    public required Alternative Source { get; init; }
 
     /// <summary>The host and the times of each value; empty if the log has none.</summary>
     public IReadOnlyList<Period> Periods { get; init; } = [];

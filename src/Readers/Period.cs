@@ -90,10 +90,14 @@ internal readonly record struct Period(double LengthS, int Order)
         }
     }
 
-    /// <summary>The zones in which the clocks changed during an outage. Among very many outages, one hardly moves the answer.</summary>
-    public static IEnumerable<Alternative> ClockChanges(List<Period> outages) => outages.Count > LogReader.MostChecked ? []
-        : outages.Where(outage => outage.Host >= 0).Select(outage => LocalTimes.Changing(outage.StartTicks, outage.EndTicks))
-            .OfType<TimeZoneInfo>().Distinct().Select(LocalTimes.In);
+    /// <summary>The doubt if the clocks of some zone changed during an outage.</summary>
+    public static Doubt[] ClockChanges(List<Period> outages)
+    {
+        var changes = outages.Where(outage => outage.Host >= 0)
+            .Select(outage => (Line: outage.Lines.First, Zone: LocalTimes.Changing(outage.StartTicks, outage.EndTicks)))
+            .Where(change => change.Zone is not null).DistinctBy(change => change.Zone).ToList();
+        return changes.Count == 0 ? [] : [LocalTimes.AskForChange(changes[0].Line, changes.Select(change => change.Zone!))];
+    }
 
     private bool Reaches(Period next) => next.StartTicks - EndTicks
         <= Math.Min(_mostGapTicks, _tolerance * Math.Min(EndTicks - StartTicks, next.EndTicks - next.StartTicks));

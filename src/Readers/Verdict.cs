@@ -14,16 +14,13 @@ internal sealed record Verdict<T>
     [MemberNotNullWhen(false, nameof(Question))]
     public bool IsDecided => Question is null;
 
-    /// <summary>Says which reading was taken, if there were several.</summary>
+    /// <summary>Says which reading was taken, if the others do not fit the file or are of other sheets.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
-
-    /// <summary>Less likely readings whose answers differ. The user must be warned of them.</summary>
-    public IReadOnlyList<Offer> Rivals { get; init; } = [];
 }
 
 /// <summary>A file has several readings with different answers.</summary>
 /// <param name="Problem">What is in doubt.</param>
-/// <param name="Offers">The likeliest first.</param>
+/// <param name="Offers">One for each reading.</param>
 /// <param name="HasMore">Whether readings with yet other answers were left out.</param>
 internal sealed record FileQuestion(LogProblem Problem, IReadOnlyList<Offer> Offers, bool HasMore)
 {

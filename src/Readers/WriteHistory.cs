@@ -47,15 +47,14 @@ internal sealed class WriteHistory : IReading
     /// <summary>Which column was read as what, such as <c>"wal" as rates</c>.</summary>
     public string Reading { get; set; } = "";
 
-    /// <inheritdoc cref="LogTable.FirstUnreadLine"/>
-    public int? FirstUnreadLine { get; set; }
-
     /// <summary>How many rows were used and joined.</summary>
     public string Rows { get; set; } = "";
 
     public required Func<double, double, (int First, int Last)> LinesBetween { get; init; }
 
-    public IReadOnlyList<Alternative> Rivals { get; set; } = [];
+    public IReadOnlyList<Doubt> Doubts { get; set; } = [];
+
+    public Alternative Source { get; set; } = new("", choice => choice);
 
     /// <summary>A sentence each on gaps, restarts and rows that were left out.</summary>
     public IReadOnlyList<string> Notes { get; set; } = [];

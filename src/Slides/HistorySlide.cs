@@ -42,8 +42,9 @@ internal static class HistorySlide
     /// <summary>Seconds matter only in a short history, and the date only in a long one.</summary>
     private static string TimeLabel(WriteHistory history, double share) => history.TimeAt(share * history.SpanS) switch
     {
-        [.., ':', _, _] dated when history.SpanS > 30 * 86400 => dated[..10],
-        [.., ':', _, _] dated => history.SpanS > 6 * 3600 ? dated[5..^3] : dated[11..],
+        [_, _, _, _, '-', .., ':', _, _] dated when history.SpanS > 30 * 86400 => dated[..10],
+        [_, _, _, _, '-', .., ':', _, _] dated when history.SpanS > 6 * 3600 => dated[5..^3],
+        [.., ':', _, _] typed => history.SpanS > 6 * 3600 ? typed[..^3] : typed[^8..],
         var relative => relative,
     };
 

@@ -108,7 +108,6 @@ public sealed class ExportTests : IDisposable
         2026-03-14 10:00:40,db-1,resolved
         2026-03-25 11:00:00,db-1,firing
         2026-03-25 11:20:00,db-1,resolved
-        2026-03-25 11:20:00,db-1,resolved
         """)));
 
     [Fact]

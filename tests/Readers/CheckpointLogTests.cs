@@ -76,7 +76,6 @@ public sealed class CheckpointLogTests : IDisposable
     {
         var reply = _files.Writes(log, "--outage 300s");
         AssertGives(PeakBytes, reply);
-        Assert.False(reply.Warns, $"{reply}");
     }
 
     private void AssertRefused(string advice, string log) => Assert.Contains(advice, _files.Writes(log).Errors, StringComparison.Ordinal);

@@ -42,10 +42,9 @@ public sealed class EmptyColumnTests : IDisposable
     [InlineData("time,wal_level,value", "replica", " --writes-are rate --writes-unit MB/s", false)]
     [InlineData("time,disk,speed", "sda", " --writes-are rate --writes-unit MB/s", false)]
     [InlineData("time,disk_write,speed", "", " --writes-column speed --writes-are rate --writes-unit MB/s", false)]
-    public void Another_column_with_evidence_of_its_own_is_still_read(string header, string cell, string options, bool warns)
+    public void Another_column_with_evidence_of_its_own_is_still_read(string header, string cell, string options, bool asks)
     {
         var reply = _files.Writes(Table(header, 30, row => $"{At(row * 300)},{cell},6"), $"--outage 1800s{options}");
-        AssertGives(10_806e6, reply);
-        Assert.True(warns == reply.Errors.Contains("has no numbers", StringComparison.Ordinal), $"{reply}");
+        AssertGives(10_806e6, asks ? Confirmed(reply, "has no numbers") : reply);
     }
 }

@@ -45,14 +45,14 @@ public sealed class FirstOfferTests : IDisposable
     [InlineData(@"PhysicalDisk(1 G:)\Disk Write Bytes/sec", "6000000")]
     [InlineData("Disk Bytes/sec,Disk Write Bytes/sec,Disk Read Bytes/sec", "9000000,6000000,3000000")]
     [InlineData("diskread,diskwrite", "9 MB/s,6 MB/s")]
-    public void The_writes_of_a_disk_need_no_offer(string header, string cells) => AssertOnly(10_806e6, Steady(header, cells));
+    public void The_writes_of_a_disk_need_no_offer(string header, string cells) => AssertGives(10_806e6, Steady(header, cells));
 
     [Fact]
-    public void Block_output_is_a_running_total_of_writes() => AssertOnly(
+    public void Block_output_is_a_running_total_of_writes() => AssertGives(
         10_806e6, _files.Writes(Table("time,BlockInput,BlockOutput", 20, row => $"{At(row * 300)},{row * 2500}MB,{row * 1800}MB")));
 
     [Fact]
-    public void A_series_of_reads_is_not_offered() => AssertOnly(
+    public void A_series_of_reads_is_not_offered() => AssertGives(
         10_806e6, _files.Writes(Table("time,op,MB/s", 40, row => $"{At(row / 2 * 300)},{(row % 2 == 0 ? "read,9" : "write,6")}")));
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class FirstOfferTests : IDisposable
     [InlineData("Processor DPC Rate", "")]
     [InlineData("busy", "%")]
     [InlineData("speed", ".5")]
-    public void A_measured_number_is_not_offered_as_a_filter(string name, string suffix) => AssertOnly(
+    public void A_measured_number_is_not_offered_as_a_filter(string name, string suffix) => AssertGives(
         6304e6, _files.Writes(Table($"time,{name},wal_mb_per_s", 80, row => $"{At(row * 60)},{row % 2}{suffix},{1 + (row % 2 * 5)}")));
 
     [Theory]
@@ -89,8 +89,6 @@ public sealed class FirstOfferTests : IDisposable
         Assert.True(reply.ExitCode == ExitCode.Usage && reply.Offers.Count > 0, $"{reply}");
         AssertGives(bytes, Reply.To(reply.Offers[0]));
     }
-
-    private static void AssertOnly(double bytes, Reply reply) => Assert.True(Gives(reply, bytes) && !reply.Warns, $"{reply}");
 
     private Reply Steady(string header, string cells) => _files.Writes(Table($"time,{header}", 30, row => $"{At(row * 300)},{cells}"));
 }

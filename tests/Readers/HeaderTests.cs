@@ -86,11 +86,10 @@ public sealed class HeaderTests : IDisposable
     }
 
     [Fact]
-    public void A_title_that_looks_like_a_row_is_skipped_with_a_warning()
+    public void A_title_that_looks_like_a_row_is_skipped_on_request()
     {
         var reply = _files.Outages("Site,west\nYear,2026\nnode,seconds\na,20\nb,600\nc,45\n");
-        AssertGives(1202e6, reply);
-        MessageAssert.Names(reply.Errors, "line 2 was not read", "may be too small");
+        AssertGives(1202e6, Confirmed(reply, ":2:", "above the header"));
     }
 
     [Fact]

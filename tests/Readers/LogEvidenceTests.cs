@@ -11,6 +11,12 @@ public sealed class LogEvidenceTests
     [InlineData("host,mins\na,5\na Yht.,5\nb,7\nb Yht.,7", "300 420")]
     [InlineData("host,day,mins\na,2026-03-02,5\nb,2026-03-03,5\nc,2026-03-04,10", "300 300 600")]
     [InlineData("host,mins\na,5\na,20\na Razem,25\nb,7\nb Razem,7\nRazem,32", "300 1200 420")]
+    [InlineData("host,mins\n,12\na,5\nb,7", "300 420")]
+    [InlineData("host,mins\na,33\nb,33\nc,33\n,100", "1980 1980 1980")]
+    [InlineData("host,day,mins\na,2026-03-02,5\nb,2026-03-03,7\nRazem,,12", "300 420")]
+    [InlineData("""[{"host": "a", "mins": 5}, {"host": "b", "mins": 7}, {"host": null, "mins": 12}]""", "300 420")]
+    [InlineData("host,mins\na,5\nb,5\nc,10", "300 300 600")]
+    [InlineData("host,note,mins\na,disk,5\nb,disk,5\nc,,10", "300 300 600")]
     [InlineData("cause,mins\ndisk,5\ndisk full,5", "300 300")]
     [InlineData("time,host,event\n@10:00,a,firing\n@10:00,a,firing\n@10:01,a,resolved\n@20:00,a,firing\n@20:20,a,resolved", "60 1200")]
     [InlineData("time,event\n@10:00,down\n@10:05,up\n#02:50,down\n#02:10,up\n#09:00,down\n#09:03,up", "300 1200 180")]
@@ -22,33 +28,25 @@ public sealed class LogEvidenceTests
     [InlineData("@10:00, success\n@10:05, failed\n@10:10, failed\n@10:15, success", "600")]
     [InlineData("2026-03-02,10:00:00,down\n2026-03-02,10:05:00,up", "300")]
     [InlineData("@10:00,@10:20\n@11:00,@11:05", "1200 300")]
-    public void Where_one_meaning_is_left_it_is_taken_without_a_warning(string csv, string expected)
+    public void Where_one_meaning_is_left_it_is_taken_without_a_question(string csv, string expected)
     {
         using var log = Log(csv);
         Assert.Equal(expected, log.Outages());
-        Assert.Empty(log.Rivals());
     }
 
     [Theory]
-    [InlineData("host,mins\n,12\na,5\nb,7", "300 420", "720 300 420")]
-    [InlineData("host,mins\na,33\nb,33\nc,33\n,100", "1980 1980 1980", "1980 1980 1980 6000")]
-    [InlineData("host,day,mins\na,2026-03-02,5\nb,2026-03-03,7\nRazem,,12", "300 420", "300 420 720")]
-    [InlineData("""[{"host": "a", "mins": 5}, {"host": "b", "mins": 7}, {"host": null, "mins": 12}]""", "300 420", "300 420 720")]
-    [InlineData("host,mins\na,5\nb,5\nc,10", "300 300 600", "300 300")]
     [InlineData("host,mins\na,5\nb,7\nRazem,12\nc,2\nd,2\nRazem,4", "300 420 720 120 120 240", "300 420 120 120")]
-    [InlineData("host,note,mins\na,disk,5\nb,disk,5\nc,,10", "300 300 600", "300 300")]
     [InlineData("host,mins\na,50\n,60\n,106", "3000 3600 6360", "3000 3600")]
     [InlineData("start,end\n~01:50,~03:10", "4800", "1200")]
     [InlineData("time,event\n#01:50,down\n#03:10,up", "4800", "8400")]
     [InlineData("time,event\n@10:00,firing\n@10:00,firing\n@10:01,resolved\n@20:00,firing\n@20:20,resolved\n@20:20,resolved",
-        "60 1200", "37200")]
+        "37200", "60 1200")]
     [InlineData("time,event\n@10:00:00,firing\n@10:00:02,firing\n@10:01,resolved\n@20:00,firing\n@20:20,resolved\n@20:21,resolved",
         "37260", "60 1200")]
-    public void A_serious_rival_is_a_warning_whose_command_works(string csv, string taken, string rival)
+    public void Two_plausible_readings_make_a_question(string csv, string one, string other)
     {
         using var log = Log(csv);
-        Assert.Equal(taken, log.Outages());
-        Assert.Equal([rival], log.Rivals());
+        Assert.Equal([one, other], log.Question().Answers);
     }
 
     [Fact]
@@ -57,7 +55,7 @@ public sealed class LogEvidenceTests
         using var log = Log("id,mins\n1,2\n2,9\n2,9\n3,4");
         Assert.Equal("120 540 540 240", log.Outages());
         Assert.Equal("120 540 240", log.Outages("--repeats skip"));
-        Assert.Contains("such as line 4", Assert.Single(SizedLog.Read(log.Path, new()).Rivals).Meaning, StringComparison.Ordinal);
+        Assert.Equal(4, SizedLog.Decide(log.Path, new()).Question!.Problem.LineNumber);
     }
 
     [Fact]
@@ -83,7 +81,7 @@ public sealed class LogEvidenceTests
     {
         using var log = Log("start,seconds,who\n@10:00:00,300,alpha\n@10:00:10,500,beta\n@12:00:00,70,gamma");
         Assert.Equal("510 70", log.Outages("--column seconds"));
-        Assert.Contains("agree within 5 %", log.Size("--column seconds").Errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("who", log.Size("--column seconds").Errors, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -112,7 +110,7 @@ public sealed class LogEvidenceTests
     {
         using var log =
             Log("host,start,end\na,@10:00,@10:20\nb,@10:00,@10:01\na,@10:20,@10:30\nhost,start,end\na,@12:00,\na,@13:00,@13:01");
-        var read = SizedLog.Read(log.Path, new() { Where = [new("host", "=", "a")] });
+        var read = SizedLog.Read(log.Path, new() { Where = [new("host", "=", "a")], Ongoing = ColumnChoice.Skip });
         Assert.Equal(
             [
                 "An outage lasts from \"start\" to \"end\".",
@@ -130,7 +128,7 @@ public sealed class LogEvidenceTests
     public void Every_event_is_accounted_for_and_the_deciding_lines_are_named()
     {
         using var log = Log("time,host,state\n@12:01,a,up\n@12:00,a,down\n@11:00,b,down\n@10:30,a,up\n@10:10,a,\n@10:00,a,down");
-        var notes = log.Size("--where host=a").Errors;
+        var notes = log.Size("--where host=a --unread skip").Errors;
         Assert.Contains("Used 4 of 6 rows.\nLine 4 is left out: the filter wants", notes, StringComparison.Ordinal);
         Assert.Contains("Line 6 is left out: no state.", notes, StringComparison.Ordinal);
         Assert.Contains("in lines 5 to 7 decides the size", notes, StringComparison.Ordinal);

@@ -20,7 +20,7 @@ public sealed class LogFormatTests
         foreach (var encoding in (Encoding[])[new UTF8Encoding(false), Encoding.UTF8, Encoding.Unicode, Encoding.BigEndianUnicode])
         {
             using var log = new SizedLog([.. encoding.GetPreamble(), .. encoding.GetBytes(json)], "log.json");
-            Assert.Equal([5, 7.5], SizedLog.Read(log.Path, new()).Values);
+            Assert.Equal([5, 7.5], SizedLog.Read(log.Path, new() { Unread = ColumnChoice.Skip }).Values);
         }
     }
 
@@ -29,7 +29,7 @@ public sealed class LogFormatTests
     public void JSON_Lines_may_have_a_single_record()
     {
         using var log = new SizedLog("""{"duration_minutes":120,"updates":[{"duration_minutes":20}]}""", "incidents.jsonl");
-        Assert.Equal("7200", log.Outages());
+        Assert.Equal(["7200"], log.Question().Answers);
     }
 
     /// <summary>The file is longer than a buffer, so tokens are cut at its end.</summary>

@@ -81,8 +81,6 @@ public sealed class LogKindTests
     [InlineData("node,day,event\na,1.5,down\nb,1.6,down\na,1.75,up\nb,2.6,up\na,9,down\na,9.125,up", "21600 86400 10800")]
     [InlineData("time,host,status\n@10:00,a,DOWN\n@10:02,a,DOWN\n@10:09,a,UP\n@11:00,a,UP", "540")]
     [InlineData("time,host,status\n@10:00,a,firing\n@10:02,a,firing\n@10:09,a,resolved", "540")]
-    [InlineData("time,node,event\n@10:00,a,fault_start\n@10:05,a,fault_start\n@10:07,a,fault_end\n@10:30,a,fault_end", "1800")]
-    [InlineData("time,host,check,state\n@10:00,a,x,down\n@10:05,a,y,down\n@10:07,a,x,up\n@10:30,a,y,up", "1800")]
     [InlineData("time,state\n@10:00,down\n@10:05,up\n@10:05,down\n@10:20,up\n@11:00,down\n@11:00,up\n@12:00,down\n@12:01,up", "1200 60")]
     [InlineData("time,event,fault\n@10:00,fault_start,Disk failure\n@10:30,fault_end,Disk failure", "1800")]
     [InlineData("time,event,lag_s\n@10:00,down,3\n@10:30,up,2", "1800")]
@@ -97,8 +95,8 @@ public sealed class LogKindTests
     {
         var rows = SizedLog.Checks("111111------1111000").Where(check => check.State != '-').Select(check => $"{check.Time},{check.State}");
         using var log = new SizedLog(string.Join('\n', rows.Prepend("time,up")));
-        Assert.Equal("180", log.Outages());
-        var notes = log.Size().Errors;
+        Assert.Equal(["180", "360 180"], log.Question().Answers);
+        var notes = log.Size("--gaps up").Errors;
         Assert.Contains("1 outage has not ended when the log does.", notes, StringComparison.Ordinal);
         Assert.Contains(
             $"1 gap in the checks, the longest from {Day}10:05:00", notes, StringComparison.Ordinal);
@@ -140,8 +138,13 @@ public sealed class LogKindTests
         "60", "0.007", "0.009 0.008 0.009 0.007 0.009")]
     [InlineData("time,up\n02/01/2026 23:00,0\n03/01/2026 01:00,1", "", "day-first or month-first", "7200", "2340000")]
     [InlineData("start,end\n02/01/2026 23:50,03/01/2026 00:10", "", "day-first or month-first", "1200", "2334000")]
+    [InlineData("time,node,event\n@10:00,a,fault_start\n@10:05,a,fault_start\n@10:07,a,fault_end\n@10:30,a,fault_end", "",
+        "while another is open", "1800", "420")]
+    [InlineData("time,host,check,state\n@10:00,a,x,down\n@10:05,a,y,down\n@10:07,a,x,up\n@10:30,a,y,up", "",
+        "whether column \"check\" names the host", "1800", "420 1500")]
+    [InlineData("time,host,state\n@10:00,a,down\n@10:05,b,down\n@10:07,b,up\n@15:00,b,up", "", "has no end", "18000 120", "120")]
     [InlineData("duration\n9000", "", "has no unit", "9000", "540000", "9", "0.009")]
-    [InlineData("4/20/2022,21:13\n4/21/2022,0:05", "", "the columns have no names", "1273 5", "76380 300")]
+    [InlineData("4/20/2022,21:13\n4/21/2022,0:05", "", "minutes and seconds or hours and minutes", "1273 5", "76380 300")]
     [InlineData("@10:00,a,down\n@10:01,b,down\n@10:02,a,up\n@10:09,b,up", "", "the columns have no names", "120 480", "120")]
     [InlineData("a,b\n2,3", "--unit min", "which column has the duration", "120", "180")]
     [InlineData("cleared,users,raised\n@10:20,7000,@10:00", "", "which column has the duration",
@@ -200,7 +203,7 @@ public sealed class LogKindTests
     [InlineData("Wed Mar 04 2026 10:00:00 GMT+0100 (Central European Standard Time)", "2026-03-04T09:20:00Z")]
     [InlineData("March 4th, 2026 at 11:50 PM", "5 Mar 2026 00:10")]
     [InlineData("31. März 2026 23:50", "1. April 2026 00:10")]
-    [InlineData("04/Oct/2026:10:00:00 +0200", "04-OCT-2026 08:20:00")]
+    [InlineData("04/Oct/2026:10:00:00 +0200", "04-OCT-2026 08:20:00 UTC")]
     public void Times_may_have_names_of_zones_and_months(string start, string end) => AssertOutages($"start;end\n{start};{end}", "1200");
 
     [Theory]

@@ -26,16 +26,16 @@ public sealed class LongGapTests : IDisposable
         AssertTooShort(Table($"time,{name}\n{At(-9 * DayS)},90\n{At(-4 * DayS)},80", 30, row => $"{At(row * 8)},{Value(name, row)}"));
 
     [Fact]
-    public void Short_recordings_of_rates_on_many_days_are_joined()
+    public void Short_recordings_of_rates_on_many_days_can_be_joined()
     {
         string history = Table("time,wal_mb_per_s", 200, row => $"{At((row / 20 * DayS) + (row % 20 * 15))},2");
-        AssertGives(3602e6, _files.Writes(history));
+        AssertGives(3602e6, Confirmed(_files.Writes(history), ":21:", "--writes-gaps skip"));
         AssertGives(600e6, _files.Writes(history, "--outage 1800s --writes-gaps idle"));
     }
 
     [Fact]
-    public void Short_recordings_of_amounts_are_joined_too() => AssertGives(3602e6, _files.Writes(
-        Table("time,wal_mb", 200, row => $"{At((row / 20 * DayS) + (row % 20 * 15))},30"), "--outage 1800s --writes-are bytes"));
+    public void Short_recordings_of_amounts_can_be_joined_too() => AssertGives(3602e6, Confirmed(_files.Writes(
+        Table("time,wal_mb", 200, row => $"{At((row / 20 * DayS) + (row % 20 * 15))},30"), "--outage 1800s --writes-are bytes")));
 
     [Fact]
     public void A_counter_that_keeps_rising_covers_its_gap() => AssertGives(
@@ -44,13 +44,12 @@ public sealed class LongGapTests : IDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(56)]
-    public void Flat_positions_between_segment_switches_need_no_warning(int bytesEach)
+    public void Flat_positions_between_segment_switches_need_no_question(int bytesEach)
     {
         string history =
             Table("time,lsn", 1440, row => $"{1767083000 + (row * 5)},0/{0x3000148 + ((row / 60) << 24) + (row * bytesEach):X}");
         var reply = _files.Writes(history, "--outage 1700s");
         AssertGives(6 << 24, reply);
-        Assert.False(reply.Warns, $"{reply}");
     }
 
     private static int Value(string name, int row) => 100 + (30 * (name == "wal_mb_total" ? row : row % 2));

@@ -61,7 +61,7 @@ public sealed class MisreadFileTests : IDisposable
     public void Reads_are_not_silently_taken_for_writes()
     {
         var reply = _files.Writes(History("read_bytes_per_s", row => $"{Rate(row) / 20}"));
-        Assert.True(reply.ExitCode == ExitCode.Usage || reply.Warns, $"{reply}");
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class ParquetLogTests
     {
         using var folder = new TemporaryFolder();
         File.WriteAllBytes(folder["log.parquet"], await WriteAsync());
-        ObservedValues Read(ColumnChoice choice) => SizedLog.Read(folder["log.parquet"], choice);
+        ObservedValues Read(ColumnChoice choice) => SizedLog.Read(folder["log.parquet"], choice with { Ongoing = ColumnChoice.Skip });
 
         RowFilter[] where = [new("Event", "=", "Down")];
         var numbers = Read(new() { Column = "seconds", Where = where });
@@ -87,6 +87,31 @@ public sealed class ParquetLogTests
     }
 
     /// <summary>Two row groups of four rows: one up, and three down.</summary>
+    /// <summary>Berlin's clocks go forward during this outage of an hour and 40 s.</summary>
+    [Theory]
+    [InlineData(true, "", "3640")]
+    [InlineData(true, "--zone Europe/Berlin", "3640")]
+    [InlineData(true, "--zone America/New_York", "3640")]
+    [InlineData(false, "--zone Europe/Berlin", "40")]
+    public async Task Times_that_are_marked_as_UTC_are_UTC_in_every_zone(bool isUtc, string options, string expected)
+    {
+        DateTimeDataField Field(string name) => new(name, DateTimeFormat.Timestamp, isAdjustedToUTC: isUtc, DateTimeTimeUnit.Micros);
+        var (start, end) = (Field("start"), Field("end"));
+        var time = new DateTime(2026, 3, 29, 1, 59, 30, isUtc ? DateTimeKind.Utc : DateTimeKind.Unspecified);
+        using var file = new MemoryStream();
+        await using (var writer = await ParquetWriter.CreateAsync(new ParquetSchema(start, end), file))
+        {
+            using var rows = writer.CreateRowGroup();
+            await rows.WriteAsync<DateTime>(start, new[] { time });
+            await rows.WriteAsync<DateTime>(end, new[] { time.AddSeconds(3640) });
+        }
+
+        using var log = new SizedLog(file.ToArray(), "log.parquet");
+        Assert.Equal(expected, log.Outages(options));
+        var answer = TestCli.Run([.. "size --system postgres --write-rate 10MB/s --zone Europe/Berlin --outages".Split(' '), log.Path]);
+        Assert.Contains(isUtc ? "= 38240MB" : "= 480MB", answer.Output, StringComparison.Ordinal);
+    }
+
     private static async Task<byte[]> WriteAsync()
     {
         using var file = new MemoryStream();

@@ -45,7 +45,7 @@ public sealed class RecordingTests : IDisposable
         var reply = _files.Writes(_title + first + Later(), "--outage 60s");
         Assert.True(reply.RefusesLine(3), $"{reply}");
         var named = _files.Writes(_title + first + Later(), "--outage 60s --writes-column writ");
-        MessageAssert.InOrder(named.Errors, "Warning: lines 3 to 12 were not read", "may be too small");
+        MessageAssert.Names(Confirmed(named, ":3:", "above the header").Errors, "Lines 3 to 12 are skipped");
     }
 
     [Fact]
@@ -83,28 +83,28 @@ public sealed class RecordingTests : IDisposable
             $"{string.Format(CultureInfo.InvariantCulture, start is "" ? "{0}," : start, At(fromS + (10 * row)))}{900 + row}");
         var reply = _files.Writes(Recording(before, 0) + Recording(after, 300), "--outage 60s");
         Assert.Equal(ExitCode.Usage, reply.ExitCode);
-        MessageAssert.InOrder(reply.Errors, "32", "cannot find the column", "put each recording in its own file");
+        Assert.True(reply.RefusesLine(32), $"{reply}");
     }
 
     [Theory]
     [InlineData("write MB/s", "writes MB/s", "9", 30, "")]
     [InlineData("write MB/s", "writes MB/s", "9", 300, "")]
+    [InlineData("write MB/s", "disk", "9", 300, "")]
     [InlineData("write MB/s", "disk", "9", 300, " --writes-column 2")]
     [InlineData("write MB/s", "write GB/min", "0.54", 300, " --writes-column 2")]
     [InlineData("writes", "write GB/s", "0.009", 300, " --writes-column 2 --writes-unit MB/s")]
     [InlineData("write GB/s", "write MB/s", "9", 300, " --writes-column 2 --writes-unit MB/s")]
-    public void A_renamed_column_is_read_with_a_warning(string before, string after, string value, int quietRows, string options)
+    public void A_renamed_column_is_read_if_it_is_named(string before, string after, string value, int quietRows, string options)
     {
         // The peak is in the first rows under the new header.
         var quiet = Table($"time,{before}", quietRows, row => $"{At(60 * row)},1.{row % 7}");
         var busy = Table($"time,{after}", 10, row => $"{At(60 * (quietRows + row))},{(row < 2 ? value : "0.001")}");
         var reply = _files.Writes(quiet + busy, "--outage 60s" + options);
-        AssertGives(549e6, reply);
-        MessageAssert.InOrder(reply.Errors, $"Warning: line {quietRows + 2}", after, before);
+        AssertGives(549e6, options.Length == 0 ? Confirmed(reply) : reply);
+        MessageAssert.InOrder(reply.Errors, $"line {quietRows + 2}", after, before);
     }
 
     [Theory]
-    [InlineData("disk", "")]
     [InlineData("read MB/s", "")]
     [InlineData("written MB", " --writes-column 2")]
     [InlineData("write IOPS", " --writes-column 2")]
@@ -170,7 +170,7 @@ public sealed class RecordingTests : IDisposable
     {
         var periods = Table("start,end", count, row => $"{At(20_000 * row)},{At(20_000 * (row + 1))}");
         var log = Table("host,start,end", 12, row => $"db{row % 2},{At(1000 * row)},{At((1000 * row) + 89 + row)}");
-        AssertGives(202e6, _files.Outages(periods + log));
+        AssertGives(202e6, Confirmed(_files.Outages(periods + log), ":2:"));
     }
 
     [Theory]
@@ -180,7 +180,7 @@ public sealed class RecordingTests : IDisposable
     {
         var summary = $"{header}\n{string.Format(CultureInfo.InvariantCulture, cells, At(0))}\n";
         var table = Table("time,read,writ", 20, row => $"{At(10 * row)},{700 + row},{9_000_000 + (row % 7)}");
-        AssertGives(549e6, _files.Writes(summary + table, "--outage 60s"));
+        AssertGives(549e6, Confirmed(_files.Writes(summary + table, "--outage 60s"), ":2:"));
         AssertGives(549e6, _files.Writes(table + summary, "--outage 60s"));
     }
 
@@ -188,7 +188,7 @@ public sealed class RecordingTests : IDisposable
     public void A_row_of_placeholders_is_no_header()
     {
         var table = Table("trigger,time,writ", 20, row => row == 9 ? (FormattableString)$"time,n/a,n/a" : $"wal,{At(10 * row)},9000000");
-        AssertGives(549e6, _files.Writes(table, "--outage 60s"));
+        AssertGives(549e6, Confirmed(_files.Writes(table, "--outage 60s"), ":11:"));
     }
 
     [Fact]
@@ -200,13 +200,13 @@ public sealed class RecordingTests : IDisposable
 
     [Fact]
     public void An_earlier_recording_of_one_row_is_named() =>
-        MessageAssert.InOrder(_files.Writes($"time,writ\n{At(0)},9000000\n{Later()}", "--outage 60s").Errors, "line 2 was not read");
+        MessageAssert.InOrder(_files.Writes($"time,writ\n{At(0)},9000000\n{Later()}", "--outage 60s").Errors, ":2:", "above the header");
 
     [Fact]
     public void A_table_of_totals_below_a_log_is_no_recording()
     {
         var log = Table("host,duration_s,cause,ticket", 12, row => $"db{row % 2},{89 + row},net,T{row}");
-        AssertGives(202e6, _files.Outages($"{log},,host,duration_s\n,,db0,564\n,,db1,570\n"));
+        AssertGives(202e6, Confirmed(_files.Outages($"{log},,host,duration_s\n,,db0,564\n,,db1,570\n")));
     }
 
     [Fact]

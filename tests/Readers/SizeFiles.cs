@@ -24,6 +24,14 @@ internal sealed class SizeFiles : IDisposable
     public static void AssertGivesOrOffers(double bytes, Reply reply) =>
         Assert.True(WithOffers(reply).Exists(answer => Gives(answer, bytes)), $"expected {bytes} bytes, or an offer of them:\n{reply}");
 
+    /// <summary>Asserts that a reply is a question that names these things, and runs its first command.</summary>
+    public static Reply Confirmed(Reply reply, params string[] names)
+    {
+        Assert.True(reply is { ExitCode: ExitCode.Usage, Output: "", Offers.Count: > 0 }, $"expected a question:\n{reply}");
+        Assert.All(names, name => MessageAssert.Names(reply.Errors, name));
+        return Reply.To(reply.Offers[0]);
+    }
+
     /// <summary>The reply, and those of the commands that it offers, which must all work.</summary>
     public static List<Reply> WithOffers(Reply reply)
     {

@@ -61,14 +61,6 @@ internal sealed partial class SizedLog : IDisposable
         return (errors.Split('\n')[0], AnswersIn(errors));
     }
 
-    /// <summary>The outages that the command of each warning gives.</summary>
-    public string[] Rivals(string options = "")
-    {
-        var (exitCode, _, errors) = Size(options);
-        Assert.True(exitCode == ExitCode.Done, errors);
-        return AnswersIn(errors);
-    }
-
     public void Dispose() => _folder.Dispose();
 
     private string[] AnswersIn(string message) =>

@@ -80,10 +80,10 @@ public sealed class SparseLogTests
     [InlineData(12, 4, 15)]
     [InlineData(12, 6, 2)]
     [InlineData(2, 3, 2)]
-    public void Groups_that_may_be_retries_are_outages_with_a_warning(int groups, int rows, int pauseS)
+    public void Groups_that_may_be_retries_need_a_question(int groups, int rows, int pauseS)
     {
         var log = Table("time,state", groups * rows, row => $"{At((row / rows * 300) + (row % rows * pauseS))},down");
-        AssertWarns(log, rows * pauseS, otherS: groups * 300);
+        AssertAsks(log, rows * pauseS, otherS: groups * 300);
     }
 
     [Theory]
@@ -152,8 +152,8 @@ public sealed class SparseLogTests
     }
 
     [Fact]
-    public void Equal_groups_every_hour_are_retries_with_a_warning() =>
-        AssertWarns(Table("time,state", 96, row => $"{At((row / 4 * 3600) + (row % 4 * 10))},down"), _dayS, otherS: 40);
+    public void Equal_groups_every_hour_need_a_question() =>
+        AssertAsks(Table("time,state", 96, row => $"{At((row / 4 * 3600) + (row % 4 * 10))},down"), _dayS, otherS: 40);
 
     [Fact]
     public void A_varying_number_of_retries_does_not_split_an_outage()
@@ -163,7 +163,7 @@ public sealed class SparseLogTests
         AssertGives(_bytes, SizeOf(FailuresAt(timesS), "--gaps", "up"));
     }
 
-    /// <summary>A short delay must give a size. A longer one can hide the schedule, which gives a warning.</summary>
+    /// <summary>A short delay must give a size. A longer one can hide the schedule, which gives a question.</summary>
     [Theory]
     [InlineData(60, 2, 10)]
     [InlineData(30, 3, 0)]
@@ -188,8 +188,8 @@ public sealed class SparseLogTests
     }
 
     [Fact]
-    public void Four_alike_groups_half_an_hour_apart_are_retries_with_a_warning() =>
-        AssertWarns(Table("time,state", 12, row => $"{At((row / 3 * 1800) + (row % 3 * 5))},down"), 7200, otherS: 15);
+    public void Four_alike_groups_half_an_hour_apart_need_a_question() =>
+        AssertAsks(Table("time,state", 12, row => $"{At((row / 3 * 1800) + (row % 3 * 5))},down"), 7200, otherS: 15);
 
     [Theory]
     [InlineData(3)]
@@ -211,31 +211,31 @@ public sealed class SparseLogTests
     }
 
     [Fact]
-    public void Three_unlike_groups_at_equal_intervals_are_outages_with_a_warning() =>
-        AssertWarns(FailuresAt([0, 10, 20, 200, 210, 220, 230, 240, 400, 410]), 50, otherS: 610);
+    public void Three_unlike_groups_at_equal_intervals_need_a_question() =>
+        AssertAsks(FailuresAt([0, 10, 20, 200, 210, 220, 230, 240, 400, 410]), 50, otherS: 610);
 
     [Theory]
     [InlineData(30, 2700)]
     [InlineData(4, 480)]
-    public void Scheduled_outages_of_different_lengths_are_not_joined(int stepS, int periodS)
+    public void Scheduled_groups_of_different_lengths_need_a_question(int stepS, int periodS)
     {
         int[] checks = [3, 5, 4, 2, 5, 3, 4];
         var timesS = checks.SelectMany((count, outage) => Enumerable.Range(0, count).Select(check => (periodS * outage) + (stepS * check)));
-        AssertWarns(FailuresAt(timesS), 5 * stepS, otherS: checks.Length * periodS);
+        AssertAsks(FailuresAt(timesS), 5 * stepS, otherS: checks.Length * periodS);
     }
 
     [Fact]
-    public void Retries_are_found_in_a_loop_that_sleeps_for_an_hour()
+    public void Retries_are_offered_in_a_loop_that_sleeps_for_an_hour()
     {
         const int PeriodS = 3606;
         int[] checks = [0, 1, 2, 3, 4, 5, 90, 91];
         var timesS = checks.SelectMany(check => Enumerable.Range(0, 3).Select(retry => (PeriodS * check) + (3 * retry)));
-        AssertWarns(FailuresAt(timesS), 6 * PeriodS, otherS: 9);
+        AssertAsks(FailuresAt(timesS), 6 * PeriodS, otherS: 9);
     }
 
     [Fact]
     public void A_nightly_restart_is_not_taken_for_retries() =>
-        AssertWarns(Table("time,state", 24, row => $"{At((row / 4 * _dayS) + (row % 4 * 5))},down"), 20, otherS: 6 * _dayS);
+        AssertGives(21e6, SizeOf(Table("time,state", 24, row => $"{At((row / 4 * _dayS) + (row % 4 * 5))},down"), "--gaps", "up"));
 
     [Fact]
     public void Daily_checks_need_their_interval_and_a_saved_config_keeps_it()
@@ -245,11 +245,10 @@ public sealed class SparseLogTests
         var (log, config) = (files.Save(FailuresAt(days.Select(day => day * _dayS))), files.Save("", "other.txt") + ".json");
         MessageAssert.Names(Size("--write-rate 1kB/s --gaps up", "--outages", log).Errors, "--check-every");
 
-        var tooShort = Size("--write-rate 1kB/s --gaps up --check-every 60s", "--outages", log);
-        MessageAssert.Names(tooShort.Output + tooShort.Errors, "No two checks fail in a row if they run every 60 s");
+        AssertGives(61e6, Size("--write-rate 1MB/s --gaps up --check-every 60s", "--outages", log));
         var reply = Size("--write-rate 1kB/s --gaps up --check-every 1d", "--outages", log, "--save", config);
         AssertGives(1e3 * 3 * _dayS, reply);
-        Assert.DoesNotContain("seem to run", reply.Output + reply.Errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("Checks run every", reply.Output + reply.Errors, StringComparison.Ordinal);
         MessageAssert.Names(File.ReadAllText(config), "\"check_every\": \"1d\"");
         ConfigReader.Load(config);
 
@@ -336,14 +335,14 @@ public sealed class SparseLogTests
     public void A_count_under_another_word_is_named_by_its_line() => MessageAssert.Names(
         SizeOf(Table("host,start,end", 8, row => $"db1,{At(row * _dayS)},{At((row * _dayS) + 300)}") + "Rows,8,").Errors, "log.csv:10:");
 
-    /// <summary>Checks the longest outage, and that a warning offers a command that gives the other reading.</summary>
-    private static void AssertWarns(string log, int longestS, int otherS)
+    /// <summary>Checks the longest outage of both readings.</summary>
+    private static void AssertAsks(string log, int longestS, int otherS)
     {
         const int ReconnectS = 1;
         using var files = new SizeFiles();
         var reply = Size("--write-rate 1MB/s --gaps up", "--outages", files.Save(log));
-        AssertGives(1e6 * (longestS + ReconnectS), reply);
-        MessageAssert.Names(reply.Errors, "Warning", "--check-every");
+        Confirmed(reply, "--check-every");
+        AssertGivesOrOffers(1e6 * (longestS + ReconnectS), reply);
         AssertGivesOrOffers(1e6 * (otherS + ReconnectS), reply);
     }
 

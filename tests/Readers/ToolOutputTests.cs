@@ -47,23 +47,6 @@ public sealed class ToolOutputTests : IDisposable
         Assert.Contains("the segments are larger than 16MiB", reply.Errors, StringComparison.Ordinal);
     }
 
-    /// <summary>So many NUL bytes once looked like UTF-16. The crash may also cut a row off.</summary>
-    [Theory]
-    [InlineData("", 40, "")]
-    [InlineData("", 4000, "\"")]
-    [InlineData("2026-05-19 02:39:30,do", 100, "")]
-    public void NUL_bytes_before_a_row_are_skipped(string cutOff, int count, string quote)
-    {
-        string Before(int row) => row == 40 ? cutOff + new string('\0', count) : "";
-        var reply = _files.Outages(Table("time,status", 90, row => $"{Before(row)}{quote}{At(60 * row)}{quote},{StateOf(row)}"));
-        AssertGives(_fourMinutes, reply);
-        Assert.Contains("Line 42 is read without the NUL bytes", reply.Errors, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void NUL_bytes_between_JSON_lines_are_skipped() => AssertGives(_fourMinutes, _files.Outages(
-        Table("", 90, row => $"{(row == 9 ? "\0\0\0" : "")}{{\"time\": \"{At(60 * row)}\", \"status\": \"{StateOf(row)}\"}}")));
-
     [Theory]
     [InlineData(7)]
     [InlineData(250)]

@@ -32,7 +32,7 @@ public sealed class TwoTimesTests : IDisposable
         var delay = header.EndsWith("_ms", StringComparison.Ordinal) ? ",3" : "";
         var log = Table(header, 6, row => $"{At(3000 * row)},{(row % 2 == 0 ? "down" : "up")},{At((2950 * row) + 600)}{delay}");
         var answers = WithOffers(_files.Outages(log));
-        AssertGives(6002e6, answers[0]);
+        AssertGives(6002e6, answers[1]);
         Assert.Contains(answers, answer => Gives(answer, 1202e6));
     }
 

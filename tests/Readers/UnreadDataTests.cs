@@ -2,7 +2,7 @@ using static WalSweep.Tests.Readers.SizeFiles;
 
 namespace WalSweep.Tests.Readers;
 
-/// <summary>Whatever a reader leaves out, it names.</summary>
+/// <summary>Whatever a reader leaves out, it names. If that may be data, the user must agree first.</summary>
 public sealed class UnreadDataTests : IDisposable
 {
     private const string _resolved = """[{ "start": "2026-03-02 10:00:00", "end": "2026-03-02 10:10:00" }]""";
@@ -13,25 +13,18 @@ public sealed class UnreadDataTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Theory]
-    [InlineData("node,downtime,cause\nx,9s,link\ny,1min,link\nz,10min,power\0\0\0")]
-    [InlineData("node,downtime,cause\nx,9s,link\nz,10min,\"no power\"\0\r\ny,1min,link\n\0\0")]
-    [InlineData("downtime\n9s\n1min\n10min\0\n")]
-    [InlineData("node,cause,downtime\nx,link,9s\nz,power\0,10min\ny,link,1min")]
-    [InlineData("node,cause,downtime\nx,link,9s\nz\0\0,\0\0po\0wer,10min\ny,link,1min")]
-    [InlineData("node,downtime\nx,9s\nz,10min\0\0y,1min")]
-    public void A_whole_row_is_read_despite_NUL_bytes(string log)
+    [InlineData("node,downtime\nx,9s\ny,10min\nz,2h\0\0\0", 4)]
+    [InlineData("node,downtime\nx,9s\nz,\0\0w,5s\r\ny,10min\n", 3)]
+    [InlineData("downtime\n9s\n\0\0\0\0\n10min\n", 3)]
+    [InlineData("NODE  DOWNTIME\nx     9s\n\0\0\0\ny     10min\n", 3)]
+    public void A_line_with_NUL_bytes_is_skipped_only_on_request(string log, int line)
     {
-        var reply = _files.Outages(log);
-        AssertGives(1202e6, reply);
-        MessageAssert.Names(reply.Errors, "all 3 rows", "NUL bytes");
+        AssertGives(1202e6, Confirmed(_files.Outages(log), $":{line}:", "NUL bytes", "--unread skip"));
+        Assert.Empty(_files.Outages(log, "--unread refuse").Offers);
     }
 
-    [Fact]
-    public void Text_before_NUL_bytes_within_a_line_is_quoted() =>
-        MessageAssert.Names(_files.Outages("node,downtime\nx,9s\ny,1min\nz,\0\0w,5s").Errors, "without \"z,\"");
-
     [Theory]
-    [InlineData("w,fan\0,7s", false)]
+    [InlineData("w,fan\0,7s", true)]
     [InlineData("Exported on 2026-05-19", false)]
     [InlineData("# 2 rows", false)]
     [InlineData("3 rows selected.\nConfidential\nPage 1 of 1", false)]
@@ -41,33 +34,10 @@ public sealed class UnreadDataTests : IDisposable
     [InlineData("at=1 took=7\nat=2 took=8\nat=3 took=9", true)]
     [InlineData("fan for 7 s\nfan for 8 s\nfan for 9 s", true)]
     [InlineData("\0\0\0\0", true)]
-    public void The_answer_says_if_data_are_missing(string line, bool areMissing)
+    public void Missing_data_need_consent_but_notes_do_not(string line, bool areMissing)
     {
-        var path = _files.Save($"node,cause,downtime\nx,link,9s\nz,power,10min\ny,link,1min\n{line}\n");
-        var answer = TestCli.Run("size", "--write-rate", "2MB/s", "--outages", path).Output.ReplaceLineEndings(" ");
-        Assert.StartsWith("Keep 1.1", answer, StringComparison.Ordinal);
-        Assert.Equal(areMissing, answer.Contains("The size may be too small", StringComparison.Ordinal));
-        Assert.Equal(areMissing, answer.Contains("line 5", StringComparison.Ordinal));
-    }
-
-    [Theory]
-    [InlineData("w,fan,7s", false)]
-    [InlineData("\0\0\0\0", true)]
-    [Heavy]
-    public void The_answer_for_a_config_says_if_its_log_lacks_data(string line, bool areMissing)
-    {
-        var log = _files.Save($"node,cause,downtime\nx,link,9s\n{line}\nz,power,10min\ny,link,1min\n");
-        var config = Path.ChangeExtension(log, ".config.json");
-        File.WriteAllText(config, $$"""
-            { "name": "logged", "count": 10, "protocols": ["v2"],
-              "weather": { "outage": { "empirical": { "file": "{{Path.GetFileName(log)}}" } } } }
-            """);
-        var (text, json) = (TestCli.Run("size", config), TestCli.Run("size", config, "--json"));
-
-        Assert.Equal((ExitCode.Done, ExitCode.Done), (text.ExitCode, json.ExitCode));
-        Assert.Equal(areMissing, text.Output.StartsWith("The size may be too small", StringComparison.Ordinal));
-        Assert.Equal(areMissing, text.Errors.Contains(":3: weather.outage.empirical: part of the file", StringComparison.Ordinal));
-        Assert.Equal(areMissing, json.Output.Contains("may_be_too_small", StringComparison.Ordinal));
+        var reply = _files.Outages($"node,cause,downtime\nx,link,9s\nz,power,10min\ny,link,1min\n{line}\n");
+        AssertGives(1202e6, areMissing ? Confirmed(reply, ":5:", "--unread skip") : reply);
     }
 
     [Theory]
@@ -81,7 +51,7 @@ public sealed class UnreadDataTests : IDisposable
     public void No_second_table_is_dropped_silently(string log)
     {
         var reply = _files.Outages(log);
-        Assert.True(reply.ExitCode == ExitCode.Usage || reply.Output.Contains("may_be_too_small", StringComparison.Ordinal), $"{reply}");
+        Assert.True(reply.ExitCode == ExitCode.Usage, $"{reply}");
     }
 
     [Fact]
@@ -110,7 +80,7 @@ public sealed class UnreadDataTests : IDisposable
     public void A_row_whose_time_is_a_spreadsheet_error_counts_as_missing(string time)
     {
         var reply = _files.Writes(Table("time,wal MB/s", 60, row => $"{(row == 20 ? time : At(60 * row))},{(row == 20 ? 90 : 2)}"));
-        MessageAssert.Names(reply.Errors, "may be too small", "line 22");
+        Assert.True(reply.RefusesLine(22), $"{reply}");
     }
 
     [Theory]
@@ -121,11 +91,10 @@ public sealed class UnreadDataTests : IDisposable
     [Theory]
     [InlineData("node;seconds\nx;9\ny;600\nz;60\n\nAcme, 2026", 6)]
     [InlineData("node,start,seconds\nx,2026-06-01 10:00:00,9\ny,2026-06-02 10:00:00,600\nnode,start,note\nz,2026-07-01 10:00:00,", 5)]
-    public void A_last_line_that_may_be_a_note_gives_a_size_with_a_warning(string log, int line)
+    public void A_last_line_that_may_be_a_note_needs_consent(string log, int line)
     {
         var reply = _files.Outages(log);
-        AssertGives(1202e6, reply);
-        MessageAssert.Names(reply.Errors, "may be too small", $"line {line}");
+        AssertGives(1202e6, Confirmed(reply, $":{line}:"));
     }
 
     [Theory]
@@ -134,7 +103,7 @@ public sealed class UnreadDataTests : IDisposable
     public void A_filter_does_not_hide_an_unread_row(string log)
     {
         var reply = _files.Outages(log, "--where node=x");
-        Assert.True(reply.RefusesLine(4) || reply.Output.Contains("may_be_too_small", StringComparison.Ordinal), $"{reply}");
+        Assert.True(reply.RefusesLine(4) || reply.RefusesLine(5), $"{reply}");
     }
 
     [Fact]
@@ -169,7 +138,6 @@ public sealed class UnreadDataTests : IDisposable
     {
         var reply = _files.Outages($$"""[{ "start": 1700000000, "seconds": 600, "{{name}}": {{list}} }]""");
         AssertGives(1202e6, reply);
-        Assert.DoesNotContain("too small", reply.Errors, StringComparison.Ordinal);
     }
 
     /// <summary>The line is that of the first row with the rarer separator.</summary>
@@ -198,7 +166,7 @@ public sealed class UnreadDataTests : IDisposable
         var log = $$"""[{ "host": "a", "seconds": 5 }, { "host": "b", "{{name}}": {{list}}, "seconds": 600 }]""";
         var reply = _files.Outages(log);
         Assert.Equal(ExitCode.Usage, reply.ExitCode);
-        MessageAssert.Names(reply.Errors, $"the list \"{name}\"", "--column");
+        MessageAssert.Names(reply.Errors, $"the list \"{name}\"", "--unread skip");
         AssertGives(1202e6, _files.Outages(log, "--column seconds"));
     }
 
@@ -208,20 +176,16 @@ public sealed class UnreadDataTests : IDisposable
     public void A_row_that_NUL_bytes_cut_short_is_named(string row)
     {
         var reply = _files.Writes(Table("time,wal_mb_per_s", 30, at => $"{At(at * 300)},6") + row + "\0\0");
-        AssertGives(10_806e6, reply);
-        MessageAssert.Names(reply.Errors, "Line 32 is left out");
+        AssertGives(10_806e6, Confirmed(reply, ":32:", "--writes-unread skip"));
     }
 
-    [Theory]
-    [InlineData("59\0\0", true, false)]
-    [InlineData("59000\0\0", false, false)]
-    [InlineData("59", false, true)]
-    public void A_counter_that_NUL_bytes_cut_short_does_not_restart(string last, bool isLeftOut, bool restarts)
+    [Fact]
+    public void A_counter_that_NUL_bytes_cut_short_does_not_restart()
     {
-        var reply = _files.Writes(Table("time,wal_mb_total", 30, row => $"{At(row * 300)},{5000 + (row * 1800)}") + $"{At(9000)},{last}");
+        var history = Table("time,wal_mb_total", 30, row => $"{At(row * 300)},{5000 + (row * 1800)}") + $"{At(9000)},59\0\0";
+        var reply = Confirmed(_files.Writes(history), ":32:");
         AssertGives(10_806e6, reply);
-        Assert.True(isLeftOut == reply.Errors.Contains("value short: line 32.", StringComparison.Ordinal), $"{reply}");
-        Assert.True(restarts == reply.Errors.Contains("restarts", StringComparison.Ordinal), $"{reply}");
+        Assert.DoesNotContain("restarts", reply.Errors, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -246,6 +210,7 @@ public sealed class UnreadDataTests : IDisposable
     public void A_list_within_a_JSON_record_is_named(string relapses, bool isNamed)
     {
         var reply = _files.Outages($$"""[{ "seconds": 5 }, { "relapses": {{relapses}}, "seconds": 600 }]""");
+        reply = relapses.Contains("seconds", StringComparison.Ordinal) ? Confirmed(reply, "\"relapses\"") : reply;
         AssertGives(1202e6, reply);
         Assert.True(isNamed == reply.Errors.Contains("not read: \"relapses\"", StringComparison.Ordinal), $"{reply}");
     }
@@ -282,7 +247,9 @@ public sealed class UnreadDataTests : IDisposable
         var members = key == "values"
             ? "\"metric\": {}, " + List("values", sample => $"[{TimeOf(sample)}, \"{RateOf(sample)}\"]")
             : List("Timestamps", TimeOf) + ", " + List("Values", RateOf);
+        // A value without its time may be the peak. A sample without its value is only a gap.
         var reply = _files.Writes($"[{{ {members} }}]", _asRates);
+        reply = key == "Timestamps" ? Confirmed(reply) : reply;
         AssertGives(10_806e6, reply);
         MessageAssert.Names(reply.Errors, $"One row in line 1 is left out: {reason}");
     }

@@ -19,13 +19,15 @@ public sealed class UnusedColumnTests : IDisposable
     public void A_duration_takes_only_the_unit_that_is_meant_for_it(string log) => AssertGives(902e6, _files.Outages(log));
 
     [Theory]
-    [InlineData("hourly_avg_write_rate_mb", "6")]
     [InlineData("wal_rate_mb_h", "21600")]
     [InlineData("WAL rate (MB an hour)", "21600")]
+    [InlineData("rate(wal_bytes_total[5m])", "6000000")]
+    [InlineData("db:wal_bytes:rate5m", "6000000")]
     [InlineData("measure,write_rate", "kB/s,6000")]
     public void A_clear_period_or_unit_is_used(string header, string cells) => AssertGives(_bytes, _files.Writes(Steady(header, cells)));
 
     [Theory]
+    [InlineData("hourly_avg_write_rate_mb", "6")]
     [InlineData("wal_rate_mb_min", "360")]
     [InlineData("write_rate_mb,per", "360,minute")]
     [InlineData("wal_gb_last_24h", "518.4")]
@@ -41,8 +43,8 @@ public sealed class UnusedColumnTests : IDisposable
     [Theory]
     [InlineData("bytes_sent_per_s", "6000000")]
     [InlineData("MetricName,MB/s", "ReadThroughput,6")]
-    public void Values_that_may_not_be_writes_get_a_warning(string header, string cells) =>
-        Assert.Contains("may not be the writes", _files.Writes(Steady(header, cells)).Errors, StringComparison.Ordinal);
+    public void Values_that_may_not_be_writes_need_consent(string header, string cells) =>
+        AssertGives(_bytes, Confirmed(_files.Writes(Steady(header, cells)), "does not seem to have writes"));
 
     [Fact]
     public void A_sum_that_lacks_a_part_is_refused()

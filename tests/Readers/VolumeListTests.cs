@@ -21,7 +21,8 @@ public sealed partial class VolumeListTests : IDisposable
     [InlineData("name,size\na,1GiB\npending,\nb,3GiB\n", "2 volumes, 4 GiB", "2 of 3 rows. Line 3 is left out: it has no size")]
     [InlineData("size,write_rate\n1GiB,30MiBps\n1GiB,30MiBps\n", "2 volumes, 2 GiB and 60 MiB/s", "write rates from \"write_rate\"")]
     [InlineData("size,write_rate\n1GiB,900MiB/15min\n", "1 volume, 1 GiB and 1 MiB/s", "write rates from \"write_rate\"")]
-    [InlineData("size,actual size\n99GiB,100GiB\n", "1 volume, 100 GiB", "their answers agree within 5 %")]
+    [InlineData("name,size_gb,writes_per_s\na,100,800\nb,50,100\n,150,900\n", "2 volumes, 140 GiB", "it is the sum of other rows")]
+    [InlineData("size,actual size\n99GiB,100GiB\n", "1 volume, 100 GiB", "Sizes are from \"actual size\"")]
     public void A_clear_list_is_read_and_the_note_says_how(string text, string sum, string note)
     {
         var (exitCode, errors) = Run(text);
@@ -32,19 +33,20 @@ public sealed partial class VolumeListTests : IDisposable
     }
 
     [Theory]
-    [InlineData("name,size\na,100\nb,30\n", "2 volumes, 130 GiB", ExitCode.Usage)]
-    [InlineData("NAME,SIZE\nsda,100G\nsdb,1T\n", "2 volumes, 1.1 TiB", ExitCode.Usage)]
-    [InlineData("size,used size,write_rate\n10GiB,2GiB,512\n", "1 volume, 2 GiB and 2 MiB/s", ExitCode.Usage)]
-    [InlineData("name,size,load\na,1GiB,5MiB/s\n", "1 volume, 1 GiB and 5 MiB/s", ExitCode.Usage)]
-    [InlineData("name,size\na,1GiB\nb,4GiB\na,1GiB\n", "2 volumes, 5 GiB", ExitCode.Usage)]
-    [InlineData("name;size_gib\na;1,500\n", "1 volume, 1.5 GiB", ExitCode.Usage)]
-    [InlineData("name,size\na,10GiB\nb,20GiB\nall,30GiB\n", "2 volumes, 30 GiB", ExitCode.Done)]
-    [InlineData("name,size_gib,writes_per_s\na,100,800\nb,50,100\nc,150,900\n", "3 volumes, 300 GiB", ExitCode.Done)]
-    [InlineData("name,size_gb,writes_per_s\na,100,800\nb,50,100\n,150,900\n", "3 volumes, 279 GiB", ExitCode.Done)]
-    public void Every_offered_command_works_and_one_is_right(string text, string sum, int expected)
+    [InlineData("name,size\na,100\nb,30\n", "2 volumes, 130 GiB")]
+    [InlineData("NAME,SIZE\nsda,100G\nsdb,1T\n", "2 volumes, 1.1 TiB")]
+    [InlineData("size,used size,write_rate\n10GiB,2GiB,512\n", "1 volume, 2 GiB and 2 MiB/s")]
+    [InlineData("name,size,load\na,1GiB,5MiB/s\n", "1 volume, 1 GiB and 5 MiB/s")]
+    [InlineData("name,size\na,1GiB\nb,4GiB\na,1GiB\n", "2 volumes, 5 GiB")]
+    [InlineData("name;size_gib\na;1,500\n", "1 volume, 1.5 GiB")]
+    [InlineData("name,size\na,10GiB\nb,20GiB\nall,30GiB\n", "2 volumes, 30 GiB")]
+    [InlineData("name,size,iops\na,1GiB,256\nb,3GiB,768\n", "2 volumes, 4 GiB and 4 MiB/s")]
+    [InlineData("name,size\na,1GiB\nb\nc,3GiB\n", "2 volumes, 4 GiB")]
+    [InlineData("name,size\na,1GiB\n\0\0\0\nc,3GiB\n", "2 volumes, 4 GiB")]
+    public void Every_offered_command_works_and_one_is_right(string text, string sum)
     {
         var (exitCode, errors) = Run(text);
-        Assert.True(exitCode == expected, errors);
+        Assert.True(exitCode == ExitCode.Usage, errors);
 
         var answers = Offered().Matches(errors).Select(offer => Run(text, offer.Groups[1].Value)).ToList();
         Assert.All(answers, answer => Assert.True(answer.ExitCode == ExitCode.Done && !Offered().IsMatch(answer.Errors), answer.Errors));

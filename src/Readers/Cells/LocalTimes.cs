@@ -29,6 +29,11 @@ internal static class LocalTimes
             : null;
     }
 
+    /// <summary>The doubt of a reading that took local times as they stand, although the clocks changed in some zones.</summary>
+    public static Doubt AskForChange(int line, IEnumerable<TimeZoneInfo> zones) => Doubt.Ask(
+        line, "the times have no zone, and the clocks may have changed between them",
+        zones.Select(In).Prepend(new("without a change of the clocks", choice => choice with { Zone = ZoneText.Utc })));
+
     public static Alternative In(TimeZoneInfo zone) =>
         new($"with the clocks changing as in {zone.Id}", choice => choice with { Zone = zone.Id });
 

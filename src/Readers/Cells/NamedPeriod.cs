@@ -28,7 +28,7 @@ internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsW
     /// <summary>Null if there is none. The windows of Prometheus' <c>rate(x[5m])</c> and <c>:rate5m</c> do not count.</summary>
     public static NamedPeriod? In(string name)
     {
-        name = name.Split('{')[0];
+        name = Window().Replace(name.Split('{')[0], "");
         var words = LogTable.Words(name);
         if (words.Find(_adjectives.ContainsKey) is { } adjective)
         {
@@ -60,6 +60,9 @@ internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsW
     [GeneratedRegex(@"\b(?:increase|delta)\(.*\[([0-9a-z]+)[:\]]")]
     private static partial Regex Increase();
 
-    [GeneratedRegex(@"(?<![\[0-9.]|rate)[1-9][0-9]{0,3} ?(s|sec|m|min|mins|minutes?|h|hr|hours?|d|days?)(?![\p{L}0-9])")]
+    [GeneratedRegex(@"\[[0-9]+[a-z]+(:.*)?\]\)|(?<=rate)[0-9]+[a-z]+")]
+    private static partial Regex Window();
+
+    [GeneratedRegex(@"(?<![\[0-9.])[1-9][0-9]{0,3} ?(s|sec|m|min|mins|minutes?|h|hr|hours?|d|days?)(?![\p{L}0-9])")]
     private static partial Regex Length();
 }

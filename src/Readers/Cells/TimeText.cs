@@ -112,7 +112,7 @@ internal static partial class TimeText
 
     /// <summary>Workbooks and Parquet files give every date a time.</summary>
     public static ReadOnlySpan<char> WithoutMidnight(ReadOnlySpan<char> date) =>
-        date.EndsWith("00:00:00") ? date[..^"00:00:00".Length].TrimEnd(" T") : date;
+        date.TrimEnd('Z').EndsWith("00:00:00") ? date.TrimEnd('Z')[..^"00:00:00".Length].TrimEnd(" T") : date;
 
     /// <summary>The first two numbers of a date such as 01/02/2026, whose order differs between countries.</summary>
     public static bool TryGetOrder(ReadOnlySpan<char> text, out int first, out int second)

@@ -15,22 +15,16 @@ internal static class NestedListCheck
         var areRecordsMeant = table.Choice.NamesPeriods || hasStart || new TimeFinder(table).Pairs().Count > 0;
         foreach (var list in table.NestedLists.Where(list => HasOutages(list, table, request)))
         {
-            RefuseOrNote(table, list, "outage", areRecordsMeant);
+            RefuseUnlessDetails(table, list, areRecordsMeant);
         }
 
         var keyed = table.Header.Where(IsInKeyedList).Select(name => name.Split('.'));
         var repeated = keyed.CountBy(keys => (List: keys[0], Key: keys[2])).FirstOrDefault(same => same.Value > 1);
-        if (repeated.Value == 0 || table.Choice.NamesPeriods)
+        // Beside a start, the members under a name in the singular are the details of this outage.
+        if (repeated.Value > 0 && !table.Choice.NamesPeriods && (!hasStart || repeated.Key.List.EndsWith('s')))
         {
-            return;
+            Refuse(table, repeated.Key.List, line: 1);
         }
-
-        if (!hasStart)
-        {
-            throw Refusal(table, repeated.Key.List, lineNumber: 0, "outage");
-        }
-
-        table.NoteUnread(line: 1);
     }
 
     /// <summary>Checks or events may list more of their own kind.</summary>
@@ -41,7 +35,7 @@ internal static class NestedListCheck
             var inner = new TimeFinder(list.Table);
             if (inner.Pairs().Count > 0 || (inner.Dated.Count > 0 && Recordings.AreRelated(list.Table.Header, table.Header)))
             {
-                table.NoteUnread(list.LineNumber);
+                Refuse(table, list.Name, list.LineNumber);
             }
         }
     }
@@ -62,7 +56,7 @@ internal static class NestedListCheck
             var values = inner.Columns.Except(times.Take(1)).Where(column => inner.Has(column, 1, WriteColumns.IsValue));
             if (times.Count > 0 && values.Any(MayBeWrites))
             {
-                RefuseOrNote(table, list, "sample", areRecordsMeant: table.Choice.Column is not null);
+                RefuseUnlessDetails(table, list, areRecordsMeant: table.Choice.Column is not null);
             }
         }
     }
@@ -89,18 +83,15 @@ internal static class NestedListCheck
         return hasLengths || (times.Dated.Count > 1 && new TimeFinder(outer).Dated.Count == 0);
     }
 
-    private static void RefuseOrNote(LogTable table, NestedList list, string item, bool areRecordsMeant)
+    /// <summary>A record that is itself the outage or sample may list its own details, but not more of its kind.</summary>
+    private static void RefuseUnlessDetails(LogTable table, NestedList list, bool areRecordsMeant)
     {
-        if (list.HasSeveral && !areRecordsMeant)
+        if (!areRecordsMeant || Recordings.AreRelated(list.Table.Header, table.Header))
         {
-            throw Refusal(table, list.Name, list.LineNumber, item);
+            Refuse(table, list.Name, list.LineNumber);
         }
-
-        table.NoteUnread(list.LineNumber);
     }
 
-    private static LogException Refusal(LogTable table, string list, int lineNumber, string item) => new(
-        lineNumber,
-        $"the {item}s seem to be in the list {QuotedText.Of(list)}, but nested lists are not read; export one record per {item}. "
-            + $"If each outer record is one {item}, add {table.Choice.Spell("column", "NAME")}");
+    private static void Refuse(LogTable table, string list, int line) => table.Choice.RefuseUnread(
+        line, $"the list {QuotedText.Of(list)} seems to have data, but nested lists are not read; export one record for each item");
 }

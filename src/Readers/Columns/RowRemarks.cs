@@ -5,7 +5,8 @@ internal sealed class RowRemarks(LogTable table)
 {
     private const int _shown = 3;
 
-    private readonly Dictionary<string, Rows> _leftOut = [], _mended = [];
+    private readonly Dictionary<string, Rows> _leftOut = [];
+    private readonly Rows _widened = new();
     private readonly Dictionary<string, (LogProblem First, Rows All)> _problems = [];
     private readonly SimilarLines _run = new();
 
@@ -15,13 +16,17 @@ internal sealed class RowRemarks(LogTable table)
     /// <summary>A sentence for each reason why rows were left out or mended.</summary>
     public IEnumerable<string> Notes =>
         _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{SubjectOf(pair.Value)} left out: {pair.Key}.")
-            .Concat(_mended.Select(pair => $"{SubjectOf(pair.Value)} read without {pair.Key}."))
-            .Concat(UnreadWarnings).Concat(table.Head.Titles.Notes);
+            .Concat(_widened.Count == 0 ? [] : [$"{SubjectOf(_widened)} read without the extra fields at the end."])
+            .Concat(UnreadParts).Concat(table.Head.Titles.Notes);
 
     public long LeftOut { get; private set; }
 
-    private IEnumerable<string> UnreadWarnings =>
-        table.Unread.Names.Count == 0 ? [] : [$"Warning: these {table.Unread.Kind} were not read: {QuotedText.OfAll(table.Unread.Names)}."];
+    private IEnumerable<string> UnreadParts =>
+        table.Unread.Names.Count == 0 ? [] : [$"These {table.Unread.Kind} were not read: {QuotedText.OfAll(table.Unread.Names)}."];
+
+    public static Doubt AskForRepeat(int line, params string[] keepAndSkip) => Doubt.Ask(
+        line, "this row repeats an earlier one",
+        keepAndSkip.Select(word => Alternative.Repeats(word, word == ColumnChoice.Keep ? "with repeated rows" : "without repeated rows")));
 
     public string Account(long used) => (used, LeftOut) switch
     {
@@ -36,26 +41,23 @@ internal sealed class RowRemarks(LogTable table)
     public void LeaveOut(int lineNumber, string reason)
     {
         LeftOut++;
-        Add(_leftOut, reason, lineNumber);
+        (CollectionsMarshal.GetValueRefOrAddDefault(_leftOut, reason, out _) ??= new()).Add(lineNumber);
     }
 
-    /// <summary>Leaves out a row that lacks its time or its value. Unless it is a note, the answer may then be too small.</summary>
-    public void LeaveOutIncomplete(LogRows row, string reason)
+    /// <summary>Leaves out a row that lacks its time or its value. Unless it is harmless or a note, the user must agree.</summary>
+    public void LeaveOutIncomplete(LogRows row, string reason, bool isHarmless = false)
     {
         LeaveOut(row.LineNumber, reason);
-        if (table.FirstUnreadLine <= row.LineNumber)
+        if (isHarmless || table.Choice.Unread == ColumnChoice.Skip)
         {
             return;
         }
 
         // Without a header line, as in JSON, every row counts as data.
-        if (table.HeaderLine == 0 || table.Head.Shape.MayBeData(row.Cells()))
+        var isData = table.HeaderLine == 0 || table.Head.Shape.MayBeData(row.Cells());
+        if ((isData ? row.LineNumber : _run.Add(row.LineNumber, row.Cells())) is { } line)
         {
-            table.NoteUnread(row.LineNumber);
-        }
-        else if (_run.Add(row.LineNumber, row.Cells()) is { } first)
-        {
-            table.NoteUnread(first);
+            table.Choice.RefuseUnread(line, $"this row is incomplete ({reason}), and may decide the answer");
         }
     }
 
@@ -76,11 +78,6 @@ internal sealed class RowRemarks(LogTable table)
     /// </summary>
     public bool Admit(LogRows row, int last)
     {
-        if (row.Damage is { } damage)
-        {
-            Add(_mended, _mended.Count < 10 ? damage : "NUL bytes and the text before them", row.LineNumber);
-        }
-
         if (row.Count <= table.Width || row.FindFilled(table.Width) < 0)
         {
             _mayHaveGrown = _mayHaveGrown is null ? null : false;
@@ -95,7 +92,7 @@ internal sealed class RowRemarks(LogTable table)
         if (table.Choice.Extra == ColumnChoice.Skip || (mayHaveGrown && !row[last].IsEmpty && !mayBeSplit
             && Enumerable.Range(last + 1, row.Count - table.Width).All(column => KindAt(column) != KindAt(last))))
         {
-            Add(_mended, "the extra fields at the end", row.LineNumber);
+            _widened.Add(row.LineNumber);
             return true;
         }
 
@@ -115,9 +112,6 @@ internal sealed class RowRemarks(LogTable table)
             };
         }
     }
-
-    private static void Add(Dictionary<string, Rows> all, string reason, int lineNumber) =>
-        (CollectionsMarshal.GetValueRefOrAddDefault(all, reason, out _) ??= new()).Add(lineNumber);
 
     private string SubjectOf(Rows rows) => table.SharesLines ? rows.AsRows : rows.AsLines;
 

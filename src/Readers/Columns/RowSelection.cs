@@ -98,24 +98,6 @@ internal sealed class RowSelection
     public bool IsHeader(LogRows row) => _table.HasTotals && _table.Header.Length > 1 && _table.Header[0].Length > 0
         && row[0].TrimStart('\uFEFF').SequenceEqual(_table.Header[0]) && row[1].SequenceEqual(_table.Header[1]);
 
-    /// <summary>A hash of some cells, the same in every process, to find rows that repeat another.</summary>
-    public static long HashOf(LogRows row, int[] columns)
-    {
-        const long Prime = 1099511628211;
-        var hash = 0L;
-        foreach (var column in columns)
-        {
-            foreach (var letter in row[column])
-            {
-                hash = unchecked((hash ^ letter) * Prime);
-            }
-
-            hash = unchecked((hash + 1) * Prime);
-        }
-
-        return hash;
-    }
-
     public string? WhyNoData(LogRows row) => row switch
     {
         _ when IsHeader(row) => "the header is repeated",

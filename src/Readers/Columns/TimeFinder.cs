@@ -39,7 +39,7 @@ internal sealed class TimeFinder(LogTable table)
         }
 
         // If the times are needed, reading all rows raises the doubt again.
-        return reader.Finish() is null ? reader : null;
+        return reader.FinishFormats() is null ? reader : null;
     }
 
     /// <summary>Pairs a time-of-day column with its date column, given either one.</summary>

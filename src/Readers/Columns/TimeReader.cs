@@ -5,7 +5,9 @@ internal sealed record TimeColumn(int Column, int Date = -1)
 {
     public IEnumerable<int> Columns => new[] { Column, Date }.Where(column => column >= 0);
 
-    public bool IsMissingIn(LogRows row) => CellText.IsMissing(row[Column]) || (Date >= 0 && CellText.IsMissing(row[Date]));
+    /// <summary>Alertmanager ends an alert that is still firing in the year 1.</summary>
+    public bool IsMissingIn(LogRows row) =>
+        CellText.IsMissing(row[Column]) || row[Column].StartsWith("0001-01-01") || (Date >= 0 && CellText.IsMissing(row[Date]));
 
     public string TextIn(LogRows row) => $"{TimeText.WithoutMidnight(Date < 0 ? [] : row[Date])} {row[Column]}".TrimStart();
 }
@@ -28,8 +30,13 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
     private readonly TimeColumn[] _columns = [.. columns];
     private readonly FormatFinder _numbers = new(string.Join(" and ", columns.Select(column => table.NameOf(column.Column))));
     private readonly HashSet<string> _zones = [];
-    private Evidence? _dayFirst, _monthFirst, _smallNumber;
-    private bool _hasOrder, _hasFractions, _areSerialDays = true;
+    private readonly TimeZoneInfo? _zone = LocalTimes.Find(table.Choice.Zone);
+    private Evidence? _dayFirst, _monthFirst, _smallNumber, _withZone, _withoutZone;
+
+    /// <summary>The first time whose date is like 01/02/2026.</summary>
+    private string? _ordered;
+
+    private bool _hasFractions, _areSerialDays = true;
 
     /// <summary>For each of the two numbers in dates without a year: bit 1 if it was ever below 3, and bit 2 if it was ever not.</summary>
     private int _firstsWithoutYear, _secondsWithoutYear;
@@ -39,12 +46,15 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
     public UnitWord? RelativeUnit { get; private set; }
 
     /// <summary>Whether 01/02/2026 is in February; null if unknown.</summary>
-    public bool? IsDayFirst => _dayFirst is not null || !_hasOrder ? true
+    public bool? IsDayFirst => _dayFirst is not null || _ordered is null ? true
         : _monthFirst is not null ? false
         : table.Choice.Dates is { } order ? order == ColumnChoice.DayFirst : null;
 
-    /// <summary>Whether the times are as a clock showed them, without a zone.</summary>
-    public bool AreLocal => _zones.Count == 0 && RelativeUnit is null && !table.Has(_columns[0].Column, 0.5, IsUnixTime);
+    /// <summary>Whether all times are as a clock showed them, without a zone.</summary>
+    public bool AreLocal => _withZone is null && RelativeUnit is null;
+
+    /// <summary>Whether only some times have a zone. The others are then converted from that of the option.</summary>
+    public bool AreMixed => _withZone is not null && _withoutZone is not null;
 
     public bool HasNoDates { get; } = columns[0].Date < 0 && table.Has(columns[0].Column, LogTable.Most, TimeText.IsTimeOfDay);
 
@@ -56,6 +66,7 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
         foreach (var column in _columns)
         {
             var cell = TimeText.WithoutBrackets(row[column.Column]);
+            LookAtZone(cell, row.LineNumber);
             if (TimeText.IsNumber(cell) || IsSmallWithExponent(cell))
             {
                 LookAtNumber(cell, row.LineNumber, isFirst: column == _columns[0]);
@@ -63,20 +74,14 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
             }
 
             LookAtOrder(column.Date < 0 ? cell : row[column.Date], row.LineNumber);
-            if (TimeText.HasWords(cell) && _zones.Count < _mostZones && ZoneText.NameIn(cell.ToString()) is { } zone)
-            {
-                _zones.Add(zone);
-            }
-            else if (cell is [.., 'Z'] or [.., ':', _, _, '+' or '-', _, _, ':', _, _]
-                || (cell.Length > 19 && cell[^8..].ContainsAny('+', '-')))
-            {
-                _zones.Add(ZoneText.Utc);
-            }
         }
     }
 
-    /// <summary>Decides how to read the times, unless they contradict each other or their unit is unknown.</summary>
-    public Doubt? Finish()
+    /// <summary>Decides how to read the times, unless their formats or their zone are in doubt.</summary>
+    public Doubt? Finish() => FinishFormats() ?? (AreMixed && _zone is null ? AskForZone(_withZone!, _withoutZone!) : null);
+
+    /// <summary>Decides on the formats, unless the times contradict each other or their unit is unknown.</summary>
+    public Doubt? FinishFormats()
     {
         if (_dayFirst is not null && _monthFirst is not null)
         {
@@ -141,7 +146,8 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
         // Among serial days with a time of day, a whole number is midnight.
         var isTime = TimeText.TryParse(text, isDayFirst, out var time)
             || (_hasFractions && TimeText.IsSerialDay(text) && TimeText.TryParse($"{text}.0", isDayFirst, out time));
-        ticks = time.Ticks;
+        var isLocal = AreMixed && _zone is not null && ZoneOf(cell) is null;
+        ticks = isLocal ? LocalTimes.ToUtc(_zone!)(time.Ticks) : time.Ticks;
         return isTime;
     }
 
@@ -163,9 +169,19 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
         return true;
     }
 
-    public string Spell(long ticks) => RelativeUnit is { } relative
-        ? FormattableString.Invariant($"{ticks / (double)TimeSpan.TicksPerSecond / relative.Seconds:0.####} {relative.Name}")
-        : TimeText.Spell(new(ticks), HasNoDates);
+    /// <summary>A date that may be day-first or month-first is quoted as it was typed.</summary>
+    public string Spell(long ticks)
+    {
+        if (RelativeUnit is { } relative)
+        {
+            return FormattableString.Invariant($"{ticks / (double)TimeSpan.TicksPerSecond / relative.Seconds:0.####} {relative.Name}");
+        }
+
+        var time = new DateTime(ticks);
+        var text = TimeText.Spell(time, hasNoDate: HasNoDates || IsDayFirst is null);
+        var isTypedDay = IsDayFirst is null && TimeText.TryParse(_ordered, isDayFirst: true, out var typed) && typed.Date == time.Date;
+        return isTypedDay ? $"{Array.Find(_ordered!.Split(' '), RowShape.HasDigit)!.TrimEnd(',')} {text}" : text;
+    }
 
     public static Doubt AskForOrder(int lineNumber) => Doubt.Ask(
         lineNumber, "the dates could be day-first or month-first",
@@ -176,10 +192,40 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
 
     private static int SideOf(int month) => month < 3 ? 1 : 2;
 
-    private static bool IsUnixTime(string cell)
+    /// <summary>The name of a time's zone: UTC for an offset or Unix time, and null if it has none.</summary>
+    private static string? ZoneOf(ReadOnlySpan<char> cell)
     {
-        var time = TimeText.WithoutBrackets(cell);
-        return TimeText.IsNumber(time) && TimeText.IsEpoch(time) && time.Length is not (12 or 14);
+        if (TimeText.HasWords(cell))
+        {
+            return ZoneText.NameIn(cell.ToString());
+        }
+
+        var colon = cell.IndexOf(':');
+        var hasOffset = colon > 0 && cell[colon..].ContainsAny('Z', '+', '-');
+        var isUnixTime = colon < 0 && TimeText.IsNumber(cell) && TimeText.IsEpoch(cell) && cell.Length is not (12 or 14);
+        return hasOffset || isUnixTime ? ZoneText.Utc : null;
+    }
+
+    private Doubt AskForZone(Evidence withZone, Evidence without) => Doubt.Ask(
+        without.LineNumber,
+        $"{QuotedText.Of(without.Text)} has no time zone, but {QuotedText.Of(withZone.Text)} in line {withZone.LineNumber} has one. "
+            + $"Give the zone of such times with {table.Choice.Spell("zone", "NAME")}",
+        from zone in (string[])[ZoneText.Utc, "Europe/Berlin", "America/New_York"]
+        select new Alternative($"with local times in {zone}", choice => choice with { Zone = zone }));
+
+    private void LookAtZone(ReadOnlySpan<char> cell, int lineNumber)
+    {
+        var zone = ZoneOf(cell);
+        ref var first = ref zone is null ? ref _withoutZone : ref _withZone;
+        if (first is null && (TimeText.TryParse(cell, isDayFirst: true, out _) || cell.Contains(':')))
+        {
+            first = new(lineNumber, cell.ToString());
+        }
+
+        if (zone is not null && _zones.Count < _mostZones)
+        {
+            _zones.Add(zone);
+        }
     }
 
     /// <summary>A spreadsheet that writes Unix time as 1.77241E+09 has dropped digits, so such large values are rejected.</summary>
@@ -214,7 +260,7 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
             return;
         }
 
-        _hasOrder = true;
+        _ordered ??= cell.ToString();
         if (TimeText.LacksYear(cell))
         {
             (_firstsWithoutYear, _secondsWithoutYear) = (_firstsWithoutYear | SideOf(first), _secondsWithoutYear | SideOf(second));

@@ -41,10 +41,21 @@ internal sealed class Totals
             _ when Extends(label, last) => Look.Named,
             _ => Look.Plain,
         };
-        _rows.Add(new(value, second, look));
+        var isNumbered = !label.IsEmpty && label.Length == last.Length && label[..^1].SequenceEqual(last[..^1]);
+        if (isNumbered)
+        {
+            _rows[^1] = _rows[^1] with { IsNumbered = true };
+        }
+
+        _rows.Add(new(value, second, look, isNumbered));
         _lastLabel.Clear();
         _lastLabel.AddRange(label);
     }
+
+    /// <summary>The doubt of a reading that has kept a sum which may be chance.</summary>
+    public static Doubt Ask(int line) => Doubt.Ask(
+        line, "this row is the sum of others, so it may be their total",
+        [Alternative.Totals(ColumnChoice.Keep, "with such rows as data"), Alternative.Totals(ColumnChoice.Skip, "without totals")]);
 
     public FoundSums Find()
     {
@@ -61,8 +72,7 @@ internal sealed class Totals
 
         // Beside subtotals, a grand total need not stand out.
         var withLast = Find((row, isLast) => StandsOut(row) || (isLast && row.Look != Look.Timed), _rounding);
-        var areNamed = marked.Exists(index => _rows[index].Look == Look.Named);
-        return new(withLast.Count > marked.Count ? withLast : marked, areCertain, areNamed);
+        return new(withLast.Count > marked.Count ? withLast : marked, areCertain);
     }
 
     private static bool Extends(ReadOnlySpan<char> label, ReadOnlySpan<char> group) => !group.IsEmpty && label.Length > group.Length
@@ -86,7 +96,11 @@ internal sealed class Totals
 
         // Volumes of twice the size may well have twice the rate, so a proportional column proves nothing.
         bool IsProportional(Row row) => IsNear(row.Second * _rows[0].Value, row.Value * _rows[0].Second, _rounding);
-        return new(found, AreCertain: found.Count > 0 && !_rows.TrueForAll(IsProportional));
+        var areCertain = found.Count > 0 && !_rows.TrueForAll(IsProportional);
+
+        // db-3 is no total of db-1 and db-2, and a bare number is often the sum of two others by chance.
+        bool IsChance(int index) => _rows[index].IsNumbered || (_rows.Count == 3 && _rows[index].Look == Look.Blank);
+        return new(areCertain || !found.Exists(IsChance) ? found : [], areCertain);
     }
 
     private List<int> Find(Func<Row, bool, bool> mayBeSum, double share) =>
@@ -118,7 +132,8 @@ internal sealed class Totals
         return found.FindAll(index => isProven && (group.Count == 0 || _rows[index].Look == Look.Named));
     }
 
-    private readonly record struct Row(double Value, double Second, Look Look);
+    /// <summary>A numbered row's label differs from that beside it in the last character at most.</summary>
+    private readonly record struct Row(double Value, double Second, Look Look, bool IsNumbered);
 
     private readonly record struct Sum(int Count, double Value, double Second)
     {
@@ -132,5 +147,4 @@ internal sealed class Totals
 /// <summary>The rows that are the sum of others.</summary>
 /// <param name="Rows">Their indexes, in the order in which they were added.</param>
 /// <param name="AreCertain">Whether chance is so unlikely that they are left out.</param>
-/// <param name="AreNamed">Whether their labels say so too, as in "db-1 Total".</param>
-internal sealed record FoundSums(List<int> Rows, bool AreCertain, bool AreNamed = false);
+internal sealed record FoundSums(List<int> Rows, bool AreCertain);

@@ -27,7 +27,7 @@ internal static class SharedFile
 
     public static SafeFileHandle OpenHandle(string path) => Open(() => File.OpenHandle(path, FileMode.Open, FileAccess.Read, _everything));
 
-    public static StreamReader OpenText(string path, Encoding? encoding = null) => new(OpenRead(path), encoding ?? Encoding.UTF8);
+    public static StreamReader OpenText(string path) => new(OpenRead(path));
 
     public static byte[] ReadAllBytes(string path)
     {
@@ -49,9 +49,9 @@ internal static class SharedFile
         return Convert.ToHexStringLower(SHA256.HashData(file));
     }
 
-    public static IEnumerable<string> ReadLines(string path, Encoding? encoding = null)
+    public static IEnumerable<string> ReadLines(string path)
     {
-        using var reader = OpenText(path, encoding);
+        using var reader = OpenText(path);
         while (reader.ReadLine() is { } line)
         {
             yield return line;

@@ -22,14 +22,15 @@ internal static class CheckSteps
     /// <summary>Rows that repeat more slowly than this may be outages from a scheduled job.</summary>
     private const long _longestUsualStep = 15 * TimeSpan.TicksPerMinute;
 
+    /// <summary>A group of this many rows at most, this close together, with a quick period, is a check and its retries.</summary>
     private const long _longestRetryStep = 10 * TimeSpan.TicksPerSecond;
     private const int _mostTries = 5;
 
-    /// <summary>At a longer period, groups are retries only if most are equal in size. Outages differ in length.</summary>
     private const long _longestQuickPeriod = 2 * TimeSpan.TicksPerMinute;
 
-    /// <summary>Groups that repeat more slowly are outages, such as a nightly restart.</summary>
-    private const long _longestCheckPeriod = 12 * TimeSpan.TicksPerHour;
+    /// <summary>Groups that are larger than this, or that repeat more slowly than hourly checks, are outages.</summary>
+    private const int _mostPossibleTries = 6;
+    private const long _longestCheckPeriod = 63 * TimeSpan.TicksPerMinute;
 
     /// <summary>Two or three pauses between outages are sometimes equal by chance.</summary>
     private const int _leastConvincingRepeats = 4;
@@ -72,18 +73,15 @@ internal static class CheckSteps
         List<Group> groups = [.. hosts.SelectMany(pauses => GroupsOf(pauses, within))];
         List<long> intervals = [.. groups.Select(group => group.UntilNext).OfType<long>()];
         var areSmall = groups.TrueForAll(group => group.Rows <= _mostTries);
-        var areAlike = groups.CountBy(group => group.Rows).Any(size => size.Value >= _most * groups.Count);
-        var longestPeriod = areAlike ? _longestCheckPeriod : _longestQuickPeriod;
-        bool AreRetriesAt(long step) => areSmall && within <= _longestRetryStep && step <= longestPeriod;
+        var areQuick = areSmall && within <= _longestRetryStep;
 
         var judged = intervals.Take(JudgedPauses).ToList();
         var period = PeriodOf(judged, _periodTolerance, Math.Min(_leastConvincingRepeats, judged.Count))
             ?? PeriodOf(judged, _tolerance, _leastRoughRepeats);
-        if (period is { } regular && AreRetriesAt(regular))
+        if (period is { } regular && areQuick && regular <= _longestQuickPeriod)
         {
             // A short period may be the pause before a later retry.
-            var step = regular > _longestRetryStep ? regular : OfFailedChecks(hosts, regular).Step;
-            return new(within, step, RivalStep: within);
+            return new(within, regular > _longestRetryStep ? regular : OfFailedChecks(hosts, regular).Step);
         }
 
         // If most pauses are longer than the usual one, as with retries that back off, the rows show no step.
@@ -93,10 +91,13 @@ internal static class CheckSteps
             return new(within, Step: 0);
         }
 
-        // A few failed checks in a row are too few to show their period.
+        // Checks that start late, or only a few in a row, do not show their period.
         var shortest = intervals.DefaultIfEmpty().Min();
-        var possible = AreRetriesAt(shortest) ? shortest : 0;
-        return new(within, within, RivalStep: period ?? possible);
+        var areClose = 2 * intervals.Count(interval => interval <= _longestQuickPeriod) >= intervals.Count;
+        var mayHidePeriod = areQuick && (areClose || intervals.Count < _leastConvincingRepeats);
+        var possible = period ?? (mayHidePeriod ? shortest : 0);
+        var mayBeRetries = possible <= _longestCheckPeriod && groups.TrueForAll(group => group.Rows <= _mostPossibleTries);
+        return new(within, within, RetryPeriod: mayBeRetries ? possible : 0);
     }
 
     private static List<long> ShortOnes(IEnumerable<long> pauses) =>
@@ -144,9 +145,9 @@ internal static class CheckSteps
 /// <summary>How often a whole log's checks run.</summary>
 /// <param name="UsualPause">The usual time between rows; 0 if they are events.</param>
 /// <param name="Step">The time between checks. It is longer if checks are retried, and 0 if the rows do not tell.</param>
-/// <param name="RivalStep">The step if retries are really outages, or the other way round; 0 if there is no such doubt.</param>
+/// <param name="RetryPeriod">The step if each group of rows is one check and its retries; 0 if that is not in doubt.</param>
 /// <param name="IsGiven">Whether the user gave the step.</param>
-internal readonly record struct LogStep(long UsualPause, long Step, long RivalStep = 0, bool IsGiven = false)
+internal readonly record struct LogStep(long UsualPause, long Step, long RetryPeriod = 0, bool IsGiven = false)
 {
     /// <summary>A longer time is written in minutes.</summary>
     private const double _longestInSeconds = 120;

@@ -25,8 +25,8 @@ internal sealed record ChosenColumns(int Length, string Name)
     /// <summary>What was assumed.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Other units that the file names.</summary>
-    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
+    /// <summary>The doubt if the file names two units.</summary>
+    public IReadOnlyList<Doubt> Doubts { get; init; } = [];
 
     public bool AreTimes => Length < 0;
 

@@ -11,7 +11,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
 
     /// <summary>Names of figures that sum up several outages.</summary>
     private static readonly string[] _summaryWords =
-        ["avg", "average", "mean", "median", "sum", "cumulative", "daily", "weekly", "monthly"];
+        ["avg", "average", "mean", "median", "sum", "cumulative", "daily", "weekly", "monthly", "mttr"];
 
     private readonly TimeFinder _times = new(table);
 
@@ -54,9 +54,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
             return Between(new(_times.At(table.Require(start, "start")), _times.At(table.Require(end, "end"))));
         }
 
-        return Guess().TryGet(out var guessed, out var doubt)
-            ? guessed with { IsGuess = true, Notes = [.. guessed.Notes, .. WarningsOn(guessed)] }
-            : doubt;
+        return Guess().Then(Confirmed);
     }
 
     /// <summary>Candidate outage-length columns, those named like one first.</summary>
@@ -123,13 +121,16 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
         return !areBits && !isAnyNumber;
     }
 
-    private IEnumerable<string> WarningsOn(ChosenColumns chosen)
+    private OrDoubt<ChosenColumns> Confirmed(ChosenColumns guessed)
     {
-        if (request.AreOutages && !chosen.AreTimes && table.WordsOf(chosen.Length).Find(_summaryWords.Contains) is { } word)
+        if (!request.AreOutages || guessed.AreTimes || table.WordsOf(guessed.Length).Find(_summaryWords.Contains) is not { } word)
         {
-            yield return $"Warning: column {table.Quote(chosen.Length)} may not have single outages, because its name says "
-                + $"{QuotedText.Of(word)}. If it does, confirm that with {table.Choice.Spell("column", table.KeyOf(chosen.Length))}.";
+            return guessed with { IsGuess = true };
         }
+
+        var message = $"column {table.Quote(guessed.Length)} seems to sum up several outages, because its name says {QuotedText.Of(word)}. "
+            + "Export the single outages if you can";
+        return Doubt.Confirm(table.HeaderLine, message, [ColumnOffers.Length(table, guessed.Length)]);
     }
 
     /// <summary>Picks among several columns if they all agree, or if only one matches start and end.</summary>
@@ -192,9 +193,11 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
         var (name, quoted, typed) = (table.NameOf(column), table.Quote(column), table.Choice.Unit);
         var chosen = new ChosenColumns(column, name) { Unit = GivenUnit ?? UnitWord.InName(name) };
         var units = UnitsOf(column);
-        if (units is { IsMixed: false } && GivenUnit is null && chosen.Unit is not null)
+        if (units is { IsMixed: false } && GivenUnit is null && chosen.Unit is { } inName)
         {
-            return chosen with { Rivals = [.. UnitWord.Alternatives(table.SampleOf(units.Column)[0])] };
+            var both = UnitWord.Alternatives(inName.Name, table.SampleOf(units.Column).First(IsUnit));
+            var message = $"the name {quoted} and column {table.Quote(units.Column)} give different units";
+            return chosen with { Doubts = [Doubt.Ask(table.HeaderLine, message, both)] };
         }
 
         if (units is not null && (GivenUnit is null || units.IsMixed || (request.NameDecides && UnitWord.InName(name) is null)))
@@ -207,7 +210,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
             return chosen;
         }
 
-        return request.NameDecides
+        return request.NameDecides && units is null
             ? chosen with { Unit = named, Notes = [$"{quoted} is read as {named.Name}, as its name says, and not as {typed}."] }
             : chosen with { Notes = [$"{quoted} is read as {typed}, as you said, although its name says {named.Name}."] };
     }

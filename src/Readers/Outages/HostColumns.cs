@@ -38,7 +38,7 @@ internal sealed class HostColumns
     private readonly LogTable _table;
     private readonly Numbering _hosts, _known, _sources, _replicas;
     private readonly List<int> _replicaOfHost = [];
-    private readonly int[] _free, _unused, _nearlyAlwaysFilled, _unclear = [];
+    private readonly int[] _free, _unused, _nearlyAlwaysFilled, _services, _unclear = [];
 
     /// <summary>Ignores the <paramref name="used"/> columns. The ID of a period may name an incident; that of an event cannot.</summary>
     public HostColumns(LogTable table, IReadOnlyCollection<int> used, bool arePeriods = false)
@@ -51,7 +51,9 @@ internal sealed class HostColumns
         _free = [.. others.Where(column => !table.IsNamed(column, _remarkWords))];
 
         // The stages of one period differ in their remarks. Among checks, even a "type" or a "version" may tell two series apart.
-        _unused = arePeriods ? _free : [.. others.Where(column => !table.IsNamed(column, _commentWords))];
+        _unused = arePeriods
+            ? Array.FindAll(_free, column => !table.IsNamed(column, _incidentWords))
+            : [.. others.Where(column => !table.IsNamed(column, _commentWords))];
         int[] Named(string[] words) => [.. _free.Where(column => table.IsNamed(column, words) && !HasTimes(column))];
         var (services, incidents) =
             (Named(_serviceWords), _incidentWords.Select(word => Named([word])).FirstOrDefault(found => found.Length > 0, []));
@@ -70,7 +72,7 @@ internal sealed class HostColumns
         if (given.Count > 0)
         {
             hosts = [.. given.Where(name => name != ColumnChoice.None).Select(name => table.Require(name, "host"))];
-            (services, incidents) = ([], []);
+            (services, incidents) = given.Contains(ColumnChoice.None) ? ([], []) : (services, incidents);
         }
         else if (hosts.Length > 0)
         {
@@ -91,6 +93,7 @@ internal sealed class HostColumns
             _unclear = [.. (services.Length > 0 ? places : rest.Where(MayNameHost)).Union(processes).Except(hosts)];
         }
 
+        _services = [.. services.Except(hosts)];
         int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
         (_hosts, _known, _sources) = (new(hosts, arePeriods), new(known, arePeriods), new([.. known.Union(_unclear)], arePeriods));
 
@@ -144,24 +147,34 @@ internal sealed class HostColumns
     public IEnumerable<int> Unused() => _unused.Except(Columns).Where(column => !HasTimes(column)
         && !MayBeState(column) && _table.Repeats(column) && !_table.HasMeasurements(column));
 
-    /// <summary>The reading that keeps apart the checks of one host, if they have a column.</summary>
-    public IEnumerable<Alternative> EachSource =>
-        _known.Columns.Length > _hosts.Columns.Length ? [ColumnOffers.Hosts(_table, _known.Columns)] : [];
+    /// <summary>The doubt of a reading in which a host is down while any of its services is.</summary>
+    public Doubt[] DoubtsOnServices()
+    {
+        Alternative[] both = [ColumnOffers.Hosts(_table, _hosts.Columns), ColumnOffers.Hosts(_table, [.. _hosts.Columns, .. _services])];
+        return _services.Length == 0 || _table.Choice.Host.Count > 0 ? [] : [Doubt.Ask(_table.HeaderLine, DoubtAbout(_services), both)];
+    }
 
     /// <summary>The reading in which one more column tells hosts apart.</summary>
-    public Alternative AlsoBy(int column) => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column]);
+    private Alternative AlsoBy(int column) => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column]);
 
     public Doubt Question() =>
         Question(_unclear.Where(column => _table.CountValues(column) > 1).ToArray() is [_, ..] some ? some : _unclear);
 
-    /// <summary>Names such as db-1, or an ID beside its name, are so likely to be hosts that the opposite is only a rival.</summary>
+    /// <summary>Names such as db-1, or an ID beside its name, are hosts.</summary>
     public Doubt Question(IReadOnlyList<int> unclear)
     {
-        var message = $"cannot tell whether column {string.Join(" or ", unclear.Select(_table.Quote))} names the host";
-        var without = ColumnOffers.Hosts(_table, _hosts.Columns);
-        return (unclear is [var only] && HasHostNames(only)) || AreIdAndName(unclear)
-            ? Doubt.Ask(_table.HeaderLine, message, unclear.Select(AlsoBy)) with { Rivals = [without] }
-            : Doubt.Ask(_table.HeaderLine, message, [.. unclear.Select(AlsoBy), without]);
+        var areHosts = (unclear is [var only] && HasHostNames(only)) || AreIdAndName(unclear);
+        var each = unclear.Select(AlsoBy);
+        return Doubt.Ask(_table.HeaderLine, DoubtAbout(unclear), areHosts ? each : each.Append(ColumnOffers.Hosts(_table, _hosts.Columns)));
+    }
+
+    /// <summary>The doubt of a reading without these columns. A last host of "none" says that no other column counts.</summary>
+    public Doubt[] DoubtsOn(IReadOnlyList<int> unused)
+    {
+        string[] keys = [.. _hosts.Columns.Select(_table.KeyOf), ColumnChoice.None];
+        var without = ColumnOffers.Hosts(_table, _hosts.Columns) with { Apply = choice => choice with { Host = keys } };
+        var isSettled = unused.Count == 0 || _table.Choice.Host.Contains(ColumnChoice.None);
+        return isSettled ? [] : [Doubt.Ask(_table.HeaderLine, DoubtAbout(unused), [without, .. unused.Select(AlsoBy)])];
     }
 
     /// <summary>Asks whether rows with different IDs are pieces of one outage.</summary>
@@ -170,6 +183,9 @@ internal sealed class HostColumns
         _unclear.Select(one => new[] { one }).Append([]).Append(_hosts.Columns).Select(hosts => ColumnOffers.Hosts(_table, hosts)));
 
     private static bool IsPlaceholder(ReadOnlySpan<char> cell) => cell.Trim("-*#=_~.?").IsEmpty || CellText.IsMissing(cell);
+
+    private string DoubtAbout(IEnumerable<int> columns) =>
+        $"cannot tell whether column {string.Join(" or ", columns.Select(_table.Quote))} names the host";
 
     private bool HasHostNames(int column) => _table.Has(column, 1, cell => cell.Split('-') is [{ Length: > 1 }, [>= '0' and <= '9', ..]]);
 

@@ -1,38 +1,23 @@
 namespace WalSweep.Readers;
 
-/// <summary>What the rows of a log are.</summary>
-internal abstract record RowKind
-{
-    /// <summary>Less likely readings, in which the rows are of the other kind.</summary>
-    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
-}
-
-/// <summary>Each row is a check or an event at a time.</summary>
-internal sealed record SeriesRows(TimeColumn Time) : RowKind;
-
-/// <summary>Each row has a value, or a start and an end. <paramref name="States"/> may say that some rows are no outages.</summary>
-internal sealed record PeriodRows(List<StateColumn> States) : RowKind
-{
-    public IReadOnlyList<string> Warnings { get; init; } = [];
-}
-
 /// <summary>Finds out whether the rows of an outage log are periods, or checks and events.</summary>
 internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateColumn> states)
 {
     private const string _doubt = "cannot tell whether the rows are checks or outages";
+    private const TimeColumn? _periods = null;
 
     private readonly TimeFinder _times = new(table);
-    private readonly PeriodRows _periods = new(states);
 
     private List<TimeColumn> Dated => [.. _times.Dated.Select(_times.At).Distinct()];
 
-    public OrDoubt<RowKind> Find()
+    /// <summary>The time of each check or event; null if the rows are periods.</summary>
+    public OrDoubt<TimeColumn?> FindTimeOfSeries()
     {
         var choice = table.Choice;
         if (choice.Time is { } given)
         {
             return !choice.NamesPeriods
-                ? new SeriesRows(_times.At(table.Require(given, "time")))
+                ? _times.At(table.Require(given, "time"))
                 : throw new LogException(0, "time is for checks and events, and does not go with column, start or end", option: "time");
         }
 
@@ -64,7 +49,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
     }
 
     /// <summary>Outages do not come at regular times. Checks do, and then the duration is the time that a check took.</summary>
-    private OrDoubt<RowKind> WithoutStates(TimeColumn time, int length)
+    private OrDoubt<TimeColumn?> WithoutStates(TimeColumn time, int length)
     {
         var steps = SampleSteps.Of(table, state: null, time, length);
         if (!steps.AreRegular || steps.AgreeWithDurations)
@@ -86,31 +71,34 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
             return _periods;
         }
 
-        var warning = $"Warning: the rows come at regular times, like checks. If they are checks, {table.Quote(length)} is no outage: "
-            + $"name the column that says up or down with {table.Choice.Spell("state", "NAME")}.";
+        var message = $"the rows come at regular times, so they seem to be checks, and {table.Quote(length)} the time that each took. "
+            + $"Name the column that says up or down with {table.Choice.Spell("state", "NAME")}, or export it too";
         var possible = others.Except(new HostColumns(table, [.. time.Columns, length]).Columns)
             .Where(column => table.Repeats(column) && table.CountValues(column) <= 4 && !table.HasMeasurements(column));
-        return _periods with { Warnings = [warning], Rivals = [.. possible.Select(AsChecks)] };
+        return Doubt.Confirm(table.HeaderLine, message, [.. possible.Select(AsChecks), ColumnOffers.Length(table, length)]);
     }
 
-    /// <summary>A second time may be the end of each outage. Two times that form periods are always offered, at least as a rival.</summary>
-    private OrDoubt<RowKind> WithoutLengths(List<TimeColumn> moments)
+    /// <summary>A second time may be the end of each outage.</summary>
+    private OrDoubt<TimeColumn?> WithoutLengths(List<TimeColumn> moments)
     {
         var spans = Dated.Count > 1 ? LikelySpans(moments[0]) : [];
-        var rivals = spans.Count > 0 ? [] : Periods();
         if (moments is [var only] && spans.Count == 0)
         {
-            return new SeriesRows(only) { Rivals = rivals };
+            return SeriesOrPeriods(only);
         }
 
         var message = spans.Count > 0
             ? _doubt
             : $"{string.Join(" and ", moments.Select(moment => table.Quote(moment.Column)))} can be the time of a check or event";
         var series = moments.Select(moment => ColumnOffers.Time(table, moment.Column));
-        return Doubt.Ask(table.HeaderLine, message, [.. spans, .. series]) with { Rivals = rivals };
+        return Doubt.Ask(table.HeaderLine, message, [.. spans, .. series, .. spans.Count > 0 ? [] : Periods()]);
     }
 
-    /// <summary>The readings from a start to an end that are at least as likely as checks or events.</summary>
+    private OrDoubt<TimeColumn?> SeriesOrPeriods(TimeColumn time) => Periods() is [_, ..] periods
+        ? Doubt.Ask(table.HeaderLine, _doubt, [ColumnOffers.Time(table, time.Column), .. periods])
+        : time;
+
+    /// <summary>The readings from a start to an end that are offered before those as checks or events.</summary>
     private List<Alternative> LikelySpans(TimeColumn time)
     {
         var steps = SampleSteps.Of(table, states[0], time, null);
@@ -129,22 +117,22 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
     private List<Alternative> Periods() => [.. ColumnOffers.Periods(table, Dated).Take(Doubt.MostColumns)];
 
     /// <summary>Rows with a duration may still be checks or events. It may be the time that a check took, or a delay.</summary>
-    private OrDoubt<RowKind> WithStatesAndLengths(TimeColumn time, int length)
+    private OrDoubt<TimeColumn?> WithStatesAndLengths(TimeColumn time, int length)
     {
         var steps = SampleSteps.Of(table, states[0], time, length);
         if (steps.AgreeWithDurations || !(steps.RepeatUp || steps.Alternate || steps.AreFrequentChecks))
         {
-            return steps.RepeatUp ? new SeriesRows(time) { Rivals = Periods() } : _periods;
+            return steps.RepeatUp ? SeriesOrPeriods(time) : _periods;
         }
 
         var measuresSomethingElse = !table.IsNamed(length, [.. ColumnFinder.DurationWords, .. ColumnFinder.OutageWords])
             && table.TimeUnitOf(length) is not null && table.WordsOf(length).Count > 1;
         if (measuresSomethingElse && !steps.AreFrequentChecks && table.Choice.Where.Count == 0)
         {
-            return new SeriesRows(time) { Rivals = Periods() };
+            return SeriesOrPeriods(time);
         }
 
-        Alternative[] both = [ColumnOffers.Time(table, time.Column), ColumnOffers.Length(table, length)];
-        return Doubt.Ask(table.HeaderLine, _doubt, both) with { Rivals = Periods() };
+        Alternative[] all = [ColumnOffers.Time(table, time.Column), ColumnOffers.Length(table, length), .. Periods()];
+        return Doubt.Ask(table.HeaderLine, _doubt, all);
     }
 }

@@ -6,7 +6,7 @@ namespace WalSweep.Readers;
 /// </summary>
 internal sealed class LogReader(string path, LogRequest request)
 {
-    /// <summary>Among more outages than this, a few hardly move the answer, so rivals that change only a few are not tried.</summary>
+    /// <summary>Among more outages than this, a total or a repeated row hardly moves the answer.</summary>
     public const int MostChecked = 10_000;
 
     /// <summary>The last series that was read. Choices that differ only in their gaps or interval share its rows.</summary>
@@ -24,7 +24,12 @@ internal sealed class LogReader(string path, LogRequest request)
     {
         var alreadyRead = _last?.Key == KeyOf(choice) ? _last?.Series : null;
         var read = alreadyRead is null ? TableFile.Read(path, choice, Read) : alreadyRead.Outages(choice.Gaps, choice.CheckEvery);
-        return read.TryGet(out var values, out _) && request.WhyImpossible(values) is { } reason ? Doubt.RuleOut(reason) : read;
+        return read.Then<ObservedValues>(values =>
+        {
+            // A config compares readings by other figures than size does, so its choice must settle every doubt.
+            var settled = values.Doubts.Aggregate(values.Choice, (sofar, doubt) => doubt.Alternatives[0].Apply(sofar));
+            return request.WhyImpossible(values) is { } reason ? Doubt.RuleOut(reason) : values with { Choice = settled };
+        });
     }
 
     private static string KeyOf(ColumnChoice choice) => (choice with { Gaps = null, CheckEvery = null }).Key;
@@ -59,35 +64,32 @@ internal sealed class LogReader(string path, LogRequest request)
         var columns = new ColumnFinder(table, request);
         if (request.Subject == LogSubject.Values)
         {
-            return PeriodReader.Read(table, request, columns, new PeriodRows([]));
+            return PeriodReader.Read(table, request, columns, []);
         }
 
         columns.RefuseTotals();
         var states = StateFinder.FindAll(table);
         if (!request.AreOutages)
         {
-            return PeriodReader.Read(table, request, columns, new PeriodRows(states));
+            return PeriodReader.Read(table, request, columns, states);
         }
 
-        return new LogKind(table, columns, states).Find().Then(kind => kind switch
+        return new LogKind(table, columns, states).FindTimeOfSeries().Then(time => (time, table.Choice.CheckEvery) switch
         {
-            PeriodRows when table.Choice.CheckEvery is { } step =>
+            (null, null) => PeriodReader.Read(table, request, columns, states),
+            (null, var step) =>
                 Doubt.RuleOut($"the rows are outages, not checks, so {table.Choice.Spell("check-every", step)} has no effect"),
-            PeriodRows periods => PeriodReader.Read(table, request, columns, periods),
-            _ => ReadSeries(table, (SeriesRows)kind, states),
+            _ => ReadSeries(table, time, states),
         });
     }
 
-    private OrDoubt<ObservedValues> ReadSeries(LogTable table, SeriesRows rows, List<StateColumn> states)
+    private OrDoubt<ObservedValues> ReadSeries(LogTable table, TimeColumn time, List<StateColumn> states)
     {
         NestedListCheck.CheckSeries(table);
-        if (!SeriesReader.Read(table, request, rows.Time, states).TryGet(out var series, out var doubt)
-            || !series.Outages(table.Choice.Gaps, table.Choice.CheckEvery).TryGet(out var outages, out doubt))
+        return SeriesReader.Read(table, request, time, states).Then(series =>
         {
-            return doubt with { Rivals = [.. rows.Rivals, .. doubt.Rivals] };
-        }
-
-        _last = (KeyOf(table.Choice), series);
-        return outages with { Rivals = [.. outages.Rivals, .. rows.Rivals] };
+            _last = (KeyOf(table.Choice), series);
+            return series.Outages(table.Choice.Gaps, table.Choice.CheckEvery);
+        });
     }
 }

@@ -25,10 +25,16 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
 
     public IEnumerable<string> Notes => _notes;
 
-    /// <summary>Other readings of the times: a change of the clocks, or another order in dates that only join rows.</summary>
-    public IEnumerable<Alternative> RivalsFor(List<Period> outages) => columns.AreTimes
-        ? _areLocal && _zone is null ? Period.ClockChanges(outages) : []
-        : _times is { IsDayFirst: null } && outages.Count <= LogReader.MostChecked ? TimeReader.AskForOrder(0).Alternatives.Skip(1) : [];
+    /// <summary>A change of the clocks, or the order in dates that only join rows.</summary>
+    public Doubt[] DoubtsOn(List<Period> outages)
+    {
+        if (columns.AreTimes)
+        {
+            return _areLocal && _zone is null ? Period.ClockChanges(outages) : [];
+        }
+
+        return _times is { IsDayFirst: null } ? [TimeReader.AskForOrder(0)] : [];
+    }
 
     public void LookAt(LogRows row, bool isTotal)
     {
@@ -55,12 +61,12 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
         _format = format;
         if (_times?.Finish() is { } unclear)
         {
-            if (columns.AreTimes)
+            if (columns.AreTimes || unclear.Alternatives.Count > 0)
             {
                 return unclear;
             }
 
-            _notes.Add($"Rows that overlap are not joined, because the times cannot be read: {unclear.Problem.Message}.");
+            table.Choice.RefuseUnread(unclear.Problem.LineNumber, $"rows that overlap cannot be joined, because {unclear.Problem.Message}");
             _times = null;
         }
 

@@ -38,7 +38,7 @@ internal sealed class PeriodReader
         _repairs = new(table, columns, _needed, _remarks);
     }
 
-    public static OrDoubt<ObservedValues> Read(LogTable table, LogRequest request, ColumnFinder finder, PeriodRows rows)
+    public static OrDoubt<ObservedValues> Read(LogTable table, LogRequest request, ColumnFinder finder, List<StateColumn> candidates)
     {
         if (request.AreOutages)
         {
@@ -50,7 +50,7 @@ internal sealed class PeriodReader
             return doubt;
         }
 
-        var (states, choice) = (rows.States.FindAll(state => !columns.All.Contains(state.Column)), table.Choice);
+        var (states, choice) = (candidates.FindAll(state => !columns.All.Contains(state.Column)), table.Choice);
         if (choice.Down.Count > 0 && states.Count == 0)
         {
             throw new LogException(0, $"no column has states; name one with {choice.Spell("state", "NAME")}", option: "down");
@@ -60,7 +60,7 @@ internal sealed class PeriodReader
         return RowSelection.Of(table, choice.Where.Concat(down), finder.GivenUnit).Then(selection =>
         {
             var reader = new PeriodReader(table, request, columns, states, selection);
-            return reader.Survey() ?? reader.ReadRows() ?? reader.Join().Then<ObservedValues>(outages => reader.Describe(outages, rows));
+            return reader.Survey() ?? reader.ReadRows() ?? reader.Join().Then<ObservedValues>(outages => reader.Describe(outages));
         });
     }
 
@@ -187,7 +187,6 @@ internal sealed class PeriodReader
         if (_request.AreOutages && !_columns.AreUptimes && _cells.StartOf(row) is { } start)
         {
             _ongoing.Add(Placed(row, new Period(0, 0) { Host = 0, StartTicks = start }));
-            _table.NoteUnread(row.LineNumber);
             LogReader.RequireRoom(_ongoing.Count);
         }
         else
@@ -273,7 +272,7 @@ internal sealed class PeriodReader
         return joined;
     }
 
-    private ObservedValues Describe(List<Period> outages, PeriodRows rows)
+    private ObservedValues Describe(List<Period> outages)
     {
         var choice = _table.Choice with { Unit = _cells.UsedUnit?.Name ?? _table.Choice.Unit };
         choice = _columns.AreTimes
@@ -282,18 +281,19 @@ internal sealed class PeriodReader
         string[] notes =
         [
             .. _columns.Notes, .. NotesOnColumns(), .. _cells.Notes, .. _remarks.AccountFor(_request, _periods.Count),
-            .. Period.DescribeJoined(outages, "rows", _hosts?.Names ?? ""), .. _remarks.Notes, .. rows.Warnings,
+            .. Period.DescribeJoined(outages, "rows", _hosts?.Names ?? ""), .. _remarks.Notes,
         ];
         var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(SourceOf(outage), outage.LengthS));
 
         // An unused column may keep apart the rows that were joined.
-        var areJoined = _periods.Count < LogReader.MostChecked && outages.Exists(outage => outage.Pieces > 1);
-        var hosts = areJoined && choice.Host.Count == 0 ? _hosts!.Unused().Except(_selection.Columns).Select(_hosts.AlsoBy) : [];
+        var areJoined = outages.Exists(outage => outage.Pieces > 1);
+        var hosts = areJoined && choice.Host.Count == 0 ? _hosts!.DoubtsOn([.. _hosts.Unused().Except(_selection.Columns)]) : [];
+        int[] read = _columns.AreTimes ? [_columns.Start!.Column, _columns.End!.Column] : [_columns.Length];
         return new(outages.ConvertAll(outage => outage.LengthS), _columns.Name, choice, notes, [.. first])
         {
-            Rivals = [.. rows.Rivals, .. _columns.Rivals, .. _repairs.RivalsAmong(_periods.Count), .. _cells.RivalsFor(outages), .. hosts],
+            Doubts = [.. _columns.Doubts, .. _repairs.Doubts, .. _cells.DoubtsOn(outages), .. hosts],
+            Source = _table.Naming(read),
             Periods = outages,
-            FirstUnreadLine = _table.FirstUnreadLine,
             ReplicaOf = host => _hosts!.ReplicaOf(host),
             LinesOf = index => outages[index].LinesText,
         };

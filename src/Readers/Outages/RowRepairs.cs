@@ -1,9 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>
-/// Finds the rows of a list of outages that are totals or repeats, and remembers which rows were left out. Keeping each kind of row is a
-/// rival reading.
-/// </summary>
+/// <summary>Finds the rows of a list of outages that are totals, repeats, unfinished or reversed, and the doubts about them.</summary>
 internal sealed class RowRepairs
 {
     private readonly LogTable _table;
@@ -14,36 +11,44 @@ internal sealed class RowRepairs
 
     /// <summary>For each row of <see cref="_totals"/>, its period or −1.</summary>
     private readonly List<int> _summed = [];
-    private readonly HashSet<long> _seen = [];
+    private readonly HashSet<string> _seen = [];
 
     /// <summary>All columns that are read; those other than the value, texts first; and the first of these with times.</summary>
     private readonly int[] _needed, _others;
     private readonly int? _dated;
 
-    /// <summary>For each rival, how many rows it changes.</summary>
-    private readonly Dictionary<string, (Alternative Rival, int Rows)> _rivals = [];
+    /// <summary>Whether rows have a date or an ID. Without one, two outages may well look the same.</summary>
+    private readonly bool _areRowsUnique;
+
+    /// <summary>The first row of each kind raises its doubt.</summary>
+    private readonly Dictionary<string, Doubt> _doubts = [];
 
     public RowRepairs(LogTable table, ChosenColumns columns, int[] needed, RowRemarks remarks)
     {
         (_table, _needed, _remarks) = (table, needed, remarks);
         _others = [.. needed.Where(column => column != columns.Length).OrderByDescending(column => table.Has(column, 0.5, CellKind.Text))];
         _dated = _others.Where(column => table.Has(column, 0.5, TimeText.IsTime)).Cast<int?>().FirstOrDefault();
+        _areRowsUnique = _dated is not null || table.Named("id", "ticket", "incident").Length > 0;
         _totals = !columns.AreTimes && table.Choice.Totals != ColumnChoice.Keep ? new() : null;
     }
 
     /// <summary>Whether the rows that a filter drops are still needed to find totals.</summary>
     public bool WantsFilteredRows => _totals is not null && _summed.Count < LogReader.MostChecked;
 
-    /// <summary>In a long list, a rival is worth a second pass only if it changes one row in a thousand.</summary>
-    public IEnumerable<Alternative> RivalsAmong(int periods) =>
-        _rivals.Values.Where(one => periods < LogReader.MostChecked || 1000L * one.Rows >= periods).Select(one => one.Rival);
+    public IEnumerable<Doubt> Doubts => _doubts.Values;
+
+    public static Doubt AskForEnd(int line, params string[] keepAndSkip) => Doubt.Ask(
+        line, "this outage has no end",
+        from word in keepAndSkip
+        let meaning = word == ColumnChoice.Keep ? "with such outages lasting to the end of the log" : "without such outages"
+        select new Alternative(meaning, choice => choice with { Ongoing = word }));
 
     public void LeaveOutOngoing(int line, string reason)
     {
         _remarks.LeaveOut(line, reason);
         if (_table.Choice.Ongoing is null)
         {
-            Offer($"with line {line} as an outage that lasts to the end of the log", choice => choice with { Ongoing = ColumnChoice.Keep });
+            _doubts.TryAdd(nameof(ColumnChoice.Ongoing), AskForEnd(line, ColumnChoice.Skip, ColumnChoice.Keep));
         }
     }
 
@@ -56,31 +61,31 @@ internal sealed class RowRepairs
         }
 
         _remarks.LeaveOut(line, "the end is before the start");
-        _table.NoteUnread(line);
         if (_table.Choice.Reversed is null)
         {
-            Offer($"with start and end swapped in rows such as line {line}", choice => choice with { Reversed = ColumnChoice.Swap });
+            Alternative skip = new("without such rows", choice => choice with { Reversed = ColumnChoice.Skip });
+            Alternative swap = new("with start and end swapped in such rows", choice => choice with { Reversed = ColumnChoice.Swap });
+            _doubts.TryAdd(nameof(ColumnChoice.Reversed), Doubt.Ask(line, "this outage ends before it starts", [skip, swap]));
         }
 
         return null;
     }
 
-    /// <summary>For rows without times, which may be equal by chance. So they count unless the user objects.</summary>
+    /// <summary>For rows without a time of day, which may be equal by chance.</summary>
     public bool IsSkippedRepeat(LogRows row, bool areOutages)
     {
         var repeats = _table.Choice.Repeats;
         var isChecked = repeats is null
-            ? _others.Length > 0 && areOutages && _seen.Count < LogReader.MostChecked
+            ? _areRowsUnique && areOutages && _seen.Count < LogReader.MostChecked
             : repeats == ColumnChoice.Skip;
-        if (!isChecked || _seen.Add(RowSelection.HashOf(row, _needed)))
+        if (!isChecked || _seen.Add(string.Join('\n', _needed.Select(column => row[column].ToString()))))
         {
             return false;
         }
 
         if (repeats is null)
         {
-            var meaning = $"without the rows that repeat another, such as line {row.LineNumber}";
-            Offer(meaning, choice => choice with { Repeats = ColumnChoice.Skip });
+            _doubts.TryAdd(nameof(ColumnChoice.Repeats), RowRemarks.AskForRepeat(row.LineNumber, ColumnChoice.Keep, ColumnChoice.Skip));
             return false;
         }
 
@@ -116,7 +121,7 @@ internal sealed class RowRepairs
         _summed.Add(period);
     }
 
-    /// <summary>A sum that may be chance stays. Unless its label says that it is one, the opposite is a rival.</summary>
+    /// <summary>A sum that may be chance stays, and raises a doubt.</summary>
     public void RemoveTotals(List<Period> periods)
     {
         var found = _totals?.Find();
@@ -126,31 +131,18 @@ internal sealed class RowRepairs
             return;
         }
 
-        var rows = $"the rows that are the sum of others, such as {periods[sums.Min()].LinesText}";
         var areSkipped = found.AreCertain || _table.Choice.Totals == ColumnChoice.Skip;
-        if (_table.Choice.Totals is null && !(areSkipped && found.AreNamed))
+        if (!areSkipped)
         {
-            var rival = areSkipped
-                ? Alternative.Totals(ColumnChoice.Keep, $"with {rows}")
-                : Alternative.Totals(ColumnChoice.Skip, $"without {rows}");
-            _rivals[nameof(Totals)] = (rival, sums.Count);
+            _doubts[nameof(Totals)] = Totals.Ask(periods[sums.Min()].Lines.First);
+            return;
         }
 
-        if (areSkipped)
+        foreach (var sum in sums.Order())
         {
-            foreach (var sum in sums.Order())
-            {
-                _remarks.LeaveOut(periods[sum].Lines.First, "the sum of other rows");
-            }
-
-            periods.RemoveAll(period => sums.Contains(period.Order));
+            _remarks.LeaveOut(periods[sum].Lines.First, "the sum of other rows");
         }
-    }
 
-    /// <summary>The first row of each kind gives the rival its meaning.</summary>
-    private void Offer(string meaning, Func<ColumnChoice, ColumnChoice> apply, [CallerMemberName] string kind = "")
-    {
-        var (rival, rows) = _rivals.GetValueOrDefault(kind, (new(meaning, apply), 0));
-        _rivals[kind] = (rival, rows + 1);
+        periods.RemoveAll(period => sums.Contains(period.Order));
     }
 }

@@ -18,12 +18,12 @@ internal sealed class SeriesReader
     private readonly HostColumns _hosts;
     private readonly int[] _needed;
     private readonly RowRemarks _remarks;
-    private readonly List<Alternative> _rivals = [];
+    private readonly List<Doubt> _doubts = [];
 
     /// <summary>One for each source and state column; null if it has no rows.</summary>
     private readonly List<StateTrack?> _tracks = [];
     private long _rowCount;
-    private bool _hasRepeats;
+    private bool _areChecks;
 
     private SeriesReader(
         LogTable table, LogRequest request, TimeColumn time, StateColumn[] states, List<string> down, RowSelection selection)
@@ -70,22 +70,24 @@ internal sealed class SeriesReader
         return doubt is null ? reader : doubt;
     }
 
-    /// <param name="gaps">What a gap in the checks counts as; null for the state before it.</param>
+    /// <param name="gaps">What a gap in the checks counts as. By default, the state before it lasts.</param>
     /// <param name="checkEvery">The time between checks; null to guess it.</param>
     public OrDoubt<ObservedValues> Outages(string? gaps, string? checkEvery)
     {
         var tracks = _tracks.OfType<StateTrack>().ToList();
-        var found = new TrackFindings(tracks.Select(track => track.LastTicks).DefaultIfEmpty().Max());
+        var found = new TrackFindings(tracks.Select(track => track.LastTicks).DefaultIfEmpty().Max(), _table.Choice.Ongoing);
         var given = ColumnChoice.ParseInterval(checkEvery);
-        var log = new LogStep(given, given, IsGiven: given > 0);
-        if (!log.IsGiven && (gaps is not null || HasOnlyFailures))
-        {
-            log = StateTrack.StepOfLog(tracks, HasOnlyFailures);
-        }
+        var log = given > 0 ? new LogStep(given, given, IsGiven: true) : StateTrack.StepOfLog(tracks, HasOnlyFailures);
 
         if (HasOnlyFailures && (gaps is null || (log.Step == 0 && gaps == ColumnChoice.AsUp)))
         {
             return AskForEnds(log);
+        }
+
+        if (gaps == ColumnChoice.AsUp && log.RetryPeriod > 0)
+        {
+            Alternative[] both = [Every(log.Step, "an outage"), Every(log.RetryPeriod, "one check and its retries")];
+            return Doubt.Ask(0, "the failed checks come in groups, and each may be an outage or one check with its retries", both);
         }
 
         tracks.ForEach(track => track.FindOutages(found, gaps, log));
@@ -97,21 +99,28 @@ internal sealed class SeriesReader
         var outages = Period.Join(found.Outages, outage => outage.Host).OrderBy(outage => outage.StartTicks).ToList();
         string[] notes =
         [
-            Rule(), .. DescribeStep(log, outages), .. _remarks.AccountFor(_request, _rowCount - _remarks.LeftOut),
+            Rule(), .. DescribeStep(log), .. _remarks.AccountFor(_request, _rowCount - _remarks.LeftOut),
             .. Period.DescribeJoined(outages, "outages", _hosts.Names), .. found.Notes(_times, gaps), .. _remarks.Notes,
         ];
         var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(_times.Spell(outage.StartTicks), outage.LengthS));
         var choice = _table.Choice with { Time = _table.KeyOf(_time.Column), Gaps = gaps, CheckEvery = checkEvery };
         var changes = choice.Zone is null && _times.AreLocal ? Period.ClockChanges(outages) : [];
-        Alternative[] sources = [.. outages.Count < found.Outages.Count ? _hosts.EachSource : []];
+        var sources = outages.Count < found.Outages.Count ? _hosts.DoubtsOnServices() : [];
         return new ObservedValues(outages.ConvertAll(outage => outage.LengthS), Name, choice, notes, [.. first])
         {
-            Rivals = [.. changes, .. RivalsOn(found, choice, log), .. _rivals, .. sources],
+            Doubts = [.. changes, .. found.Doubts(_times, choice), .. _doubts, .. sources],
+            Source = _table.Naming([.. _states.Take(1).Select(state => state.Column).Prepend(_time.Column)]),
             Periods = outages,
-            FirstUnreadLine = _table.FirstUnreadLine,
             ReplicaOf = host => (_hosts.ReplicaOf(host / _states.Length) * _states.Length) + (host % _states.Length),
             LinesOf = index => outages[index].LinesText,
         };
+    }
+
+    private static Alternative Every(long ticks, string group)
+    {
+        var step = LogStep.Rounded(ticks);
+        var typed = step.Replace(" ", "", StringComparison.Ordinal);
+        return new($"with a check every {step}, and each group as {group}", choice => choice with { CheckEvery = typed });
     }
 
     private static OrDoubt<StateColumn[]> ChooseStates(LogTable table, TimeColumn time, List<StateColumn> candidates)
@@ -149,37 +158,6 @@ internal sealed class SeriesReader
         return _table.Choice.Zone is not null && _times.AreLocal ? $"{rule} The times below are in UTC." : rule;
     }
 
-    /// <summary>An alert that is sent twice looks like two faults, and the other way round. Nobody knows the state during a gap.</summary>
-    private IEnumerable<Alternative> RivalsOn(TrackFindings found, ColumnChoice choice, LogStep log)
-    {
-        if (log.RivalStep > 0 && choice.Gaps == ColumnChoice.AsUp)
-        {
-            var (step, groups) = (LogStep.Rounded(log.RivalStep), log.RivalStep > log.Step ? "one check and its retries" : "an outage");
-            var typed = step.Replace(" ", "", StringComparison.Ordinal);
-            yield return new($"with a check every {step}, and each group of rows as {groups}", other => other with { CheckEvery = typed });
-        }
-
-        if (choice.Repeats is null && _hasRepeats)
-        {
-            yield return Alternative.Repeats(ColumnChoice.Keep, "with each repeated row as a fault of its own");
-        }
-
-        if (choice.Repeats is null && found.HasOverlaps)
-        {
-            yield return Alternative.Repeats(ColumnChoice.Skip, "with each start during an open fault as a reminder");
-        }
-
-        if (choice.Gaps is null && found.HasGaps.WhileUp)
-        {
-            yield return Alternative.Gaps(ColumnChoice.AsDown, "with every gap in the checks as downtime");
-        }
-
-        if (choice.Gaps is null && found.HasGaps.WhileDown)
-        {
-            yield return Alternative.Gaps(ColumnChoice.AsUp, "with no gap in the checks as downtime");
-        }
-    }
-
     private void Survey()
     {
         if (_states is [var only] && _down.Count == 0 && StateFinder.HasErrors(_table, only.Column))
@@ -206,8 +184,8 @@ internal sealed class SeriesReader
 
     private Doubt? DecideOnStates()
     {
-        var areChecks = _table.SampleColumn is not null || SampleSteps.Of(_table, _states[0], _time, null).AreRegular;
-        var doubt = StateColumn.DecideForSeries(_states, _down, areChecks);
+        _areChecks = _table.SampleColumn is not null || SampleSteps.Of(_table, _states[0], _time, null).AreRegular;
+        var doubt = StateColumn.DecideForSeries(_states, _down, _areChecks);
         if (doubt is null && _table.Choice.Down.Count == 0 && _down.Count > 0)
         {
             doubt = _states[0].CheckFilter();
@@ -233,17 +211,12 @@ internal sealed class SeriesReader
     }
 
     /// <summary>The step decides where an outage ends, so the user must see it.</summary>
-    private IEnumerable<string> DescribeStep(LogStep log, List<Period> outages)
+    private IEnumerable<string> DescribeStep(LogStep log)
     {
         if (HasOnlyFailures && log is { Step: > 0, IsGiven: false })
         {
             var retries = log.Step > log.UsualPause ? $" Rows that are {LogStep.Rounded(log.UsualPause)} apart count as retries." : "";
-            yield return $"The log has only failed checks. Checks seem to run every {LogStep.Rounded(log.Step)}.{retries} "
-                + $"If that is wrong, add {_table.Choice.Spell("check-every", "TIME")}.";
-        }
-        else if (HasOnlyFailures && log.IsGiven && outages.Count > 1 && outages.Max(one => one.LengthS) <= Period.SecondsOf(log.Step))
-        {
-            yield return $"No two checks fail in a row if they run every {LogStep.Rounded(log.Step)}. Make sure that this is right.";
+            yield return $"The log has only failed checks. Checks run every {LogStep.Rounded(log.Step)}.{retries}";
         }
     }
 
@@ -273,7 +246,7 @@ internal sealed class SeriesReader
         }
 
         // Hosts that the user has named are doubted only on strong evidence.
-        _rivals.AddRange(merged.AreOrderly || _table.Choice.Host is [ColumnChoice.None] ? [] : splitting.Select(_hosts.AlsoBy));
+        _doubts.AddRange(merged.AreOrderly ? [] : _hosts.DoubtsOn(splitting));
         return null;
     }
 
@@ -289,22 +262,13 @@ internal sealed class SeriesReader
             return TimeReader.AskForOrder(0);
         }
 
-        // Repeats matter only where faults are counted.
-        int[] compared = _table.Choice.Repeats != ColumnChoice.Keep && _states is [{ HasNestedFaults: true }]
-            ? [.. _table.AllColumns.Where(_table.MayHaveWords).Union(_needed)]
-            : [];
-        var (seen, last) = (new HashSet<long>(), _needed.Max());
-        foreach (var row in _table.Open([.. _needed.Union(compared)]))
+        var last = _needed.Max();
+        foreach (var row in _table.Open(_needed))
         {
             _rowCount++;
             if (WhyLeftOut(row) is { } reason)
             {
                 _remarks.LeaveOut(row.LineNumber, reason);
-            }
-            else if (compared.Length > 0 && !seen.Add(RowSelection.HashOf(row, compared)))
-            {
-                _remarks.LeaveOut(row.LineNumber, "the same as an earlier row");
-                _hasRepeats = true;
             }
             else if (_remarks.Admit(row, last) && ReadTime(row, isDayFirst) is { } ticks && Add(row, ticks) is { } doubt)
             {
@@ -341,9 +305,10 @@ internal sealed class SeriesReader
             return ticks;
         }
 
-        if (_time.IsMissingIn(row) || Array.TrueForAll(_states, state => state.IsDown(row) is null))
+        var hasNoState = Array.TrueForAll(_states, state => state.IsDown(row) is null);
+        if (hasNoState || _time.IsMissingIn(row))
         {
-            _remarks.LeaveOutIncomplete(row, "no time");
+            _remarks.LeaveOutIncomplete(row, "no time", isHarmless: hasNoState && _areChecks && !_table.HasTotals);
         }
         else
         {
@@ -370,9 +335,11 @@ internal sealed class SeriesReader
                     _remarks.LeaveOut(row.LineNumber, "no state");
                 }
 
-                if (_states.Length == 1 ? CellText.IsMissing(row[_states[0].Column]) : row.Count <= _states[index].Column)
+                // A check without a result is a gap in the checks. An event without its state may have begun an outage.
+                var isCutOff = _table.HasTotals && row.Count <= _states[index].Column;
+                if (isCutOff || (!_areChecks && _states is [var only] && CellText.IsMissing(row[only.Column])))
                 {
-                    _table.NoteUnread(row.LineNumber);
+                    _table.Choice.RefuseUnread(row.LineNumber, "this row has no state, and may be the start of an outage");
                 }
 
                 continue;

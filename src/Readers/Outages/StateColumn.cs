@@ -9,8 +9,8 @@ internal sealed class StateColumn
     /// <summary>Hosts are up in most checks. With a smaller share of ones, 1 might mean down, as in Nagios.</summary>
     private const double _leastUpShare = 2 / 3.0;
 
-    private static readonly string[] _causeNames = ["cause", "reason", "title", "description", "summary", "comment", "note", "notes"];
     private static readonly string[] _latestNames = ["latest", "last", "recent", "current", "final"];
+    private static readonly string[] _causeNames = ["cause", "reason", "title", "description", "summary", "comment", "note", "notes"];
 
     private readonly LogTable _table;
     private readonly Dictionary<string, Value> _values = new(StringComparer.OrdinalIgnoreCase);
@@ -178,7 +178,9 @@ internal sealed class StateColumn
         var areStages = all.Exists(value => value.Word is StateWord.Stage or StateWord.Closed);
         var areStates = isNamed && (areCodes || (IsNamed && !areStages) || down.Exists(value => StateWords.IsPlainlyDown(value.Text)))
             && all.Count is > 1 and <= _mostValues && !all.Exists(value => CellText.NumberOf(value.Text) % 1 is > 0 or < 0);
-        return !isChosen && areStates && unclear.Count > 0 ? AskWhichAreDown(unclear, isSeries: false) : null;
+        var hasReduced = (isNamed || down.Count > 0) && all.Count is > 1 and <= _mostValues && !_table.IsNamed(Column, _causeNames)
+            && unclear.Exists(value => StateWords.IsReduced(value.Text));
+        return !isChosen && (areStates || hasReduced) && unclear.Count > 0 ? AskWhichAreDown(unclear, isSeries: false) : null;
     }
 
     private static string Quote(IEnumerable<Value> values) =>
@@ -192,7 +194,9 @@ internal sealed class StateColumn
 
     private Doubt AskWhichAreDown(List<Value> unclear, bool isSeries)
     {
-        var sure = _values.Values.Where(IsSurelyDown).ToList();
+        // In a list of outages, the stages of an incident count as down.
+        bool IsStage(Value value) => !isSeries && value.Word is StateWord.Stage or StateWord.Closed;
+        var sure = _values.Values.Where(value => IsSurelyDown(value) || IsStage(value)).ToList();
         var hasUp = _values.Values.Any(value => IsSurelyUp(value) || value.Word == StateWord.Closed);
         var sorted = unclear.OrderBy(value => value.Bit).ThenBy(value => value.Count).ToList();
 

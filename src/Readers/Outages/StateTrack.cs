@@ -70,7 +70,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             if (step > 0 && ticks - before > CheckSteps.GapSteps * step)
             {
                 var missed = (before + step, _lines[first - 1]);
-                found.AddGap(before, ticks, wasDown: open > 0);
+                found.AddGap(before, ticks, _lines[first], wasDown: open > 0);
                 if (gaps == ColumnChoice.AsUp && open > 0 && !countsFaults)
                 {
                     found.Add(host, since, missed);
@@ -95,7 +95,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
                 since = (ticks, _lines[at - 1]);
             }
 
-            found.HasOverlaps |= next > 1;
+            found.OverlapLine ??= next > 1 ? _lines[first] : null;
             if (next == 0 && (open > 0 || downs > 0))
             {
                 found.Add(host, since, (ticks, _lines[first]));
@@ -184,7 +184,8 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         if (retriesLikeTheOthers)
         {
             // It may still be checked less often than they are.
-            return Math.Max(log.Step, CheckSteps.OfFailedChecks([pauses], log.UsualPause).Step);
+            var alone = CheckSteps.OfFailedChecks([pauses], log.UsualPause);
+            return Math.Max(log.Step, Math.Max(alone.Step, alone.RetryPeriod));
         }
 
         if (usual > 0)

@@ -40,7 +40,10 @@ internal static partial class StateWords
 
     private static readonly HashSet<string> _stages = Set(
         "investigating identified monitoring update updated scheduled progress completed verifying postmortem acknowledged mitigated new "
-        + "open closed done active ongoing pending warning warn degraded partial minor major high medium low info planned unplanned");
+        + "open closed done active ongoing pending minor major high medium low info planned unplanned");
+
+    /// <summary>A host in such a state may still replicate, or not.</summary>
+    private static readonly HashSet<string> _reduced = Set("degraded impaired partial slow warning warn");
 
     /// <summary>Names of columns in which 1 and true mean up.</summary>
     public static string[] UpNames { get; } =
@@ -93,6 +96,8 @@ internal static partial class StateWords
 
     /// <summary>Whether a word says that a host is up or down.</summary>
     public static bool IsState(string cell) => Of(cell) is not (StateWord.Unknown or StateWord.Stage);
+
+    public static bool IsReduced(string cell) => Of(cell) == StateWord.Unknown && LogTable.Words(cell).Exists(_reduced.Contains);
 
     /// <summary>Whether a word may be about the logger itself, and is no usual result of a check.</summary>
     public static bool MayBeMarker(string cell) => LogTable.Words(cell).Contains("stopped") || !(IsState(cell) || IsBit(cell));

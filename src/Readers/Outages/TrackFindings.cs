@@ -1,24 +1,23 @@
 namespace WalSweep.Readers;
 
 /// <summary>The outages of all hosts, and what the user should know about them.</summary>
-internal sealed class TrackFindings(long lastTicks)
+internal sealed class TrackFindings(long lastTicks, string? ongoing)
 {
     private int _unfinished, _withoutLength, _gaps;
-    private (long From, long To) _longestGap;
+    private int? _lineWithoutEnd;
+    private (long From, long To, int Line) _longestGap;
+    private bool _hasGapsWhileUp, _hasGapsWhileDown;
 
     public List<Period> Outages { get; } = [];
 
     /// <summary>A time at which one host is both up and down; set only if that is implausibly frequent.</summary>
     public long? MixedAt { get; set; }
 
-    /// <summary>Whether a host had several faults at once.</summary>
-    public bool HasOverlaps { get; set; }
+    /// <summary>The first line where a host has several faults at once.</summary>
+    public int? OverlapLine { get; set; }
 
     /// <summary>In a log of checks, the hosts that list only their changes of state.</summary>
     public int HostsWithEvents { get; set; }
-
-    /// <summary>Whether the checks have a gap after a passed check, and after a failed one.</summary>
-    public (bool WhileUp, bool WhileDown) HasGaps { get; private set; }
 
     public void Add(int host, (long Ticks, int Line) start, (long Ticks, int Line) end)
     {
@@ -31,8 +30,10 @@ internal sealed class TrackFindings(long lastTicks)
     /// <remarks>It has ended if the log goes on beyond <paramref name="upAfter"/>.</remarks>
     public void AddUnfinished(int host, (long Ticks, int Line) start, long? endOfChecks, int lastLine, long upAfter)
     {
-        if ((endOfChecks ?? lastTicks) > start.Ticks)
+        var isSkipped = endOfChecks is null && ongoing == ColumnChoice.Skip;
+        if ((endOfChecks ?? lastTicks) > start.Ticks && !isSkipped)
         {
+            _lineWithoutEnd ??= endOfChecks is null ? start.Line : null;
             Add(host, start, (endOfChecks ?? lastTicks, lastLine));
             _unfinished += lastTicks > upAfter ? 0 : 1;
         }
@@ -42,13 +43,43 @@ internal sealed class TrackFindings(long lastTicks)
         }
     }
 
-    public void AddGap(long from, long to, bool wasDown)
+    public void AddGap(long from, long to, int line, bool wasDown)
     {
         _gaps++;
-        HasGaps = (HasGaps.WhileUp || !wasDown, HasGaps.WhileDown || wasDown);
+        _hasGapsWhileUp |= !wasDown;
+        _hasGapsWhileDown |= wasDown;
         if (to - from > _longestGap.To - _longestGap.From)
         {
-            _longestGap = (from, to);
+            _longestGap = (from, to, line);
+        }
+    }
+
+    public IEnumerable<Doubt> Doubts(TimeReader times, ColumnChoice choice)
+    {
+        if (choice.Gaps is null && _gaps > 0)
+        {
+            var up = Alternative.Gaps(ColumnChoice.AsUp, "with the gaps as uptime");
+            var down = Alternative.Gaps(ColumnChoice.AsDown, "with the gaps as downtime");
+            Alternative[] all = (_hasGapsWhileUp, _hasGapsWhileDown) switch
+            {
+                (true, false) => [up, down],
+                (false, true) => [down, up],
+                _ => [Alternative.Gaps(ColumnChoice.Held, "with the last state lasting through each gap"), down, up],
+            };
+            var (from, to, line) = _longestGap;
+            yield return Doubt.Ask(line, $"there are no checks from {times.Spell(from)} to {times.Spell(to)}", all);
+        }
+
+        if (choice.Ongoing is null && _lineWithoutEnd is { } open)
+        {
+            yield return RowRepairs.AskForEnd(open, ColumnChoice.Keep, ColumnChoice.Skip);
+        }
+
+        if (choice.Repeats is null && OverlapLine is { } overlap)
+        {
+            var keep = Alternative.Repeats(ColumnChoice.Keep, "with each start as a fault of its own");
+            var skip = Alternative.Repeats(ColumnChoice.Skip, "with each start during an open fault as a reminder");
+            yield return Doubt.Ask(overlap, "this fault starts while another is open", [keep, skip]);
         }
     }
 
@@ -62,17 +93,17 @@ internal sealed class TrackFindings(long lastTicks)
 
         if (_withoutLength > 0)
         {
-            yield return $"{Counted(_withoutLength, "outage is", "outages are")} left out: still open, with no later row.";
+            yield return $"{Counted(_withoutLength, "outage is", "outages are")} left out: no end.";
         }
 
         if (_gaps > 0)
         {
-            var rule = gaps is null ? "downtime only after a failed check" : $"{gaps}time";
+            var rule = gaps is null or ColumnChoice.Held ? "downtime only after a failed check" : $"{gaps}time";
             yield return $"{Counted(_gaps, "gap", "gaps")} in the checks, the longest from {times.Spell(_longestGap.From)} to "
                 + $"{times.Spell(_longestGap.To)}. A gap counts as {rule}.";
         }
 
-        if (HostsWithEvents > 0)
+        if (HostsWithEvents > 0 && gaps is not null)
         {
             yield return $"{Counted(HostsWithEvents, "host has", "hosts have")} no regular checks, so --gaps does not apply there. "
                 + "Each outage lasts until the next row that is up.";

@@ -5,8 +5,13 @@ namespace WalSweep.Readers;
 /// <summary>What a reader made of a file.</summary>
 internal interface IReading
 {
-    /// <summary>Other readings that also fit the file: those without a repair, and those that use what this one leaves unused.</summary>
-    IReadOnlyList<Alternative> Rivals { get; }
+    /// <summary>
+    /// The doubts that did not stop the reader, because they rarely change the answer. It went on with the first alternative of each.
+    /// </summary>
+    IReadOnlyList<Doubt> Doubts { get; }
+
+    /// <summary>Names the column that was read, for an offer.</summary>
+    Alternative Source { get; }
 }
 
 /// <summary>One way to settle a doubt. Its meaning is a phrase that follows "read", such as "in minutes".</summary>
@@ -23,14 +28,11 @@ internal sealed record Alternative(string Meaning, Func<ColumnChoice, ColumnChoi
 
 /// <summary>Why a reader cannot go on. Where evidence is missing, it returns the alternatives.</summary>
 /// <param name="Problem">What is in doubt.</param>
-/// <param name="Alternatives">The likeliest first. Each must settle the doubt. Without any, the reading is refused.</param>
+/// <param name="Alternatives">In the order of their offers. Each must settle the doubt. Without any, the reading is refused.</param>
 internal sealed record Doubt(LogProblem Problem, IReadOnlyList<Alternative> Alternatives)
 {
     /// <summary>Each column that is tried takes a pass over the file, so a wide table gets only this many tries.</summary>
     public const int MostColumns = 12;
-
-    /// <summary>Unlikely alternatives. If the others agree, these are only a warning.</summary>
-    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
 
     /// <summary>Whether the truth may be none of the alternatives, so that the user must confirm even the only one.</summary>
     public bool NeedsConsent { get; private init; }

@@ -17,18 +17,18 @@ internal static partial class AlignedTable
     public static partial Regex BoxedRow();
 
     /// <summary>Reads the rows between borders, without a terminal's colours.</summary>
-    public static LogTable ReadBoxed(IEnumerable<(int LineNumber, string Text)> lines, IReadOnlyList<string> names)
+    public static LogTable ReadBoxed(IEnumerable<(int LineNumber, string Text)> lines, ColumnChoice choice)
     {
         static bool HasBorder(string line) => _borders.Contains(line.TrimStart()[0]);
         var rows = from line in lines
                    where HasBorder(line.Text)
                    let cells = Regex.Replace(line.Text, @"\e\[[0-9;]*m", "").Trim().Trim(_borders)
                    select (line.LineNumber, cells.Split(_borders, StringSplitOptions.TrimEntries));
-        var table = new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], names)) { HasTotals = true };
+        var table = new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], choice.Names)) { HasTotals = true };
         var strayRows = lines.Where(line => !HasBorder(line.Text) && RowShape.SplitsOf([line.Text]).Any(table.Head.Shape.IsRow));
         foreach (var (lineNumber, _) in strayRows.Take(1))
         {
-            table.NoteUnread(lineNumber);
+            choice.RefuseUnread(lineNumber, "this line looks like a row, but is outside the borders");
         }
 
         return table;

@@ -5,20 +5,12 @@ namespace WalSweep.Readers;
 /// <summary>Rows of a CSV file. Quoted fields may contain line breaks. The table is null while the file is sampled.</summary>
 internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table = null) : LogRows(reader)
 {
-    /// <summary>The rows of a line with NUL bytes. The first is the current row.</summary>
-    private List<string[]> _repairedRows = [];
-
-    /// <summary>The number of fields in the last line without NUL bytes.</summary>
-    private int _width;
-
     // Sep starts at 2 if there is no header.
     public override int LineNumber => reader.Current.RowIndex == 0 ? 1 : reader.Current.LineNumberFrom;
 
-    public override int Count => _repairedRows is [var cells, ..] ? cells.Length : reader.Current.ColCount;
+    public override int Count => reader.Current.ColCount;
 
-    public override ReadOnlySpan<char> this[int column] => column >= Count ? []
-        : _repairedRows is [var cells, ..] ? cells[column]
-        : reader.Current[column].Span.Trim();
+    public override ReadOnlySpan<char> this[int column] => column < Count ? reader.Current[column].Span.Trim() : [];
 
     /// <summary>
     /// A row whose quotes all enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
@@ -27,18 +19,12 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
 
     public override bool MoveNext()
     {
-        if (_repairedRows.Count > 1)
-        {
-            _repairedRows.RemoveAt(0);
-            return true;
-        }
-
         try
         {
             while (reader.MoveNext())
             {
                 var row = reader.Current;
-                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !WellQuotedRow.IsMatch(row.Span.TrimEnd('\0')))
+                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !WellQuotedRow.IsMatch(row.Span))
                 {
                     throw new LogException(
                         LineNumber,
@@ -46,9 +32,10 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
                             + "write two quotes (\"\") for one within a field");
                 }
 
+                // A file with NUL bytes gets here only if the user has agreed to skip their lines.
                 var hasNoQuotes = !row.Span.Contains('"');
-                RemoveNuls();
-                if (LineNumber >= (table?.Head.DataLine ?? 1) && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
+                if (LineNumber >= (table?.Head.DataLine ?? 1) && !row.Span.Contains('\0') && FindFilled() >= 0
+                    && !IsDecoration(row.Span.Trim()))
                 {
                     CheckSeparator(hasNoQuotes);
                     return true;
@@ -65,25 +52,6 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
 
     private static bool IsDecoration(ReadOnlySpan<char> line) =>
         line is ['-' or '+' or '(' or '|', ..] && AlignedTable.Decoration().IsMatch(line);
-
-    private void RemoveNuls()
-    {
-        _repairedRows.Clear();
-        if (!reader.Current.Span.Contains('\0'))
-        {
-            (Damage, EndsInNuls, _width) = (null, false, Count);
-            return;
-        }
-
-        var cells = Cells();
-        var nuls = LineWithNuls.Of(cells, delimiter, _width, table?.Head.Shape);
-        (_repairedRows, Damage) = (nuls.Rows, nuls.Removed);
-        EndsInNuls = nuls.Rows.Count > 1 || cells[^1].EndsWith('\0');
-        if (nuls.MayHideData)
-        {
-            table?.NoteUnread(LineNumber);
-        }
-    }
 
     /// <summary>A row with another separator is a single field, unless its decimal commas split it.</summary>
     private void CheckSeparator(bool hasNoQuotes)
@@ -102,7 +70,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, LogTable? table 
         }
         else if (table.Head.Shape.OtherSeparatorOf(Cells()) is not null)
         {
-            table.NoteUnread(LineNumber);
+            table.Choice.RefuseUnread(LineNumber, "this line may be a note, or a row with another separator");
         }
     }
 }

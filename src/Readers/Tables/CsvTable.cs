@@ -3,16 +3,16 @@ using nietras.SeparatedValues;
 namespace WalSweep.Readers;
 
 /// <summary>A text file whose delimiter and header line are detected. Printed tables are handed on to their readers.</summary>
-internal sealed class CsvTable(string path, Encoding encoding, char delimiter, TableHead head) : LogTable(head)
+internal sealed class CsvTable(string path, char delimiter, TableHead head) : LogTable(head)
 {
     private const int _leastHead = 64 * 1024, _mostHead = 32 << 20, _leastHeadLines = 20;
 
     /// <summary>Samples the first lines, looking for a header with the given names.</summary>
-    public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
+    public static OrDoubt<LogTable> Read(string path, ColumnChoice choice)
     {
-        var (text, names) = (ReadHead(path, encoding, out var isWhole), choice.Names);
-        var lines = SharedFile.ReadLines(path, encoding).Select((line, index) => (LineNumber: index + 1, Text: line))
-            .Where(line => !string.IsNullOrWhiteSpace(line.Text));
+        var (text, names) = (ReadHead(path, out var isWhole), choice.Names);
+        var lines = SharedFile.ReadLines(path).Select((line, index) => (LineNumber: index + 1, Text: line))
+            .Where(line => !string.IsNullOrWhiteSpace(line.Text) && !line.Text.Contains('\0'));
         if (text.StartsWith(SysstatTable.HeaderStart, StringComparison.Ordinal)
             || text.Contains($"\n{SysstatTable.HeaderStart}", StringComparison.Ordinal))
         {
@@ -23,7 +23,7 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
         TableFile.RequireNoSheet(choice);
         if (AlignedTable.BoxedRow().IsMatch(text))
         {
-            return AlignedTable.ReadBoxed(lines, names);
+            return AlignedTable.ReadBoxed(lines, choice);
         }
 
         var delimiters = Delimiter.Rank(text);
@@ -52,11 +52,11 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
             throw new LogException(0, "cannot tell where the columns end; align them under one line of names, or put commas between them");
         }
 
-        return new CsvTable(path, encoding, delimiter, TableHead.Of(rows, names)) { HasPointDecimals = delimiter == ',', HasTotals = true };
+        return new CsvTable(path, delimiter, TableHead.Of(rows, names)) { HasPointDecimals = delimiter == ',', HasTotals = true };
     }
 
     protected override LogRows OpenRows(IReadOnlyCollection<int> columns) =>
-        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, this);
+        new CsvRows(Split(SharedFile.OpenText(path), delimiter), delimiter, this);
 
     // Lines may differ in length, because many tables have titles above and notes below.
     private static SepReader Split(TextReader text, char delimiter) =>
@@ -64,9 +64,9 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
             .From(text);
 
     /// <summary>The start of the file. It has some rows below the header, even if the table has thousands of columns.</summary>
-    private static string ReadHead(string path, Encoding encoding, out bool isWhole)
+    private static string ReadHead(string path, out bool isWhole)
     {
-        using var reader = SharedFile.OpenText(path, encoding);
+        using var reader = SharedFile.OpenText(path);
         var head = "";
         do
         {

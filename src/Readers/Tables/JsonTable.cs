@@ -4,42 +4,41 @@ namespace WalSweep.Readers;
 /// A JSON list of records, or JSON Lines. Nested keys become columns such as <c>fault.kind</c>. A Prometheus <c>query_range</c> response
 /// becomes one row per sample, with its series' labels.
 /// </summary>
-internal sealed partial class JsonTable(string path, Encoding encoding, string? list, JsonColumns columns, TableHead head) : LogTable(head)
+internal sealed partial class JsonTable(string path, string? list, JsonColumns columns, TableHead head) : LogTable(head)
 {
     private const string _prometheusList = "data.result";
 
     /// <summary>Whether the file starts like JSON. A bracket is not enough: a CSV file may start with "[Report]".</summary>
-    public static bool IsJson(string path, Encoding encoding)
+    public static bool IsJson(string path)
     {
-        using var reader = SharedFile.OpenText(path, encoding);
+        using var reader = SharedFile.OpenText(path);
         var start = new char[1024];
         return JsonStart().IsMatch(start.AsSpan(0, reader.ReadBlock(start)));
     }
 
-    public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
+    public static OrDoubt<LogTable> Read(string path, ColumnChoice choice)
     {
-        if (Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON" || FindLists(path, encoding) is not var (lists, others))
+        if (Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON" || FindLists(path) is not var (lists, others))
         {
             TableFile.RequireNoSheet(choice);
-            return ReadList(path, encoding, list: null, unread: []);
+            return ReadList(path, list: null, unread: []);
         }
 
         if (lists is [SysstatTable.JsonList])
         {
-            return SysstatTable.ReadJson(path, encoding);
+            return SysstatTable.ReadJson(path);
         }
 
-        return TableFile.OpenSheet(choice, lists, "lists", list => ReadList(path, encoding, list, others));
+        return TableFile.OpenSheet(choice, lists, "lists", list => ReadList(path, list, others));
     }
 
-    protected override LogRows OpenRows(IReadOnlyCollection<int> wanted) => new JsonRows(new(path, encoding), list, columns);
+    protected override LogRows OpenRows(IReadOnlyCollection<int> wanted) => new JsonRows(new(path), list, columns);
 
     /// <summary>Reads the whole file once, since a key may be missing from the first records.</summary>
-    private static JsonTable ReadList(string path, Encoding encoding, string? list, List<string> unread)
+    private static JsonTable ReadList(string path, string? list, List<string> unread)
     {
         var columns = new JsonColumns();
-        var tokens = new JsonTokens(path, encoding);
-        using var rows = new JsonRows(tokens, list, columns);
+        using var rows = new JsonRows(new(path), list, columns);
         var sample = rows.ReadSample().ToList();
         while (rows.MoveNext())
         {
@@ -64,20 +63,19 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
             throw new LogException(0, "the file has no rows");
         }
 
-        return new(path, encoding, list, columns, new(header, 0, 1, header.Length, [.. sample.Select(row => row.Cells)]))
+        return new(path, list, columns, new(header, 0, 1, header.Length, [.. sample.Select(row => row.Cells)]))
         {
             SampleColumn = rows.HasSeries ? columns.NumberOf(JsonRows.Value) : null,
             SharesLines = sample.DistinctBy(row => row.LineNumber).Count() < sample.Count,
             Unread = ("parts", [.. unread.Union(columns.Skipped.Keys)]),
             NestedLists = [.. columns.Skipped.Values],
-            FirstUnreadLine = tokens.FirstLineWithNuls,
         };
     }
 
     /// <summary>The paths of a single object's non-empty lists and other parts; null if the records are at the top level.</summary>
-    private static (List<string> Lists, List<string> Others)? FindLists(string path, Encoding encoding)
+    private static (List<string> Lists, List<string> Others)? FindLists(string path)
     {
-        using var tokens = new JsonTokens(path, encoding);
+        using var tokens = new JsonTokens(path);
         var (parts, keys) = (new List<(string Path, JsonTokenType Holds)>(), new JsonPath());
         if (!tokens.MoveNext() || tokens.Kind != JsonTokenType.StartObject)
         {

@@ -16,10 +16,12 @@ internal sealed class JsonTokens : IDisposable
     private int _length, _next, _lineNumber = 1;
     private bool _isAtEnd;
 
-    public JsonTokens(string path, Encoding encoding)
+    public JsonTokens(string path)
     {
-        var file = SharedFile.OpenRead(path);
-        _stream = encoding is UTF8Encoding ? file : Encoding.CreateTranscodingStream(file, encoding, TextEncoding.StrictUtf8);
+        // The parser takes bytes, so the text is converted from the encoding that its byte order mark names.
+        using var text = SharedFile.OpenText(path);
+        text.Peek();
+        _stream = Encoding.CreateTranscodingStream(SharedFile.OpenRead(path), text.CurrentEncoding, Encoding.UTF8);
         var mark = "\uFEFF"u8;
         _length = _stream.ReadAtLeast(_bytes.AsSpan(0, mark.Length), mark.Length, throwOnEndOfStream: false);
         _length = _bytes.AsSpan().StartsWith(mark) ? 0 : _length;
@@ -31,9 +33,6 @@ internal sealed class JsonTokens : IDisposable
     public int Depth => _current.Depth;
 
     public int LineNumber => _current.LineNumber;
-
-    /// <summary>A crash leaves NUL bytes in place of the lines that it lost.</summary>
-    public int? FirstLineWithNuls { get; private set; }
 
     /// <summary>A name, a text, a number, true or false; empty for null.</summary>
     public ReadOnlySpan<char> Text => _text.AsSpan(_current.Start, _current.Length);
@@ -74,12 +73,6 @@ internal sealed class JsonTokens : IDisposable
         }
 
         _length += _stream.ReadAtLeast(_bytes.AsSpan(_length), _bytes.Length - _length, throwOnEndOfStream: false);
-        var firstNul = _bytes.AsSpan(0, _length).IndexOf((byte)0);
-        if (firstNul >= 0)
-        {
-            FirstLineWithNuls ??= _lineNumber + _bytes.AsSpan(0, firstNul).Count((byte)'\n');
-            _bytes.AsSpan(0, _length).Replace((byte)0, (byte)' ');
-        }
 
         (_isAtEnd, _next) = (_length < _bytes.Length, 0);
         _tokens.Clear();
@@ -110,7 +103,7 @@ internal sealed class JsonTokens : IDisposable
             {
                 < JsonTokenType.PropertyName or JsonTokenType.Null => 0,
                 _ when reader.ValueIsEscaped => reader.CopyString(_text.AsSpan(written)),
-                _ => TextEncoding.StrictUtf8.GetChars(reader.ValueSpan, _text.AsSpan(written)),
+                _ => Encoding.UTF8.GetChars(reader.ValueSpan, _text.AsSpan(written)),
             };
             _tokens.Add(new(reader.TokenType, reader.CurrentDepth, _lineNumber, written, length));
             written += length;

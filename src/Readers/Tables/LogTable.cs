@@ -48,15 +48,9 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     public IReadOnlyList<NestedList> NestedLists { get; init; } = [];
 
-    /// <summary>The first line where data may be missing or unread; null if there is none.</summary>
-    public int? FirstUnreadLine { get; protected set; } = head.Titles.MayBeData ? head.Titles.Numbers[0] : null;
-
     public ColumnChoice Choice { get; set; } = new();
 
     public TableHead Head { get; } = head;
-
-    /// <summary>Makes the answer say that it may be too small.</summary>
-    public void NoteUnread(int line) => FirstUnreadLine = Math.Min(line, FirstUnreadLine ?? line);
 
     /// <summary>Only these columns may be read. A recording in the file need not have the <paramref name="optional"/> ones.</summary>
     public LogRows Open(IReadOnlyCollection<int> columns, IEnumerable<int>? optional = null, RenamedColumns? renamed = null)
@@ -174,6 +168,10 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
         return isUsable ? name : NumberOf(column);
     }
 
+    /// <summary>Says in an offer which columns are read.</summary>
+    public Alternative Naming(params int[] columns) =>
+        new($"column{(columns.Length > 1 ? "s" : "")} {string.Join(" and ", columns.Select(Quote))}", choice => choice);
+
     /// <summary>The reading that takes only the rows with this text in a column.</summary>
     public Alternative Only(int column, string text) =>
         new($"for {Quote(column)} {QuotedText.Of(text)}", choice => choice.With(KeyOf(column), text));
@@ -226,7 +224,8 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     private static string Plain(string text) =>
         string.Join(' ', text.Normalize().TrimStart('#').ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    [GeneratedRegex(@"\P{L}+|(?<=\p{Ll})(?=\p{Lu})")]
+    // An unknown letter is part of its word, or else "µs" in another encoding would mean seconds.
+    [GeneratedRegex(@"[^\p{L}\uFFFD]+|(?<=\p{Ll})(?=\p{Lu})")]
     private static partial Regex BetweenWords();
 
     [GeneratedRegex(@"\{.*|\((?!_Total)[^()]*\)\\")]
@@ -264,12 +263,6 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
     public virtual int HeaderLine => 0;
 
     public abstract int Count { get; }
-
-    /// <summary>What the row is read without, if its line has NUL bytes.</summary>
-    public string? Damage { get; protected set; }
-
-    /// <summary>Whether NUL bytes follow the row, so that its last cell may be cut off.</summary>
-    public bool EndsInNuls { get; protected set; }
 
     public LogRows Current => this;
 

@@ -12,9 +12,6 @@ internal sealed class NestedList(string name, int lineNumber)
 
     public int LineNumber => lineNumber;
 
-    /// <summary>Whether some record lists several values of one key.</summary>
-    public bool HasSeveral { get; private set; }
-
     /// <summary>A table of one row, with the first value of each key.</summary>
     public LogTable Table => field ??= ListedTable.Under([.. _firstValues.Keys], [(lineNumber, [.. _firstValues.Values])]);
 
@@ -22,7 +19,6 @@ internal sealed class NestedList(string name, int lineNumber)
     public void LookAt(JsonTokens tokens)
     {
         var (depth, key, followsValue) = (tokens.Depth, name, false);
-        HashSet<string> seen = [];
         while (tokens.Depth >= depth && _tokenCount < _mostTokens && _firstValues.Count < _mostKeys)
         {
             var isValue = tokens.Kind is JsonTokenType.String or JsonTokenType.Number;
@@ -30,7 +26,6 @@ internal sealed class NestedList(string name, int lineNumber)
             {
                 // The second item of a pair such as [time, value] has no key of its own.
                 _firstValues.TryAdd(followsValue ? $"{key} 2" : key, tokens.Text.ToString());
-                HasSeveral |= !seen.Add(key);
             }
             else if (tokens.Kind == JsonTokenType.PropertyName)
             {

@@ -1,6 +1,7 @@
 using Parquet;
 using Parquet.File.Values.Primitives;
 using Parquet.Schema;
+using ConvertedType = Parquet.Meta.ConvertedType;
 
 namespace WalSweep.Readers;
 
@@ -55,6 +56,7 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
         _ when field.ClrType == typeof(Interval) => Decode<Interval>(
             group, field, value => value.Months > 0 ? value.ToString() : FormattableString.Invariant($"{value.Days}d {value.Millis}ms")),
         _ when field.ClrType == typeof(bool) => Decode<bool>(group, field, value => value ? "true" : "false"),
+        _ when field.ClrType == typeof(DateTime) && IsUtc(field) => Decode<DateTime>(group, field, "yyyy-MM-dd HH:mm:ss.FFFFFFF'Z'"),
         _ when field.ClrType == typeof(DateTime) => Decode<DateTime>(group, field, "yyyy-MM-dd HH:mm:ss.FFFFFFF"),
         _ when field.ClrType == typeof(DateOnly) => Decode<DateOnly>(group, field, "yyyy-MM-dd"),
         _ when field.ClrType == typeof(double) => Decode<double>(group, field),
@@ -97,6 +99,10 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
         Complete(group.ReadAsync<T>(field, cells.AsMemory()));
         return row => cells[row] is { } value ? spell(value) : [];
     }
+
+    /// <summary>By Parquet's specification, a timestamp that has only the older kind of annotation is UTC.</summary>
+    private static bool IsUtc(DataField field) => field.SchemaElement?.LogicalType?.TIMESTAMP?.IsAdjustedToUTC
+        ?? field.SchemaElement?.ConvertedType is ConvertedType.TIMESTAMP_MILLIS or ConvertedType.TIMESTAMP_MICROS;
 
     private static void Complete(ValueTask task) => task.AsTask().GetAwaiter().GetResult();
 

@@ -28,7 +28,6 @@ internal sealed class RecordingRows(LogRows rows, TableHead head, IReadOnlyColle
             // A repeat of the table's own header is passed on. The readers skip it and say so.
             if (!TakeHeader() || _order is null)
             {
-                (Damage, EndsInNuls) = (rows.Damage, rows.EndsInNuls);
                 return true;
             }
         }

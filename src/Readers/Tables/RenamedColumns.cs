@@ -10,20 +10,9 @@ internal sealed class RenamedColumns(LogTable table, Func<int, string, double?> 
 {
     private readonly Dictionary<(int HeaderLine, int Column), (string Name, double Factor)> _found = [];
 
-    public bool IsEmpty => _found.Count == 0;
-
-    public IEnumerable<string> Warnings
-    {
-        get
-        {
-            foreach (var ((line, column), (name, factor)) in _found.DistinctBy(one => one.Value.Name))
-            {
-                var unit = factor == 1 ? "in the same unit" : "and convert its unit";
-                yield return $"Warning: line {line} has {QuotedText.Of(name)} in place of {table.Quote(column)}. "
-                    + $"We assume that it is the same measurement, {unit}.";
-            }
-        }
-    }
+    /// <summary>A clause for each new name.</summary>
+    public IEnumerable<string> Changes => _found.DistinctBy(one => one.Value.Name).Select(one =>
+        $"line {one.Key.HeaderLine} has {QuotedText.Of(one.Value.Name)} in place of {table.Quote(one.Key.Column)}");
 
     public bool Contains(int headerLine, int column) => _found.ContainsKey((headerLine, column));
 

@@ -113,6 +113,12 @@ internal sealed class RowShape
             return !IsComment(words) && (BeginsLikeData(words[0]) || (HasSeveralValues && HasUsualValues(words)));
         }
 
+        // A footer such as "Acme Ltd., 2026" has a number only if it is split at another separator than the table's.
+        if (filled is [{ Item: var note }] && note.Split(", ")[0].Contains(' ') && !BeginsLikeData(note.Split(' ')[0]))
+        {
+            return false;
+        }
+
         var hasWordForTime = filled.Exists(cell => _usual.ElementAtOrDefault(cell.Index) == Content.Time && !HasDigit(cell.Item));
         if (IsComment(cells) || hasWordForTime)
         {
@@ -120,7 +126,8 @@ internal sealed class RowShape
         }
 
         var hasOnlyTexts = filled.TrueForAll(cell => !IsValue(_usual.ElementAtOrDefault(cell.Index)));
-        return HasValue(cells) || (hasOnlyTexts && (cells.Length >= _usual.Length || BeginsLikeData(cells[0])));
+        var mayBeName = _usual is [Content.Text, ..] && !cells[0].Contains(' ') && _sample.Exists(row => row[0].Length >= cells[0].Length);
+        return HasValue(cells) || (hasOnlyTexts && (cells.Length >= _usual.Length || mayBeName || BeginsLikeData(cells[0])));
     }
 
     public static bool LooksLikeValue(string cell) => IsValue(ContentOf(cell));

@@ -28,12 +28,12 @@ internal static class SysstatTable
     }
 
     /// <summary>A row for each disk and time, or for each time if there are only the totals of <c>sar -b</c>.</summary>
-    public static LogTable ReadJson(string path, Encoding encoding)
+    public static LogTable ReadJson(string path)
     {
         foreach (var part in (string[])["disk", "io"])
         {
             var columns = new JsonColumns();
-            var rows = RowsOf(part, path, encoding, columns);
+            var rows = RowsOf(part, path, columns);
             if (rows.LastOrDefault().Cells is not null)
             {
                 return ListedTable.Under([.. columns.Names], rows);
@@ -63,9 +63,9 @@ internal static class SysstatTable
         }
     }
 
-    private static IEnumerable<(int LineNumber, string[] Cells)> RowsOf(string wanted, string path, Encoding encoding, JsonColumns columns)
+    private static IEnumerable<(int LineNumber, string[] Cells)> RowsOf(string wanted, string path, JsonColumns columns)
     {
-        using var tokens = new JsonTokens(path, encoding);
+        using var tokens = new JsonTokens(path);
         var (cells, key, part, reports) = (new Dictionary<int, string>(), "", "", 0);
         while (tokens.MoveNext())
         {

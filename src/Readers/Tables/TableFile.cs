@@ -3,50 +3,23 @@ namespace WalSweep.Readers;
 /// <summary>Opens a file as a table, detecting the format from its first bytes.</summary>
 internal static class TableFile
 {
-    /// <summary>Runs <paramref name="read"/> on a file's table, a second time if the text turns out not to be UTF-8.</summary>
-    public static OrDoubt<T> Read<T>(string path, ColumnChoice choice, Func<LogTable, OrDoubt<T>> read, bool mayBeServerLog = false)
-    {
-        OrDoubt<T> From(OrDoubt<LogTable> opened) => opened.Then(table =>
+    private const int _judgedBytes = 4096;
+
+    /// <summary>Runs <paramref name="read"/> on a file's table.</summary>
+    public static OrDoubt<T> Read<T>(string path, ColumnChoice choice, Func<LogTable, OrDoubt<T>> read, bool mayBeServerLog = false) =>
+        Open(path, choice, mayBeServerLog).Then(table =>
         {
             using (table)
             {
                 table.Choice = choice;
+                if (table.Head.Titles is { MayBeData: true, Numbers: [var line, ..] })
+                {
+                    choice.RefuseUnread(line, "this line looks like data, but is above the header; put each table in its own file");
+                }
+
                 return read(table);
             }
         });
-
-        var start = ReadStart(path);
-        if (start is [0x1F, 0x8B, ..])
-        {
-            throw new LogException(0, "the file is compressed; unpack it first");
-        }
-
-        if (start is [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
-        {
-            return From(ExcelTable.Read(path, choice));
-        }
-
-        if (start.AsSpan().StartsWith("PAR1"u8))
-        {
-            RequireNoSheet(choice);
-            return From(ParquetTable.Read(path));
-        }
-
-        if (mayBeServerLog && CheckpointLog.Signature().IsMatch(Encoding.UTF8.GetString(start)))
-        {
-            return From(CheckpointLog.Read(SharedFile.ReadLines(path)));
-        }
-
-        var encoding = TextEncoding.Find(start);
-        try
-        {
-            return From(ReadText(path, encoding, choice));
-        }
-        catch (DecoderFallbackException) when (encoding is UTF8Encoding)
-        {
-            return From(ReadText(path, TextEncoding.Windows1252, choice));
-        }
-    }
 
     /// <summary>Opens the sheet that was named, or the only one. <paramref name="plural"/> is the format's word for sheets.</summary>
     public static OrDoubt<LogTable> OpenSheet(ColumnChoice choice, List<string> sheets, string plural, Func<string, LogTable> open)
@@ -80,8 +53,33 @@ internal static class TableFile
         }
     }
 
-    private static OrDoubt<LogTable> ReadText(string path, Encoding encoding, ColumnChoice choice) =>
-        JsonTable.IsJson(path, encoding) ? JsonTable.Read(path, encoding, choice) : CsvTable.Read(path, encoding, choice);
+    private static OrDoubt<LogTable> Open(string path, ColumnChoice choice, bool mayBeServerLog)
+    {
+        var start = ReadStart(path);
+        if (start is [0x1F, 0x8B, ..])
+        {
+            throw new LogException(0, "the file is compressed; unpack it first");
+        }
+
+        if (start is [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
+        {
+            return ExcelTable.Read(path, choice);
+        }
+
+        if (start.AsSpan().StartsWith("PAR1"u8))
+        {
+            RequireNoSheet(choice);
+            return ParquetTable.Read(path);
+        }
+
+        TextFile.Check(path, choice);
+        if (mayBeServerLog && CheckpointLog.Signature().IsMatch(Encoding.UTF8.GetString(start)))
+        {
+            return CheckpointLog.Read(SharedFile.ReadLines(path));
+        }
+
+        return JsonTable.IsJson(path) ? JsonTable.Read(path, choice) : CsvTable.Read(path, choice);
+    }
 
     private static byte[] ReadStart(string path)
     {
@@ -93,7 +91,7 @@ internal static class TableFile
             throw new LogException(0, $"expected at most {FileReader.MaxBytes >> 20} MiB, found a larger file");
         }
 
-        var start = new byte[TextEncoding.JudgedBytes];
+        var start = new byte[_judgedBytes];
         return start[..file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];
     }
 }

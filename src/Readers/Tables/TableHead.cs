@@ -19,8 +19,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var head = Recordings.HeadOf(rows, names) ?? WithOneHeader(rows, names);
-        var titles = TitleLines.Check(head, rows, isChosen: FindNamed(rows, names) >= 0);
-        return head with { Titles = titles, MayHaveRecordings = head.Header.Length > 1 };
+        return head with { Titles = TitleLines.Check(head, rows), MayHaveRecordings = head.Header.Length > 1 };
     }
 
     /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>

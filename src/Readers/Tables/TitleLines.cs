@@ -9,17 +9,15 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
 {
     public static TitleLines None { get; } = new([], MayBeData: false);
 
-    public IEnumerable<string> Notes => (Numbers, MayBeData) switch
+    public IEnumerable<string> Notes => Numbers switch
     {
-        ([var only], true) => [$"Warning: line {only} was not read, because it is above the header."],
-        ([var first, .., var last], true) =>
-            [$"Warning: lines {first} to {last} were not read, because they are above the header. Put each table in its own file."],
-        ([var first, .., var last], false) => [$"Lines {first} to {last} are skipped as part of the title."],
+        [var only] when MayBeData => [$"Line {only} is skipped as part of the title."],
+        [var first, .., var last] => [$"Lines {first} to {last} are skipped as part of the title."],
         _ => [],
     };
 
-    /// <summary>Refuses lines that clearly are data. A table that the user chose by its columns may follow another.</summary>
-    public static TitleLines Check(TableHead head, IEnumerable<Line> rows, bool isChosen)
+    /// <summary>Refuses a line with another separator.</summary>
+    public static TitleLines Check(TableHead head, IEnumerable<Line> rows)
     {
         var above = rows.Where(row => row.LineNumber < head.DataLine && row.LineNumber != head.HeaderLine).ToList();
         var underOwnHeader = above.SkipWhile(row => !IsHeaderLike(row.Cells, head.Header)).Skip(1).ToList();
@@ -29,13 +27,6 @@ internal sealed record TitleLines(IReadOnlyList<int> Numbers, bool MayBeData)
         var inOtherTables = RowsOfOtherTables(above).ToList();
         var alike = above.FindAll(row => (inOtherTables.Contains(row) && row.Cells.Length == head.Width)
             || RowShape.SplitsOf(row.Cells).Any(cells => IsLikeData(cells, head.Shape, underOwnHeader.Contains(row))));
-        if (alike.Count >= Recordings.LeastRows && !isChosen)
-        {
-            throw new LogException(
-                alike[0].LineNumber,
-                $"lines {alike[0].LineNumber} to {alike[^1].LineNumber} look like data, but do not fit the columns of the table "
-                    + "below them; put each table in its own file");
-        }
 
         // A single line of another width and without a header may be a title with a date.
         var withValues = above.FindAll(row => RowShape.SplitsOf(row.Cells).Any(RowShape.HasValue));

@@ -17,8 +17,6 @@ internal sealed record VolumeColumns(int Size, int? Rate)
     private static readonly Alternative _fromConfig =
         new("with the config's write rate", choice => choice with { Rate = ColumnChoice.None });
 
-    public IReadOnlyList<Alternative> Rivals { get; private init; } = [];
-
     public static OrDoubt<VolumeColumns> Find(LogTable table)
     {
         int[] numbers = [.. table.AllColumns.Where(column => table.SampleOf(column).Any(VolumeCells.IsAmount))];
@@ -61,12 +59,14 @@ internal sealed record VolumeColumns(int Size, int? Rate)
         {
             // Cloud providers list the IOPS that a volume may use, which are round numbers. Measured IOPS may include reads.
             var isOfWrites = table.IsNamed(only, _writeWords) && !table.NameOf(only).Contains("read", StringComparison.OrdinalIgnoreCase);
-            if (!isOfWrites && table.Has(only, 1, cell => CellText.NumberOf(cell) % 100 == 0))
+            if (isOfWrites)
             {
-                return Doubt.Ask(table.HeaderLine, $"{table.Quote(only)} may be a limit, not a load", [_fromConfig, From(only)]);
+                return new VolumeColumns(size, only);
             }
 
-            return new VolumeColumns(size, only) { Rivals = isOfWrites ? [] : [_fromConfig] };
+            return table.Has(only, 1, cell => CellText.NumberOf(cell) % 100 == 0)
+                ? Doubt.Ask(table.HeaderLine, $"{table.Quote(only)} may be a limit, not a load", [_fromConfig, From(only)])
+                : Doubt.Ask(table.HeaderLine, $"{table.Quote(only)} may include reads", [From(only), _fromConfig]);
         }
 
         var possible = named.Length > 0 ? named : Array.FindAll(others, column => MayBeRate(table, column));

@@ -7,8 +7,8 @@ internal sealed record VolumeRow(int Line, string[] Cells, string? Filter);
 internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeColumns columns, RowSelection selection)
 {
     private readonly RowRemarks _remarks = new(table);
-    private readonly List<Alternative> _rivals = [.. columns.Rivals];
-    private readonly Dictionary<string, int> _firstLines = [];
+    private readonly List<Doubt> _doubts = [];
+    private readonly HashSet<string> _seen = [];
 
     /// <summary>Includes the rows that a filter drops, because totals cover them too.</summary>
     private readonly List<VolumeRow> _rows = [];
@@ -36,6 +36,12 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
             if (WhyNoVolume(row) is { } reason)
             {
                 _remarks.LeaveOut(row.Line, reason);
+            }
+            else if (CellText.IsMissing(row.Cells[columns.Size]) && CellText.IsMissing(row.Cells[columns.Rate ?? columns.Size]))
+            {
+                // A claim that Kubernetes has not bound yet has no volume. Any other row without a size may be damaged.
+                var isHarmless = row.Filter is not null || row.Cells.Contains("pending", StringComparer.OrdinalIgnoreCase);
+                _remarks.LeaveOutIncomplete(read, "it has no size", isHarmless);
             }
             else if (row.Filter is not null && _rows.Count >= mostRows)
             {
@@ -70,7 +76,6 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         {
             _ when table.HeaderLine > 0 && size == table.NameOf(columns.Size) => "the header is repeated",
             _ when mayBeTotal && (CellText.IsTotal(name) || CellText.IsAverage(name)) => "its name says that it sums up other rows",
-            _ when CellText.IsMissing(size) && CellText.IsMissing(row.Cells[columns.Rate ?? columns.Size]) => "it has no size",
             _ => null,
         };
     }
@@ -80,7 +85,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
     {
         var text = string.Join('\n', row.Cells);
         var hasName = table.AllColumns.Any(column => column != columns.Size && column != columns.Rate && row.Cells[column].Length > 0);
-        if (!hasName || row.Filter is not null || _firstLines.TryAdd(text, row.Line) || table.Choice.Repeats == ColumnChoice.Keep)
+        if (!hasName || row.Filter is not null || _seen.Add(text) || table.Choice.Repeats == ColumnChoice.Keep)
         {
             _rows.Add(row);
             return null;
@@ -92,12 +97,7 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
             return null;
         }
 
-        Alternative[] both =
-        [
-            Alternative.Repeats(ColumnChoice.Skip, "without repeated rows"),
-            Alternative.Repeats(ColumnChoice.Keep, "with a volume for each repeated row"),
-        ];
-        return Doubt.Ask(row.Line, $"cannot tell whether this row repeats line {_firstLines[text]} or is another volume", both);
+        return RowRemarks.AskForRepeat(row.Line, ColumnChoice.Skip, ColumnChoice.Keep);
     }
 
     /// <summary>A list with a row for each replica repeats a volume's name on several hosts. A server has only its own rows.</summary>
@@ -115,14 +115,13 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         }
 
         var each = taken.CountBy(row => row.Cells[host]).OrderByDescending(rows => rows.Value).Select(rows => table.Only(host, rows.Key));
-        var all = Alternative.Repeats(ColumnChoice.Keep, "with a volume for each row");
-        return Doubt.Ask(0, $"the same volumes are listed for more than one {table.Quote(host)}", each) with { Rivals = [all] };
+        return Doubt.Ask(0, $"the same volumes are listed for more than one {table.Quote(host)}", each);
     }
 
     private OrDoubt<ListedVolumes> ReadVolumes()
     {
         RemovePools();
-        RemoveNested();
+        Remove(table.Choice.Nested == ColumnChoice.Keep ? [] : NestedRows.Find(table, _rows), "it is a snapshot or a partition");
         var cells = new VolumeCells(table, request, _rows);
         List<double>? rates = null;
         if (!cells.Sizes(columns.Size).TryGet(out var sizes, out var doubt)
@@ -148,7 +147,8 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         Check(volumes);
         var rateSource = columns.Rate is { } column ? table.Quote(column) : "the config";
         var note = $"Sizes are from {table.Quote(columns.Size)}, and write rates from {rateSource}.";
-        return new ListedVolumes(volumes, string.Join(' ', [note, _remarks.Account(volumes.Count), .. _remarks.Notes]), _rivals);
+        var notes = string.Join(' ', [note, _remarks.Account(volumes.Count), .. _remarks.Notes]);
+        return new ListedVolumes(volumes, notes, _doubts, table.Naming(columns.Size));
     }
 
     private void Check(List<ListedVolume> volumes)
@@ -191,23 +191,13 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         return parents.Where(parent => sizes[parent.Index] <= Math.Max(0.02 * parent.Below, 1 << 20)).Select(parent => parent.Index);
     }
 
-    private void RemoveNested()
-    {
-        var nested = table.Choice.Nested == ColumnChoice.Keep ? [] : NestedRows.Find(table, _rows);
-        Remove(nested, "it is a snapshot or a partition");
-        if (nested.Count > 0 && table.Choice.Nested is null)
-        {
-            _rivals.Add(new("with snapshots and partitions as volumes", choice => choice with { Nested = ColumnChoice.Keep }));
-        }
-    }
-
     private void Remove(List<VolumeRow> rows, string reason)
     {
         rows.ForEach(row => _remarks.LeaveOut(row.Line, reason));
         _rows.RemoveAll(rows.ToHashSet().Contains);
     }
 
-    /// <summary>The indexes of the rows that are left out as sums. Unless their names say so, the opposite is a rival.</summary>
+    /// <summary>The indexes of the rows that are left out as sums. One that may be chance stays, and raises a doubt.</summary>
     private HashSet<int> SkippedSums(List<double> sizes, List<double>? rates)
     {
         var totals = new Totals();
@@ -216,25 +206,19 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
             totals.Add(columns.Size == 0 || columns.Rate == 0 ? "" : row.Cells[0], sizes[index], rates?[index] ?? 0);
         }
 
-        var (sums, areCertain, areNamed) = totals.Find();
+        var (sums, areCertain) = totals.Find();
         if (sums.Count == 0 || table.Choice.Totals is not null)
         {
             return table.Choice.Totals == ColumnChoice.Skip ? [.. sums] : [];
         }
 
         var first = _rows[sums[0]];
-        if ((areCertain && areNamed) || CellText.IsTotal(first.Cells[0]))
+        if (areCertain || CellText.IsTotal(first.Cells[0]))
         {
             return [.. sums];
         }
 
-        if (areCertain)
-        {
-            _rivals.Add(Alternative.Totals(ColumnChoice.Keep, $"with line {first.Line} as a volume"));
-            return [.. sums];
-        }
-
-        _rivals.Add(Alternative.Totals(ColumnChoice.Skip, $"with line {first.Line} as a total"));
+        _doubts.Add(Totals.Ask(first.Line));
         return [];
     }
 }

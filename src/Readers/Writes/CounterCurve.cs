@@ -15,8 +15,8 @@ internal sealed class CounterCurve
     private readonly WriteCurve _curve;
     private int _restarts;
 
-    /// <summary>Whether the counter leapt from its first zeros or fell far, and its new value was not counted as writes.</summary>
-    private bool _hasSkippedJump;
+    /// <summary>Where the counter leapt from its first zeros or fell far, and its new value was not counted as writes.</summary>
+    private int? _skippedJumpLine;
 
     private CounterCurve(WriteSamples samples, long stepTicks, bool skipsJumps)
     {
@@ -27,8 +27,7 @@ internal sealed class CounterCurve
 
     public static WriteCurve Of(WriteSamples samples, long stepTicks, ColumnChoice choice, double resolutionBytes)
     {
-        var (whole, cutOff) = samples.SplitCutOff();
-        var counter = new CounterCurve(whole, stepTicks, skipsJumps: choice.Jumps != ColumnChoice.Keep);
+        var counter = new CounterCurve(samples, stepTicks, skipsJumps: choice.Jumps != ColumnChoice.Keep);
         counter.AddIncreases();
         var (curve, restarts) = (counter._curve, counter._restarts);
         if (restarts > 0)
@@ -41,17 +40,11 @@ internal sealed class CounterCurve
             curve.Notes.Add($"Left out where the counter jumps and comes back: {curve.LeftOut} of the rows.");
         }
 
-        if (choice.Jumps is null && (curve.LeftOut > 0 || counter._hasSkippedJump))
+        if (choice.Jumps is null && counter._skippedJumpLine is { } line)
         {
-            const string Meaning = "with every rise of the counter as writes, and every fall as a restart";
-            curve.Rivals.Add(new(Meaning, other => other with { Jumps = ColumnChoice.Keep }));
-        }
-
-        if (cutOff is [var first, ..])
-        {
-            var more = cutOff.Count > 1 ? $" and {cutOff.Count - 1} more" : "";
-            curve.Notes.Add($"Left out where NUL bytes cut the counter's value short: line {first.Line}{more}.");
-            curve.LeftOut += cutOff.Count;
+            Alternative skip = new("without such jumps", other => other with { Jumps = ColumnChoice.Skip });
+            Alternative keep = new("with such jumps as writes", other => other with { Jumps = ColumnChoice.Keep });
+            curve.Doubts.Add(Doubt.Ask(line, "the counter jumps here by far more than it rises elsewhere", [skip, keep]));
         }
 
         RoundedCounter.Settle(curve, resolutionBytes, choice.Rounding);
@@ -132,7 +125,7 @@ internal sealed class CounterCurve
             return 0;
         }
 
-        _hasSkippedJump |= isJump;
+        _skippedJumpLine ??= isJump ? _all[at].Line : null;
         var lastPerS = bytes.Count < 2 ? 0 : (bytes[^1] - bytes[^2]) / _scale / (timesS[^1] - timesS[^2]);
         return value - (lastPerS * Period.SecondsOf(TicksAfter(at - 1)));
     }

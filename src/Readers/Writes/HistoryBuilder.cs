@@ -41,8 +41,14 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         }
 
         var curve = AddPeriods(null, looksBack);
-        var meaning = $"with each row measured over the time in column {QuotedText.Of(intervals.Key)}";
-        curve.Rivals.Add(new(meaning, other => other with { Interval = intervals.Key, Gaps = other.Gaps ?? ColumnChoice.Held }));
+        var name = QuotedText.Of(intervals.Key);
+        Alternative[] both =
+        [
+            new($"without column {name}", other => other with { Interval = ColumnChoice.None }),
+            new($"with each row measured over the time in {name}",
+                other => other with { Interval = intervals.Key, Gaps = other.Gaps ?? ColumnChoice.Held }),
+        ];
+        curve.Doubts.Add(Doubt.Ask(0, $"column {name} is not the time between the rows", both));
         return curve;
     }
 
@@ -61,6 +67,7 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
             if (isGap)
             {
                 (gaps, gapTicks) = (gaps + 1, gapTicks + apart - length);
+                curve.GapLine ??= _all[neighbour].Line;
                 idle = choice.Gaps == ColumnChoice.Held ? 0 : apart - length;
             }
 
@@ -102,10 +109,6 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         var subject = gaps == 1 ? "gap counts" : "gaps count";
         var counted = choice.Gaps == ColumnChoice.Held ? "at the rate of the adjacent row" : "as idle";
         curve.GapNotes = [FormattableString.Invariant($"{gaps:N0} {subject} {counted}: {share:0.#} % of the history.")];
-        if (choice.Gaps is null)
-        {
-            curve.Rivals.Add(Alternative.Gaps(ColumnChoice.Held, "with each rate lasting from one row to the next, even across a gap"));
-        }
     }
 
     private long LengthOf(int at, RowIntervals? intervals)

@@ -8,7 +8,7 @@ internal static class RoundedCounter
 
     private const int _leastZeros = 6;
 
-    /// <summary>Spreads the steps if the counter mostly stands still. If they matter at all, the other reading is a rival.</summary>
+    /// <summary>Spreads the steps if the counter mostly stands still. Other small steps raise a doubt.</summary>
     public static void Settle(WriteCurve curve, double digitBytes, string? given)
     {
         var (bytes, smallest, largest, changes) = (curve.Bytes, double.PositiveInfinity, 0.0, 0);
@@ -39,16 +39,14 @@ internal static class RoundedCounter
 
         if (given is null && !isSure)
         {
-            curve.Rivals.Add(With(ColumnChoice.Spread, "with the steps of the counter's last digit as rounding"));
+            var keep = With(ColumnChoice.Keep, "with each step of the counter as a burst");
+            var spread = With(ColumnChoice.Spread, "with the steps of its last digit as rounding");
+            curve.Doubts.Add(Doubt.Ask(0, "the counter has few digits, so a step may be a burst or rounding", [keep, spread]));
             return;
         }
 
         PullTaut(curve.TimesS, bytes, digitBytes / 2);
-        curve.Notes.Add("The counter is rounded, so the steps of its last digit are spread over time. Shorter bursts cannot be seen.");
-        if (given is null)
-        {
-            curve.Rivals.Add(With(ColumnChoice.Keep, "with each step of the counter as a burst"));
-        }
+        curve.Notes.Add("The counter is rounded, so the steps of its last digit are spread over time.");
     }
 
     private static Alternative With(string rounding, string meaning) => new(meaning, choice => choice with { Rounding = rounding });

@@ -14,13 +14,13 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Quantities that monitors record beside the bytes written.</summary>
     private static readonly string[] _otherQuantities =
         ["dscd", "cpu", "mem", "memory", "util", "latency", "await", "lag", "net", "network", "rx", "tx", "free", "used", "capacity",
-         "connections", "sessions", "threads", "usr", "idl", "iowait", "temperature", .. _readWords];
+         "connections", "sessions", "threads", "usr", "idl", "iowait", "temperature", "pids", .. _readWords];
 
     private static readonly string[] _otherWords =
         ["id", "label", "anomaly", "index", "count", "samplecount", "series", "port", "timeline", "interval", "iops", "ops", "tps", "wtps",
          "records", "fpi", "name", "xact", "failed", .. _otherQuantities];
 
-    /// <summary>Quantities in bytes that are not writes. If no column names the writes, they compete, but get a warning.</summary>
+    /// <summary>Quantities in bytes that are not writes. If no column names the writes, the user must confirm them.</summary>
     private static readonly string[] _otherBytes =
         ["cache", "cached", "heap", "rss", "swap", "available", "avail", "usage", "temp", "backup", "delay", "behind", "queue", "limit",
          "download", "downloaded", "upload", "uploaded", "inbound", "outbound", "ingress", "egress", "receive", "transmit", "discarded",
@@ -56,6 +56,10 @@ internal sealed class WriteColumns(LogTable table)
 
     public static bool NamesReads(List<string> words) =>
         !NamesWrites(words) && (words.Exists(_readWords.Contains) || NamesBlockIo(words, "i", "in", "input"));
+
+    /// <summary>Whether a column has Docker's "12MB / 100MB": the bytes read and written so far.</summary>
+    public static bool HasBlockIo(LogTable table, int column) => table.IsNamed(column, ["block", "blk", "blkio", "blockio"])
+        && table.Has(column, 0.5, cell => cell.Split('/', StringSplitOptions.TrimEntries) is [_, var written] && IsValue(written));
 
     /// <summary>Whether the sample has only zeros and negative values. A lone −1 stands for a failed reading.</summary>
     public static bool HasNoPositives(LogTable table, int column) =>
@@ -110,6 +114,13 @@ internal sealed class WriteColumns(LogTable table)
             return galera.ToArray();
         }
 
+        if (Fitting(column => HasBlockIo(table, column)) is [var pair])
+        {
+            var message = $"column {table.Quote(pair)} has two amounts, and the second is the bytes written if this is from docker stats";
+            var half = From(pair) with { Meaning = $"from the second half of column {table.Quote(pair)}" };
+            return Doubt.Confirm(table.HeaderLine, message, [half]);
+        }
+
         var likely = table.SampleColumn is { } sample ? [sample] : LikelyValues(time);
         var reads = likely.FindAll(column => NamesReads(table.WordsOf(column)));
         likely.RemoveAll(column => !NamesWrites(table.WordsOf(column))
@@ -125,39 +136,39 @@ internal sealed class WriteColumns(LogTable table)
             [] when reads is [var first, ..] => Doubt.Refuse(
                 table.HeaderLine, $"column {table.Quote(first)} seems to count reads, not writes; export the bytes written", ""),
             [] => AskForColumn(time),
+            _ when likely.TrueForAll(column => WhyNotWrites(column) is not null) =>
+                Doubt.Confirm(table.HeaderLine, WhyNotWrites(likely[0])!, likely.Take(Doubt.MostColumns).Select(From)),
             [var only] => new[] { only },
             _ when table.Header.Length == 0 && !likely.Exists(HasUnit) => AskForColumn(time),
             { Count: > Doubt.MostColumns } => Doubt.Confirm(
                 table.HeaderLine, $"{likely.Count} columns could be the writes, and only the first {Doubt.MostColumns} were tried",
                 likely.Take(Doubt.MostColumns).Select(From)),
-            _ => Doubt.Ask(table.HeaderLine, DoubtAbout(likely), likely.Select(From)) with { Rivals = Sums(likely) },
+            _ => Doubt.Ask(table.HeaderLine, DoubtAbout(likely), [.. likely.Select(From), .. Sums(likely)]),
         };
     }
 
     /// <summary>Whether neither an option, a name nor a unit suggests that a column has the writes.</summary>
     public bool LacksEvidence(int column) => table.Choice.Column is null && RankOf(column) <= Rank.Unknown;
 
-    /// <summary>Warns if the only possible column stands in for an empty one, or if its name speaks of something else.</summary>
-    public IEnumerable<string> WarningsOn(int column)
+    /// <summary>Objects if a column stands in for an empty one, or if its name speaks of something else.</summary>
+    private string? WhyNotWrites(int column)
     {
-        if (table.Choice.Column is not null || IsPosition(column))
+        if (IsPosition(column))
         {
-            yield break;
+            return null;
         }
 
         if (!NamesWrites(table.WordsOf(column)) && WritesWithoutNumbers().Where(IsEmpty).ToList() is [var empty, ..])
         {
-            yield return $"Warning: {LackOfNumbers(table, empty)}, so {table.Quote(column)} is read instead.";
+            return $"{LackOfNumbers(table, empty)}, and {table.Quote(column)} may be something else";
         }
 
         // In a long table, a column such as MetricName says what the values are.
         var metrics = table.Named("metric", "name", "measurement").Where(other => table.CountValues(other) == 1)
             .SelectMany(other => LogTable.Words(table.SampleOf(other)[0])).Intersect(_readWords.Where(word => word.Length > 2));
-        if (table.WordsOf(column).Intersect([.. _otherQuantities, .. _otherBytes]).Concat(metrics).FirstOrDefault() is { } word)
-        {
-            yield return $"Warning: column {table.Quote(column)} may not be the writes, because the file calls it {QuotedText.Of(word)}. "
-                + $"If it is, confirm that with {table.Choice.Spell("column", table.KeyOf(column))}.";
-        }
+        var word = table.WordsOf(column).Intersect([.. _otherQuantities, .. _otherBytes]).Concat(metrics).FirstOrDefault();
+        return word is null ? null : $"column {table.Quote(column)} does not seem to have writes, because the file calls it "
+            + $"{QuotedText.Of(word)}. Export the bytes written if you can";
     }
 
     /// <summary>Docker calls reads "block input", and writes "block output". "Block I/O" is both.</summary>
@@ -218,7 +229,7 @@ internal sealed class WriteColumns(LogTable table)
     private Alternative TimesFrom(int column) =>
         new($"with times from {table.Quote(column)}", choice => choice with { Time = table.KeyOf(column) });
 
-    private Alternative From(int column) =>
+    public Alternative From(int column) =>
         new($"from column {table.Quote(column)}", choice => choice with { Column = table.KeyOf(column) });
 
     /// <summary>Any large number could be Unix time, so numbers under another name count only if no column is plainly the time.</summary>

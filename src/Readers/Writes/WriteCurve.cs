@@ -23,8 +23,10 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
 
     public string[] GapNotes { get; set; } = [];
 
-    /// <summary>The readings without each repair.</summary>
-    public List<Alternative> Rivals { get; } = [];
+    public List<Doubt> Doubts { get; } = [];
+
+    /// <summary>The first line before a gap in rates or amounts; null if there is none.</summary>
+    public int? GapLine { get; set; }
 
     public int LeftOut { get; set; }
 
@@ -42,8 +44,22 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
         }
     }
 
+    /// <summary>Leaves out long gaps unless the user has said what they are, and raises the doubt about all gaps.</summary>
+    public void SettleGaps(SampleKind kind, string? given)
+    {
+        var cutLine = given is null or ColumnChoice.Skip ? CutLongGaps(kind) : null;
+        if (given is null && (cutLine ?? GapLine) is { } line)
+        {
+            Alternative[] skip = cutLine is null ? [] : [Alternative.Gaps(ColumnChoice.Skip, "without the long gaps")];
+            Alternative[] held = GapLine is null ? [] : [Alternative.Gaps(ColumnChoice.Held, "with the last rate during the gaps")];
+            var idle = Alternative.Gaps(ColumnChoice.Idle, "with no writes in the gaps");
+            Doubts.Add(Doubt.Ask(line, "the samples have a gap after this line", [.. skip, idle, .. held]));
+        }
+    }
+
     /// <summary>Time without samples is no evidence of a low rate. If it is most of the history, only the rest is used.</summary>
-    public void CutLongGaps(SampleKind kind, ColumnChoice choice)
+    /// <returns>The line before the first cut; null if there is none.</returns>
+    private int? CutLongGaps(SampleKind kind)
     {
         double LengthOf(int at) => TimesS[at] - TimesS[at - 1];
         double BytesOf(int at) => Bytes[at] - Bytes[at - 1];
@@ -57,8 +73,10 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
         var share = gaps.Sum(LengthOf) / TimesS[^1];
         if (share <= 0.5)
         {
-            return;
+            return null;
         }
+
+        var line = LineAt(TimesS[gaps.Min() - 1]);
 
         List<double> timesS = [0], bytes = [0];
         for (var at = 1; at < TimesS.Count; at++)
@@ -74,9 +92,8 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
         }
 
         (TimesS, Bytes) = (timesS, bytes);
-        GapNotes = [$"Long gaps without samples are left out: {(int)(100 * share)} % of the history. "
-            + $"If the server was idle then, add {choice.Spell("gaps", ColumnChoice.Idle)}."];
-        Rivals.Insert(0, Alternative.Gaps(ColumnChoice.Idle, "with the long gaps as idle time"));
+        GapNotes = [$"Long gaps without samples are left out: {(int)(100 * share)} % of the history."];
+        return line;
     }
 
     public WriteHistory ToHistory(Func<long, string> spell) => new(TimesS, Bytes, timeS => spell(TicksAt(timeS)))

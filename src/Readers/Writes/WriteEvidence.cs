@@ -12,10 +12,13 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     /// <summary>A log's peak rate is hardly ever outside this range, so readings beyond it are not taken without asking.</summary>
     private const double _leastLikelyPerS = 2e3, _mostLikelyPerS = 2e10;
 
+    /// <summary>A unit or a kind that the file does not name is plausible only up to this rate.</summary>
+    private const double _mostUnnamedPerS = 2e9;
+
     private const string _messageWords = "messages msgs events rows tuples transactions commits requests docs documents";
 
-    /// <summary>If values rise more often than this and never dip, they are a counter, and not by chance.</summary>
-    private const int _mostRisingByChance = 200;
+    /// <summary>Values that never dip are a counter, not a growing load, if they rise this often or grow by this factor.</summary>
+    private const int _mostRisingByChance = 200, _mostGrowthByChance = 10;
 
     /// <summary>dstat calls its bytes a second "writ".</summary>
     private static readonly string[] _rateWords = ["rate", "irate", "throughput", "bps", "writ"];
@@ -41,9 +44,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
         ? ByteUnit.InName(rows.Source.UnitName)
         : ByteUnit.Parse(given) ?? throw new LogException(0, $"expected a unit such as B, MB or 512B/s, found {QuotedText.Of(given)}");
 
-    public List<Alternative> Rivals { get; } = [];
-
-    public List<string> Notes { get; } = [];
+    public List<Doubt> Doubts { get; } = [];
 
     private string Segment => new ByteUnit(choice.SegmentBytes, null).SizeName;
 
@@ -57,8 +58,6 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     private bool LacksUnit => rows.Cells.HasBareNumbers && Unit is null;
 
     private bool HasBytes => Unit is not null || rows.Cells.HasSizes;
-
-    private bool IsOfCloudWatch => _source.Name.EndsWith("WriteBytes", StringComparison.Ordinal) || _source.Name == "Sum";
 
     /// <summary>Prometheus' _total and Docker's block I/O are counters. A daily total is not, even if it rises.</summary>
     private bool IsNamedCounter => IsNamed(_counterWords) || (IsNamed("total") && StepS < TimeSpan.SecondsPerDay)
@@ -132,9 +131,10 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
             return Doubt.Confirm(0, message, likely.Select(size => In(size + per)));
         }
 
-        if (!IsNamed("lsn", "position", "repl") && !_source.ListsFiles && peakPerS <= _mostLikelyPerS / 1e4)
+        if (!IsNamed(["repl", "writ", .. WriteColumns.PositionWords]) && !_source.ListsFiles)
         {
-            Rivals.AddRange(likely.Except(["B"]).Select(size => In(size + per)));
+            var larger = likely.Where(size => size != "B" && PeakIn(size) <= _mostUnnamedPerS);
+            Doubts.Add(Doubt.Ask(0, $"column {_name} has numbers without a unit", larger.Prepend("B").Select(size => In(size + per))));
         }
 
         return null;
@@ -175,7 +175,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     private Alternative Per(string time) => new(
         $"in {Unit?.SizeName ?? "B"}/{time}", other => other with { Are = null, Unit = $"{Unit?.SizeName ?? "B"}/{time}" });
 
-    /// <summary>"hourly_rate" is an amount per hour. In "rate_5m", the time is more likely that of the average.</summary>
+    /// <summary>"hourly_rate" is an amount per hour. In "rate_5m", the time may be that of an average.</summary>
     private ValueMeaning MeaningOfRates()
     {
         if (HasRateUnit)
@@ -186,10 +186,9 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
         switch (_source.Period)
         {
             case { IsWord: true } period when !PerSecond().IsMatch(_source.UnitName):
-                Rivals.Add(Per("s"));
                 return new(SampleKind.Rate, period.Seconds, period.Text);
             case { IsWord: false } period:
-                Rivals.Add(Per(period.Text));
+                Doubts.Add(Doubt.Ask(0, $"column {_name} may be per second or per {period.Text}", [Per("s"), Per(period.Text)]));
                 break;
         }
 
@@ -199,9 +198,10 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     private OrDoubt<SampleKind> FindKind()
     {
         SampleKind? given = choice.Are is null ? null : Enum.Parse<SampleKind>(choice.Are, ignoreCase: true);
-        if (rows.Cells.HasLsns || HasRateUnit)
+        if (rows.Cells.HasLsns || _source.HasBlockIo || HasRateUnit)
         {
-            var (kind, found) = rows.Cells.HasLsns ? (SampleKind.Counter, "LSNs") : (SampleKind.Rate, "rates");
+            var isCounter = rows.Cells.HasLsns || _source.HasBlockIo;
+            var (kind, found) = isCounter ? (SampleKind.Counter, "a running total") : (SampleKind.Rate, "rates");
             return (given ?? kind) == kind
                 ? kind
                 : throw new LogException(0, $"column {_name} has {found}; remove {choice.Spell("are", choice.Are!)}");
@@ -222,7 +222,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     }
 
     /// <summary>An archive has smaller files than the server wrote.</summary>
-    private SampleKind KindOfFiles()
+    private OrDoubt<SampleKind> KindOfFiles()
     {
         if (_source is { SegmentNames: not null, AreCompressed: true })
         {
@@ -231,11 +231,13 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
 
         if (_source.AreCompressed)
         {
-            Notes.Add("Warning: the files are compressed, so the server wrote more than their sizes. List the uncompressed files.");
+            const string Message = "the files are compressed, so the server wrote more than their sizes. List them uncompressed if you can";
+            return Doubt.Confirm(0, Message, [As(SampleKind.Files)]);
         }
-        else if (_source.SegmentNames is not null && rows.Samples.All.Exists(file => !double.IsPow2(file.Value)))
+
+        if (_source.SegmentNames is not null && rows.Samples.All.Exists(file => !double.IsPow2(file.Value)))
         {
-            Rivals.Add(As(SampleKind.Segments));
+            Doubts.Add(Doubt.Ask(0, "some files are smaller than a WAL segment", [As(SampleKind.Files), As(SampleKind.Segments)]));
         }
 
         return SampleKind.Files;
@@ -256,44 +258,42 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
         Alternative[] bytes = largest / stepS < _mostLikelyPerS ? [As(SampleKind.Bytes)] : [];
         Alternative[] perPeriod = period is not null && Math.Abs(period.Seconds - stepS) > 0.05 * stepS ? [Per(period.Text)] : [];
         Alternative[] counter = course.Rises >= 2 * course.Falls || IsNamedCounter || bytes.Length == 0 ? [As(SampleKind.Counter)] : [];
+        var question = _source.MayNotBeWrites
+            ? $"cannot tell what the values in column {_name} are, or whether they are writes at all"
+            : $"cannot tell what the values in column {_name} are";
         if (AreAmounts(course))
         {
-            Rivals.AddRange(course.IsRising ? [.. perPeriod, .. counter] : perPeriod);
+            Doubts.Add(Doubt.Ask(0, question, [As(SampleKind.Bytes), .. perPeriod]));
             return SampleKind.Bytes;
         }
 
         if (IsCounter(course))
         {
-            Rivals.AddRange(IsNamedCounter || course.Rises > _mostRisingByChance ? [] : [.. perPeriod, .. bytes, .. rate]);
+            var mayBeLoad = !IsNamedCounter && course.Rises <= _mostRisingByChance && largest / stepS <= _mostUnnamedPerS
+                && rows.Samples.Largest <= _mostGrowthByChance * rows.Samples.All.Min(sample => sample.Value);
+            Alternative[] others = mayBeLoad ? [.. perPeriod, .. bytes, .. rate] : [];
+            Doubts.Add(Doubt.Ask(0, question, [As(SampleKind.Counter), .. others]));
             return SampleKind.Counter;
         }
 
-        // Prometheus drops a metric's name when it applies a function, and for writes that is nearly always rate.
+        // Prometheus drops a metric's name when it applies a function, which for writes is usually rate.
         var isOfFunction = _source is { IsOfPrometheus: true, Name: JsonRows.Value };
-        if (isOfFunction && !course.IsRising)
-        {
-            Rivals.AddRange(bytes);
-            return SampleKind.Rate;
-        }
 
-        Alternative[] likeliestFirst = (isOfFunction || rows.Cells.HasNegatives, course.IsRising) switch
+        Alternative[] kinds = (isOfFunction || rows.Cells.HasNegatives, course.IsRising) switch
         {
             (true, _) => [.. rate, .. counter, .. bytes],
             (_, true) => [.. counter, .. perPeriod, .. bytes, .. rate],
             _ => [.. perPeriod, .. bytes, .. rate, .. counter],
         };
-        var question = _source.MayNotBeWrites
-            ? $"cannot tell what the values in column {_name} are, or whether they are writes at all"
-            : $"cannot tell what the values in column {_name} are";
-        return Doubt.Ask(0, question, likeliestFirst);
+        return Doubt.Ask(0, question, kinds);
     }
 
     /// <summary>A "delta" is an amount even if it rises. A "sum" that rises may be a counter.</summary>
     private bool AreAmounts(Course course) => (HasBytes && IsNamed("delta", "increase"))
-        || (!course.IsRising && !IsCounter(course) && (IsOfCloudWatch || (HasBytes && IsNamed("sum", "period"))));
+        || (!course.IsRising && !IsCounter(course) && (_source.IsOfCloudWatch || (HasBytes && IsNamed("sum", "period"))));
 
     private bool IsCounter(Course course) => (IsNamedCounter && course.Rises > 2 * course.Falls)
-        || (course is { IsRising: true, Dips: 0 } && (IsNamed("total") || (HasBytes && !IsOfCloudWatch)));
+        || (course is { IsRising: true, Dips: 0 } && (IsNamed("total") || (HasBytes && !_source.IsOfCloudWatch)));
 
     /// <summary>The units that bare numbers may have, and whether the name hints at one without saying which.</summary>
     private (string[] Sizes, bool IsUnknown) PossibleSizes()

@@ -27,10 +27,9 @@ internal sealed class WriteHistoryReader(string path)
         samples = samples.Joined(bytesEach / (rows.Cells.HasRates ? evidence.Unit?.PerS ?? 1 : 1), adds, meaning.PerS);
         var resolutionBytes = Math.Max(rows.Resolution.Bare * bytesEach, rows.Resolution.Bytes);
         var curve = new HistoryBuilder(samples, meaning.Kind, choice).Build(rows, resolutionBytes);
-        if (choice.Gaps is null)
-        {
-            curve.CutLongGaps(meaning.Kind, choice);
-        }
+        // CloudWatch leaves idle periods out, so no rate lasts through its gaps.
+        curve.GapLine = meaning.Kind == SampleKind.Bytes && rows.Source.IsOfCloudWatch ? null : curve.GapLine;
+        curve.SettleGaps(meaning.Kind, choice.Gaps);
 
         var history = curve.ToHistory(rows.Spell);
         if (evidence.CheckUnit(meaning, history.Peak.BytesPerS) is { } unclear)
@@ -40,9 +39,9 @@ internal sealed class WriteHistoryReader(string path)
 
         var name = QuotedText.Of(rows.Source.Name);
         var (used, joined) = (rows.Samples.Count - curve.LeftOut, rows.Samples.Count - samples.Count);
-        history.Notes = [.. rows.Notes, .. evidence.Notes, .. curve.Notes, .. curve.GapNotes];
-        history.Rivals = [.. evidence.Rivals, .. rows.Rivals, .. curve.Rivals, .. RivalsOnRepeats(rows, meaning.Kind, choice)];
-        history.FirstUnreadLine = rows.FirstUnreadLine;
+        history.Notes = [.. rows.Notes, .. curve.Notes, .. curve.GapNotes];
+        history.Doubts = [.. evidence.Doubts, .. rows.Doubts, .. curve.Doubts, .. DoubtsOnRepeats(rows, meaning.Kind, choice)];
+        history.Source = rows.Columns;
         history.Reading = $"{name} {evidence.Describe(meaning, bytesEach)}";
         history.Rows = FormattableString.Invariant($"{used:N0} rows of {rows.Source.TimeName} and {name} used")
             + (joined > 0 ? FormattableString.Invariant($"; {joined:N0} joined with a row of the same time") : "");
@@ -69,17 +68,20 @@ internal sealed class WriteHistoryReader(string path)
 
         return kind == SampleKind.Counter
             ? Doubt.RuleOut("many rows share a time, and no column tells their series apart")
-            : Doubt.Ask(0, $"{rows.Samples.Shared} rows have the time of another row", [OneForEachTime, WriteRows.AddedUp]);
+            : AskForRepeats(rows, OneForEachTime, WriteRows.AddedUp);
     }
 
     private static Alternative OneForEachTime => Alternative.Repeats(ColumnChoice.Skip, "with one row for each time");
 
+    private static Doubt AskForRepeats(WriteRows rows, params Alternative[] both) =>
+        Doubt.Ask(0, $"{rows.Samples.Shared} of the rows have the time of another", both);
+
     /// <summary>A few different values with the same time were joined in one of two ways.</summary>
-    private static Alternative[] RivalsOnRepeats(WriteRows rows, SampleKind kind, ColumnChoice choice) => kind switch
+    private static Doubt[] DoubtsOnRepeats(WriteRows rows, SampleKind kind, ColumnChoice choice) => kind switch
     {
         _ when choice.Repeats is not null || rows.Samples.Shared == rows.Samples.Repeated => [],
-        SampleKind.Rate => [WriteRows.AddedUp],
-        SampleKind.Bytes => [OneForEachTime],
+        SampleKind.Rate => [AskForRepeats(rows, OneForEachTime, WriteRows.AddedUp)],
+        SampleKind.Bytes => [AskForRepeats(rows, WriteRows.AddedUp, OneForEachTime)],
         _ => [],
     };
 

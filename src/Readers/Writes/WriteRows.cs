@@ -24,8 +24,6 @@ internal sealed class WriteRows
 
     public WriteSamples Samples => _scan.Samples;
 
-    public int? FirstUnreadLine => _table.FirstUnreadLine;
-
     public WriteCells Cells => _scan.Cells;
 
     public RowIntervals? Intervals => _scan.Intervals;
@@ -33,12 +31,17 @@ internal sealed class WriteRows
     /// <summary>What the last digit of a value stands for, as a bare number and as a size.</summary>
     public (double Bare, double Bytes) Resolution { get; private set; }
 
-    public List<Alternative> Rivals { get; } = [];
+    public List<Doubt> Doubts { get; } = [];
+
+    /// <summary>Names the columns in an offer and its command. A server log has none that an option could name.</summary>
+    public Alternative Columns => _table is ListedTable { HeaderLine: 0 } || _table.Choice.Column is not null || Source.Values.Length > 1
+        ? _table.Naming(Source.Values)
+        : _table.Naming(Source.Values) with { Apply = new WriteColumns(_table).From(Source.Values[0]).Apply };
 
     /// <summary>Hosts that follow each other, as in a failover. Their counters are unrelated.</summary>
     public IReadOnlyList<Alternative> SuccessiveHosts { get; private set; } = [];
 
-    public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Warnings).Concat(Source.Renamed.Warnings)
+    public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Renamed.Changes.Select(change => $"As one column: {change}."))
         .Concat(Cells.HasNegatives ? ["The values are negative, as Netdata exports writes, so their signs are ignored."] : []);
 
     public static OrDoubt<WriteRows> Read(LogTable table)
@@ -66,8 +69,13 @@ internal sealed class WriteRows
             _times.LookAt(row);
             LookAtValues(numbers, row);
         });
-        if (!Source.Renamed.IsEmpty)
+        if (Source.Renamed.Changes.FirstOrDefault() is { } change)
         {
+            if (_table.Choice.Column is null)
+            {
+                return Doubt.Confirm(0, $"{change}, which may be another measurement", [new WriteColumns(_table).From(Source.Values[0])]);
+            }
+
             _scan = new(_table, Source, '.');
             _scan.Read(_selection, early, row => LookAtValues(numbers, row));
         }
@@ -78,12 +86,21 @@ internal sealed class WriteRows
             return unclear;
         }
 
-        if (!FindDecimalMark(numbers).TryGet(out var mark, out var doubt))
+        // The rows of another series may show the decimal mark.
+        if (_table.Choice.Where.Count > 0 && numbers.FindDecimalMark(_table).Doubt is not null)
+        {
+            foreach (var row in _table.OpenSample())
+            {
+                LookAtValues(numbers, row);
+            }
+        }
+
+        if (!numbers.FindDecimalMark(_table).TryGet(out var mark, out var doubt))
         {
             return doubt;
         }
 
-        if (mark != '.' || _times.IsDayFirst != early.IsDayFirst || _times.RelativeUnit is not null)
+        if (mark != '.' || _times.IsDayFirst != early.IsDayFirst || _times.RelativeUnit is not null || _times.AreMixed)
         {
             _scan = new(_table, Source, mark);
             _scan.Read(_selection, _times, look: null);
@@ -91,7 +108,7 @@ internal sealed class WriteRows
 
         _scan.Remarks.ThrowIfRefused();
         Resolution = _scan.ResolutionOfSample();
-        Rivals.AddRange(_scan.Rivals);
+        Doubts.AddRange(_scan.DoubtOnRepeats is { } repeats ? [repeats] : []);
         return null;
     }
 
@@ -99,25 +116,8 @@ internal sealed class WriteRows
     {
         foreach (var column in Source.Values)
         {
-            numbers.LookAt(row[column], row.LineNumber);
+            numbers.LookAt(Source.ValueIn(row, column), row.LineNumber);
         }
-    }
-
-    /// <summary>If the chosen rows leave it open, the rows of another series may show it.</summary>
-    private OrDoubt<char> FindDecimalMark(FormatFinder numbers)
-    {
-        var found = numbers.FindDecimalMark(_table);
-        if (found.TryGet(out _, out _) || _table.Choice.Where.Count == 0)
-        {
-            return found;
-        }
-
-        foreach (var row in _table.OpenSample())
-        {
-            LookAtValues(numbers, row);
-        }
-
-        return numbers.FindDecimalMark(_table).TryGet(out var mark, out _) ? mark : found;
     }
 
     /// <summary>A write history has its own option for the unit of times.</summary>
@@ -154,7 +154,7 @@ internal sealed class WriteRows
 
         Samples.PutInOrder();
         _zone = _times.AreLocal ? LocalTimes.Find(_table.Choice.Zone) : null;
-        var (repeating, skipping) = _times.AreLocal && _zone is null && !Source.ListsFiles ? Samples.FindClockChange() : default;
+        var (zone, repeats) = _times.AreLocal && _zone is null && !Source.ListsFiles ? Samples.FindClockChange() : default;
         Samples.Sort(_zone);
 
         // Within one day, the date matters only if the clocks may have changed.
@@ -164,23 +164,15 @@ internal sealed class WriteRows
         }
 
         // An hour that repeats explains disorder and shared times.
-        if (AskForSeries(isMixed: repeating is null && Samples.WereOutOfOrder, repeating is null && Samples.ShareManyTimes) is { } doubt)
+        if (AskForSeries(isMixed: !repeats && Samples.WereOutOfOrder, !repeats && Samples.ShareManyTimes) is { } doubt)
         {
             return doubt;
         }
 
-        if (repeating is not null)
-        {
-            return Doubt.Ask(0, "an hour repeats, as when the clocks go back", [LocalTimes.In(repeating)]);
-        }
-
-        if (skipping is not null)
-        {
-            Rivals.Add(LocalTimes.In(skipping));
-        }
-
-        return null;
+        return zone is null ? null : Doubt.Ask(0, "an hour repeats or is missing, as when the clocks change", [LocalTimes.In(zone)]);
     }
+
+    private string DoubtAbout(SeriesLabel label) => $"column {_table.Quote(label.Column)} may tell several series apart";
 
     private Doubt? AskForSeries(bool isMixed, bool shareTimes)
     {
@@ -190,24 +182,31 @@ internal sealed class WriteRows
         }
 
         var labels = _scan.Labels.Where(label => label.Varies && label.MayNameSeries && (shareTimes || label.Column != Source.Units))
-            .OrderBy(label => !label.HasNames).ThenBy(label => !label.IsNamed).ToList();
+            .OrderBy(label => !label.HasNames).ThenBy(label => !label.IsNamed)
+            .ThenBy(label => _table.IsNamed(label.Column, ["id"])).ToList();
         SuccessiveHosts = [.. labels.Find(label => label.IsNamed && !label.Overlaps)?.Each ?? []];
         labels.RemoveAll(label => !label.Overlaps);
         var likely = labels.Find(label => shareTimes || label.IsNamed || _table.TakesTurns(label.Column)
             || (label.HasNames && (label.Alternates || isMixed)));
         if (likely is not null)
         {
-            var message = $"column {_table.Quote(likely.Column)} may tell several series apart";
-            var sum = SeriesLabel.OneSeries.And(AddedUp);
-            return shareTimes
-                ? Doubt.Ask(0, message, likely.Each) with { Rivals = likely.AddsUp ? [sum] : [] }
-                : Doubt.Ask(0, message, likely.Each.Take(FileQuestion.MostOffers - 1).Append(SeriesLabel.OneSeries)
-                    .Concat(likely.Each.Skip(FileQuestion.MostOffers - 1)));
+            var each = likely.Each.ToList();
+            if (likely.AddsUp || !shareTimes)
+            {
+                // The reading of all rows together must be among the few offers that are shown.
+                var together = shareTimes ? SeriesLabel.OneSeries.And(AddedUp) : SeriesLabel.OneSeries;
+                each.Insert(Math.Min(each.Count, FileQuestion.MostOffers - 1), together);
+            }
+
+            return Doubt.Ask(0, DoubtAbout(likely), each);
         }
 
         labels.RemoveAll(label => !label.HasNames && label.Count > Math.Min(64, Samples.Count / 4));
         var isIrregular = labels.Count > 0 && !Samples.Steps(SampleKind.Rate).AreRegular;
-        Rivals.AddRange(labels.Find(label => isIrregular || isMixed || label.Alternates)?.Each.Take(FileQuestion.MostOffers) ?? []);
+        if (labels.Find(label => isIrregular || isMixed || label.Alternates) is { } possible)
+        {
+            Doubts.Add(Doubt.Ask(0, DoubtAbout(possible), possible.Each.Take(FileQuestion.MostOffers).Prepend(SeriesLabel.OneSeries)));
+        }
         return null;
     }
 }

@@ -22,9 +22,6 @@ internal enum SampleKind
 /// <summary>A row of a write history. The value is in bytes, unless it is a bare number.</summary>
 internal readonly record struct WriteSample(long Ticks, double Value, int Line, bool IsBare = false) : IComparable<WriteSample>
 {
-    /// <summary>Whether NUL bytes follow the value, so that its last digits may be missing.</summary>
-    public bool MayBeCutOff { get; init; }
-
     public int CompareTo(WriteSample other) => Ticks != other.Ticks ? Ticks.CompareTo(other.Ticks) : Value.CompareTo(other.Value);
 }
 
@@ -79,24 +76,23 @@ internal sealed class WriteSamples
         }
     }
 
-    /// <summary>Zones whose clock changes would explain an hour that repeats, and an hour that is missing.</summary>
-    public (TimeZoneInfo? Repeating, TimeZoneInfo? Skipping) FindClockChange()
+    /// <summary>A zone whose change of the clocks explains an hour that repeats, or else one that is missing.</summary>
+    public (TimeZoneInfo? Zone, bool Repeats) FindClockChange()
     {
-        var (usual, repeating, skipping) = (Steps(SampleKind.Rate).Usual, default(TimeZoneInfo), default(TimeZoneInfo));
+        var (usual, skipping) = (Steps(SampleKind.Rate).Usual, default(TimeZoneInfo));
         for (var at = 1; at < Count; at++)
         {
             var (from, to) = (All[at - 1].Ticks, All[at].Ticks);
-            if (to < from || (to == from && All[at].Value != All[at - 1].Value))
+            if ((to < from || (to == from && All[at].Value != All[at - 1].Value)) && LocalTimes.Repeating(from, to) is { } zone)
             {
-                repeating ??= LocalTimes.Repeating(from, to);
+                return (zone, true);
             }
-            else if (Math.Abs(to - from - usual - TimeSpan.TicksPerHour) < TimeSpan.TicksPerMinute)
-            {
-                skipping ??= LocalTimes.Changing(from, to);
-            }
+
+            var lacksHour = Math.Abs(to - from - usual - TimeSpan.TicksPerHour) < TimeSpan.TicksPerMinute;
+            skipping ??= lacksHour ? LocalTimes.Changing(from, to) : null;
         }
 
-        return (repeating, skipping);
+        return (skipping, false);
     }
 
     public void Sort(TimeZoneInfo? zone)
@@ -132,19 +128,6 @@ internal sealed class WriteSamples
         var usual = steps[(steps.Length - 1) / (kind == SampleKind.Bytes ? 10 : 2)];
         var alike = steps.Count(step => Math.Abs(step - usual) <= usual / 5) / (double)steps.Length;
         return (usual, alike > 0.5 || kind == SampleKind.Bytes ? usual * 3 / 2 : usual * 5, alike > LogTable.Most);
-    }
-
-    /// <summary>Separates the values of a counter that fall where NUL bytes follow them. They have lost digits.</summary>
-    public (WriteSamples Whole, List<WriteSample> CutOff) SplitCutOff()
-    {
-        var cutOff = All.Where((sample, at) => sample.MayBeCutOff && at > 0 && sample.Value < All[at - 1].Value).ToList();
-        if (Count - cutOff.Count < 2)
-        {
-            throw new LogException(0, "a history needs at least two samples that are not cut off by NUL bytes");
-        }
-
-        var whole = cutOff.Count == 0 ? this : new() { All = [.. All.Except(cutOff)], Scale = Scale };
-        return (whole, cutOff);
     }
 
     /// <summary>A copy in which each sample is 1.</summary>

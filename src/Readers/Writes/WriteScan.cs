@@ -8,8 +8,6 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     /// <summary>The rows with a time of day since the last row without one, which may be their total.</summary>
     private (int Rows, double Sum) _day;
 
-    private bool _isAtStart = true;
-
     public WriteSamples Samples { get; } = new();
 
     public WriteCells Cells { get; } = new(table.Choice, decimalMark);
@@ -21,12 +19,8 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     /// <summary>The columns that the user named as hosts, and then all others that may tell series apart.</summary>
     public List<SeriesLabel> Labels { get; } = [.. LabelColumns(table, source).Select(column => new SeriesLabel(table, column))];
 
-    /// <summary>The readings that keep the rows which this one drops.</summary>
-    public HashSet<Alternative> Rivals { get; } = [];
-
-    private static Alternative KeepRepeats { get; } = Alternative.Repeats(ColumnChoice.Keep, "with a file for each repeated row");
-
-    private static Alternative KeepTotals { get; } = Alternative.Totals(ColumnChoice.Keep, "with the rows that look like totals of a day");
+    /// <summary>Set if rows without a name of their own were dropped as repeats.</summary>
+    public Doubt? DoubtOnRepeats { get; private set; }
 
     /// <summary><paramref name="look"/> sees each row that passes the filters.</summary>
     public void Read(RowSelection selection, TimeReader times, Action<LogRows>? look)
@@ -51,8 +45,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
             else if (Remarks.Admit(row, last) && TryReadValue(row, out var value, out var isBare) && !IsListedTwice(row, ticks)
                 && !IsTotalOfDay(row, value))
             {
-                var mayBeCutOff = row.EndsInNuls && source.Values.Contains(row.Count - 1);
-                Add(row, new(ticks, value, row.LineNumber, isBare) { MayBeCutOff = mayBeCutOff });
+                Add(row, new(ticks, value, row.LineNumber, isBare));
             }
         }
     }
@@ -63,7 +56,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         var (cells, finest) = (new WriteCells(table.Choice, decimalMark), new Dictionary<double, double>());
         foreach (var row in table.OpenSample())
         {
-            if (cells.LastDigitOf(row[source.Values[0]], UnitIn(row)) is var (unit, digit))
+            if (cells.LastDigitOf(source.ValueIn(row, source.Values[0]), UnitIn(row)) is var (unit, digit))
             {
                 finest[unit] = Math.Min(digit, finest.GetValueOrDefault(unit, digit));
             }
@@ -86,7 +79,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     {
         if (CellText.IsMissing(row[source.Values[0]]) || !row[source.Time.Column].ContainsAnyInRange('0', '9'))
         {
-            Remarks.LeaveOutIncomplete(row, "no time");
+            Remarks.LeaveOutIncomplete(row, "no time", isHarmless: !table.HasTotals && LacksAllValues(row));
         }
         else if (Remarks.Admit(row, last))
         {
@@ -101,22 +94,18 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         foreach (var column in source.Values)
         {
             var wasBare = isBare;
-            var cell = source.MayBeNegative ? Cells.WithoutSign(row[column]) : row[column];
+            var cell = source.MayBeNegative ? Cells.WithoutSign(row[column]) : source.ValueIn(row, column);
             if (Cells.TryRead(cell, UnitIn(row), out var value, out isBare) && (column == source.Values[0] || isBare == wasBare))
             {
                 sum += isBare ? value * source.Renamed.FactorOf(row, column) : value;
                 continue;
             }
 
-            // A rate needs two readings, so many tools leave the first row empty.
-            if (LacksAllValues(row) && Samples.Count == 0 && _isAtStart && row.Count >= table.Width)
+            if (LacksAllValues(row))
             {
-                _isAtStart = false;
-                Remarks.LeaveOut(row.LineNumber, "no value");
-            }
-            else if (LacksAllValues(row))
-            {
-                Remarks.LeaveOutIncomplete(row, "no value");
+                // A sample without a value is a gap in the history. A row that ends early is damaged.
+                var isWhole = row.Count >= table.Width || !table.HasTotals;
+                Remarks.LeaveOutIncomplete(row, "no value", isHarmless: isWhole && !source.ListsFiles);
             }
             else
             {
@@ -142,9 +131,9 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         }
 
         Remarks.LeaveOut(row.LineNumber, "the file is listed twice");
-        if (table.Choice.Repeats is null)
+        if (table.Choice.Repeats is null && Array.TrueForAll(source.Others, column => source.Repeats(column, share: 0.5)))
         {
-            Rivals.Add(KeepRepeats);
+            DoubtOnRepeats ??= RowRemarks.AskForRepeat(row.LineNumber, ColumnChoice.Skip, ColumnChoice.Keep);
         }
 
         return true;
@@ -169,10 +158,6 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         }
 
         Remarks.LeaveOut(row.LineNumber, "it is the sum of the day's rows");
-        if (table.Choice.Totals is null)
-        {
-            Rivals.Add(KeepTotals);
-        }
 
         return true;
     }

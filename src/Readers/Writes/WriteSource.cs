@@ -12,7 +12,7 @@ internal sealed partial class WriteSource
         Others = [.. table.AllColumns.Except([.. time.Columns, .. values])];
         Name = string.Join('+', values.Select(table.NameOf));
         (TimeName, IsOfPrometheus) = (table.Quote(time.Column), table.SampleColumn is not null);
-        Warnings = values.Length > 1 ? [] : [.. new WriteColumns(table).WarningsOn(values[0])];
+        HasBlockIo = WriteColumns.HasBlockIo(table, values[0]);
         MayNotBeWrites = new WriteColumns(table).LacksEvidence(values[0]);
         (MayBeNegative, HasSegmentValues) = (WriteColumns.HasNoPositives(table, values[0]), table.Has(values[0], 0.5, IsSegment));
         IsOfQueue = table.Header.SelectMany(LogTable.Words).Intersect(["kafka", "topic", "partition", "consumer", "consumergroup"]).Any();
@@ -60,6 +60,11 @@ internal sealed partial class WriteSource
 
     public bool IsOfPrometheus { get; }
 
+    public bool IsOfCloudWatch => Name.EndsWith("WriteBytes", StringComparison.Ordinal) || Name == "Sum";
+
+    /// <inheritdoc cref="WriteColumns.HasBlockIo"/>
+    public bool HasBlockIo { get; }
+
     /// <summary>Whether each row is a file, with its size and the time of its last write.</summary>
     public bool ListsFiles { get; }
 
@@ -75,8 +80,6 @@ internal sealed partial class WriteSource
     /// <summary>Whether the header speaks of a message queue.</summary>
     public bool IsOfQueue { get; }
 
-    public IReadOnlyList<string> Warnings { get; }
-
     public RenamedColumns Renamed { get; }
 
     public static OrDoubt<WriteSource> Of(LogTable table)
@@ -90,10 +93,13 @@ internal sealed partial class WriteSource
 
     public static bool IsSegment(string name) => SegmentName().IsMatch(name);
 
+    public ReadOnlySpan<char> ValueIn(LogRows row, int column) =>
+        HasBlockIo ? row[column][(row[column].IndexOf('/') + 1)..].Trim() : row[column];
+
     /// <summary>Whether a column has at most this share of different values in the sample.</summary>
     public bool Repeats(int column, double share) => _table.CountValues(column) <= share * _table.SampleCount;
 
-    /// <summary>A column of values may change its name if its unit is known to stay, or if the user has chosen the column.</summary>
+    /// <summary>A column of values may change its name, if its meaning stays and its unit can be converted.</summary>
     private double? FactorForNewName(int column, string name)
     {
         var usualName = _table.NameOf(column);
@@ -106,17 +112,7 @@ internal sealed partial class WriteSource
         }
 
         var (usual, unit) = (ByteUnit.InName(usualName), ByteUnit.InName(name));
-        var hasUnit = usual is not null || Units is not null || !_table.Has(column, LogTable.Most, CellKind.Number);
         var keepsPeriod = NamedPeriod.In(usualName)?.Seconds == NamedPeriod.In(name)?.Seconds;
-        if (hasUnit && unit == usual && keepsPeriod)
-        {
-            return 1;
-        }
-
-        if (_table.Choice.Column is null)
-        {
-            return null;
-        }
 
         var inUse = _table.Choice.Unit is { } chosen ? ByteUnit.InCell(chosen) : usual;
         if (inUse is not { } to || unit is not { } from)

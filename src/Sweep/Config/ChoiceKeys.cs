@@ -10,7 +10,7 @@ namespace WalSweep.Sweep.Config;
 internal sealed class ChoiceKeys(ErrorList errors)
 {
     public const string CheckEvery = "check_every";
-    public const string CheckEveryMeaning = "The time between checks, such as 60s. By default, it is guessed.";
+    public const string CheckEveryMeaning = "The time between checks, such as 60s. By default, the rows show it.";
     public const string ExpectedInterval = "a time from 1ms to 365d with its unit, such as 60s";
 
     private const long _shortestInterval = TimeSpan.TicksPerMillisecond, _longestInterval = 365 * TimeSpan.TicksPerDay;
@@ -26,7 +26,8 @@ internal sealed class ChoiceKeys(ErrorList errors)
         ("totals", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row that is the sum of others."),
         ("repeats", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row that repeats another."),
         ("extra", [ColumnChoice.Skip, ColumnChoice.Refuse], "What to do with fields that have no column in the header."),
-        ("gaps", [ColumnChoice.AsUp, ColumnChoice.AsDown], "The state during a gap in the checks. By default, the last state lasts."),
+        ("unread", [ColumnChoice.Skip, ColumnChoice.Refuse], "What to do with data that are damaged or cannot be read."),
+        ("gaps", [ColumnChoice.AsUp, ColumnChoice.AsDown, ColumnChoice.Held], "The state during a gap in the checks. held keeps the last."),
         ("ongoing", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row without an end. If kept, it ends with the log."),
         ("reversed", [ColumnChoice.Skip, ColumnChoice.Swap], "What to do with a row that ends before it starts."),
     ];
@@ -113,6 +114,7 @@ internal sealed class ChoiceKeys(ErrorList errors)
             Totals = Detail("totals"),
             Repeats = Detail("repeats"),
             Extra = Detail("extra"),
+            Unread = Detail("unread"),
             Gaps = Detail("gaps"),
             CheckEvery = checkEvery?.Text,
             Ongoing = Detail("ongoing"),

@@ -9,9 +9,6 @@ public sealed record ConfigError(TextPlace Place, string Path, string Message)
     /// <summary>Whether it is a key, version or word that this program does not know. A newer release may know it.</summary>
     internal bool IsUnknownName { get; init; }
 
-    /// <summary>Whether it warns that part of a file of measurements was not read.</summary>
-    internal bool IsUnreadData { get; init; }
-
     /// <summary>Whether a comparison would avoid it by running each setup as a sweep of its own.</summary>
     internal bool NeedsSeparateRuns { get; init; }
 

@@ -160,8 +160,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
                 LeaveOutLongest(definition, read.Values, value);
             }
 
-            var rivals = verdict.Rivals.Select(rival => $"The file can also be read {ChoiceKeys.Offered(rival, choice)}");
-            Warn(read.Notes.Concat(verdict.Notes).Concat(rivals), read.FirstUnreadLine, shown, value);
+            errors.Warnings.AddRange(read.Notes.Concat(verdict.Notes).Select(note => new ConfigError(new(shown), value.Path, note)));
             return Within(min, max, read.Values.ConvertAll(number => numbers.Convert(definition, number, unit.Kind)),
                 $"column {QuotedText.Of(read.Column)} of {QuotedText.Of(shown)}", value);
         }
@@ -175,19 +174,6 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         }
 
         return null;
-    }
-
-    private void Warn(IEnumerable<string> notes, int? unreadLine, string file, LocatedValue value)
-    {
-        // In a config every note is a warning, and is printed with that word.
-        const string Prefix = "Warning: ";
-        var messages = notes.Select(note => note.StartsWith(Prefix, StringComparison.Ordinal) ? note[Prefix.Length..] : note);
-        errors.Warnings.AddRange(messages.Select(message => new ConfigError(new(file), value.Path, message)));
-        if (unreadLine is { } line)
-        {
-            const string Unread = "part of the file is missing or was not read, so the results may be wrong";
-            errors.Warnings.Add(new(new(file, line), value.Path, Unread) { IsUnreadData = true });
-        }
     }
 
     /// <summary>If an option can fix a problem, the error blames the config, not the log.</summary>
@@ -215,7 +201,8 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
             return new("no values", 0, 0);
         }
 
-        var text = FormattableString.Invariant($"{values.Count:N0} values of up to {Units.Format(values.Max(), kind)}");
+        var count = values.Count == 1 ? "1 value of" : FormattableString.Invariant($"{values.Count:N0} values of up to");
+        var text = $"{count} {Units.Format(values.Max(), kind)}";
         return new(text, values.Average(), values.Max());
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Unicode;
 using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Config;
@@ -24,6 +25,7 @@ internal ref struct LocatedJson
     private readonly ErrorList _errors;
     private readonly bool _hasLines;
     private Utf8JsonReader _reader;
+    private bool _isUtf8;
     private int _valueCount;
     private int _listedNumbers;
     private int _placedTo;
@@ -79,13 +81,15 @@ internal ref struct LocatedJson
             throw TooLarge(file);
         }
 
-        var utf8 = Utf8Text.From(text, out var firstInvalid);
+        using var decoder = new StreamReader(new MemoryStream(text.ToArray()));
+        var utf8 = Encoding.UTF8.GetBytes(decoder.ReadToEnd());
 
         // Lines and columns count characters, so they are the same in every encoding.
-        var json = new LocatedJson(utf8, file, errors, hasLines);
-        if (firstInvalid >= 0)
+        var json = new LocatedJson(utf8, file, errors, hasLines) { _isUtf8 = Utf8.IsValid(text) };
+
+        if (utf8 is [0, ..] or [_, 0, ..])
         {
-            errors.Add(json.PlaceAt(firstInvalid), "", "expected UTF-8, found a character in another encoding; save the file as UTF-8");
+            errors.Add(json.PlaceAt(0), "", "the file has NUL bytes, so it is damaged or in another encoding; save it as UTF-8");
             return null;
         }
 
@@ -180,7 +184,13 @@ internal ref struct LocatedJson
     {
         try
         {
-            return _reader.GetString()!;
+            var text = _reader.GetString()!;
+            if (!_isUtf8 && text.Contains('\uFFFD'))
+            {
+                _errors.Add(place, path, "this text is not UTF-8; save the file as UTF-8");
+            }
+
+            return text;
         }
         catch (InvalidOperationException)
         {

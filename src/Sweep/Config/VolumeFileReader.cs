@@ -17,6 +17,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         ("repeats", choice => choice.Repeats, [ColumnChoice.Keep, ColumnChoice.Skip]),
         ("nested", choice => choice.Nested, [ColumnChoice.Keep, ColumnChoice.Skip]),
         ("extra", choice => choice.Extra, [ColumnChoice.Skip, ColumnChoice.Refuse]),
+        ("unread", choice => choice.Unread, [ColumnChoice.Skip, ColumnChoice.Refuse]),
     ];
 
     private readonly LocatedValue _file = value.Find(ServerSpec.FileKey) ?? value;
@@ -48,15 +49,11 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
                 return [];
             }
 
-            var (list, notes, rivals) = (RoundedUp(verdict.Value), verdict.Notes, verdict.Rivals);
+            var (list, notes) = (RoundedUp(verdict.Value), verdict.Notes);
             var usual = Units.Format(specs.Support(VolumeParameters.WriteRate).Min, UnitKind.EntryRate);
             string[] unset = hasWriteRate || list.All[0].WritesPerS is not null ? []
                 : [$"The config sets no {VolumeParameters.WriteRate.Path}, so each volume has the default of {usual}."];
             Source = (path, string.Join(' ', [list.Note, .. unset, .. notes]));
-            if (rivals.Count > 0)
-            {
-                errors.Warnings.Add(new(new(Shown), "", $"the file can also be read{Listed(rivals)}"));
-            }
 
             foreach (var volume in list.All)
             {
@@ -119,6 +116,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
             Repeats = value.Find("repeats")?.Text,
             Nested = value.Find("nested")?.Text,
             Extra = value.Find("extra")?.Text,
+            Unread = value.Find("unread")?.Text,
             Where = where,
             Spell = ChoiceKeys.Spell,
         };

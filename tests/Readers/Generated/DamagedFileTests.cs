@@ -3,12 +3,10 @@ using static WalSweep.Tests.Readers.SizeFiles;
 
 namespace WalSweep.Tests.Readers.Generated;
 
-/// <summary>Damages the rows that decide the size. The answer is then no smaller, or says that it may be, or the file is refused.</summary>
+/// <summary>Damages the rows that decide the size. The answer is then no smaller, or the file is refused.</summary>
 [Sampled]
 public sealed class DamagedFileTests : IDisposable
 {
-    private const string _caveat = "may_be_too_small";
-
     private static readonly string[] _separators = [",", ";", "\t", "|"];
 
     private readonly SizeFiles _files = new();
@@ -17,7 +15,7 @@ public sealed class DamagedFileTests : IDisposable
 
     [Fact]
     [Heavy]
-    public void No_damage_makes_the_size_smaller_unless_the_answer_says_so()
+    public void No_damage_makes_the_size_smaller()
     {
         var faults = Enumerable.Range(TestSample.Seed, TestSample.Size(100, 600)).Select(FaultOf).OfType<string>().ToList();
         Assert.True(faults.Count == 0, $"{faults.Count} faults:\n{string.Join("\n\n", faults.Take(10))}");
@@ -88,7 +86,7 @@ public sealed class DamagedFileTests : IDisposable
         bool IsEnough(Reply reply) => !((double?)JsonNode.Parse(reply.Output)!["retention_bytes"] < 0.97 * bytes);
 
         var clean = Ask(string.Join('\n', Lines(rows, hasHeader: true)));
-        if (clean.ExitCode != ExitCode.Done || !IsEnough(clean) || clean.Output.Contains(_caveat, StringComparison.Ordinal))
+        if (clean.ExitCode != ExitCode.Done || !IsEnough(clean))
         {
             return $"seed {seed}, undamaged:\n{clean}";
         }
@@ -100,8 +98,7 @@ public sealed class DamagedFileTests : IDisposable
             ? Nested(form, header, before.Concat(after), part)
             : string.Join('\n', [.. Lines(before, hasHeader: true), .. middle, .. Lines(after, repeatsHeader)]);
         var reply = Ask(damaged);
-        var isSafe = reply.ExitCode == ExitCode.Usage
-            || (reply.ExitCode == ExitCode.Done && (IsEnough(reply) || reply.Output.Contains(_caveat, StringComparison.Ordinal)));
+        var isSafe = reply.ExitCode == ExitCode.Usage || (reply.ExitCode == ExitCode.Done && IsEnough(reply));
         var shown = string.Join('\n', damaged.Replace('\0', '␀').Split('\n').Skip(first - 1).Take(6));
         return isSafe ? null : $"seed {seed} ({string.Join("; ", form.Traits)}), {length} rows from {first}:\n{shown}\n{reply.Errors}";
     }

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Readers.Generated;
 /// <summary>
 /// True histories, logs and lists, written in random forms. <c>WALSWEEP_EXPORTS=100000</c> sets the number of files, and
 /// <c>WALSWEEP_EXPORTS=1@4711</c> the first seed too. A single file is printed whole.
-/// Each answer must be within 5 % of the truth, or else a question or warning must offer the right reading.
+/// Each answer must be within 5 % of the truth, or else a question must offer the right reading.
 /// </summary>
 [Sampled]
 public sealed class GeneratedExportTests(ITestOutputHelper output)

@@ -18,7 +18,7 @@ internal sealed record Finding(int Seed, Subject Subject, Form Form, bool IsDire
 internal sealed class Judge(bool simulates) : IDisposable
 {
     /// <summary>The fault of a question that lacks the truth, but says that the file has further readings.</summary>
-    public const string TruthIsUnlisted = "the truth is not among the likeliest readings";
+    public const string TruthIsUnlisted = "the truth is not among the listed readings";
 
     /// <summary>5 %, and a little for the rounding of the file's numbers and of the answer.</summary>
     private const double _tolerance = 0.055;
@@ -72,7 +72,7 @@ internal sealed class Judge(bool simulates) : IDisposable
         }
 
         bool hasTruth = offered.Prepend(first).Any(answer => IsTrue(export, answer));
-        bool doubtsRightly = export.Truth.Length == 0 && (reply.ExitCode == ExitCode.Usage || reply.Warns);
+        bool doubtsRightly = export.Truth.Length == 0 && reply.ExitCode == ExitCode.Usage;
         bool refusesRightly = export.File.BrokenLine > 0 && reply.RefusesLine(export.File.BrokenLine);
         if (hasTruth || doubtsRightly || refusesRightly)
         {
@@ -84,7 +84,7 @@ internal sealed class Judge(bool simulates) : IDisposable
             return "A WRONG ANSWER";
         }
 
-        if (offered.Count == _mostOffers && reply.Errors.Contains("These are the likeliest readings", StringComparison.Ordinal))
+        if (offered.Count == _mostOffers && reply.Errors.Contains("There are more readings", StringComparison.Ordinal))
         {
             return TruthIsUnlisted;
         }
@@ -111,7 +111,7 @@ internal sealed class Judge(bool simulates) : IDisposable
             }
 
             var inputs = SizeInputs.Read(options.Read(call));
-            inputs.Notes.Concat(inputs.History?.Notes ?? []).Concat(inputs.Warnings).ToList().ForEach(streams.Say);
+            inputs.Notes.Concat(inputs.History?.Notes ?? []).ToList().ForEach(streams.Say);
             double value = inputs.History is not { } history ? inputs.Log!.Values.Max()
                 : history.SpanS >= export.OutageS ? history.BytesIn(history.BusiestStart(export.OutageS), export.OutageS)
                 : throw new UsageException("The history is shorter than the outage.");

@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Readers.Generated;
 /// <summary>What a command printed.</summary>
 internal sealed partial record Reply(string[] Arguments, int ExitCode, string Output, string Errors)
 {
-    /// <summary>The arguments of the commands that a question or a warning offers. Each is alone on an indented line.</summary>
+    /// <summary>The arguments of the commands that a question offers. Each is alone on an indented line.</summary>
     public List<string[]> Offers =>
     [
         .. from line in Errors.Split('\n')
@@ -18,8 +18,6 @@ internal sealed partial record Reply(string[] Arguments, int ExitCode, string Ou
     public (int Count, double Bytes, double BytesPerS) Volumes => VolumeNote().Match(Errors) is { Success: true } note
         ? (int.Parse(note.Groups["count"].Value, CultureInfo.InvariantCulture), BytesOf(note.Groups["size"]), BytesOf(note.Groups["rate"]))
         : (0, double.NaN, double.NaN);
-
-    public bool Warns => Errors.Contains("Warning", StringComparison.Ordinal);
 
     /// <summary>Runs another program.</summary>
     public static Reply From(string program, string[] arguments)

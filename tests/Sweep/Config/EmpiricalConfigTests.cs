@@ -23,9 +23,9 @@ public sealed class EmpiricalConfigTests : IDisposable
     [Fact]
     public void A_form_feed_or_a_line_separator_in_a_note_does_not_end_a_line()
     {
-        const string csv = "d,note\n1,a\fb\r\n2,a\u2028b\r3,a\u0085b\v\n";
+        const string csv = "d,note\n1,a\fb\r\n2,a\u2028b\r4,a\u0085b\v\n";
         Assert.Equal(
-            [1, 2, 3], ((EmpiricalSpec)Outage(csv, "\"column\": \"d\", \"unit\": \"s\"").Specs[ParameterSpace.Find("outage")!]).Values);
+            [1, 2, 4], ((EmpiricalSpec)Outage(csv, "\"column\": \"d\", \"unit\": \"s\"").Specs[ParameterSpace.Find("outage")!]).Values);
     }
 
     [Fact]
@@ -79,7 +79,7 @@ public sealed class EmpiricalConfigTests : IDisposable
     {
         var lines = Assert.Throws<ConfigException>(() => Outage("d\n1\n", "\"column\": \"d\"")).Message.Split('\n');
         Assert.Equal("c.json:1:63: weather.outage.empirical: log.csv:2: \"1\" in column \"d\" has no unit.", lines[0]);
-        Assert.StartsWith("  Read in minutes: ", lines[2], StringComparison.Ordinal);
+        Assert.StartsWith("  Read in minutes (column \"d\"): ", lines[2], StringComparison.Ordinal);
         Assert.EndsWith("set \"unit\": \"min\"", lines[2], StringComparison.Ordinal);
     }
 

@@ -39,16 +39,14 @@ public class HostileConfigTests
     [InlineData("utf-8")]
     [InlineData("utf-16")]
     [InlineData("utf-16BE")]
-    [InlineData("windows-1252")]
-    public void Every_encoding_that_editors_save_is_read(string name)
+    public void A_byte_order_mark_gives_the_encoding(string name)
     {
-        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+        var encoding = Encoding.GetEncoding(name);
         var text = "{\n  \"name\": \"x\", \"title\": \"café “q”\", \"cuont\": 1, \"count\": 1}";
         const string expected = "c.json:2:37: unknown key \"cuont\"; did you mean \"count\"?";
-        Assert.Equal(expected, Configs.ErrorsOf(encoding.GetBytes(text)));
         Assert.Equal(expected, Configs.ErrorsOf([.. encoding.GetPreamble(), .. encoding.GetBytes(text)]));
         var good = encoding.GetBytes(text.Replace("\"cuont\": 1, ", "", StringComparison.Ordinal));
-        Assert.Equal("café “q”", ConfigReader.Parse(good, "c.json", ".").Title);
+        Assert.Equal("café “q”", ConfigReader.Parse([.. encoding.GetPreamble(), .. good], "c.json", ".").Title);
     }
 
     [Fact]
@@ -73,10 +71,12 @@ public class HostileConfigTests
     }
 
     [Fact]
-    public void Invalid_UTF8_is_reported_with_its_position()
+    public void Letters_that_are_not_UTF8_matter_only_in_a_text()
     {
-        byte[] text = [.. "{\n  \"ä"u8, 0xC3, (byte)'"', (byte)'}'];
-        MessageAssert.Fits("c.json:2:5: …UTF-8…", Configs.ErrorsOf(text));
+        Assert.Equal("", Configs.ErrorsOf(Encoding.Latin1.GetBytes("// Größe\n{\"name\": \"x\", \"count\": 1}")));
+        var titled = "{\"name\": \"x\", \"count\": 1,\n \"title\": \"Größe\"}";
+        MessageAssert.Fits("c.json:2:11: title: …save the file as UTF-8", Configs.ErrorsOf(Encoding.Latin1.GetBytes(titled)));
+        MessageAssert.Fits("c.json:1:1: …save it as UTF-8", Configs.ErrorsOf(Encoding.Unicode.GetBytes(titled)));
     }
 
     [Fact]

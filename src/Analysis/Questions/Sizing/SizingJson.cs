@@ -138,14 +138,6 @@ internal static class SizingJson
         return json;
     }
 
-    public static void AddCaveat(JsonObject json, bool hasUnreadData)
-    {
-        if (hasUnreadData)
-        {
-            json["may_be_too_small"] = true;
-        }
-    }
-
     private static void AddSystem(JsonObject json, SystemAdvice advice, double? newStandbyBytes)
     {
         json["lines"] = Lines(advice.SafeLines);

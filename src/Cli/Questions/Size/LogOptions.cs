@@ -16,7 +16,7 @@ internal sealed class LogOptions
         ("where", "NAME=TEXT", "Selects rows, such as Event=Down, instance=db-1 or 'duration>5min'."),
         ("time", "NAME", "The column with the time of each check, event or sample."),
         ("host", "NAME", "The column with the host names, or 'none' for a single host."),
-        Detail("zone"), Detail("dates"), Detail("decimal"), Detail("totals"), Detail("repeats"), Detail("extra"),
+        Detail("zone"), Detail("dates"), Detail("decimal"), Detail("totals"), Detail("repeats"), Detail("extra"), Detail("unread"),
     ];
 
     private readonly Dictionary<string, Option> _options = [];
@@ -59,7 +59,7 @@ internal sealed class LogOptions
         ("unit", "UNIT", "The unit of values that have none, such as MB, MB/s or 512B/s."),
         ("time-unit", "UNIT", "The unit of times that count from the start, such as s."),
         ("interval", "NAME", "The column with the time that each row covers, or 'none'."),
-        ("gaps", "idle|held", "Whether a gap between rows has no writes, or keeps the rate of its row."),
+        ("gaps", "idle|held|skip", "Whether a gap between rows has no writes, keeps the rate of its row, or is left out if long."),
         ("jumps", "keep|skip", "Whether a counter's sudden jumps count as writes, or as bad readings."),
         ("rounding", "keep|spread", "Whether a step of a counter's last digit is a burst, or is spread over time."),
     ]);
@@ -98,6 +98,7 @@ internal sealed class LogOptions
             Totals = One("totals"),
             Repeats = One("repeats"),
             Extra = One("extra"),
+            Unread = One("unread"),
             Gaps = One("gaps"),
             CheckEvery = checkEvery,
             Jumps = One("jumps"),

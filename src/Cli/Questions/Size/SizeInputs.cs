@@ -1,19 +1,14 @@
 using WalSweep.Analysis.Sizing;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
-/// <summary>Another way to read the files of <c>size</c>: what it means, its answer, and the request that chooses it.</summary>
-internal sealed record SizeOffer(string Meaning, Answer Answer, SizeRequest Request)
-{
-    /// <summary>What is read.</summary>
-    public string Subject { get; init; } = "the file";
-
-    public string Command => CommandText.Of(Request.Words);
-}
+/// <summary>One way to read the files of <c>size</c>: what it means, its answer, and the request that chooses it.</summary>
+internal sealed record SizeOffer(string Meaning, Answer Answer, SizeRequest Request);
 
 /// <summary>The files of <c>size</c> have several readings with different answers.</summary>
 internal sealed class SizeQuestion(string doubt, IReadOnlyList<SizeOffer> offers, bool hasMore)
@@ -21,28 +16,26 @@ internal sealed class SizeQuestion(string doubt, IReadOnlyList<SizeOffer> offers
 {
     public IReadOnlyList<SizeOffer> Offers => offers;
 
+    public SizeQuestion With(IEnumerable<SizeOffer> others) => new(doubt, [.. others], hasMore);
+
     private static string Text(string doubt, IReadOnlyList<SizeOffer> offers, bool hasMore) =>
         $"{doubt}. Run the command that fits:"
-        + string.Concat(offers.Select(offer => $"\n\n  Read {offer.Meaning}: {offer.Answer.Text}\n    {offer.Command}"))
-        + (hasMore ? $"\n\nThese are the likeliest readings. For another, change their options: see {CommandText.Of("help", "size")}" : "");
+        + string.Concat(offers.Select(offer =>
+            $"\n\n  Read {offer.Meaning}: {offer.Answer.Text}\n    {CommandText.Of(offer.Request.Words)}"))
+        + (hasMore ? $"\n\nThere are more readings. To choose one, see {CommandText.Of("help", "size")}" : "");
 }
 
-/// <summary>The outage log and the write history of <c>size</c>, with the rival readings that the user must be warned of.</summary>
-internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IReadOnlyList<string> Notes, IReadOnlyList<SizeOffer> Rivals)
+/// <summary>The outage log and the write history of <c>size</c>.</summary>
+internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IReadOnlyList<string> Notes)
 {
     private const int _starts = 500;
-
-    public IEnumerable<string> Warnings => Rivals.Select(rival =>
-        $"Warning: {rival.Subject} can also be read {rival.Meaning}: {rival.Answer.Text}. If that fits, run:\n    {rival.Command}");
-
-    public bool HasUnreadData => (History?.FirstUnreadLine ?? Log?.FirstUnreadLine) is not null;
 
     /// <summary>What was understood of the files, in figures by which a person can spot a misreading; null without files.</summary>
     public string? Understood
     {
         get
         {
-            List<string> parts = [.. Caveat("the history", History?.FirstUnreadLine), .. Caveat("the log", Log?.FirstUnreadLine)];
+            List<string> parts = [];
             if (History is { } history)
             {
                 var (mean, peak) = (ClusterAdvice.Rate(history.MeanPerS), ClusterAdvice.Rate(history.Peak.BytesPerS));
@@ -69,29 +62,31 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         var log = ReadLog(request);
         var outageS = log.Log is null ? request.OutageS : DecidingS(request, log.Log);
         var writes = ReadWrites(request, outageS);
-        SizeOffer[] rivals = [.. log.Rivals, .. writes.Rivals, .. InKibibytes(request, outageS)];
-        return new(log.Log, writes.History, [.. log.Notes, .. writes.Notes], rivals);
+        AskForKibibytes(request, outageS);
+        return new(log.Log, writes.History, [.. log.Notes, .. writes.Notes]);
     }
 
-    public static string[] Caveat(string file, int? line) => line is null
-        ? []
-        : [$"The size may be too small, because part of {file} is missing or was not read: see line {line}."];
+    public static string CountOf(ObservedValues log) => NumberText.Counted(log.Values.Count, "outage")
+        + (TooLongIn(log) > 0 ? $" ({NumberText.Count(TooLongIn(log))} too long to cover)" : "");
+
+    /// <summary>No size covers such outages, so they would not show in it.</summary>
+    private static int TooLongIn(ObservedValues log) => log.Values.Count(lengthS => lengthS > WeatherParameters.Outage.Max);
 
     private static SizeInputs ReadLog(SizeRequest request)
     {
         if (request.Log is not { } path)
         {
-            return new(null, null, [], []);
+            return new(null, null, []);
         }
 
         SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { Columns = offer.Choice });
         var verdict = OutageLog.Decide(path, request.Columns, read => AnswerOf(request, read));
         if (verdict.IsDecided)
         {
-            return new(verdict.Value, null, verdict.Notes, [.. verdict.Rivals.Select(ToCommand)]);
+            return new(verdict.Value, null, verdict.Notes);
         }
 
-        // The likeliest pairs of readings are those that pass over the fewest likelier ones.
+        // The first pairs of readings are those that pass over the fewest earlier ones.
         var pairs = verdict.Question.Offers.Select(ToCommand).SelectMany((offer, rank) =>
             Completed(offer).Select((both, next) => (Offer: both, Rank: rank + next))).OrderBy(pair => pair.Rank).ToList();
         var hasMore = verdict.Question.HasMore || pairs.Count > FileQuestion.MostOffers;
@@ -102,7 +97,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
     {
         if (request.WritesPath is not { } path)
         {
-            return new(null, null, [], []);
+            return new(null, null, []);
         }
 
         SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { WritesChoice = offer.Choice });
@@ -110,7 +105,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         choice = choice with { SegmentBytes = request.Cluster.System?.SegmentBytes ?? choice.SegmentBytes };
         var verdict = OutageLog.Guard(path, () => FileReader.ReadWrites(path, choice, one => AnswerOf(request, one, outageS)));
         return verdict.IsDecided
-            ? new(null, verdict.Value, verdict.Notes, [.. verdict.Rivals.Select(ToCommand)])
+            ? new(null, verdict.Value, verdict.Notes)
             : throw Ask(path, verdict.Question, verdict.Question.Offers.Select(ToCommand), verdict.Question.HasMore);
     }
 
@@ -135,23 +130,32 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
     }
 
     /// <summary>Elsewhere kbps are kilobits, but Redis' INFO reports KiB/s under that name.</summary>
-    private static IEnumerable<SizeOffer> InKibibytes(SizeRequest request, double outageS)
+    private static void AskForKibibytes(SizeRequest request, double outageS)
     {
         var words = request.OtherWords.ToList();
         var at = words.IndexOf("--write-rate") + 1;
-        if (request.Cluster.System?.Store != LogStore.Memory || at == 0 || !words[at].EndsWith("kbps", StringComparison.OrdinalIgnoreCase)
-            || SizeValues.Parse($"{words[at][..^"kbps".Length].Trim()}KiB/s", UnitKind.ByteRate) is not var (rate, _))
+        if (request.Cluster.System?.Store != LogStore.Memory || at == 0 || !words[at].EndsWith("kbps", StringComparison.OrdinalIgnoreCase))
         {
-            yield break;
+            return;
         }
 
-        words[at] = rate;
-        var other = request with { OtherWords = words, Cluster = request.Cluster with { WriteRate = rate } };
-        var trials = new OutageTrials(other.Cluster);
-        var answer = outageS > 0
-            ? About(trials, trials.Size(new(outageS)).Bytes, trials.WriteBytesPerS * outageS)
-            : new($"{ClusterAdvice.Rate(trials.WriteBytesPerS)} written");
-        yield return new("as KiB/s, which INFO calls kbps", answer, other) { Subject = "--write-rate" };
+        SizeOffer In(string unit, string meaning)
+        {
+            var rate = words[at][..^"kbps".Length].Trim() + unit;
+            var other = request with
+            {
+                OtherWords = [.. words[..at], rate, .. words[(at + 1)..]],
+                Cluster = request.Cluster with { WriteRate = SizeValues.Parse(rate, UnitKind.ByteRate)!.Value.Text },
+            };
+            var trials = new OutageTrials(other.Cluster);
+            var answer = outageS > 0
+                ? About(trials, trials.Size(new(outageS)).Bytes, trials.WriteBytesPerS * outageS)
+                : new($"{ClusterAdvice.Rate(trials.WriteBytesPerS)} written");
+            return new(meaning, answer, other);
+        }
+
+        SizeOffer[] both = [In("KiB/s", "as KiB/s, which INFO calls kbps"), In("kbit/s", "as kilobits a second")];
+        throw new SizeQuestion($"--write-rate: {QuotedText.Of(words[at])} may be kilobits or KiB a second", both, hasMore: false);
     }
 
     /// <summary>The length of the outage that decides the size.</summary>
@@ -164,22 +168,15 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
 
     private static Answer AnswerOf(SizeRequest request, ObservedValues log)
     {
-        var (outageS, outages) = (DecidingS(request, log), NumberText.Counted(log.Values.Count, "outage"));
-
-        // No size covers such outages, so they would not show in it.
-        var tooLong = log.Values.Count(lengthS => lengthS > WeatherParameters.Outage.Max);
-        outages += tooLong > 0 ? $" ({NumberText.Count(tooLong)} too long to cover)" : "";
+        var outageS = DecidingS(request, log);
         if (request.Cluster.WriteRate is null)
         {
-            return new($"{outages}, to be covered up to {SizeText.Duration(outageS)}", outageS, tooLong);
+            return new($"{CountOf(log)}, to be covered up to {SizeText.Duration(outageS)}", outageS, TooLongIn(log));
         }
 
         var trials = new OutageTrials(request.Cluster);
-        Answer For(double lengthS) => About(trials, trials.Size(new(lengthS)).Bytes, trials.WriteBytesPerS * lengthS);
-
-        // Readings are compared by the outages themselves, but an offer shows the size that its command gives.
-        var withBacklogS = DecidingS(request, log with { Values = new CarriedBacklog(trials, log).LengthsS() });
-        return new($"{For(withBacklogS).Text} for {outages}", For(outageS).Numbers[0], tooLong);
+        var answer = About(trials, trials.Size(new(outageS)).Bytes, trials.WriteBytesPerS * outageS);
+        return new($"{answer.Text} for {CountOf(log)}", answer.Numbers[0], TooLongIn(log));
     }
 
     /// <summary>Null if the history is too short, or its rates are out of range.</summary>

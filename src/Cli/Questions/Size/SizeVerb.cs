@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Sizing;
+using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -58,7 +59,6 @@ internal sealed class SizeVerb : Verb
         ConfigChange[] changes = today is null ? [] : [new("--retention", VolumeParameters.RetentionBytes.Path, today.Value.Text)];
         var config = ConfigReader.LoadChanged(path, changes);
         streams.Warn(config.Warnings);
-        var unread = config.Warnings.Where(warning => warning.IsUnreadData).Select(warning => warning.Place).ToList();
         var curves = CurvesOf(config, request);
         var opening = WriteStopLines(path, changes, config.With([SizePicture.Asked(curves).Version]), request, isDecimal);
         if (request.AsJson)
@@ -70,12 +70,10 @@ internal sealed class SizeVerb : Verb
                 streams.Say(opening);
             }
 
-            SizingJson.AddCaveat(json, hasUnreadData: unread.Count > 0);
             streams.Give(SizingJson.Text(json));
         }
         else
         {
-            streams.Give(unread.SelectMany(place => SizeInputs.Caveat(place.File, place.LineNumber)));
             streams.Give(opening.Length == 0 ? [] : [.. opening, "", "The sizes below are for the config as it is.", ""]);
             foreach (var curve in curves)
             {
@@ -124,7 +122,7 @@ internal sealed class SizeVerb : Verb
                 + "until its WAL fills the disk. To find a limit, give both --outage and --disk.");
         }
 
-        var inputs = SizeInputs.Read(request);
+        var inputs = ReadOrAsk(request);
         (var log, request) = (inputs.Log, request with { Cluster = request.Cluster with { History = inputs.History } });
         Explain(inputs, request, streams);
         var trials = new OutageTrials(request.Cluster);
@@ -136,15 +134,7 @@ internal sealed class SizeVerb : Verb
             return;
         }
 
-        var carried = log is null ? null : new CarriedBacklog(trials, log);
-        var outagesS = carried?.LengthsS() ?? [request.OutageS];
-        var outages = Interruption.Run(stop => SizedOutages.Of(trials, outagesS, request.Threads, carried, stop));
-        var steadyLog = log is not null && trials.Cluster.History is null
-            ? new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!))
-            : null;
-        var answer = log is null ? OutageAnswer.For(advice, outages, request.OutageS, request.HasTarget ? request.Target : 1, today)
-            : steadyLog?.For(request.Target, today, request.PerMonth)
-                ?? OutageAnswer.For(advice, outages, outagesS, request.Target, today, request.PerMonth);
+        var (outagesS, outages, steadyLog, answer) = Solve(request, log, advice, today);
         var json = new JsonObject();
         if (request.AsJson)
         {
@@ -156,7 +146,7 @@ internal sealed class SizeVerb : Verb
 
         NameDecidingLines(inputs, outagesS, answer.Deciding, trials, streams);
         var clusterAnswer = new ClusterAnswer(advice, answer, today) { Understood = inputs.Understood };
-        Give(request, inputs, clusterAnswer, json, streams);
+        Give(request, clusterAnswer, json, streams);
         if (request.SavePath is not null && answer.Deciding is not null && clusterAnswer.Finding == SizeFinding.CopyIsFaster)
         {
             streams.Say("The saved config has the size that avoids the copy.");
@@ -178,6 +168,51 @@ internal sealed class SizeVerb : Verb
         SavedCluster.Write(request, advice, answer.Deciding, OutageSpec, streams);
     }
 
+    private static (List<double> LengthsS, SizedOutages Outages, LogAnswer? SteadyLog, SizeAnswer Answer) Solve(
+        SizeRequest request, ObservedValues? log, ClusterAdvice advice, KeptToday? today)
+    {
+        var carried = log is null ? null : new CarriedBacklog(advice.Trials, log);
+        var outagesS = carried?.LengthsS() ?? [request.OutageS];
+        var outages = Interruption.Run(stop => SizedOutages.Of(advice.Trials, outagesS, request.Threads, carried, stop));
+        var steadyLog = log is not null && advice.Trials.Cluster.History is null
+            ? new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!))
+            : null;
+        var answer = log is null ? OutageAnswer.For(advice, outages, request.OutageS, request.HasTarget ? request.Target : 1, today)
+            : steadyLog?.For(request.Target, today, request.PerMonth)
+                ?? OutageAnswer.For(advice, outages, outagesS, request.Target, today, request.PerMonth);
+        return (outagesS, outages, steadyLog, answer);
+    }
+
+    /// <summary>Readings are compared by quick estimates, but each offer shows the size that its command gives.</summary>
+    private static SizeInputs ReadOrAsk(SizeRequest request)
+    {
+        try
+        {
+            return SizeInputs.Read(request);
+        }
+        catch (SizeQuestion question) when ((request.Log ?? request.OutageText) is not null)
+        {
+            throw question.With(question.Offers.Select(WithExactSize));
+        }
+    }
+
+    private static SizeOffer WithExactSize(SizeOffer offer)
+    {
+        var inputs = SizeInputs.Read(offer.Request);
+        var trials = new OutageTrials(offer.Request.Cluster with { History = inputs.History });
+        var (today, unit, isDecimal) = ClusterOptions.ReadRetention(offer.Request.Retention, trials);
+        var advice = new ClusterAdvice(trials, unit, isDecimal, today);
+        var answer = Solve(offer.Request, inputs.Log, advice, today).Answer;
+        if (answer.Deciding is not { Bytes: var bytes })
+        {
+            return offer;
+        }
+
+        var decision = new ClusterAnswer(advice, answer, today).Decision;
+        var size = unit.Text(decision?.Action == SizeAction.Raise ? decision.Bytes : bytes);
+        return offer with { Answer = offer.Answer with { Text = inputs.Log is { } log ? $"{size} for {SizeInputs.CountOf(log)}" : size } };
+    }
+
     /// <summary>Reports how long a retention or a disk lasts, or how much WAL a rebuild needs.</summary>
     private static void WithoutOutage(SizeRequest request, SizeInputs inputs, ClusterAdvice advice, KeptToday? today, Streams streams)
     {
@@ -194,7 +229,7 @@ internal sealed class SizeVerb : Verb
             lines.AddRange(beyond is { Bytes: double.PositiveInfinity, IsTooLong: false } ? advice.Obstacles.WhyNot(beyond).Take(1) : []);
         }
 
-        Give(request, inputs, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);
+        Give(request, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);
         var usual = (ConstantSpec)WeatherParameters.Outage.Default;
         var kept = advice.Worst(usual.Value) is { Bytes: < double.PositiveInfinity } brief
             ? brief with { Bytes = Math.Max(brief.Bytes, today?.Bytes ?? 0) }
@@ -202,7 +237,7 @@ internal sealed class SizeVerb : Verb
         SavedCluster.Write(request, advice, kept, _ => Units.Format(usual.Value, UnitKind.Duration), streams);
     }
 
-    private static void Give(SizeRequest request, SizeInputs inputs, ClusterAnswer answer, JsonObject json, Streams streams)
+    private static void Give(SizeRequest request, ClusterAnswer answer, JsonObject json, Streams streams)
     {
         if (request.AsJson && answer.Understood is { } understood)
         {
@@ -210,7 +245,6 @@ internal sealed class SizeVerb : Verb
         }
 
         SizingJson.AddCluster(json, answer);
-        SizingJson.AddCaveat(json, inputs.HasUnreadData);
         streams.Give(request.AsJson ? [SizingJson.Text(json)] : [.. answer.Lines()]);
     }
 
@@ -239,12 +273,11 @@ internal sealed class SizeVerb : Verb
 
             if (history.LongestBusyS > request.OutageS)
             {
-                lines.Add($"Warning: up to {SizeText.Duration(history.LongestBusyS)} pass between two samples, which is longer than the "
-                    + "outage. A shorter burst cannot be seen, so the size may be too small.");
+                lines.Add($"Samples are up to {SizeText.Duration(history.LongestBusyS)} apart. Between two, the writes count as steady.");
             }
         }
 
-        lines.Concat(inputs.Warnings).ToList().ForEach(streams.Say);
+        lines.ForEach(streams.Say);
     }
 
     private static void NameDecidingLines(

@@ -225,7 +225,7 @@ public sealed class ServerVerbTests
     [InlineData("size,writes_per_min\n1GB,500\n", "with rates in writes/min")]
     [InlineData("size,write_mb\n1GB,500\n", "with rates in MB/day")]
     [InlineData("size,write_rate\n1GB,5/s\n2GB,\n", "v.csv:3: write_rate: expected a rate")]
-    [InlineData("size,actual size,iops\n1GB,2GB,5\n", "cannot tell which column has the sizes")]
+    [InlineData("size,actual size,write iops\n1GB,2GB,5\n", "cannot tell which column has the sizes")]
     [InlineData("size,load\n1GB,5MB/s\n", "cannot tell which column has the write rates")]
     [InlineData("name,size_gb,writes_per_s\na,100,800\nb,1,500,1200\nc,10,40\n", "v.csv:3: expected 3 fields like the other rows, found 4")]
     [InlineData("size,iops\n1kB,5\n", "v.csv:2: volume_bytes")]
@@ -235,7 +235,7 @@ public sealed class ServerVerbTests
 
     [Fact]
     public void The_columns_of_a_volume_list_can_be_chosen_by_name() => Assert.Single(
-        Read("size,actual size,iops\n1GB,2GB,5\n", """{ "file": "v.csv", "size": "actual size" }""").Server!.Volumes,
+        Read("size,actual size,write iops\n1GB,2GB,5\n", """{ "file": "v.csv", "size": "actual size" }""").Server!.Volumes,
         specs => specs[RecoveryParameters.VolumeBytes] is ConstantSpec { Value: 2e9 });
 
     private static SweepConfig Read(string text, string volumes = "\"v.csv\"")

@@ -33,11 +33,11 @@ public sealed class WriteHistoryTests : IDisposable
         },
         { Table("", hour => $"{Total(hour) >> 32:X}/{Total(hour) & uint.MaxValue:X}", '|'), "" },
         { Table("time,master_repl_offset", hour => $"{Total(hour) - (hour > 9 ? Total(9) : 0)}"), "" },
-        { Prometheus(Series("\"instance\":\"a\"", hour => _nightly[hour])), "" },
+        { Prometheus(Series("\"instance\":\"a\"", hour => _nightly[hour])), "--writes-are rate" },
         { Prometheus(Series("\"__name__\":\"pg_wal_bytes_total\"", Total)), "" },
         {
             Prometheus($"{Series("\"instance\":\"b\"", _ => 7)},{Series("\"instance\":\"a\"", hour => _nightly[hour])}"),
-            "--writes-where instance=a"
+            "--writes-where instance=a --writes-are rate"
         },
     };
 
@@ -103,9 +103,9 @@ public sealed class WriteHistoryTests : IDisposable
     [Theory]
     [InlineData("time,wal\n@0,5 MB/s\n@1,5 MB/s\n@2,5 MB/s\n@3,5 MB/s\n@9,5 MB/s", "1h", "1 gap counts as idle: 50 % of the history.")]
     [InlineData("time,offset\n@0,50000000\n@1,90000000\n@2,100\n@3,40000000", "1h --writes-are counter", "The counter restarts once.")]
-    [InlineData("time,lsn\n@0,1/0\n@1,2/0\n@9,3/0", "2h", "up to 8 h pass between two samples")]
+    [InlineData("time,lsn\n@0,1/0\n@1,2/0\n@9,3/0", "2h", "Samples are up to 8 h apart")]
     [Heavy]
-    public void Gaps_counter_restarts_and_sparse_samples_get_a_warning(string csv, string options, string expected)
+    public void Gaps_counter_restarts_and_sparse_samples_are_named(string csv, string options, string expected)
     {
         var path = Write(Regex.Replace(csv, "@([0-9])", "2026-03-02 0$1:00"));
         var (exitCode, _, errors) = TestCli.Run(["size", "--writes", path, "--outage", .. options.Split(' ')]);
