@@ -17,6 +17,7 @@ public sealed class PlottedSweep : IDisposable
             "retention_bytes": { "choice": ["64MiB", "1GiB"] },
             "reservation_ttl": { "choice": ["10s", "none"] },
             "max_rounds": { "log_uniform": [1, 200] },
+            "rebuild_tail": "held",
             "plan_delay": { "of": "control_cycle", "times": 0.1 },
             "control_cycle": { "uniform": ["1s", "1min"] }
           },
