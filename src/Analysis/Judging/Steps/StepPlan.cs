@@ -5,13 +5,14 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Steps;
 
 /// <summary>
-/// The steps that turn one version into another. Settings come first, because they need no code: lifting the time limit on WAL, and then
-/// the others that differ. Then come the rules that differ, with one step for each axis of V2's design. Nothing here is simulated.
+/// The steps that turn one version into another. Settings come first, because they need no code: lifting the time limit on WAL,
+/// streaming, and then the others that differ. The rules that differ follow, with one step for each axis of V2's design. Nothing here is
+/// simulated.
 /// </summary>
 internal sealed class StepPlan
 {
     // The names of steps. A step that changes one setting is named after that setting.
-    public const string NoTimeLimit = "no_time_limit", AllSettings = "settings";
+    public const string NoTimeLimit = "no_time_limit", Streaming = "streaming", AllSettings = "settings";
     public const string Lagging = "lagging", Reservations = "reservations", Restarts = "restarts";
     public const string TailChasing = "tail_chasing", Lineage = "lineage";
 
@@ -20,6 +21,8 @@ internal sealed class StepPlan
 
     /// <summary>The time limit on keeping WAL, which only V1.5's rule of retention obeys.</summary>
     private static readonly ParameterDefinition _timer = VolumeParameters.RetentionTime;
+
+    private static readonly ParameterDefinition _tail = RecoveryParameters.RebuildTail;
 
     private static readonly (string Name, Rule[] Rules)[] _axes =
     [
@@ -42,7 +45,7 @@ internal sealed class StepPlan
         _toDesign = Design.Of(to);
 
         var timerSteps = TimerSteps();
-        Steps = [.. timerSteps, .. SettingSteps(skipsTimer: timerSteps.Count > 0), .. RuleSteps()];
+        Steps = [.. timerSteps, .. TailSteps(), .. SettingSteps(skipsTimer: timerSteps.Count > 0), .. RuleSteps()];
     }
 
     public SpaceSpecs Specs { get; }
@@ -87,6 +90,9 @@ internal sealed class StepPlan
             design = design.With(Change.Tuning("", (_timer, Specs.For(To)[_timer])));
         }
 
+        var hasChangedTail = taken.Exists(step => step.Settings.ContainsKey(_tail));
+        design = WithTail(design, Specs.RebuildTailOf(hasChangedTail ? To : From));
+
         // Undoing a variant's settings can lead back to the built-in version that it starts from.
         design = WithoutSettingsOfConfig(design);
         if (design == Design.Of(From.Origin))
@@ -98,6 +104,15 @@ internal sealed class StepPlan
     }
 
     private static bool HasTimer(Design design) => design.Rules.Retention == RetentionRule.Holds;
+
+    private static Change SettingTail(string name, RebuildTail tail) => Change.Tuning(name, (_tail, new ConstantSpec((double)tail)));
+
+    /// <summary>Under "auto", a step that changes rules could also start or stop streaming. This keeps it from doing so.</summary>
+    private Design WithTail(Design design, RebuildTail tail)
+    {
+        var unset = design with { Settings = design.Settings.Remove(_tail) };
+        return Specs.RebuildTailOf(unset.AsVariant()) == tail ? unset : unset.With(SettingTail("", tail));
+    }
 
     /// <summary>Drops the settings that only repeat the config's values.</summary>
     private Design WithoutSettingsOfConfig(Design design)
@@ -115,6 +130,14 @@ internal sealed class StepPlan
         return isTimerSet && losesTimer && _fromDesign.With(liftTimer).Suits(Specs) ? [liftTimer] : [];
     }
 
+    /// <summary>Any version can stream during a copy, so the rules of one that does so by default must not get the credit.</summary>
+    private List<Change> TailSteps()
+    {
+        var tail = Specs.RebuildTailOf(To);
+        var name = tail == RebuildTail.Streamed ? Streaming : _tail.Key;
+        return Specs.RebuildTailOf(From) == tail ? [] : [SettingTail(name, tail)];
+    }
+
     /// <summary>A step for each setting that differs. They make one step together if they are many, or depend on each other.</summary>
     private List<Change> SettingSteps(bool skipsTimer)
     {
@@ -123,7 +146,7 @@ internal sealed class StepPlan
         bool Differs(ParameterDefinition setting) =>
             ConfigLock.Write(before[setting], setting.Unit) != ConfigLock.Write(after[setting], setting.Unit);
 
-        var setByEitherVersion = _fromDesign.Settings.Keys.Union(_toDesign.Settings.Keys);
+        var setByEitherVersion = _fromDesign.Settings.Keys.Union(_toDesign.Settings.Keys).Except([_tail]);
         var differing = ParameterSpace.All.Intersect(setByEitherVersion).Where(Differs).ToList();
         if (skipsTimer)
         {

@@ -28,7 +28,7 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
 /// <summary>A row for each design on the way from one version to another, and which measures each step clearly moves.</summary>
 internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<StepRow> RowsInFiles)
 {
-    public const string Streaming = "streaming", OpenChoices = "open_choices", KeepWal = "keep_wal", Recommended = "recommended";
+    public const string Streaming = StepPlan.Streaming, OpenChoices = "open_choices", KeepWal = "keep_wal", Recommended = "recommended";
 
     /// <summary>The chart leaves out V2 with only the choices that it needs, which scripts expect.</summary>
     public List<StepRow> Rows { get; } = RowsInFiles.FindAll(row => row is not { Name: OpenChoices, IsStep: true });

@@ -18,12 +18,18 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
             return new("no time limit on WAL", "lifting a timer", _settingNote);
         }
 
+        if (step.Name == StepPlan.Streaming)
+        {
+            return new("stream during a copy", "streaming during a copy", "any version can do this");
+        }
+
         if (step.Kind == ChangeKind.Tuning)
         {
             return ForSettings(plan, step);
         }
 
-        if (step.Rules.Contains((Rule.RebuildGrant, Behaviour.LiveCopy)))
+        var holdsWithoutRule = plan.Specs.RebuildTailOf(plan.To) is RebuildTail.Held or RebuildTail.Rolling;
+        if (holdsWithoutRule && step.Rules.Contains((Rule.RebuildGrant, Behaviour.LiveCopy)))
         {
             return ForStreaming(plan.To.Label, changesOtherRules: step.Rules.Count > 1);
         }

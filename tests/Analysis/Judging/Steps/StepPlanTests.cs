@@ -6,12 +6,13 @@ namespace WalSweep.Tests.Analysis.Steps;
 public sealed class StepPlanTests
 {
     [Fact]
-    public void V1_5_becomes_V2_by_one_setting_and_four_axes()
+    public void V1_5_becomes_V2_by_two_settings_and_four_axes()
     {
         var plan = PlanOf(""" "v1_5", "v2" """);
         Assert.Equal(
             [
                 "no_time_limit: retention_time=none",
+                "streaming: rebuild_tail=streamed",
                 "reservations: recoverability=v2 retention=v2 rebuild_grant=v2",
                 "restarts: rejoin=v2 rebuild_orders=v2",
                 "tail_chasing: convergence=v2 promotion_hold=v2",
@@ -19,14 +20,16 @@ public sealed class StepPlanTests
             ],
             plan.Steps.Select(step => $"{step.Name}: {step.Spelled}"));
 
-        // Only a design that has a timer needs the setting.
-        Assert.Equal([0, 1, 0, 0, 0, 0], plan.Versions.Select(version => Design.Of(version).Settings.Count));
+        // Only a design that has a timer or holds by default needs those settings.
+        Assert.Equal([0, 1, 2, 0, 0, 0, 0], plan.Versions.Select(version => Design.Of(version).Settings.Count));
     }
 
     [Theory]
-    [InlineData(""" "v1", "v2" """, "", "lagging reservations restarts tail_chasing lineage")]
-    [InlineData(""" "v1_5", "v2" """, """ "retention_time": "none" """, "reservations restarts tail_chasing lineage")]
-    [InlineData(""" "v2", "v2_amended" """, "", "reservations tail_chasing lineage")]
+    [InlineData(""" "v1", "v2" """, "", "streaming lagging reservations restarts tail_chasing lineage")]
+    [InlineData(""" "v1_5", "v2" """, """ "retention_time": "none" """, "streaming reservations restarts tail_chasing lineage")]
+    [InlineData(""" "v1_5", "v2" """, """ "rebuild_tail": "held" """, "no_time_limit reservations restarts tail_chasing lineage")]
+    [InlineData(""" "v2", "v2_amended" """, "", "rebuild_tail reservations tail_chasing lineage")]
+    [InlineData(""" "v2", "v2_recommended" """, "", "reservations tail_chasing lineage")]
     [InlineData(""" "v1_5", "v1_5_built" """, "", "lineage")]
     [InlineData(""" "v2", { "name": "x", "of": "v2", "parameters": { "max_rounds": 32 } } """, "", "")]
     [InlineData(
@@ -51,6 +54,24 @@ public sealed class StepPlanTests
         {
             Assert.Equal(to.Rules, Design.Of(from).With(new StepPlan(specs, from, to).Steps).Rules);
         }
+    }
+
+    [Fact]
+    public void No_step_streams_on_the_way_between_two_versions_that_hold()
+    {
+        var plan = PlanOf(""" "v1_5", { "name": "holds", "of": "v2", "parameters": { "rebuild_tail": "held" } } """);
+
+        Assert.DoesNotContain(plan.Versions, plan.Specs.Streams);
+    }
+
+    [Theory]
+    [InlineData("auto", "rules for keeping WAL")]
+    [InlineData("held", "stream during a copy")]
+    public void V2_recommended_is_credited_with_streaming_only_if_V2_holds(string tail, string label)
+    {
+        var plan = PlanOf(""" "v2", "v2_recommended" """, $$""" "rebuild_tail": "{{tail}}" """);
+
+        Assert.Equal(label, StepWords.For(plan, plan.Steps[0]).Label);
     }
 
     [Fact]
