@@ -1,10 +1,10 @@
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>The numbers in results/README.md that the published tables do not have.</summary>
+/// <summary>The numbers in results/README.md that its tables do not have.</summary>
 [Nightly]
 public sealed class GuessesTests
 {
-    private static readonly SweepConfig _sweep = PublishedClaimsTests.Sweep;
+    private static readonly SweepConfig _sweep = ResultTablesTests.Sweep;
     private static readonly string _page = Golden.Read("results/README.md").Replace("\n  ", " ", StringComparison.Ordinal)
         .Replace('\n', ' ');
 
@@ -13,7 +13,7 @@ public sealed class GuessesTests
     {
         var trials = Run(SafetyTest.ConfigOf(_sweep), ProtocolVersion.V15, WorkBudget.Scenarios);
         int Losses(bool hitsBoth) => trials[hitsBoth].Count(trial => trial.LostEntries > 0);
-        AssertSays($"Of V1.5's {Losses(true) + Losses(false)} losses, {Losses(true)} come from");
+        AssertSays($"Of its {Losses(true) + Losses(false)} losses, {Losses(true)} come from");
         AssertSays($"In the others it loses writes in {100.0 * Losses(false) / trials[false].Count():0.0} %");
     }
 
@@ -23,41 +23,20 @@ public sealed class GuessesTests
         var disks = ConfigReader.Load(Golden.PathOf("configs/disks.json"));
         double Lost(ProtocolVersion version) =>
             Run(disks, version, 40_000).SelectMany(some => some).Average(one => one.LostEntries > 0 ? 100 : 0);
-        Assert.Equal((0, 0), (Lost(ProtocolVersion.V15), Lost(Variant.V2Amended)));
-        AssertSays($"V2 loses writes in {Lost(ProtocolVersion.V2):0.0} %, and V1.5 and V2 amended in none");
+        Assert.Equal(0, Lost(ProtocolVersion.V15));
+        AssertSays($"V2 loses writes in {Lost(ProtocolVersion.V2):0.0} %, and V1.5 in none");
         var beside = Change.Tuning("beside", (RecoveryParameters.RebuildTarget, new ConstantSpec((double)RebuildTarget.Beside)));
         Assert.Equal(0, Lost(Design.Of(ProtocolVersion.V2).With(beside).AsVariant()));
     }
 
     [Fact]
-    public void V2_amended_recovers_more_than_V1_5_almost_only_where_writes_outrun_the_replay()
+    public void If_restarts_go_unnoticed_V1_5_strands_more_replicas_and_V2_none()
     {
-        VersionTrials old = new(_sweep, ProtocolVersion.V15, default), amended = new(_sweep, Variant.V2Amended, default);
-        static bool Recovers(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit) != OutcomeKind.NotRecovered;
-        var share = Enumerable.Range(0, 100_000).Where(index => !Recovers(old.Run(index).Result) && Recovers(amended.Run(index).Result))
-            .Average(_ => old.Parameters.WriteRatePerS >= old.Parameters.CatchupRatePerS ? 100 : 0);
-        AssertSays($"{share:0} % of its lead");
-    }
-
-    [Fact]
-    public void Outages_of_both_replicas_hide_how_much_longer_V2_amended_holds_writes_up()
-    {
-        double BlockedS(ProtocolVersion version) => Run(_sweep, version, 100_000)[false].Average(trial => trial.BlockedS);
-        AssertSays($"{BlockedS(Variant.V2Amended):0} s against {BlockedS(ProtocolVersion.V2):0.0} s");
-    }
-
-    [Fact]
-    public void An_improved_V1_5_comes_close()
-    {
-        double Percent(SweepConfig config, string name, int scenarios, Func<Outcome, bool> counts) =>
-            Run(config, ProtocolVersion.Find(name, _sweep.Protocols)!, scenarios)
-                .SelectMany(some => some).Average(one => counts(one) ? 100 : 0);
-        double Ending(OutcomeKind kind) =>
-            Percent(_sweep, "rival", 100_000, one => OutcomeKinds.Of(one.Ended, one.Path, one.Explicit) == kind);
-        var lost = Percent(SafetyTest.ConfigOf(_sweep), "v1_5_built", WorkBudget.Scenarios, one => one.LostEntries > 0);
-        AssertSays($"catches up in {Ending(OutcomeKind.CaughtUp):0} % of the scenarios");
-        AssertSays($"leaves {Ending(OutcomeKind.NotRecovered):0.0} % unrecovered");
-        AssertSays($"in {lost:0.0} % if the primary fails during an outage");
+        var config = _sweep.With(_sweep.Specs.With(RecoveryParameters.RestartNotice, new ConstantSpec(5)), _sweep.Durability);
+        double Stranded(ProtocolVersion version) =>
+            Run(config, version, 100_000).SelectMany(some => some).Average(one => one.Ended == Ending.Completed ? 0 : 100);
+        Assert.Equal(0, Stranded(ProtocolVersion.V2));
+        AssertSays($"strands {Stranded(ProtocolVersion.V15):0.0} %. V2 still strands none");
     }
 
     private static void AssertSays(FormattableString text) =>

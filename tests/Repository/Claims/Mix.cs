@@ -13,8 +13,9 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
 
     public SweepConfig Config => sweep.Sample("-mix", "", _scenarios, changes);
 
-    /// <summary>The same mix, in which the primary holds the WAL during a copy.</summary>
-    public Mix Held => field ??= new(sweep, changes.Where(one => one.Key != RecoveryParameters.RebuildTail).ToDictionary());
+    /// <summary>The same mix, in which each version decides whether it streams during a copy.</summary>
+    public Mix WithDefaultTail =>
+        field ??= new(sweep, changes.Where(one => one.Key != RecoveryParameters.RebuildTail).ToDictionary());
 
     public StepTable Steps => field ??= Analysis.Studied.StepsOf(Config);
 
@@ -26,10 +27,11 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
         double Factor() => Math.Pow(3, (2 * CounterRandom.Uniform(1, seed, 0, draws++)) - 1);
         while (true)
         {
-            var changes = ParameterSpace.All.Except([VolumeParameters.Replicas, RecoveryParameters.EventBudget])
+            var changes = ParameterSpace.All
+                .Except([VolumeParameters.Replicas, RecoveryParameters.EventBudget, RecoveryParameters.RebuildTail])
                 .Where(one => sweep.Specs.Support(one).Max is > 0 and < double.PositiveInfinity)
                 .ToDictionary(one => one, one => Scaled(one, sweep.Specs[one], Factor()));
-            changes[RecoveryParameters.RebuildTail] = new ConstantSpec(seed % Enum.GetValues<RebuildTail>().Length);
+            changes[RecoveryParameters.RebuildTail] = new ConstantSpec(seed % Units.ResolvedWords(UnitKind.RebuildTail).Length);
             if (new Mix(sweep, changes) is { IsValid: true } mix)
             {
                 return mix;

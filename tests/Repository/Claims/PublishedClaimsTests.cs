@@ -14,30 +14,31 @@ public sealed class PublishedClaimsTests
     /// <summary>This depends on the guesses, so only the results of the one sweep say it.</summary>
     private const string _notInReadme = "Keeping the missed WAL saves most of that time";
 
-    /// <summary>The published sweep, with two more forms of V1.5.</summary>
-    internal static SweepConfig Sweep { get; } = ConfigReader.LoadChanged(
-        Golden.PathOf("configs/boundaries.json"),
-        [new("--set", "protocols", Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0])]);
+    private static readonly SweepConfig _sweep = ResultTablesTests.Sweep;
 
-    /// <summary>Null means that a mix cannot show the claim.</summary>
-    private static readonly (string Text, Func<Mix, bool?> Holds)[] _claims =
+    private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2, _ours = ProtocolVersion.V2Recommended;
+
+    private static readonly Claim[] _withDefaults =
     [
-        ("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, TrialMeasures.Lost)),
-        ("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
-        ("Most of that difference comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
-        ("A replay would beat at least a quarter of V2's rebuilds", mix => NeedlessShare(mix.Held) >= 0.25),
-        ("More retention turns rebuilds into catch-ups",
+        new("V2 catches up more often than V1.5", mix => mix.Run(_v2)[Measure.CaughtUp] < mix.Run(_v15)[Measure.CaughtUp]),
+        new("V2 strands at most a tenth as many replicas as V1.5", mix => StrandsShareOfV15(mix, _v2) is { } share ? share <= 0.1 : null),
+        new("V1.5 patched strands at most half as many as V1.5",
+            mix => StrandsShareOfV15(mix, ProtocolVersion.Find("patched", _sweep.Protocols)!) is { } share ? share <= 0.5 : null),
+        new("V2 recommended recovers sooner than V2", mix => mix.Run(_ours)[Measure.Mean] < mix.Run(_v2)[Measure.Mean]),
+        new(_notInReadme, mix => KeepingSavesMost(mix)),
+        new("Copying beyond the break-even gap needs less WAL than always replaying",
+            mix => mix.Run(_ours)[Measure.WalKept] < mix.Run(KeepingWal)[Measure.WalKept]),
+    ];
+
+    private static readonly Claim[] _withAnyTail =
+    [
+        new("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, TrialMeasures.Lost)),
+        new("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
+        new("Most of that difference comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
+        new("More retention turns rebuilds into catch-ups",
             mix => mix.Run(V2With(Change.KeepMoreWal))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
-        ("If the primary holds a copy's WAL, V2 leaves more replicas unrecovered than V1.5",
-            mix => mix.Held.Run(ProtocolVersion.V2)[Measure.NotRecovered] > mix.Held.Run(ProtocolVersion.V15)[Measure.NotRecovered]),
-        ("Streaming alone recovers at least nine in ten of the replicas that V2 strands", mix => StreamingCures(mix.Held)),
-        ("If both stream, V2 recommended recovers sooner than V2",
-            mix => mix.Held.Run(ProtocolVersion.V2Recommended)[Measure.Mean] < mix.Held.Run(V2With(FourChoices.Stream))[Measure.Mean]),
-        (_notInReadme, mix => KeepingSavesMost(mix.Held)),
-        ("Copying beyond the break-even gap needs less WAL than always replaying",
-            mix => mix.Held.Run(ProtocolVersion.V2Recommended)[Measure.WalKept] < mix.Held.Run(KeepingWal)[Measure.WalKept]),
-        ("V2 recommended keeps all five promises, if its stream does not slow the copy",
-            mix => mix.Held.Search(ProtocolVersion.V2Recommended).KeepsAll),
+        new("V2 recommended keeps all five promises, if its stream does not slow the copy",
+            mix => mix.WithDefaultTail.Search(_ours).KeepsAll),
     ];
 
     private static Variant KeepingWal => OpenChoices.KeepingWal(ProtocolVersion.V2Recommended);
@@ -52,32 +53,41 @@ public sealed class PublishedClaimsTests
     }
 
     [Fact]
+    [Nightly]
+    public void With_default_settings_each_finding_holds_in_nineteen_mixes_of_twenty() =>
+        Check("## With default settings", _withDefaults, seed => Mix.Draw(_sweep, seed).WithDefaultTail);
+
+    [Fact]
     [BeforePublishing]
-    public void Each_finding_holds_in_nineteen_mixes_of_twenty()
+    public void With_any_tail_each_finding_holds_in_nineteen_mixes_of_twenty() =>
+        Check("## With any rebuild_tail", _withAnyTail, seed => Mix.Draw(_sweep, seed));
+
+    private static void Check(string heading, Claim[] claims, Func<int, Mix> mixOf)
     {
-        var byMix = Enumerable.Range(0, _mixes).AsParallel().Select(seed => Mix.Draw(Sweep, seed))
-            .Select(mix => Array.ConvertAll(_claims, claim => claim.Holds(mix))).ToList();
-        var results = _claims.Select((claim, at) => (
+        var byMix = Enumerable.Range(0, _mixes).AsParallel().Select(mixOf)
+            .Select(mix => Array.ConvertAll(claims, claim => claim.Holds(mix))).ToList();
+        var results = claims.Select((claim, at) => (
             claim.Text, Holding: byMix.Count(holds => holds[at] == true), Reaching: byMix.Count(holds => holds[at] is not null))).ToList();
         var lines = results.Select(one => $"| {one.Text} | {one.Holding} of {one.Reaching} |");
-        DerivedTable.Check(_page, "## The findings", ["| finding | holds in |", "|---|--:|", .. lines]);
+        DerivedTable.Check(_page, heading, ["| finding | holds in |", "|---|--:|", .. lines]);
         results.RemoveAll(one => one.Text == _notInReadme);
         Assert.All(results, one => Assert.True(one.Reaching >= 50 && 20 * one.Holding >= 19 * one.Reaching, one.Text));
     }
 
-    private static Variant V2With(params IEnumerable<Change> changes) => Design.Of(ProtocolVersion.V2).With(changes).AsVariant();
+    private static Variant V2With(params IEnumerable<Change> changes) => Design.Of(_v2).With(changes).AsVariant();
 
-    private static bool? StreamingCures(Mix mix)
+    /// <summary>Null if V1.5 strands no replica.</summary>
+    private static double? StrandsShareOfV15(Mix mix, ProtocolVersion version)
     {
-        var stranded = mix.Run(ProtocolVersion.V2)[Measure.NotRecovered];
-        return stranded > 0 ? mix.Run(V2With(FourChoices.Stream))[Measure.NotRecovered] <= stranded / 10 : null;
+        var stranded = mix.Run(_v15)[Measure.NotRecovered];
+        return stranded > 0 ? mix.Run(version)[Measure.NotRecovered] / stranded : null;
     }
 
     private static bool KeepingSavesMost(Mix mix)
     {
-        var beforeS = mix.Run(V2With(FourChoices.Stream))[Measure.Mean];
+        var beforeS = mix.Run(_v2)[Measure.Mean];
         double SavedS(ProtocolVersion version) => beforeS - mix.Run(version)[Measure.Mean];
-        return SavedS(KeepingWal) > SavedS(ProtocolVersion.V2Recommended) / 2;
+        return SavedS(KeepingWal) > SavedS(_ours) / 2;
     }
 
     /// <summary>What a step adds to a measure.</summary>
@@ -92,9 +102,6 @@ public sealed class PublishedClaimsTests
         return gap < 0 ? EffectOf(mix, step, measure) / gap > 0.5 : null;
     }
 
-    private static double NeedlessShare(Mix mix)
-    {
-        var v2 = ReplayOrCopy.Of(mix.Config, Design.Of(ProtocolVersion.V2), [ProtocolVersion.V2], new(), default)!.Versions[0];
-        return (double)v2.Needless.Sum() / v2.Rebuilds.Sum();
-    }
+    /// <summary><paramref name="Holds"/> gives null if a mix cannot show the claim.</summary>
+    private sealed record Claim(string Text, Func<Mix, bool?> Holds);
 }

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Repository.Claims;
 
@@ -11,8 +12,65 @@ public sealed class ResultTablesTests
     private const string _page = "results/README.md";
     private const int _scenarios = 50_000;
 
-    private static readonly string _streaming = Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0];
-    private static readonly string _bitmaps = Golden.Read(_page).Split("--set 'protocols=")[2].Split('\'')[0];
+    private static readonly string _streaming = ProtocolsOf(command: 2), _bitmaps = ProtocolsOf(command: 3);
+
+    /// <summary>The sweep of the page's first command.</summary>
+    internal static SweepConfig Sweep { get; } = SweepOf(ProtocolsOf(command: 1));
+
+    [Fact]
+    public void The_table_on_failovers_has_the_simulated_numbers_and_the_README_quotes_them()
+    {
+        var sweep = SafetyTest.ConfigOf(Sweep);
+        string[] RowOf(string name)
+        {
+            var version = ProtocolVersion.Find(name, sweep.Protocols)!;
+            var trials = new VersionTrials(sweep, version, default).FinishRange(0, WorkBudget.Scenarios)
+                .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd > 0)).ToList();
+            var label = version == ProtocolVersion.V15 ? "V1.5 without its lag limit and lease" : version.Label;
+            return [label, Percent(trials.Select(trial => trial.Loses)), Percent(trials.Select(trial => trial.Stops))];
+        }
+
+        var rows = Array.ConvertAll(["v1", "v1_5_built", "v1_5", "patched", "v2", "v2_recommended"], RowOf);
+
+        CheckTable("### Its failover is safe", ["loses acknowledged writes", "writes never resume"], rows);
+        AssertSays($"as SeaweedFS built it loses some in {rows[1][1]} of", "README.md");
+        AssertSays($"its writes never resume in {rows[1][2]}", "README.md");
+        AssertSays($"Without its lag limit and lease, it loses some in {rows[2][1]}", "README.md");
+    }
+
+    [Fact]
+    public void The_table_on_recoveries_has_the_simulated_numbers_and_the_README_quotes_them()
+    {
+        const int Scenarios = 100_000;
+        static string[] RowOf(string name)
+        {
+            var version = ProtocolVersion.Find(name, Sweep.Protocols)!;
+            var source = new VersionTrials(Sweep, version, default);
+            var trials = Enumerable.Range(0, Scenarios).Select(scenario => (
+                source.Run(scenario).Result, IsOutrun: source.Parameters.WriteRatePerS >= source.Parameters.CatchupRatePerS)).ToList();
+            static OutcomeKind KindOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
+            var meanS = trials.Select(trial => trial.Result.RecoveryS).Where(double.IsFinite).Average();
+            return
+            [
+                version.Label, Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.CaughtUp)),
+                Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
+                Percent(trials.Where(trial => trial.IsOutrun).Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
+                FormattableString.Invariant($"{meanS:0} s"), NumberText.Bytes(trials.Average(trial => trial.Result.WalPeakBytes)),
+            ];
+        }
+
+        string[] names = ["v1", "v1_5", "patched", "v2", "shared", "held", "v2_recommended"];
+        var rows = names.ToDictionary(name => name, RowOf);
+
+        string[] headings = ["catches up", "never recovers", "the same if writes outrun the catch-up", "recovery, mean", "peak WAL, mean"];
+        CheckTable("### Every replica recovers", headings, rows.Values);
+        Assert.Equal("none", rows["v2"][2]);
+        AssertSays($"V1.5 strands {rows["v1_5"][2]}", "README.md");
+        AssertSays($"V2 strands {rows["shared"][2]} on a shared link", "README.md");
+        AssertSays($"V1.5 only {rows["patched"][2]}", "README.md");
+        AssertSays($"catches up in {rows["v2"][1]} of outages, against V1.5's {rows["v1_5"][1]}", "README.md");
+        AssertSays($"recovers in {rows["v2_recommended"][4]} on average, against V2's {rows["v2"][4]}", "README.md");
+    }
 
     [Fact]
     public void The_table_on_streaming_has_the_simulated_numbers()
@@ -73,20 +131,33 @@ public sealed class ResultTablesTests
         AssertSays($"writes stop for | {stopsS[0] / MinuteS:0} min | {stopsS[1] / HourS:0} h |");
         var recoveriesS = Compare(command: 2, "slowest_s_mean");
         AssertSays($"recovers in | {recoveriesS[0] / DayS:0.0} d | {recoveriesS[1] / MinuteS:0} min |");
-        Assert.Equal([1, 0, 1, 0], Compare(command: 3, "not_recovered"));
+        Assert.Equal([1, 0, 0, 0], Compare(command: 3, "not_recovered"));
+        Assert.Equal([1, 0], Compare(command: 3, "rebuilt")[2..]);
     }
 
     private static List<double> Compare(int command, string column)
     {
-        using var folder = new Sweep.Running.TemporaryFolder();
+        using var folder = new TemporaryFolder();
         var line = Golden.Read(_page).Replace("\\\n", "", StringComparison.Ordinal).Split("walsweep run my-cluster")[command];
         var options = line.Split('\n')[0].Split(' ', StringSplitOptions.RemoveEmptyEntries);
         TestCli.Expect(ExitCode.Done, ["run", "my-cluster", .. options, "--no-slides", "--out", folder.Path]);
         return [.. StoredRows.OfCsv(File.ReadAllText(folder["comparison/comparison.csv"])).Select(row => row.Number(column))];
     }
 
-    private static void AssertSays(FormattableString text) =>
-        MessageAssert.Names(Golden.Read(_page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
+    private static string ProtocolsOf(int command) => Golden.Read(_page).Split("--set 'protocols=")[command].Split('\'')[0];
+
+    private static string Percent(IEnumerable<bool> cases) =>
+        cases.Contains(true) ? NumberText.RarePercent(cases.Average(happens => happens ? 1 : 0)) : "none";
+
+    private static void CheckTable(string heading, string[] columns, IEnumerable<string[]> rows)
+    {
+        static string Line(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |".Replace('\u00a0', ' ');
+        var rule = $"|---|{string.Concat(columns.Select(_ => "--:|"))}";
+        DerivedTable.Check(_page, heading, [Line(columns.Prepend("design")), rule, .. rows.Select(Line)]);
+    }
+
+    private static void AssertSays(FormattableString text, string page = _page) =>
+        MessageAssert.Names(Golden.Read(page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
 
     private static SweepConfig SweepOf(string protocols, params ConfigChange[] changes) =>
         ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols), .. changes]);
