@@ -42,7 +42,7 @@ public sealed class PlanVerbTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy("all-rows", folder["out"], StoredFolder.OtherModel);
-        var (exitCode, output, errors) = TestCli.Run("plan", StoredFolder.PathOf("all-rows.json"), "--out", folder["out"]);
+        var (exitCode, output, errors) = TestCli.Run("plan", StoredFolder.ConfigOf("all-rows"), "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
         MessageAssert.Names(errors, folder["out"], "new folder");
         Assert.StartsWith("scenarios   200 × ", output, StringComparison.Ordinal);

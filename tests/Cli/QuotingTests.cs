@@ -57,7 +57,7 @@ public sealed class QuotingTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy("counts-9", folder["R&D"]);
-        TestCli.Run("run", StoredFolder.PathOf("counts-9.json"), "--out", folder["new"], "--shard", "0/1");
+        TestCli.Run("run", StoredFolder.ConfigOf("counts-9"), "--out", folder["new"], "--shard", "0/1");
         string advice = TestCli.Run("merge", folder["R&D"], folder["new"]).Errors.Split("shards with ")[1].Split(" instead")[0];
         Assert.Equal(["--out", folder["R&D"]], WordsOf($"walsweep {advice}"));
     }

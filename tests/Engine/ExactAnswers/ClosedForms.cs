@@ -51,6 +51,7 @@ internal readonly record struct OneOutage(ScenarioParameters P, double OutageS)
         FsyncS = 1.0 / 2048,
         InflightEntries = 1e9,
         ControlPhaseS = 3,
+        RebuildTail = RebuildTail.Held,
     };
 
     /// <summary>

@@ -68,6 +68,7 @@ public class LossAndRebuildTests(ITestOutputHelper output)
                 CheckpointWindowBytes = windowBytes,
                 SnapshotLagBytes = Math.Floor(windowBytes * random.NextDouble() / 4096) * 4096,
                 RetentionBytes = 4096,
+                RebuildTail = RebuildTail.Held,
             };
             var law = ExactDistribution.Any(random, 1e9, 2e10);
             var bound = law.Quantile(0.2 + (0.6 * random.NextDouble()));

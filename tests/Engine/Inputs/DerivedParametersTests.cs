@@ -32,19 +32,26 @@ public sealed class DerivedParametersTests
             compared++;
             var made = ScenarioParameters.For(timeline, p =>
             {
-                p.Durability = durability;
+                (p.Durability, p.RebuildTail) = (durability, RebuildTail.Held);
                 foreach (var (definition, value) in settings)
                 {
                     definition.Field!.Value.Set(ref p, value);
                 }
 
-                return p;
+                // A scenario file has two defaults of its own.
+                return double.IsNaN(p.CatchupRatePerS) ? p with { CatchupRatePerS = 5 * p.WriteRatePerS } : p;
             });
             Assert.Equal(Text(scripted), Text(made));
         }
 
         Assert.True(compared > 100, $"only {compared} scenarios were accepted");
     }
+
+    [Theory]
+    [InlineData(2, 5_000)]
+    [InlineData(3_000, 15_000)]
+    public void The_catchup_rate_is_five_times_the_write_rate_but_at_least_5000(double writePerS, double catchupPerS) =>
+        Assert.Equal(catchupPerS, ScenarioParameters.For([], p => p with { WriteRatePerS = writePerS }).CatchupRatePerS);
 
     [Fact]
     public void A_write_rate_of_zero_gives_a_valid_scenario()

@@ -9,7 +9,7 @@ public sealed class ScenarioWarningsTests
 
     private static readonly Fault[] _needsRebuild = [new(0, FaultKind.StartsNeedingRebuild, 1)];
 
-    /// <summary>No replica recovers under any version, whether parameters or faults set the rates.</summary>
+    /// <summary>No replica recovers unless its copy is streamed, whether parameters or faults set the rates.</summary>
     [Fact]
     public void A_warning_that_no_replica_can_catch_up_is_confirmed_by_the_trial()
     {
@@ -34,11 +34,11 @@ public sealed class ScenarioWarningsTests
             Assert.Empty(scenario.Validate());
             var warning = Assert.Single(scenario.Warnings()).Rule;
             Assert.StartsWith("no replica can catch up", warning, StringComparison.Ordinal);
-            Assert.Contains("unless the copy is streamed (V2 recommended)", warning, StringComparison.Ordinal);
+            Assert.Contains("unless the copy is streamed", warning, StringComparison.Ordinal);
             var exemptsPacing = warning.Contains("only pacing writes (", StringComparison.Ordinal);
             foreach (var version in ProtocolVersion.All.Except(exemptsPacing ? [ProtocolVersion.V22, ProtocolVersion.V23] : []))
             {
-                Assert.Equal(version == ProtocolVersion.V2Recommended, Simulation.Run(version, in scenario).Ended == Ending.Completed);
+                Assert.Equal(version.StreamsByDefault, Simulation.Run(version, in scenario).Ended == Ending.Completed);
             }
         }
     }
@@ -81,9 +81,9 @@ public sealed class ScenarioWarningsTests
     [Fact]
     public void A_rebuild_whose_WAL_does_not_fit_warns_and_then_fails_or_blocks_writes()
     {
-        var p = ScenarioParameters.For(_needsRebuild, p => p with { VolumeBytes = 1L << 40 });
+        var p = ScenarioParameters.For(_needsRebuild, p => p with { VolumeBytes = 1L << 40, RebuildTail = RebuildTail.Held });
         var scenario = new Scenario(in p, _needsRebuild);
-        Assert.Equal(WarningOf("\"volume_bytes\": \"1TiB\""), Assert.Single(scenario.Warnings()).Rule);
+        Assert.Equal(WarningOf("\"volume_bytes\": \"1TiB\", \"rebuild_tail\": \"held\""), Assert.Single(scenario.Warnings()).Rule);
         Assert.NotEqual(Ending.Completed, Simulation.Run(ProtocolVersion.V2, in scenario).Ended);
         Assert.True(Simulation.Run(ProtocolVersion.V1, in scenario).BlockedS > 0);
         Assert.True(Simulation.Run(ProtocolVersion.V15, in scenario).BlockedS > 0);

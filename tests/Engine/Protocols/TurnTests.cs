@@ -41,10 +41,10 @@ public class TurnTests
     }
 
     [Fact]
-    public void A_permanent_overload_ends_in_an_explicit_failure_under_V2_and_V21()
+    public void With_held_copies_a_permanent_overload_ends_in_an_explicit_failure_under_V2_and_V21()
     {
         var scenario = new TestScenario(
-            new ScenarioParameters { Replicas = 1, Durability = Durability.BestEffort, WriteRatePerS = 6000 },
+            new() { Replicas = 1, Durability = Durability.BestEffort, WriteRatePerS = 6000, RebuildTail = RebuildTail.Held },
             [new(1, FaultKind.LinkDown, 1), new(3, FaultKind.LinkUp, 1)]);
         var (v2, v21) = (scenario.Run(ProtocolVersion.V2), scenario.Run(ProtocolVersion.V21));
         Assert.Equal((Ending.Failed, Cause.RebuildAttempts, true), (v2.Ended, v2.Reason, v2.Explicit));

@@ -17,6 +17,8 @@ internal readonly struct V22Variant : IVariantOfV2
 {
     private static readonly ProtocolVersion _version = ProtocolVersion.Create<V22Variant>("v2_2_variant", "V2.2 variant");
 
+    public static bool StreamsByDefault => false;
+
     [field: ThreadStatic]
     private static V22Rule LeftOut { get; set; }
 

@@ -19,6 +19,8 @@ internal readonly struct V23Variant : IVariantOfV2
 {
     private static readonly ProtocolVersion _version = ProtocolVersion.Create<V23Variant>("v2_3_variant", "V2.3 variant");
 
+    public static bool StreamsByDefault => false;
+
     [field: ThreadStatic]
     private static V23Rule LeftOut { get; set; }
 

@@ -19,6 +19,7 @@ public class BorrowedHistoryTests
         ControlPhaseS = 2,
         VolumeBytes = 1e10,
         RebuildRateBytesPerS = 1e9,
+        RebuildTail = RebuildTail.Held,
     };
 
     private static readonly Fault[] _outages =

@@ -88,7 +88,7 @@ public class ConfigLockTests
     {
         static string Digest(SweepConfig config) =>
             ConfigLock.Digest(config, definition => definition.IsNew || definition == RecoveryParameters.PromotionHold);
-        var config = Configs.With("\"seed\": 1");
+        var config = Configs.With("\"parameters\": {\"rebuild_tail\": \"held\"}");
         var known = Encoding.UTF8.GetString(ConfigLock.Write(config)).Split('\n')
             .Where(line => !Regex.IsMatch(line, $"^  \"(name|title|note|count)\"|\"(promotion_hold|{NewKeys})\""));
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', known)))), Digest(config));
@@ -99,7 +99,7 @@ public class ConfigLockTests
 
     /// <summary>Sweeps that are older than this parameter must still resume.</summary>
     [Fact]
-    public void The_default_rebuild_tail_changes_neither_digest_nor_metadata()
+    public void A_held_rebuild_tail_changes_neither_digest_nor_metadata()
     {
         var (before, same, other) = (Configs.With("\"seed\": 1"), Configs.With("\"parameters\": {\"rebuild_tail\": \"held\"}"),
             Configs.With("\"parameters\": {\"rebuild_tail\": \"rolling\"}"));
@@ -109,7 +109,7 @@ public class ConfigLockTests
         Assert.DoesNotContain(SweepMetadata.Settled(same), pair => pair.Key.EndsWith("rebuild_tail", StringComparison.Ordinal));
 
         Assert.Contains(new("walsweep.constant.rebuild_tail", "rolling"), SweepMetadata.Settled(other));
-        Assert.Equal(["parameters.rebuild_tail was held and is now rolling"], ConfigDifference.Between(before, other).Changes);
+        Assert.Equal(["parameters.rebuild_tail was held and is now rolling"], ConfigDifference.Between(same, other).Changes);
         Assert.Equal(ConfigLock.Digest(other), ConfigLock.Digest(ConfigReader.Parse(ConfigLock.Write(other), "config.lock.json", ".")));
     }
 
@@ -133,7 +133,7 @@ public class ConfigLockTests
                 "durability was sync_quorum and is now sync_all",
                 "rows was all and is now every 3",
                 "parameters.write_rate was 1k/s and is now {\"uniform\":[\"1/s\",\"2000/s\"]}",
-                "parameters.catchup_rate was {\"of\":\"write_rate\",\"times\":5} and is now 9k/s",
+                "parameters.catchup_rate was {\"at_least\":\"5000/s\",\"of\":\"write_rate\",\"times\":5} and is now 9k/s",
                 "weather.outages was 1 and is now 2",
             ],
             difference.Changes);

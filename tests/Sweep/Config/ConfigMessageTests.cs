@@ -75,16 +75,16 @@ public class ConfigMessageTests
         { "parameters.write_rate", "\"61.44GB/s\"", "parameters.write_rate:… 0.001/s and 10M/s…found 15M/s" },
         {
             "parameters.rebuild_tail", "\"roling\"",
-            "parameters.rebuild_tail: …\"held\", \"rolling\", \"streamed\" or \"shared\"…found \"roling\""
+            "parameters.rebuild_tail: …\"held\", …\"shared\" or \"auto\"…found \"roling\""
         },
-        { "parameters.rebuild_tail", "1", "parameters.rebuild_tail: …\"held\", \"rolling\", \"streamed\" or \"shared\"…found 1" },
+        { "parameters.rebuild_tail", "1", "parameters.rebuild_tail: …\"held\", …\"shared\" or \"auto\"…found 1" },
         {
             "parameters.rebuild_tail", "{\"choice\": [\"held\", \"rolling\"]}",
-            "parameters.rebuild_tail: …\"held\", \"rolling\", \"streamed\" or \"shared\"…found an object with \"choice\""
+            "parameters.rebuild_tail: …\"held\", …\"shared\" or \"auto\"…found an object with \"choice\""
         },
         {
-            "parameters.rebuild_tail", "\"auto\"",
-            "parameters.rebuild_tail: cannot be \"auto\"; …\"held\", \"rolling\", \"streamed\" or \"shared\""
+            "parameters.rebuild_target", "\"auto\"",
+            "parameters.rebuild_target: cannot be \"auto\"; …\"in_place\" or \"beside\""
         },
         { "parameters.latency", "\"1 sec\"", "parameters.latency: …duration…found \"1 sec\"; did you mean \"1s\"?" },
         {

@@ -34,13 +34,14 @@ public sealed class WarningTests
     [Theory]
     [InlineData("\"wal_capacity_bytes\": \"16GiB\"", true)]
     [InlineData("\"wal_capacity_bytes\": {\"choice\": [\"16GiB\", \"21GiB\"]}", false)]
-    [InlineData("\"rebuild_tail\": \"streamed\"", false)]
+    [InlineData("", false, "streamed")]
+    [InlineData("", false, "auto")]
     [InlineData("\"changed_fraction\": {\"choice\": [0.5, \"none\"]}", false)]
-    public void A_WAL_device_too_small_for_any_rebuild_gets_a_warning(string parameter, bool isNamed)
+    public void A_WAL_device_too_small_for_any_held_rebuild_gets_a_warning(string parameter, bool isNamed, string tail = "held")
     {
         string[] warnings =
         [
-            .. Configs.With($"\"parameters\": {{\"volume_bytes\": \"1TiB\", {parameter}}}").Warnings.Select(
+            .. Configs.With($"\"parameters\": {{\"volume_bytes\": \"1TiB\", \"rebuild_tail\": \"{tail}\", {parameter}}}").Warnings.Select(
                 warning => $"{warning.Path}: {warning.Message}"),
         ];
         const string expected = "parameters.wal_capacity_bytes: …too small… 20 GiB… 16 GiB…V2 never…V1 and V1.5 stop…";

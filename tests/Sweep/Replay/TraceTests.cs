@@ -69,7 +69,7 @@ public sealed class TraceTests
     [Fact]
     public void A_refused_rebuild_shows_how_much_WAL_it_needed()
     {
-        var script = Golden.Read(Scripts.PathOf("long_disconnect"));
+        var script = Golden.Read(Scripts.PathOf("long_disconnect")).Replace("\"auto\"", "\"held\"", StringComparison.Ordinal);
         var scenario =
             Scripts.Parse(script.Replace("\"parameters\": {",
                 "\"parameters\": { \"rebuild_reservation_bytes\": \"4MiB\", \"horizon\": \"200s\",", StringComparison.Ordinal));

@@ -74,7 +74,7 @@ public sealed class RefusedRunTests
         string root = folder["out"];
         StoredFolder.Copy(name, root, StoredFolder.OtherModel);
         var layout = new ResultsLayout(root);
-        var config = isFromFolder ? SweepFolder.ReadLocked(layout)! : ConfigReader.Load(StoredFolder.PathOf(name + ".json"));
+        var config = isFromFolder ? SweepFolder.ReadLocked(layout)! : ConfigReader.Load(StoredFolder.ConfigOf(name));
         var counted = new ReceiptCounts(config, layout);
         var plan = new PartPlan(config.Count, config.RowsEvery);
         Assert.True(FolderAudit.Of(
@@ -85,7 +85,7 @@ public sealed class RefusedRunTests
         var before = StoredFolder.Everything(root);
         Assert.Throws<OtherSweepException>(() => SweepFolder.Open(root, config));
         string more = folder["more.json"];
-        File.Copy(StoredFolder.PathOf(name + ".json"), more);
+        File.Copy(StoredFolder.ConfigOf(name), more);
         StoredFolder.Replace(more, $"\"count\": {count}", $"\"count\": {count + 100}");
         var refusal = Assert.Throws<OtherSweepException>(() => SweepFolder.Open(root, ConfigReader.Load(more)));
         Assert.EndsWith(_models, Assert.Single(refusal.Changes), StringComparison.Ordinal);
@@ -168,7 +168,7 @@ public sealed class RefusedRunTests
         }
 
         var before = StoredFolder.Everything(folder["results"]);
-        var (exitCode, errors) = RunIn(folder, "run", StoredFolder.PathOf(AllRows + ".json"), "--count", count);
+        var (exitCode, errors) = RunIn(folder, "run", StoredFolder.ConfigOf(AllRows), "--count", count);
         Assert.Equal(ExitCode.OtherSweep, exitCode);
         MessageAssert.Names(errors, facts);
         Assert.Equal(before, StoredFolder.Everything(folder["results"]));
@@ -183,7 +183,7 @@ public sealed class RefusedRunTests
     private static string ConfigOf(TemporaryFolder folder, string count, string title = "Every scenario has rows")
     {
         string path = folder[$"{count}.json"];
-        File.Copy(StoredFolder.PathOf(AllRows + ".json"), path, overwrite: true);
+        File.Copy(StoredFolder.ConfigOf(AllRows), path, overwrite: true);
         StoredFolder.Replace(path, "\"count\": 200", $"\"count\": {count}");
         StoredFolder.Replace(path, "Every scenario has rows", title);
         return path;

@@ -38,7 +38,7 @@ public sealed class SecondReleaseTests
         var before = Part();
         File.Delete(layout.RowsPath(part));
         Assert.Equal(ExitCode.Incomplete, TestCli.Run("status", folder.Path).ExitCode);
-        Assert.Equal(ExitCode.Done, TestCli.Run("run", StoredFolder.PathOf($"{name}.json"), "--out", folder.Path, "--no-report").ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run("run", StoredFolder.ConfigOf(name), "--out", folder.Path, "--no-report").ExitCode);
         Assert.Equal(before.Rows, Part().Rows);
         Assert.Equal(before.Receipt, Part().Receipt);
     }
@@ -48,7 +48,7 @@ public sealed class SecondReleaseTests
     public void Counts_created_without_a_config_accept_current_receipts()
     {
         using var folder = new TemporaryFolder();
-        var run = TestCli.Run("run", StoredFolder.PathOf($"{Single}.json"), "--out", folder.Path, "--no-report");
+        var run = TestCli.Run("run", StoredFolder.ConfigOf(Single), "--out", folder.Path, "--no-report");
         Assert.Equal(ExitCode.Done, run.ExitCode);
         var layout = new ResultsLayout(folder.Path);
         var config = ConfigReader.Load(layout.ConfigLockPath);
@@ -73,7 +73,7 @@ public sealed class SecondReleaseTests
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         var (exitCode, _, errors) =
-            TestCli.Run("run", StoredFolder.PathOf($"{name}.json"), "--count", count, "--out", folder.Path, "--no-slides");
+            TestCli.Run("run", StoredFolder.ConfigOf(name), "--count", count, "--out", folder.Path, "--no-slides");
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Contains($"\nv2,{count},", File.ReadAllText(folder["report/summary.csv"]), StringComparison.Ordinal);
     }
@@ -95,7 +95,7 @@ public sealed class SecondReleaseTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(Single, folder["old"]);
-        TestCli.Run("run", StoredFolder.PathOf($"{Single}.json"), "--out", folder["new"], "--no-report");
+        TestCli.Run("run", StoredFolder.ConfigOf(Single), "--out", folder["new"], "--no-report");
         var (exitCode, _, errors) = TestCli.Run("merge", folder["old"], folder["new"]);
         Assert.Equal(ExitCode.OtherSweep, exitCode);
         Assert.StartsWith($"{folder["old"]} ", errors, StringComparison.Ordinal);
@@ -108,7 +108,7 @@ public sealed class SecondReleaseTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(Bundled, folder.Path);
-        var config = ConfigReader.LoadChanged(StoredFolder.PathOf($"{Bundled}.json"), [new("--count", ConfigKeys.Count, "67110000")]);
+        var config = ConfigReader.LoadChanged(StoredFolder.ConfigOf(Bundled), [new("--count", ConfigKeys.Count, "67110000")]);
         using (var opened = SweepFolder.Open(folder.Path, config))
         {
             var runner = new SweepRunner(opened, SmallSweep.Options(1, config));

@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
+
 namespace WalSweep.Tests.Sweep.Results;
 
 /// <summary>Copies of the results folders in tests/Sweep/Results/Released.</summary>
@@ -9,9 +12,14 @@ internal static class StoredFolder
     /// <summary>An older model version than that of this program.</summary>
     public const int OtherModel = Simulation.ModelVersion - 1;
 
+    private static readonly ConcurrentDictionary<string, Lazy<string>> _configs = new();
+
     public static string PathOf(string name) => Golden.PathOf(Path.Combine("tests", "Sweep", "Results", "Released", name));
 
     public static string LockOf(string name) => new ResultsLayout(PathOf(name)).ConfigLockPath;
+
+    /// <summary>The path of a folder's config, after the changelog's step that keeps the defaults of Release 13.</summary>
+    public static string ConfigOf(string name) => _configs.GetOrAdd(name, _ => new(() => WriteUpgradedConfig(name))).Value;
 
     public static void Copy(string name, string to) => CopyFiles(PathOf(name), to);
 
@@ -47,4 +55,16 @@ internal static class StoredFolder
             .ToDictionary(path => Path.GetRelativePath(root, path), path =>
                 File.Exists(path) ? Convert.ToHexString(File.ReadAllBytes(path)) : "folder"),
         StringComparer.Ordinal);
+
+    private static string WriteUpgradedConfig(string name)
+    {
+        var config = JsonNode.Parse(File.ReadAllText(PathOf($"{name}.json")))!;
+        var parameters = config["parameters"] ??= new JsonObject();
+        parameters["rebuild_tail"] ??= "held";
+        parameters["catchup_rate"] ??= new JsonObject { ["of"] = "write_rate", ["times"] = 5 };
+        var folder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "upgraded-configs"));
+        var path = Path.Combine(folder.FullName, $"{name}.json");
+        File.WriteAllText(path, config.ToJsonString(new() { WriteIndented = true }));
+        return path;
+    }
 }

@@ -101,7 +101,7 @@ public sealed class StoredFolderTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder["out"], Simulation.ModelVersion);
-        string config = StoredFolder.PathOf(name + ".json");
+        string config = StoredFolder.ConfigOf(name);
         var before = TemporaryFolder.StampsOf(folder["out"]);
         Assert.Equal(ExitCode.Done, TestCli.Run("run", config, "--out", folder["out"], "--no-report").ExitCode);
         Assert.Equal(before, TemporaryFolder.StampsOf(folder["out"]));
@@ -150,7 +150,7 @@ public sealed class StoredFolderTests
         Assert.Contains(
             Notice, File.ReadAllText(Path.Combine(new ResultsLayout(folder.Path).ReportFolder, "index.html")), StringComparison.Ordinal);
 
-        TestCli.Expect(ExitCode.Done, "run", StoredFolder.PathOf(Choices + ".json"), "--out", folder["new"], "--no-slides");
+        TestCli.Expect(ExitCode.Done, "run", StoredFolder.ConfigOf(Choices), "--out", folder["new"], "--no-slides");
         Assert.DoesNotContain(
             Notice, File.ReadAllText(Path.Combine(new ResultsLayout(folder["new"]).ReportFolder, "index.html")), StringComparison.Ordinal);
     }
@@ -160,7 +160,7 @@ public sealed class StoredFolderTests
     public void Parts_added_to_an_old_folder_use_its_counts_format()
     {
         using var folder = new TemporaryFolder();
-        string text = File.ReadAllText(StoredFolder.PathOf(Choices + ".json"));
+        string text = File.ReadAllText(StoredFolder.ConfigOf(Choices));
         var few = Configs.Parse(text.Replace("400,\n", "1024,\n", StringComparison.Ordinal));
         var more = Configs.Parse(text.Replace("400,\n", "2000,\n", StringComparison.Ordinal));
         string ranges = FolderAudit.FindIdentity(new ResultsLayout(StoredFolder.PathOf(Choices)))!.TallyFormat;
@@ -197,7 +197,7 @@ public sealed class StoredFolderTests
         Assert.Equal(ExitCode.Done, TestCli.Run("status", folder["out"]).ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder["out"], "--rows", "--table", "summary").ExitCode);
         Assert.Equal(
-            ExitCode.Done, TestCli.Run("run", StoredFolder.PathOf(AllRows + ".json"), "--out", folder["out"], "--no-report").ExitCode);
+            ExitCode.Done, TestCli.Run("run", StoredFolder.ConfigOf(AllRows), "--out", folder["out"], "--no-report").ExitCode);
         Assert.Contains("\"promotion_hold\": ", File.ReadAllText(path), StringComparison.Ordinal);
     }
 

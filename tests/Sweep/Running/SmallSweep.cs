@@ -25,7 +25,7 @@ internal static class SmallSweep
           "name": "long", "count": {{count}}, "protocols": ["v2"],
           "parameters": {
             "event_budget": {{events}}, "rebuild_attempts": "none", "rebuild_reservation_ttl": "1ms", "plan_delay": "0s",
-            "horizon": "3650d", "retention_bytes": "4KiB", "checkpoint_window": "4KiB", "max_sessions": 1
+            "horizon": "3650d", "retention_bytes": "4KiB", "checkpoint_window": "4KiB", "max_sessions": 1, "rebuild_tail": "held"
           },
           "weather": { "outage": "1h" }
         }

@@ -22,7 +22,7 @@ public sealed class SweepMetadataTests
 
         metadata = MetadataOf(
             WalSweep.Tests.Sweep.Config.Configs.With("\"parameters\": {\"write_rate\": {\"uniform\": [\"1k/s\", \"2k/s\"]}}"));
-        Assert.Equal("{\"of\":\"write_rate\",\"times\":5}", metadata["walsweep.multiple.catchup_rate"]);
+        Assert.Equal("{\"at_least\":\"5000/s\",\"of\":\"write_rate\",\"times\":5}", metadata["walsweep.multiple.catchup_rate"]);
     }
 
     [Theory]
@@ -38,7 +38,7 @@ public sealed class SweepMetadataTests
             string[] kinds = [.. _kinds.Where(kind => metadata.ContainsKey($"walsweep.{kind}.{definition.Key}"))];
             bool isColumn = config.Specs.Varied.Concat(config.OwnParameters).Contains(definition)
                 || (definition.IsWeatherFact && config.Specs[definition] is DrawnSpec);
-            bool isNewDefault = definition.IsNew && ConfigLock.IsDefault(config.Specs, definition);
+            bool isNewDefault = definition.IsNew && ConfigLock.IsStoredDefault(config.Specs, definition);
             Assert.True(kinds.Length == (isColumn || isNewDefault ? 0 : 1), $"{definition.Key}: {string.Join(", ", kinds)}");
         }
     }

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Sweep.Scenarios;
 /// <summary>An expectation copied from a run cannot catch a bug, so the shipped scenarios derive theirs in their notes.</summary>
 /// <remarks>
 /// With write rate w, replay rate c, a barrier's round trip r, snapshot_lag L in entries, and copy time S/b:
-/// a chase takes (backlog − one barrier) ÷ (c − w) + r, and the backlog after a copy is L + w·S/b.
+/// a chase takes (backlog − one barrier) ÷ (c − w) + r, and the backlog after a held copy is L + w·S/b.
 /// A round of V2 takes its backlog ÷ c, and the last is followed by r and promotion_hold.
 /// Pinned WAL that rises to x entries at rate u and falls at rate d gives (x²/2u + x²/2d) × entry_bytes.
 /// To avoid rounding errors, time faults so that positions fall between two entries: on a whole second, with 0.5 ms latency and 1k/s.

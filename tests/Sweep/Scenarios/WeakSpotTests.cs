@@ -40,7 +40,7 @@ public sealed class WeakSpotTests
     {
         var spot = _spots.Value[timeline.Name].Scenario;
         Assert.Equal(spot.Timeline, timeline.Faults);
-        Assert.Equal(spot.Parameters, timeline.ParametersWith(RebuildTarget.InPlace, RebuildTail.Held));
+        Assert.Equal(spot.Parameters, timeline.ParametersWith(RebuildTarget.InPlace, RebuildTail.Auto));
     });
 
     [Fact]

@@ -114,7 +114,7 @@ public class ParameterSpaceTests
         var before = Draw(Section(values), out _);
         var value = key is "replicas" ? 3 : key is "barrier_timeout" ? 7 : definition.IsWhole ? 8_388_608 : 0.125;
         value = Math.Clamp(value, Math.Max(definition.Min, definition.Max * 1e-12), definition.Max);
-        value = Units.Words(definition.Unit).Length > 0 ? definition.Max : value;
+        value = Units.Words(definition.Unit).Length > 0 ? Units.ResolvedWords(definition.Unit).Length - 1 : value;
         value = key is "horizon" ? 7777 : key is "entry_bytes" ? 8192 : value;
         value = definition.Unit is UnitKind.EntryRate or UnitKind.ByteRate ? 4321 : value;
         value = key is "snapshot_lag" ? 4096 : value;

@@ -50,12 +50,12 @@ public sealed class SetbacksTests
 
     /// <summary>A counter was used up if the same steps end differently without it.</summary>
     [Theory]
-    [InlineData("rebuild_attempts", 10)]
+    [InlineData("rebuild_attempts", 10, "held")]
     [InlineData("max_sessions", 10)]
     [InlineData("max_rounds", 32)]
     [InlineData("no_progress_rounds", 2)]
-    public void Some_sequence_uses_up_each_counter_of_V2(string key, int value) =>
-        Assert.Contains(Drawn(PlanOf($"\"{key}\": {value}")), drawn =>
+    public void Some_sequence_uses_up_each_counter_of_V2(string key, int value, string tail = "auto") =>
+        Assert.Contains(Drawn(PlanOf($"\"{key}\": {value}, \"rebuild_tail\": \"{tail}\"")), drawn =>
         {
             var (limited, endless) = (drawn.Parameters, drawn.Parameters);
             ParameterSpace.Find(key)!.Field!.Value.Set(ref endless, double.PositiveInfinity);

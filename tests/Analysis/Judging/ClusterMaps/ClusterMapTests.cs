@@ -14,7 +14,8 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
         { "name": "edges", "count": 1,
           "protocols": ["v1_5", "v2", "v2_3", { "name": "patient", "of": "v1_5", "parameters": { "retention_time": "20min" } }],
           "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "catchup_rate": "40k/s", "retention_bytes": "1GiB",
-            "wal_capacity_bytes": "64GiB", "volume_bytes": "256GiB", "rebuild_rate": "400MiB/s", "reconnect_interval": "10ms" },
+            "wal_capacity_bytes": "64GiB", "volume_bytes": "256GiB", "rebuild_rate": "400MiB/s", "reconnect_interval": "10ms",
+            "rebuild_tail": "held" },
           "weather": { "outage": { "log_uniform": ["1s", "8h"] } } }
         """);
 

@@ -74,7 +74,8 @@ public sealed class OwnClusterTests
     public void An_edge_near_two_limits_is_named_after_the_one_that_helps_when_raised()
     {
         const string Settings = """
-            "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB", "rebuild_rate": "200MiB/s"
+            "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB",
+            "rebuild_rate": "200MiB/s", "rebuild_tail": "held"
             """;
         var panel = ClusterView.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default).Panels[^1];
         Assert.Contains(panel.NamedEdges, edge => !edge.EndsCatchup && edge.Words.Label == "replay takes 32 rounds");

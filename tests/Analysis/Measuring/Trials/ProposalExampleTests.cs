@@ -19,6 +19,7 @@ public sealed class ProposalExampleTests
         }));
         Assert.Equal([true, false, true, true], examples[1].Courses.Select(course => course.Recovers));
         Assert.Equal(Cause.StaleAddress, examples[1].Under(ProtocolVersion.V15).Outcome.Reason);
-        Assert.Equal(ProtocolVersion.V2Recommended, Assert.Single(examples[2].Courses, course => course.Recovers).Version);
+        Assert.Equal([false, false, true, true], examples[2].Courses.Select(course => course.Recovers));
+        Assert.Equal(RecoveryPath.CatchupThenRebuild, examples[2].Under(ProtocolVersion.V2).Outcome.Path);
     }
 }

@@ -101,8 +101,8 @@ public sealed class ChoiceTests
 
         Assert.Empty(NeverDrawn(RandomMixes.Draw));
 
-        // The second simulator gets these.
-        Assert.Empty(NeverDrawn(RandomMixes.DrawWithoutBreakEven, RandomMixes.DrawWithBreakEven));
+        // The second simulator gets these. DefaultTailAgreementTests adds the choice that differs only under "auto".
+        Assert.Equal(["rebuild_grant: v2_1"], NeverDrawn(RandomMixes.DrawWithoutBreakEven, RandomMixes.DrawWithBreakEven));
     }
 
     private static ProtocolVersion MixOf(Func<Rule, Choice> choiceOf) => ProtocolVersion.MixOf("mix", "Mix", choiceOf);

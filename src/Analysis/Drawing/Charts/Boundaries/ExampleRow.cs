@@ -45,6 +45,8 @@ internal static class ExampleRow
     /// <summary>What the examples assume beyond the config.</summary>
     private static string Caption(List<ProposalExample> examples, SpaceSpecs specs)
     {
+        bool HasOwnLink(Course course) => course is { Recovers: true, Outcome.Rebuilds: > 0 } && specs.Streams(course.Version)
+            && specs.RebuildTailOf(course.Version) != RebuildTail.Shared;
         List<string> sentences = [];
         if (examples.Exists(example => example.Kind == ExampleKind.NewAddress))
         {
@@ -52,9 +54,9 @@ internal static class ExampleRow
             sentences.Add($"We let the control plane miss the new address{(noticesAll ? ", which never happens in the sweep" : "")}.");
         }
 
-        if (examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Find(StreamsBesideCopy) is { } streaming)
+        if (examples.Find(example => example.Kind == ExampleKind.Outrun)?.Courses.Exists(HasOwnLink) == true)
         {
-            sentences.Add($"{streaming.Version.Label} gets extra bandwidth for its copy.");
+            sentences.Add("Writes that are streamed during a copy get extra bandwidth.");
         }
 
         return sentences.Count == 0 ? "Each bar ends when the replica is in sync." : string.Join(' ', sentences);
@@ -89,9 +91,6 @@ internal static class ExampleRow
         var hasTime = course.Recovers && !double.IsNaN(course.Outcome.RecoveryS);
         return $"{course.Version.Label} {(hasTime ? "recovers in " : "")}{ResultOf(course)}";
     }
-
-    private static bool StreamsBesideCopy(Course course) =>
-        course is { Recovers: true, Version.CopiesLive: true, Outcome.Rebuilds: > 0 };
 
     private static Chart Draw(ProposalExample example, int rows)
     {
