@@ -4,6 +4,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Analysis.Timeline;
 
 namespace WalSweep.Slides;
@@ -14,22 +15,21 @@ internal static class StorySlides
     /// <summary>The title says what the sweep found. What to build comes later.</summary>
     internal static Slide? Answer(SweepReport report)
     {
-        const int UsualLines = 2;
         var (findings, answer) = (report.Findings(), report.Answer());
-        if (answer.Table is null)
+        if (answer.Measures is null)
         {
             return null;
         }
 
-        var words = new ShortAnswer(findings, answer);
-        var (title, caption) = (words.Title, words.Caption);
-        var mixed = answer.Mixed is null ? "" : $", averaged over {answer.Mixed.OnSlide}";
-        string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", answer.SampleNote, ControlPlaneShare.Assumption(findings)];
-        var table = WithoutAmended(new ShortTable(findings, answer).Build(title), findings, [title, .. caption]);
-        return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), table) with
+        var table = answer.Deciding is { } deciding ? DecidingSection.Table(deciding, DecidingSection.MainRows(deciding, 1)) : answer.Measures;
+        var mixed = MixedChoices.Find(findings.Config, findings.Versions) is { } choices ? $", averaged over {choices.OnSlide}" : "";
+        string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", ControlPlaneShare.Assumption(findings)];
+        var sentences = string.Join(' ', answer.Sentences).Split(". ", count: 2);
+        string?[] caption = [.. sentences.Skip(1), findings.StoppedWrites, .. answer.Safety, answer.Link];
+        return TableSlide.Of($"{sentences[0].TrimEnd('.')}.", string.Join(' ', origin.OfType<string>()), table) with
         {
-            Caption = string.Join(' ', caption),
-            CaptionLines = Math.Max(UsualLines, caption.Count - 1),
+            Caption = string.Join(' ', caption.OfType<string>()),
+            CaptionLines = 3,
         };
     }
 

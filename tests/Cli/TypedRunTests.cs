@@ -30,15 +30,7 @@ public sealed class TypedRunTests : IDisposable
     {
         var (run, stored) = Start(typed.Split(' '));
         var full = stored.RunChanged("advised", change.Split(' '))[1..];
-        Assert.Equal(expected is null ? full : $"run {expected}".Split(' '), run.Shorten(full, stored.Config));
-    }
-
-    [Fact]
-    public void A_check_keeps_only_the_options_that_change_the_scenarios()
-    {
-        var (run, stored) = Start("boundaries --count 5k --set seed=3 --protocols v2,v2_recommended --compare none".Split(' '));
-        var full = stored.Words("check", stored.Lock, "--protocols", "v2_recommended")[1..];
-        Assert.Equal("check boundaries --set seed=3 --protocols v2_recommended", string.Join(' ', run.Shorten(full, stored.Config)));
+        Assert.Equal(expected is null ? full : $"run {expected}".Split(' '), run.Shorten(full));
     }
 
     /// <summary>A folder that keeps an earlier version of a shipped config differs from the file in the same way.</summary>
@@ -50,11 +42,11 @@ public sealed class TypedRunTests : IDisposable
     {
         File.WriteAllText(_folder["typed.json"], _config);
         var (run, stored) = Start(_folder["typed.json"]);
-        string[][] commands = [stored.RunChanged("advised", _advice.Split(' '))[1..], stored.Words("check", stored.Lock)[1..]];
-        Assert.All(commands, full => Assert.NotEqual(full, run.Shorten(full, stored.Config)));
+        var full = stored.RunChanged("advised", _advice.Split(' '))[1..];
+        Assert.NotEqual(full, run.Shorten(full));
 
         File.WriteAllText(_folder["typed.json"], _config.Replace(before, after, StringComparison.Ordinal));
-        Assert.All(commands, full => Assert.Equal(full, run.Shorten(full, stored.Config)));
+        Assert.Equal(full, run.Shorten(full));
     }
 
     [PosixFact]
@@ -62,16 +54,16 @@ public sealed class TypedRunTests : IDisposable
     public void The_printed_command_runs_into_a_new_folder_and_never_names_one_that_exists()
     {
         File.WriteAllText(_folder["typed.json"], _config);
-        string AdviceAfter(string typed) => Run($"{typed} --no-slides").Split("To try the advice:\n    walsweep ")[1].Split('\n')[0];
+        string AdviceAfter(string typed) => Run($"{typed} --no-slides").Split("To try the advice (>): walsweep ")[1].Split('\n')[0];
 
         var advice = AdviceAfter("run typed.json");
-        Assert.Matches(@"^run typed.json --no-slides --set parameters.retention_bytes=\dGiB$", advice);
+        Assert.Matches(@"^run typed.json --no-slides --set retention_bytes=[\d.]+GiB$", advice);
         Assert.DoesNotContain("--out", AdviceAfter("run results/typed/config.lock.json"), StringComparison.Ordinal);
-        MessageAssert.Names(AdviceAfter("run typed.json --set name=typed"), "--out results/typed-advised-");
+        MessageAssert.Names(AdviceAfter("run typed.json --set name=typed"), "--out results/typed-changed-");
 
         Run($"{advice} --no-report");
         Assert.Equal(2, Directory.GetDirectories(_folder["results"]).Length);
-        MessageAssert.Names(AdviceAfter("run typed.json"), "--out results/typed-advised-");
+        MessageAssert.Names(AdviceAfter("run typed.json"), "--out results/typed-changed-");
     }
 
     private string Run(string command)

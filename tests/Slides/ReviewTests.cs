@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Reports;
@@ -17,39 +18,32 @@ public sealed class ReviewTests
         var (pdf, slides) = (ReviewOf(report), SlidesOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "If the primary fails during an outage, V1.5 loses writes in 3.5…of scenarios, and V2 in none.\n"
+            "V1.5 never recovers in 1.…of scenarios, and V2 in none.\n"
                 + "…V1.5 never reconnects, and V2 recovers in …\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
-                + "Against V1.5, V2 cuts lost writes* from 3.5…to none, mostly through strict failover\n"
+                + "Against V1.5, V2 …\n"
                 + "…fits the retention…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
                 + "Rebuild only if a copy is faster…\nV2 can rebuild too soon for volumes over …\n"
                 + "Build V2 recommended…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
-        Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(pages[0], Packed("V2 recommended keeps the WAL"), Packed("where both recover"));
+        Assert.All(pages.Skip(1), page => Assert.DoesNotMatch("(?<!sync)_", page));
+        MessageAssert.Names(pages[0], Packed("V2 on a shared link"), Packed("if at most one disk is lost"));
         MessageAssert.Names(pages[1], Packed("miss the new address, which never happens in the sweep"));
-        MessageAssert.Names(pages[10], Packed("If both stream"));
-        MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("or 0.5 % as SeaweedFS built it"));
-        MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("any version can do this"));
+        MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("V1.5 as SeaweedFS built it loses writes in 0."));
+        MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("As SeaweedFS built it"));
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
         MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("keeps the WAL that a replica needs"));
         MessageAssert.Names(pages[9], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
         MessageAssert.Names(pages[8], Packed(FourChoices.Formula), Packed("Both designs stream"));
-        var advice = BoundarySlide.Of(AdviceRow.Of(report.Findings().LimitStudy!)!, origin: "");
-        MessageAssert.Fits("If V2 keeps fixed limits, set the retention to … and the round limit to …", advice.Title);
-        var (now, advised, _) = report.Findings().LimitStudy!.Confirmed!;
-        MessageAssert.Names(PagesOf(Slide.ToPdf("", [advice]))[0], CaughtUp(now), CaughtUp(advised));
         var choice = ChoiceRow.Of(report.Findings().LimitEvidence!.Forced!, ProtocolVersion.V2, report.Findings().Config.Protocols)!;
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
         Assert.All(pages, page => Assert.DoesNotContain(Packed("the listed"), page, StringComparison.Ordinal));
         Assert.Equal(pdf, ReviewOf(report));
         CheckBrevity(report);
-
-        static string CaughtUp(ExperimentResult point) => Packed(Measure.CaughtUp.Text(point[Measure.CaughtUp]));
     }
 
     [Theory]
@@ -106,10 +100,9 @@ public sealed class ReviewTests
         var report = ReportOf("my-cluster", 300, changes);
         var slide = StorySlides.Answer(report)!;
         MessageAssert.Names(slide.Title, "patient catches up");
-        var meansS = report.Findings().Versions.ConvertAll(version => VersionMeasure.Of(report.Findings(), Measure.Mean, version).Value);
-        Assert.True(meansS[1] > 2 * meansS[0]);
-        var row = string.Concat(meansS.Select(Measure.Mean.Text).Prepend("Mean time to first recovery"));
-        MessageAssert.Names(PagesOf(Slide.ToPdf("", [slide]))[0], Packed(row));
+        var tailsS = report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
+        Assert.True(tailsS[1] > 2 * tailsS[0]);
+        MessageAssert.InOrder(PagesOf(Slide.ToPdf("", [slide]))[0], [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
     }
 
     /// <summary>SeaweedFS's V1.5 loses these writes too, because no replica lags.</summary>
@@ -128,8 +121,10 @@ public sealed class ReviewTests
         Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
         bool IsTooLong(string caption)
         {
-            // The first slide never drops a warning on safety or stopped writes.
-            string?[] warnings = [report.Answer().StoppedWrites?.Split(". ")[0], .. AnswerWarnings.OnSafety(findings)];
+            // No slide drops a warning on safety, stalled writes or the link, or V1.5's share as built.
+            var answer = report.Answer();
+            string?[] warnings = [findings.StoppedWrites, .. answer.Safety, answer.Link, .. findings.CaveatOnV15, findings.Steps?.LossesOfV15?.Caveat];
+            caption = Regex.Replace(caption, $@"Without {LossesOfV15.Gates}, .*?\.( |$)", "");
             caption = warnings.OfType<string>()
                 .Aggregate(caption, (rest, warning) => Regex.Replace(rest, $@"{Regex.Escape(warning)}\.?", ""));
             var sentences = Regex.Split(caption.Trim(), @"(?<=[.?]) ");

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Reports;
@@ -43,120 +44,39 @@ public sealed class StorySlideTests
     private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
     [Fact]
-    public void Lost_writes_in_the_safety_test_lead_the_first_slide_and_the_steps_quote_the_same_shares()
-    {
-        var report = _wan.Value.Report;
-        string Lost(ProtocolVersion version) => NumberText.Percent(VersionMeasure.Of(report.Findings(), Measure.LostInTest, version).Value);
-        var slide = StorySlides.Answer(report)!;
-        Assert.Equal(
-            $"If the primary fails during an outage, V1.5 loses writes in {Lost(_v15)} of scenarios, and V2 in {Lost(_v2)}.", slide.Title);
-        MessageAssert.Names(TextOf(slide), Packed($"fails too {Lost(_v15)} {Lost(_v2)}"), Packed("every version can lose"));
-        var steps = StorySlides.Steps(report.Findings().Steps!);
-        MessageAssert.Names(steps.Title, $"from {Lost(_v15)} to {Lost(_v2)}, mostly through strict failover");
-    }
-
-    [Fact]
-    public void Without_losses_the_first_slide_leads_with_the_replicas_that_recover()
+    public void The_first_slide_has_the_headline_and_the_rows_of_the_answer()
     {
         var (report, simulated) = _rounds.Value;
-        string Recovered(ProtocolVersion version) => NumberText.Percent(
-            simulated.Trials.Where(trial => trial.Version == version).Average(trial => trial.Outcome.Ended == Ending.Completed ? 1 : 0));
+        var stranded = simulated.Trials.Where(trial => trial.Version == _v15).Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
         var slide = StorySlides.Answer(report)!;
-        Assert.Equal($"V1.5 recovers its replicas in {Recovered(_v15)} of scenarios, and V2 in {Recovered(_v2)}.", slide.Title);
-        MessageAssert.Names(slide.Caption, "V2 recommended keeps the WAL");
-        Assert.DoesNotContain(ShortAnswer.NoLimitReached, slide.Caption, StringComparison.Ordinal);
-    }
+        Assert.Equal($"V1.5 never recovers in {NumberText.RarePercent(stranded)} of outages, and V2 in none.", slide.Title);
 
-    /// <summary>No study can lift a retention that the device is a multiple of.</summary>
-    [Fact]
-    public void A_limit_that_cannot_be_lifted_still_counts_as_reached()
-    {
-        var swept = Sweep("""
-            "parameters": { "write_rate": "1k/s", "retention_bytes": "256MiB",
-              "wal_capacity_bytes": { "of": "retention_bytes", "times": 40 } },
-            "weather": { "outage": { "log_uniform": ["1s", "10min"] } }
-            """);
-        Assert.DoesNotContain(ShortAnswer.NoLimitReached, StorySlides.Answer(swept.Report)!.Caption, StringComparison.Ordinal);
+        var deciding = report.Findings().Deciding!;
+        var advice = DecidingSection.Table(deciding, [deciding.Advice!]);
+        MessageAssert.Names(TextOf(slide), Packed(string.Concat(advice.ShownColumns().Select(column => advice.Rows[0].Cells[column].Text))));
+        MessageAssert.Names(slide.Caption, "under V2 unless a disk dies");
     }
 
     [Fact]
-    public void Stuck_writes_lead_before_catch_ups_and_the_slide_says_that_no_limit_is_reached()
-    {
-        var slide = StorySlides.Answer(_nvme.Value.Report)!;
-        MessageAssert.InOrder(slide.Title, "If the primary fails during an outage, V2 leaves writes stuck in", "and V1.5 in none");
-        MessageAssert.Names(slide.Caption, ShortAnswer.NoLimitReached, "stops writes for the whole outage");
-        Assert.DoesNotContain("best_effort", slide.Caption, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("v2", "V2 catches up in … of scenarios, and recovers its replicas in …%.")]
-    [InlineData("v1_5", "If the primary fails during an outage, V1.5 loses writes in …% of scenarios.")]
-    public void The_title_about_a_single_version_has_numbers(string version, string title)
-    {
-        ConfigChange[] changes = [new("--set", "protocols", $"[\"{version}\"]"), new("--set", "parameters.retention_bytes", "1GiB")];
-        MessageAssert.Fits(title, StorySlides.Answer(ReportOf("regions", 500, changes))!.Title);
-    }
+    public void The_first_slide_says_if_the_mode_stops_writes() =>
+        MessageAssert.Names(StorySlides.Answer(_nvme.Value.Report)!.Caption, "stops writes for the whole outage");
 
     [Fact]
-    public void The_means_where_both_recover_are_those_of_the_trials()
-    {
-        var (report, simulated) = _rounds.Value;
-        IEnumerable<double> TimesOf(ProtocolVersion version) =>
-            simulated.Trials.Where(trial => trial.Version == version).Select(trial => trial.Outcome.RecoveryS);
-        var both = TimesOf(_v15).Zip(TimesOf(_v2)).Where(times => double.IsFinite(times.First + times.Second)).ToList();
-        var means = report.Answer().CommonMeans!;
-        Assert.Equal(1, means.RivalS / both.Average(times => times.First), tolerance: 0.01);
-        Assert.Equal(1, means.SubjectS / both.Average(times => times.Second), tolerance: 0.01);
-
-        var row = $"where both recover {Measure.Mean.Text(means.RivalS)} {Measure.Mean.Text(means.SubjectS)} Peak WAL";
-        MessageAssert.Names(TextOf(StorySlides.Answer(report)!), Packed(row));
-        Assert.Contains(means.Sentence, report.Answer().Notes);
-    }
-
-    /// <summary>V2 abandons a few replicas, but most of its lead comes from catching up.</summary>
-    [Fact]
-    public void Those_means_are_left_out_if_they_hardly_change_the_gap()
-    {
-        var report = Sweep("""
-            "parameters": {
-              "write_rate": { "log_uniform": ["0.5MB/s", "20MB/s"] }, "entry_bytes": "64KiB", "catchup_rate": "100MB/s",
-              "volume_bytes": "16TiB", "rebuild_rate": "120MB/s", "wal_capacity_bytes": "2TiB", "retention_bytes": "100GiB"
-            },
-            "weather": { "outage": { "log_uniform": ["10min", "24h"] } }
-            """).Report;
-        Assert.True(report.Findings().TotalsOf(_v2).CountOf(OutcomeKind.NotRecovered) > 0);
-        Assert.Null(report.Answer().CommonMeans);
-    }
+    public void The_title_about_a_single_version_has_numbers() => MessageAssert.Fits(
+        "V2 catches up in … of outages, and stalls writes for over a minute in …%.",
+        StorySlides.Answer(ReportOf("regions", 500, new ConfigChange("--set", "protocols", $"[\"{_v2.Name}\"]")))!.Title);
 
     [Fact]
-    public void The_first_slide_colours_gains_and_prices()
+    public void The_slides_with_V1_5s_lost_writes_have_its_share_as_built()
     {
-        var table = ShortTableOf(_rounds.Value.Report);
-        (bool IsGain, bool IsPrice) MarksOf(int row, string column)
-        {
-            var cell = table.Rows[row].Cells[table.Columns.ToList().FindIndex(one => one.Name == column)];
-            return (cell.IsGain, cell.IsBroken);
-        }
+        var findings = ReportOf("regions", 3000).Findings();
+        var losses = findings.LossesOfV15!;
+        var (asBuilt, ours) = (LossesOfV15.ShareText(losses.AsBuilt), LossesOfV15.ShareText(losses.WithoutGates));
+        MessageAssert.InOrder(StorySlides.Loss(findings.Safety.Loss!).Caption, "as SeaweedFS built it", "never resume", LossesOfV15.Gates, ours);
 
-        Assert.Equal([(false, false), (false, true), (true, false)], Enumerable.Range(0, 3).Select(row => MarksOf(row, "recovered")));
-
-        // V2's mean is lower only because it abandons the slow replicas.
-        Assert.Equal((false, false), MarksOf(1, Measure.Mean.Name));
-    }
-
-    [Fact]
-    public void The_first_slide_has_no_row_that_flatters_a_version_for_losing_writes()
-    {
-        static List<string> Shown(ReportTable table) => [.. table.ShownColumns().Select(column => table.Columns[column].Name)];
-        var report = ReportOf("boundaries", 2000);
-        string[] flattering = ["finds_primary", Measure.StuckInTest.Name];
-        Assert.Empty(flattering.Except(Shown(report.Answer().Table!)));
-        Assert.Equal(
-            ["protocol", "safe", "test_losses", "recovered", "caught_up", "blocked_long", "recovery_s_mean", "wal_peak_bytes_mean"],
-            Shown(ShortTableOf(report)).Except(["common_mean"]));
-
-        // Here V1.5 loses no write, so stuck writes are a price of V2.
-        Assert.Contains(Measure.StuckInTest.Name, Shown(ShortTableOf(_nvme.Value.Report)));
+        var steps = StorySlides.Steps(findings.Steps!);
+        MessageAssert.InOrder(steps.Caption, "As SeaweedFS built it", asBuilt, "never resume", LossesOfV15.Gates);
+        Assert.DoesNotContain("lost writes", steps.Title, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -186,16 +106,14 @@ public sealed class StorySlideTests
     [Fact]
     public void The_choices_say_what_to_build_only_if_the_answer_recommends_it()
     {
-        Assert.Equal("Build V2 recommended: V2 with these four choices.", ChangesOf(_rounds.Value.Report).Title);
+        Assert.Equal("Build V2 recommended: V2 with three changes.", ChangesOf(_rounds.Value.Report).Title);
 
         var unsound = ChangesOf(_wan.Value.Report);
-        Assert.Equal(ChangeSection.Subject, unsound.Title);
+        Assert.Equal("Three changes that we would make to V2.", unsound.Title);
         MessageAssert.Names(unsound.Caption, "can still lose acknowledged writes");
     }
 
     private static TableContent ChangesOf(SweepReport report) => (TableContent)ChangeSection.Of(report.Findings())!.Slides[0];
-
-    private static ReportTable ShortTableOf(SweepReport report) => new ShortTable(report.Findings(), report.Answer()).Build(title: "");
 
     private static string TextOf(Slide slide) => PagesOf(Slide.ToPdf("", [slide]))[0];
 

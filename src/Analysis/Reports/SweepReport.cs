@@ -47,14 +47,13 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
         var warnings = string.Join(' ', FolderWarnings.Concat(Warnings(findings, hasFailures)));
         var cautions = answer.Cautions;
-        var notes = answer.Notes.Append(answer.SampleNote).OfType<string>();
-        return new ReportPage(config.Title, note, Origin, [.. cautions, .. notes], config.Protocols, sections)
+        return new ReportPage(config.Title, note, Origin, [.. cautions, .. answer.Notes], config.Protocols, sections)
         {
             Finding = answer.Sentences[0],
             Cautions = cautions,
-            Numbers = answer.Table,
-            SafetyInWords = answer.SafetyInWords,
-            Recommendations = answer.Recommendations.ConvertAll(advice => advice.OnPage(findings.Commands)),
+            Numbers = answer.Measures,
+            SafetyInWords = answer.Flaws,
+            Recommendations = answer.Recommendations(),
             Verdict = answer.Json(FolderWarnings),
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Warning = warnings.Length > 0 ? warnings : null,

@@ -19,6 +19,14 @@ internal static partial class SpecText
     public static string LeastText(this RelativeSpec multiple, UnitKind unit) =>
         multiple.Least > 0 ? $" (at least {Units.Format(multiple.Least, unit)})" : "";
 
+    /// <summary>A size or a byte rate as a config would write it if that is short, such as 40 MB/s. Otherwise it is rounded.</summary>
+    public static string Brief(double value, UnitKind unit)
+    {
+        const int MostDigits = 3;
+        var written = AsWritten(value, unit);
+        return written.Count(char.IsAsciiDigit) <= MostDigits ? written : NumberText.Bytes(value) + (unit == UnitKind.ByteRate ? "/s" : "");
+    }
+
     /// <summary>A value as written in a config: 1 GB, not 954 MiB.</summary>
     public static string AsWritten(double value, UnitKind unit) => Spaced(Units.Format(value, unit));
 

@@ -11,7 +11,7 @@ namespace WalSweep.Cli;
 internal sealed class TypedRun(ParseResult call, ConfigArguments arguments)
 {
     /// <summary>Returns the command itself if no shorter one is safe. Neither has the program's name.</summary>
-    public string[] Shorten(string[] command, SweepConfig stored)
+    public string[] Shorten(string[] command)
     {
         // A pipe cannot be read again. It has no length, or is reached through a link such as /dev/stdin.
         if (new FileInfo(arguments.PathIn(call)) is not { Exists: true, LinkTarget: null, Length: > 0 })
@@ -21,13 +21,7 @@ internal sealed class TypedRun(ParseResult call, ConfigArguments arguments)
 
         try
         {
-            var shorter = command switch
-            {
-                ["run", ..] => RunAgain(Parse(command)),
-                ["check", _, SweepId.Option, _, .. var options] => Check(options, stored),
-                _ => null,
-            };
-            return shorter ?? command;
+            return RunAgain(Parse(command)) ?? command;
         }
         catch (Exception refusal) when (refusal is ConfigException or UsageException)
         {
@@ -54,19 +48,5 @@ internal sealed class TypedRun(ParseResult call, ConfigArguments arguments)
         var sweep = arguments.Read(fromTyped);
         var isFolderTaken = Path.Exists(SweepArguments.FolderFor(sweep.Name, given: null));
         return !isFolderTaken && AreSame(sweep, arguments.Read(fromStored)) ? words : null;
-    }
-
-    /// <summary>The options choose the version. Null if that needs the stored config, or if the user's words give another sweep.</summary>
-    private string[]? Check(string[] options, SweepConfig stored)
-    {
-        var changes = arguments.ChangesIn(call).ToList();
-        changes.RemoveAll(change => change.Origin == ConfigChange.ProtocolsOption || change.Path == ConfigKeys.Count);
-        var definesVersions = changes.Exists(change => change.Path == ConfigKeys.Protocols);
-        if (definesVersions || !AreSame(arguments.Read(call), stored))
-        {
-            return null;
-        }
-
-        return ["check", arguments.WordIn(call), .. changes.SelectMany(change => change.Arguments), .. options];
     }
 }

@@ -111,9 +111,8 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         // The new folder is named after this one, which "." and ".." do not allow.
         var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
         var commands = new SweepCommands(Sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
-        string CommandOf(Recommendation advice) =>
-            advice.CommandFor(commands) is [_, .. var words] ? CommandText.Of(typed?.Shorten(words, Sweep.Config) ?? words) : "";
-        return Answer?.Lines(streams.Width, streams.OutputIsTerminal, CommandOf) ?? [];
+        var command = Answer?.AdviceCommand(commands) is [_, .. var words] ? CommandText.Of(typed?.Shorten(words) ?? words) : "";
+        return Answer?.Lines(streams.Width, streams.OutputIsTerminal, command) ?? [];
     }
 
     /// <summary>Prints the answer as the command's output.</summary>

@@ -32,11 +32,10 @@ public sealed class AnswerFormTests
         [
             (@"Do discarded writes stay out\? +no ", "can bring discarded writes back"),
             (@"Is there only one primary\? +no +yes", "V1.5 can have two primaries at once."),
-            (@"Writes stuck if the primary fails +\S", "V2 leaves writes stuck in"),
         ];
         Assert.All(flaws, flaw =>
         {
-            Assert.All([terminal, page], shown => Assert.Matches(flaw.Row, shown));
+            Assert.Matches(flaw.Row, page);
             Assert.All([terminal, page], shown => Assert.DoesNotContain(flaw.Sentence, shown, StringComparison.Ordinal));
             Assert.Single(remarks, remark => remark.Contains(flaw.Sentence, StringComparison.Ordinal));
             Assert.Single(findings, finding => finding.Contains(flaw.Sentence, StringComparison.Ordinal));
@@ -47,8 +46,8 @@ public sealed class AnswerFormTests
     public void A_promise_that_every_version_keeps_gets_no_extra_row()
     {
         using var sweep = Sweep(""" "protocols": ["v2_amended", "v2_recommended"] """);
-        MessageAssert.Names(sweep.Text, "Are acknowledged writes safe? yes yes");
-        Assert.DoesNotMatch("only one primary|find a primary|stuck", sweep.Text);
+        Assert.Equal("yes, if at most one disk is lost", sweep.Cell("v2_recommended", "safe"));
+        Assert.DoesNotContain(sweep.Table.Columns, column => column is { Name: "one_primary" or "finds_primary", Heading: not null });
         Assert.Empty(sweep.Faults());
     }
 
@@ -63,37 +62,6 @@ public sealed class AnswerFormTests
         Assert.Empty(sweep.Faults());
     }
 
-    [Fact]
-    public void The_advice_has_two_labelled_parts()
-    {
-        using var sweep = Sweep(""" "protocols": ["v1_5", "v2"], "parameters": { "volume_bytes": "300GiB" } """);
-        MessageAssert.InOrder(sweep.Text, "\nTo tune V2: set the retention to", "\nTo change the design: build V2 recommended.");
-        Assert.DoesNotMatch("must also copy|usually faster", sweep.Text);
-        Assert.Equal(
-            ["To change the design", "To tune V2"],
-            sweep.Json["recommendations"]!.AsArray().GetValues<string>().Select(advice => advice.Split(':')[0]));
-    }
-
-    /// <summary>Under sync_all no replica misses a write. With a quorum, some miss more than the retention.</summary>
-    [Fact]
-    public void Advice_to_use_sync_quorum_gives_the_price_that_a_sweep_with_it_shows()
-    {
-        using var all = Sweep(""" "protocols": ["v1_5", "v2"], "durability": "sync_all" """);
-        using var quorum = Sweep(""" "protocols": ["v1_5", "v2"], "durability": "sync_quorum" """);
-        var (before, after) = (all.Cell("v2", "no_rebuild"), quorum.Cell("v2", "no_rebuild"));
-        Assert.NotEqual(before, after);
-        MessageAssert.InOrder(
-            all.Text, "Under sync_all, V2 stops writes", "use sync_quorum", $"Price of sync_quorum for V2: no rebuild {before} → {after}");
-    }
-
-    [Fact]
-    public void A_quorum_that_costs_nothing_gets_no_price()
-    {
-        using var sweep = Sweep(""" "protocols": ["v1_5", "v2"], "durability": "sync_all" """, """ "weather": { "outage": "8s" } """);
-        MessageAssert.Names(sweep.Text, "use sync_quorum");
-        Assert.DoesNotContain("Price of sync_quorum", sweep.Text, StringComparison.Ordinal);
-    }
-
     /// <summary>A copy takes longer than the WAL device lasts, and the writes fill the link that the copy uses.</summary>
     [Fact]
     public void Every_note_that_applies_is_shown_however_many_there_are()
@@ -102,10 +70,10 @@ public sealed class AnswerFormTests
             "protocols": ["v1_5", "v2"], "durability": { "choice": ["best_effort", "sync_quorum"] },
             "parameters": { "write_rate": "95MB/s", "catchup_rate": "400MB/s", "rebuild_rate": "100MB/s", "volume_bytes": "100GiB" }
             """);
+        MessageAssert.Names(sweep.Text, "Under best_effort, every version can lose writes.", "V2 needs a link of");
         MessageAssert.Names(
-            sweep.Text, "Under best_effort, every version can lose writes.", "V1.5 lost no write in this sample",
-            "streams writes during a copy; with that alone, V2 recovers in", FourChoices.Condition);
-        MessageAssert.Names(string.Join(' ', sweep.Opening.Notes), "\"Yes\" means that it found none", "We assume that catchup_rate");
+            string.Join(' ', sweep.Opening.Notes), "V1.5 lost no write in this sample", "\"Yes\" means that it found none",
+            "We assume that catchup_rate");
     }
 
     [Theory]

@@ -6,33 +6,31 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>An answer leads with what its sweep found. Each sweep is checked against its rows.</summary>
 public sealed class HeadlinePairTests
 {
-    private const string _neitherCatchesUp = "V2 catches up in 0 % of scenarios, and V1.5 in 0 %.";
-    private const string _onlyV2CatchesUp = "V2 catches up in 100 % of scenarios, and V1.5 in 0 %.";
+    private const string _neitherCatchesUp = "Both catch up in 0 %.";
+    private const string _onlyV2CatchesUp = "V2 catches up in 100 % of outages, and V1.5 in 0 %.";
+    private const string _v15Strands = "V1.5 never recovers in 100 % of outages, and V2 in none.";
 
     [Theory]
     [Heavy]
     [InlineData(
         """ "rebuild_tail": "rolling" """, """ "outage": "1min" """,
-        $"{_neitherCatchesUp} V2 recovers its replicas in 100 % of scenarios, and V1.5 in 0 %.")]
+        $"{_v15Strands} {_neitherCatchesUp}")]
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
-        $"{_onlyV2CatchesUp} V2 recovers its replicas in 100 % of scenarios, and V1.5 in 0 %.")]
+        $"{_v15Strands} V2 catches up in 100 %, and V1.5 in 0 %.")]
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V1.5 catches up in 100 % of scenarios, and V2 in 0 %. V1.5 blocks writes for over a minute in 100 % of scenarios, and V2 in 0 %.")]
+        "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V1.5 catches up in 100 %, and V2 in 0 %.")]
     [InlineData(""" "retention_bytes": "4GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
     [InlineData(
-        """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
-        $"{_neitherCatchesUp} V1.5 recovers its replicas in 100 % of scenarios, and V2 in 0 %. "
-            + "V1.5 blocks writes for over a minute in 100 % of scenarios, and V2 in 0 %.",
-        "Does recovery complete? 100 % 0 % 100 %", "Is the outcome explicit? 0 % 0 %", "alone, V2 recovers in 100 %",
-        "build V2 recommended")]
+        """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
+        $"V2 never recovers in 100 % of outages, and V1.5 in none. {_neitherCatchesUp}", "build V2 recommended")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
-        "V1.5 catches up in 100 % of scenarios, and V2 in 0 %.")]
-    [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V2 catches up in 100 % of scenarios, and V1.5 in 100 %.")]
+        "V1.5 catches up in 100 % of outages, and V2 in 0 %.")]
+    [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V2 and V1.5 both catch up in 100 % of outages.")]
     [Sampled]
-    public void The_headline_has_the_catch_up_shares_and_each_clear_gap(string parameters, string weather, params string[] facts)
+    public void The_headline_has_the_worst_clear_gap_and_the_catch_up_shares(string parameters, string weather, params string[] facts)
     {
         using var sweep = Sweep(parameters, weather);
         Assert.Equal(facts[0], sweep.Answer);
@@ -55,7 +53,18 @@ public sealed class HeadlinePairTests
         using var sweep = Sweep(
             """ "max_catchup_time": "1h", "rebuild_tail": "streamed" """, """ "outage": "10min" """,
             """ "v2", { "name": "x", "of": "v2", "parameters": { "retention_bytes": "4GiB", "max_catchup_time": "2h" } } """);
-        Assert.Equal("x catches up in 100 % of scenarios, and V2 in 0 %.", sweep.Answer);
+        Assert.Equal("x catches up in 100 % of outages, and V2 in 0 %.", sweep.Answer);
+    }
+
+    [Fact]
+    [Heavy]
+    public void The_headline_compares_the_best_variant_of_each_version()
+    {
+        using var sweep = Sweep(""" "volume_bytes": "300GiB" """, """ "outage": "10min" """, """
+            "v1_5", "v2", { "name": "roomy", "of": "v2", "parameters": { "retention_bytes": "8GiB" } },
+            { "name": "patient", "of": "v1_5", "parameters": { "retention_bytes": "8GiB", "retention_time": "none" } }
+            """);
+        Assert.Equal("roomy and patient both catch up in 100 % of outages.", sweep.Answer);
     }
 
     [Fact]
@@ -63,8 +72,7 @@ public sealed class HeadlinePairTests
     public void A_rebuild_after_a_first_catch_up_is_counted()
     {
         using var sweep = Sweep(""" "replicas": 2 """, """ "outage": { "choice": ["5s", "1min"] }, "outages": 2, "outage_gap": "10min" """);
-        MessageAssert.Names(sweep.Text, "no later rebuild");
-        Assert.NotEqual(sweep.Cell("v2", "caught_up"), sweep.Cell("v2", "no_rebuild"));
+        MessageAssert.Names(sweep.Text, "no rebuild in");
         Assert.Empty(sweep.Faults());
     }
 

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Experiments;
 using WalSweep.Tests.Slides;
 
 namespace WalSweep.Tests.Analysis.Reports;
@@ -7,14 +8,13 @@ namespace WalSweep.Tests.Analysis.Reports;
 public sealed class LaterStopTests
 {
     [Fact]
-    public void The_answer_counts_write_stops_after_the_horizon_and_says_so()
+    public void The_page_names_the_write_stalls_that_begin_after_the_horizon()
     {
         var (early, late) = (ReportWith(horizon: "10min"), ReportWith(horizon: "300d"));
-        static double Share(SweepReport report) => Harm.LongStops(report.Findings()).ShareOf(ProtocolVersion.V15);
-        Assert.InRange(Share(late), 0.5, 1);
-        Assert.Equal(Share(late), Share(early), tolerance: 1e-9);
-        MessageAssert.Names(string.Join(' ', early.Answer().TableNotes), "begin after the horizon", "under V1.5");
-        Assert.DoesNotContain(late.Answer().TableNotes, note => note.Contains("horizon", StringComparison.Ordinal));
+        var share = late.Findings().Deciding!.ResultOf(ProtocolVersion.V15)![TrialMeasures.LongStop];
+        Assert.InRange(share, 0.5, 1);
+        MessageAssert.Names(string.Join(' ', early.Answer().Notes), $"begin after the horizon: {NumberText.Percent(share)} under V1.5");
+        Assert.DoesNotContain(late.Answer().Notes, note => note.Contains("horizon", StringComparison.Ordinal));
     }
 
     private static SweepReport ReportWith(string horizon)

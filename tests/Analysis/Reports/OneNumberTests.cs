@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -28,54 +29,26 @@ public sealed class OneNumberTests : IDisposable
         string[] pageAndDeck = [page, string.Concat(PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"])))];
         string[] versions = ["v1_5", "v2", "v2_recommended"];
 
-        // The whole sweep.
-        void AssertRow(string heading, Func<string, string> cellOf) =>
-            AssertIn([terminal, .. pageAndDeck], heading + string.Concat(versions.Select(cellOf)));
+        // The five measures and the rows of the table agree with the totals.
         double Share(string version, string column) => Of("summary", version).Number(column) / count;
-        AssertRow("Does recovery complete?", version => NumberText.Percent(1 - Share(version, "not_recovered")));
-        AssertRow("Catch-up instead of a rebuild?", version => NumberText.Percent(Share(version, "caught_up")));
-
-        // The safety test.
-        var tested = Of("safety-test", "v1_5");
-        Assert.Equal(tested.Number("loss_share"), Step("v1_5", "test_losses"));
-        AssertIn([terminal, .. pageAndDeck], $"lost if the primary fails too {Measure.Lost.Text(tested.Number("loss_share"))}");
-        AssertIn(pageAndDeck, $"V1.5 loses writes in {Measure.Lost.Text(tested.Number("loss_share"))} of {first} scenarios");
-        AssertIn(pageAndDeck, $"V2 cuts lost writes* from {Measure.Lost.Text(tested.Number("loss_share"))} to none");
-
-        // The first scenarios: the table of choices repeats the steps.
-        AssertIn(pageAndDeck, $"Not recovered {NumberText.Percent(Step("v2", "not_recovered"))} → 0 %");
-        AssertIn(pageAndDeck, $"The first {first} scenarios. We assume");
-        var mean = Regex.Match(page, @"Withstreaming:meanrecoverytime[^→]*→([\d.]+min)").Groups[1].Value;
-        AssertIn(pageAndDeck, $"{NumberText.Percent(Step("v2_recommended", "caught_up"))} none {mean}");
-        Assert.Equal(Step("v2_recommended", "recovery_s_mean") / 60, double.Parse(mean[..^3], CultureInfo.InvariantCulture), 0.01);
-        if (count < WorkBudget.Scenarios)
+        string Cells(Func<string, double> shareOf) => string.Concat(versions.Select(shareOf).Select(NumberText.Percent));
+        AssertIn([page], "Does recovery complete?" + Cells(version => 1 - Share(version, "not_recovered")));
+        AssertIn([page], "Catch-up instead of a rebuild?" + Cells(version => Share(version, "caught_up")));
+        Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Of("deciding", version).Number("not_recovered")));
+        foreach (var row in Table("deciding").Where(row => row["advised"] == "true" || (row["change"] == "" && versions.Contains(row["protocol"]))))
         {
-            Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Step(version, "not_recovered")));
+            var shares = TableMeasure.NoRebuild.Format(row.Number("no_rebuild")) + TableMeasure.NeverRecovers.Format(row.Number("not_recovered"));
+            AssertIn([terminal, .. pageAndDeck], shares + TableMeasure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
         }
 
-        // The price of a shared link is that of a sweep of V2 recommended.
-        ConfigChange[] shared = [new("--set", "parameters.rebuild_tail", "shared")];
-        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), shared).With([ProtocolVersion.V2Recommended]);
-        var trials = new SimulatedFindings(config, Math.Min(count, WorkBudget.Scenarios)).Trials;
-        var stranded = trials.Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
-        AssertIn([page], $"the copy's link: not recovered 0 % → {NumberText.Percent(stranded)}");
-    }
+        // The safety test.
+        var lost = Of("safety-test", "v1_5").Number("loss_share");
+        Assert.Equal(lost, Step("v1_5", "test_losses"));
+        AssertIn(pageAndDeck, $"Without its lag limit and lease, it loses writes in {Measure.Lost.Text(lost)}");
 
-    /// <summary>It takes about 34 s, and every other design over two minutes.</summary>
-    [Fact]
-    [Heavy]
-    public void A_design_that_the_sweep_lacks_has_one_recovery_time()
-    {
-        var terminal = Run("regions", "--count", "30000");
-        var pages = PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"]));
-        var withMeans = pages.Append(terminal).Where(text => text.Contains("mean", StringComparison.OrdinalIgnoreCase))
-            .Where(text => !text.Contains(Packed("that its limit affects"), StringComparison.Ordinal));
-        var times = withMeans.SelectMany(text => Regex.Matches(text, @"(?<![\d.])3[2-5](\.\d)?s")).Select(time => time.Value).ToList();
-
-        // In the terminal, and on the slides of the answer, the steps and the choices.
-        Assert.Equal(5, times.Count);
-        Assert.Single(times.Distinct());
-        AssertIn([pages[0]], "V2 recommended ran the first 20,000 scenarios.");
+        // The first scenarios: the table of changes repeats the steps.
+        AssertIn(pageAndDeck, $"The first {first} scenarios. We assume");
+        AssertIn(pageAndDeck, $"→ {Measure.Mean.Text(Step("v2_recommended", "recovery_s_mean"))}");
     }
 
     /// <summary>The advised retention is none of the listed ones.</summary>
@@ -87,7 +60,8 @@ public sealed class OneNumberTests : IDisposable
         var retention = Assert.Single(Advised()).Split('=')[1];
 
         Assert.Equal("raise", Table("limits").Single(limit => limit["limit"] == "retention_bytes")["advice"]);
-        AssertIn([terminal, Page()], $"the retention to {retention}");
+        AssertIn([terminal, Page()], $"retention_bytes={retention}");
+        AssertIn([Page()], $"a retention of {retention}");
     }
 
     private List<string> Advised() =>

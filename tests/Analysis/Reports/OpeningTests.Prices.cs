@@ -5,31 +5,20 @@ public sealed partial class OpeningTests
 {
     /// <summary>V1.5 keeps 64 MiB. A gain in every scenario is large, and one in a tenth of them is small.</summary>
     [Theory]
-    [InlineData(1_000, 16_384, "Build V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
-    [InlineData(100, 16_384, "Prefer V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
-    [InlineData(100, 512, "Build V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
-    [InlineData(100, 70, "Build V2 over V1.5 for clearly_later")]
-    [InlineData(0, 512, "Build V1.5 over V2 for wal_peak_bytes_mean")]
+    [InlineData(1_000, 16_384, "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
+    [InlineData(100, 16_384, "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
+    [InlineData(100, 512, "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
+    [InlineData(100, 70, "V2 over V1.5 for clearly_later")]
+    [InlineData(0, 512, "V1.5 over V2 for wal_peak_bytes_mean")]
     public void Extra_WAL_is_a_price_that_weighs_less_than_time(int sooner, double keptMiB, string decision) => Assert.Equal(
         decision,
         Decision(["v1_5", "v2"], index =>
             [Taking(index < sooner ? 30 : 5) with { WalPeakBytes = 64 << 20 }, Taking(5) with { WalPeakBytes = keptMiB * (1 << 20) }]));
 
-    /// <summary>V2 is sooner in 45 % and later in 42 %, which alone is no clear difference.</summary>
-    [Fact]
-    public void A_shorter_median_does_not_hide_many_later_recoveries() => MessageAssert.InOrder(
-        Answer(["v1_5", "v2"], index => index switch
-        {
-            < 450 => [Taking(100), Taking(20)],
-            < 870 => [Taking(10), Taking(20)],
-            _ => [Taking(100), Taking(100)],
-        }),
-        "build V2.", "Price: it recovers clearly later than V1.5 in 42 % of the scenarios (sooner in 45 %)");
-
     /// <summary>V2 is far sooner in 45 %, and 3 s later in the 11 % around the median.</summary>
     [Fact]
     public void A_longer_median_does_not_outweigh_far_more_sooner_recoveries() => Assert.Equal(
-        "Build V2 over V1.5 for clearly_later, at the price of recovery_s_median",
+        "V2 over V1.5 for clearly_later, at the price of recovery_s_median",
         Decision(["v1_5", "v2"], index => index switch
         {
             < 440 => [Taking(1), Taking(1)],

@@ -15,34 +15,25 @@ public sealed partial class OpeningTests
     private static readonly Lazy<CheckResult> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).WithSafety().Safety.Check!);
 
     [Theory]
-    [InlineData(0, 0, "V2 catches up in all scenarios.")]
-    [InlineData(400, 0, "V2 catches up in most scenarios.")]
-    [InlineData(500, 100, "V2 catches up in many scenarios, but leaves some replicas unrecovered.")]
+    [InlineData(0, 0, "V2 catches up in 100 % of outages.")]
+    [InlineData(400, 0, "V2 catches up in 60 % of outages.")]
+    [InlineData(500, 100, "V2 catches up in 40 % of outages, and never recovers in 10 %.")]
     public void A_single_version_opens_with_its_outcomes(int rebuilt, int stalled, string answer) => Assert.Equal(
         answer, Answer(["v2"], index => [(index < rebuilt ? _byRule : index < rebuilt + stalled ? _stalled : _caughtUp).Outcome]));
 
     /// <summary>The newest version has no bonus, and a difference within 10 % plus 2 s picks no winner.</summary>
     [Theory]
-    [InlineData(30, 5, "Build V2 over V1.5 for clearly_later")]
-    [InlineData(5, 30, "Build V1.5 over V2 for clearly_later")]
-    [InlineData(6, 5, "Prefer V2 over V1.5 for no gain")]
+    [InlineData(30, 5, "V2 over V1.5 for clearly_later")]
+    [InlineData(5, 30, "V1.5 over V2 for clearly_later")]
+    [InlineData(6, 5, "V2 over V1.5 for no gain")]
     public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string decision) =>
         Assert.Equal(decision, Decision(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
 
     /// <summary>The search finds no flaw in either, but V2.2 is known to lose the volume.</summary>
     [Fact]
     public void A_faster_version_does_not_win_if_the_search_missed_its_loss() => Assert.StartsWith(
-        "Build V2 recommended over V2.2 for safety",
+        "V2 recommended over V2.2 for safety",
         WithKnownLosses(MadeUp(["v2_2", "v2_recommended"], _ => [Taking(5), Taking(30)])).Decision(), StringComparison.Ordinal);
-
-    /// <summary>Both have the same loss, and the search finds it in neither.</summary>
-    [Fact]
-    public void A_missed_loss_does_not_show_that_V2_needs_its_budget()
-    {
-        var findings = WithKnownLosses(MadeUp(["v2", "v2_no_convergence_budget"], _ => [Taking(5), Taking(5)]));
-        Assert.All(findings.Versions, version => Assert.Equal(Kept.UnlessDiskDies, findings.Keeps(version, Promise.Lost)));
-        MessageAssert.Names(SweepAnswer.For(findings, new(default)).Sentences[0], "V2 recovers as well without its budget");
-    }
 
     /// <summary>Both lose writes if a disk dies, so the next promise decides.</summary>
     [Fact]
@@ -50,53 +41,39 @@ public sealed partial class OpeningTests
     {
         var findings = WithKnownLosses(MadeUp(["v2", "v2_2"], _ => [Taking(30), Taking(5)], ("v2_2", Promise.TwoPrimaries, Kept.No)));
         MessageAssert.InOrder(findings.Decision(), "V2 over V2.2 for safety");
-        Assert.Matches(@"Is there only one primary\? +yes +no\b", Screen(SweepAnswer.For(findings, new(default))));
+        Assert.Matches(@"Is there only one primary\? +yes +no\b", Screen(SweepAnswer.For(findings)));
     }
 
     [Theory]
-    [InlineData(9, "Build")]
-    [InlineData(30, "Prefer")]
-    public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string stance) => Assert.Equal(
-        $"{stance} V1.5 over V2 for not_recovered, at the price of blocked_s_mean",
-        Decision(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]));
-
-    [Fact]
-    public void A_version_that_can_lose_writes_is_not_chosen_even_if_the_sample_has_no_loss() => Assert.Equal(
-        "Prefer V2 over V1.5 for safety, at the price of clearly_later",
-        Decision(["v1_5", "v2"], index => [Taking(5), index < 100 ? _stalled.Outcome : Taking(50)], ("v1_5", Promise.Lost, Kept.No)));
-
-    [Fact]
-    [Heavy]
-    public void Build_is_said_only_if_every_safety_promise_holds()
+    [InlineData(9, "Winner")]
+    [InlineData(30, "TradeOff")]
+    public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string kind)
     {
-        SweepAnswer AnswerWith(params (string, Promise, Kept)[] flaws) => SweepAnswer.For(
-            MadeUp(["v1_5", "v2"], _ => [Taking(30), Taking(5)], [("v1_5", Promise.Lost, Kept.No), .. flaws]), new(default));
-        Assert.Contains("build V2.", Screen(AnswerWith()), StringComparison.Ordinal);
-        foreach (var promise in Promises.In(Promises.OfSafety))
-        {
-            Assert.All([AnswerWith(("v2", promise, Kept.No)), AnswerWith(("v2", promise, Kept.UnlessDiskDies))], answer =>
-            {
-                Assert.DoesNotContain("build V2.", Screen(answer), StringComparison.Ordinal);
-                MessageAssert.Names(string.Join('\n', answer.SafetyInWords), $"V2 can {CheckText.Harm(promise)}");
-            });
-        }
+        var findings = MadeUp(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]);
+        Assert.Equal("V1.5 over V2 for not_recovered, at the price of blocked_s_mean", findings.Decision());
+        Assert.Equal(kind, $"{VersionVerdict.For(findings)!.Verdict.Kind}");
     }
 
     [Fact]
+    public void A_version_that_can_lose_writes_is_not_chosen_even_if_the_sample_has_no_loss() => Assert.Equal(
+        "V2 over V1.5 for safety, at the price of clearly_later",
+        Decision(["v1_5", "v2"], index => [Taking(5), index < 100 ? _stalled.Outcome : Taking(50)], ("v1_5", Promise.Lost, Kept.No)));
+
+    [Fact]
     public void The_winner_is_compared_with_the_best_of_the_others() => Assert.Equal(
-        "Build V2.3 over V1.5 for clearly_later",
+        "V2.3 over V1.5 for clearly_later",
         Decision(["v1_5", "v2", "v2_3"], _ => [Taking(30), Taking(90), Taking(5)]));
 
     /// <summary>The blocked time varies so much between scenarios that the intervals of the two means overlap.</summary>
     [Fact]
     public void A_downside_that_only_the_paired_difference_shows_is_named() => MessageAssert.InOrder(
-        Answer(["v2", "v2_3"], index =>
+        Decision(["v2", "v2_3"], index =>
             [Taking(30) with { BlockedS = index < 10 ? 3000 : 0 }, Taking(5) with { BlockedS = index < 10 ? 3006 : 6 }]),
-        "build V2.3.", "sooner", "Price: it blocks writes longer than V2");
+        "V2.3 over V2", "at the price of blocked_s_mean");
 
     [Theory]
     [InlineData(99, "Too few scenarios to tell: run at least 100.")]
-    [InlineData(100, "V2.3 catches up in 100\u00a0% of scenarios, and V2 in")]
+    [InlineData(100, "V2.3 and V2 both catch up in 100\u00a0% of outages.")]
     public void A_verdict_needs_a_hundred_scenarios(int scenarios, string start) => Assert.StartsWith(
         start,
         Studied.Answer(Findings(["v2", "v2_3"], Enumerable.Repeat(_caughtUp, 2 * scenarios))).Sentences[0],
@@ -104,12 +81,12 @@ public sealed partial class OpeningTests
 
     [Fact]
     public void Where_no_replica_falls_behind_no_version_is_chosen() => Assert.Equal(
-        "No replica falls behind.",
+        "No replica falls behind under V1.5 or V2.",
         Answer(["v1_5", "v2"], _ => [.. Enumerable.Repeat(Taking(double.NaN) with { Path = RecoveryPath.NoGap }, 2)]));
 
     [Fact]
     public void A_difference_that_may_be_chance_picks_no_winner() => Assert.StartsWith(
-        "Prefer V2 over V1.5 for no gain",
+        "V2 over V1.5 for no gain",
         Decision(["v1_5", "v2"], index => [index < 2 ? _stalled.Outcome : Taking(5), index < 4 ? _stalled.Outcome : Taking(5)]),
         StringComparison.Ordinal);
 
@@ -132,8 +109,8 @@ public sealed partial class OpeningTests
         var opening = Studied.Answer(Findings(
             ["v1_5", "v2", "v2_shared_control"],
             Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 60 }, _caughtUp, _byRule])));
-        Assert.Equal(ProtocolVersion.V2, opening.Versions!.Choice);
-        Assert.Equal(["V1.5", "V2", "V2 shared control", "V2 recommended"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
+        Assert.Equal(ProtocolVersion.V2, opening.Verdict!.Choice);
+        Assert.Equal(["V1.5", "V2", "V2 shared control"], opening.Measures!.Rows.Select(row => row.Cells[0].Text));
         Assert.Contains("V2 assumes a faster control plane than V1.5.", opening.Notes);
         Assert.Equal("0\u00a0%", Cell(opening, "v2_shared_control", "caught_up").Text);
     }
@@ -152,10 +129,10 @@ public sealed partial class OpeningTests
     {
         var opening = Studied.Answer(Findings(["v1", "v1_5", "v2"], Enumerable.Range(0, 8).SelectMany(index => (RegionRow[])
             [_byAccident, index < 6 ? _byRule : _byAccident, index < 2 ? _caughtUp : _byRule])));
-        Assert.Equal(["V1", "V1.5", "V2"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
+        Assert.Equal(["V1", "V1.5", "V2"], opening.Measures!.Rows.Select(row => row.Cells[0].Text));
         Assert.Equal(("0\u00a0%", "0\u00a0%", "25\u00a0%"), Texts(opening, "caught_up"));
         Assert.Equal(("0\u00a0%", "75\u00a0%", "100\u00a0%"), Texts(opening, "explicit"));
-        Assert.DoesNotContain(opening.Table.Columns, column => column.Name == "losses");
+        Assert.DoesNotContain(opening.Measures.Columns, column => column.Name == "losses");
         Assert.Equal("none in 10", Cell(opening, "v2", "test_losses").Text);
         var cell = Cell(opening, "v2", "caught_up");
         Assert.Null(cell.Bar);
@@ -179,7 +156,7 @@ public sealed partial class OpeningTests
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
         var opening = Studied.Answer(SimulatedFindings.In(counts, config, 2, hasFailover: true));
-        MessageAssert.InOrder(opening.Warnings[0], "is for sync_all", "Under best_effort, every version can lose writes");
+        MessageAssert.InOrder(string.Join(' ', opening.Safety), "is for sync_all", "Under best_effort, every version can lose writes");
         Assert.Equal("none in 1", Cell(opening, "v2", "losses").Text);
     }
 
@@ -199,7 +176,7 @@ public sealed partial class OpeningTests
     public void A_sweep_without_results_has_only_the_reproduce_section()
     {
         SweepFindings findings = Findings(["v2"], []);
-        Assert.Equal("No results yet", SweepAnswer.For(findings, new(default)).Sentences[0]);
+        Assert.Equal("No results yet", SweepAnswer.For(findings).Sentences[0]);
         Assert.Equal(["reproduce"], ReportSections.Build(findings).Select(section => section.Id));
     }
 
@@ -219,13 +196,12 @@ public sealed partial class OpeningTests
 
     private static Outcome Taking(double recoveryS) => (_caughtUp with { RecoveryS = recoveryS }).Outcome;
 
-    /// <summary>The headline, the warnings and what to build, on a line each and with plain spaces.</summary>
+    /// <summary>The headline and the warnings, on a line each and with plain spaces.</summary>
     private static string Answer(
         string[] versions, Func<int, Outcome[]> outcomesOf, params (string Version, Promise Promise, Kept Kept)[] flaws)
     {
-        var opening = SweepAnswer.For(MadeUp(versions, outcomesOf, flaws), new(default));
-        var advice = opening.Versions is null ? "" : opening.ToBuild?.Text;
-        return string.Join('\n', [.. opening.Sentences, .. opening.Warnings, advice]).TrimEnd().Replace('\u00a0', ' ');
+        var opening = SweepAnswer.For(MadeUp(versions, outcomesOf, flaws));
+        return string.Join('\n', [.. opening.Sentences, .. opening.Warnings]).TrimEnd().Replace('\u00a0', ' ');
     }
 
     private static string Decision(
@@ -264,8 +240,8 @@ public sealed partial class OpeningTests
     private static string Screen(SweepAnswer answer) => string.Join('\n', answer.Lines(200, isTerminal: false)).Replace('\u00a0', ' ');
 
     private static ReportCell Cell(SweepAnswer opening, string version, string column) =>
-        opening.Table!.Rows
-            .Single(row => row.Version == version).Cells[opening.Table.Columns.ToList().FindIndex(one => one.Name == column)];
+        opening.Measures!.Rows
+            .Single(row => row.Version == version).Cells[opening.Measures.Columns.ToList().FindIndex(one => one.Name == column)];
 
     private static (string V1, string V15, string V2) Texts(SweepAnswer opening, string column) =>
         (Cell(opening, "v1", column).Text, Cell(opening, "v1_5", column).Text, Cell(opening, "v2", column).Text);

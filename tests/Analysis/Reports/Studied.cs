@@ -26,15 +26,21 @@ internal static class Studied
 
     public static SweepFindings WithChoices(this SweepFindings findings) => findings.WithSafety().With(all => [all.Limits, all.Choices]);
 
+    /// <summary>The answer with its table. The counts must be those of the config's own scenarios.</summary>
+    public static SweepAnswer AnswerWithRows(this SweepFindings findings) => findings.With(all => [all.Versions, all.Rows]).Answer();
+
+    /// <summary>The answer from the counts alone, which may be made up.</summary>
     public static SweepAnswer Answer(this SweepFindings findings) => new ReportStudies(findings.WithChoices(), _shared, default).Answer();
 
-    /// <summary>What the answer decides, such as "Build V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean".</summary>
+    /// <summary>What the verdict decides, such as "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean".</summary>
     public static string Decision(this SweepFindings findings)
     {
-        var pair = HeadToHead.IfCertain(findings, VersionVerdict.For(findings)!)!;
-        var gain = pair.IsSafer ? "safety" : pair.Gain?.Measure.Name ?? "no gain";
-        var prices = string.Join(" and ", pair.Prices.Select(price => price.Measure.Name));
-        var decision = $"{pair.Stance} {pair.Choice.Label} over {pair.Rival.Label} for {gain}";
+        var verdict = VersionVerdict.For(findings)!;
+        var (choice, rival) = (verdict.Choice, verdict.RunnerUp);
+        var (gains, costs) = verdict.Between(choice, rival);
+        var gain = verdict.IsSafer(choice, rival) ? "safety" : gains.FirstOrDefault()?.Measure.Name ?? "no gain";
+        var prices = string.Join(" and ", costs.Select(price => price.Measure.Name));
+        var decision = $"{choice.Label} over {rival.Label} for {gain}";
         return prices.Length == 0 ? decision : $"{decision}, at the price of {prices}";
     }
 

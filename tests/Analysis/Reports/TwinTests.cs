@@ -40,10 +40,16 @@ public sealed class TwinTests
             ? original.Config.With([registered])
             : ConfigOf($$"""{ "name": "twin", "of": "{{name}}", "parameters": {} }"""));
 
+        original.Findings.WithSafety();
+        twin.Findings.WithSafety();
         Assert.Equal(original.Outcomes, twin.Outcomes);
         Assert.Equal(FirstTable(original), FirstTable(twin));
         Assert.Equal(PromisesOf(original), PromisesOf(twin));
-        Assert.Equal(original.Rows.Select(WithoutName), twin.Rows.Select(WithoutName));
+        
+        // Only V1.5 and V2 themselves get the rows for comparison.
+        static IEnumerable<Dictionary<string, string>> OwnRows(DecidedSweep sweep) =>
+            sweep.Rows.Where(row => row["protocol"] == sweep.Config.Protocols[0].Name);
+        Assert.Equal(OwnRows(original).Select(WithoutName), OwnRows(twin).Select(WithoutName));
     }
 
     [Theory]
@@ -113,7 +119,7 @@ public sealed class TwinTests
         using var folder = new TemporaryFolder();
         var sweep = new DecidedSweep(ConfigOf(version));
         File.WriteAllBytes(folder["config.lock.json"], ConfigLock.Write(sweep.Config));
-        var command = PromiseSection.Of(sweep.Findings).Commands[0].Line;
+        var command = PromiseSection.Of(sweep.Findings.WithSafety()).Commands[0].Line;
         Assert.StartsWith($"walsweep {start}", command, StringComparison.Ordinal);
 
         var words = command.Split(' ').Skip(1).Select(word => word == sweep.Findings.Commands.Lock ? folder["config.lock.json"] : word);

@@ -92,9 +92,9 @@ internal static class PageWriter
         return Html.Of(
             "div", ("class", "opening"),
             page.Sections.Where(section => section.Display == SectionDisplay.BelowHeadline).Select(SectionWriter.Write),
-            page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
-            page.Sections.Where(section => section.Display == SectionDisplay.BelowNumbers).Select(SectionWriter.Write),
+            page.Sections.Where(section => section.Display == SectionDisplay.AsAnswer).Select(SectionWriter.Write),
             page.Recommendations.Select(Recommendation),
+            page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
             page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
             remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
             notes.Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),

@@ -56,8 +56,8 @@ internal enum SectionDisplay
     /// <summary>All of it but its heading, between the headline and the first table.</summary>
     BelowHeadline,
 
-    /// <summary>All of it, between the first table and the recommendations.</summary>
-    BelowNumbers,
+    /// <summary>All of it, between the first map and the recommendations.</summary>
+    AsAnswer,
 
     /// <summary>Only its heading, until the reader opens it.</summary>
     Folded,

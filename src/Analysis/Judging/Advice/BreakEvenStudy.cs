@@ -54,7 +54,7 @@ internal sealed record BreakEvenStudy(
 
     /// <summary>The limits that are advised for the config's own hardware, except the retention, which this study varies.</summary>
     public static List<SettingChange> LimitsOf(LimitStudy study) =>
-        study.OwnHardwareChanges.FindAll(change => change.Setting != VolumeParameters.RetentionBytes);
+        study.SettingChanges.FindAll(change => change.Setting != VolumeParameters.RetentionBytes);
 
     /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
     public static SweepConfig SampleOf(LimitStudy study)
@@ -71,7 +71,7 @@ internal sealed record BreakEvenStudy(
         return typical.Specs.Support(VolumeParameters.WalCapacityBytes).Min < gaps[gaps.Length / 2];
     }
 
-    /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
+    /// <summary>V2 with the other changes, and without the budgets that would end a long replay.</summary>
     private static Design WithRetention(Design recommended, double bytes) => recommended.With(
         Change.Of(Rule.Retention, Behaviour.V2), Change.Of(Rule.Convergence, Behaviour.V2), V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
         new SettingChange(VolumeParameters.RetentionBytes, bytes).Change);

@@ -3,19 +3,18 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;
 
-/// <summary>The four choices that V2's design leaves open, and that V2 recommended makes (docs/versions.md).</summary>
+/// <summary>The three changes that make V2 recommended, and streaming for a config in which V2 does not (docs/versions.md).</summary>
 internal static class FourChoices
 {
     internal const string Definition =
-        "V2 recommended rebuilds at the break-even gap, streams WAL during a copy, keeps the old data, and lets a new primary wait.";
+        "V2 recommended rebuilds at the break-even gap, keeps the old data during a copy, and lets a new primary wait.";
 
-    /// <summary>What streaming needs. <see cref="LinkLoad"/> tells whether a sweep comes near it.</summary>
+    /// <summary>What streaming needs.</summary>
     internal const string Condition = "The link must carry more than the write rate, for each replica that recovers at once.";
 
     internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
 
-    internal static readonly SettingChange Streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed);
-    internal static readonly Change Stream = Streaming.Change;
+    internal static readonly Change Stream = new SettingChange(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed).Change;
     internal static readonly Change Beside = new SettingChange(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
     internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
 
@@ -23,7 +22,7 @@ internal static class FourChoices
     internal static readonly Change StreamOnSharedLink =
         new SettingChange(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
 
-    /// <summary>The first two choices as one rule. Unlike <see cref="Stream"/>, it keeps a config's shared link.</summary>
+    /// <summary>Streaming and keeping the old data, as one rule. Unlike <see cref="Stream"/>, it keeps a config's shared link.</summary>
     internal static readonly Change LiveCopy = Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy);
 
     private static readonly Change _breakEven =
@@ -37,6 +36,6 @@ internal static class FourChoices
         var isNameTaken = sweep.Except([recommended]).Any(other => other.IsCalled(recommended.Name) || other.IsCalled(recommended.Label));
         return design == Design.Of(recommended) && !isNameTaken
             ? recommended
-            : design.AsVariant("v2_four_choices", "V2 with four choices", recommended);
+            : design.AsVariant("v2_with_changes", "V2 with our changes", recommended);
     }
 }

@@ -21,10 +21,6 @@ internal static class LimitCost
     /// <summary>Whether a sample is clearly worse, in any measure, than the config as it is <paramref name="now"/>.</summary>
     public static bool DoesClearHarm(ExperimentResult sample, ExperimentResult now) => FindFlaw(sample, now, ClearHarm) is not null;
 
-    /// <summary>Whether a change does no clear harm, and has a clear gain.</summary>
-    public static bool IsWorthChanging(ExperimentResult now, ExperimentResult changed) =>
-        !DoesClearHarm(changed, now) && ConfirmedEffect.Of(now, changed).Gains.Count > 0;
-
     /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
     public static bool IsBetter(ExperimentResult sample, ExperimentResult rival)
     {

@@ -142,15 +142,6 @@ internal static class LimitText
         return string.Join(", and ", parts);
     }
 
-    /// <summary>
-    /// Such as "rebuild_rate 200MiB/s". It does not say "default", because a results folder does not record whether the config set a value.
-    /// </summary>
-    public static string DecisiveValues(LimitStudy study)
-    {
-        var settings = study.DecisiveDefaults.Select(change => change.Setting);
-        return DisplayText.Listed(settings.Select(setting => $"{setting.Key} {setting.Default.Text(setting.Unit)}"));
-    }
-
     /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
     public static string SettingOf(SettingChange change) =>
         double.IsInfinity(change.Value) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";
@@ -221,7 +212,7 @@ internal static class LimitText
         var version = study.Version.Label;
 
         // The curve was simulated with the other changes made, so they share the credit.
-        var others = study.OwnHardwareChanges.FindAll(change => change.Setting != curve.Setting);
+        var others = study.SettingChanges.FindAll(change => change.Setting != curve.Setting);
         return (isChange, others.Count) switch
         {
             (true, 0) => $"Use {setting}: {version} then {effect}, {contrast}",

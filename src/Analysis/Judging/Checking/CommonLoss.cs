@@ -12,14 +12,13 @@ namespace WalSweep.Analysis.Checking;
 /// <param name="Losses">Those in which the version loses writes.</param>
 /// <param name="Avoided">How many of these lose none under the rival.</param>
 /// <param name="RuleIndex">The rival's rule that alone avoids most of them; −1 if none does.</param>
-/// <param name="LossesAsBuilt">The losses of V1.5 as SeaweedFS built it, in all the scenarios. Null unless the version is V1.5.</param>
-internal sealed record LossCounts(int Trials, int Losses, int Avoided, int RuleIndex, int? LossesAsBuilt)
+internal sealed record LossCounts(int Trials, int Losses, int Avoided, int RuleIndex)
 {
     /// <summary>A rival or a rule avoids most of the losses if it avoids more than this share.</summary>
     internal const double MostShare = 0.5;
 
-    /// <summary>The share that V1.5 as built leaves with stuck writes. Null unless that is why it loses less than the rival.</summary>
-    public double? StuckAsBuilt { get; init; }
+    /// <summary>Null unless the version is V1.5.</summary>
+    public LossesOfV15? OfV15 { get; init; }
 }
 
 /// <summary>Finds the commonest way in which a version loses writes, and makes one such scenario simple enough to draw.</summary>
@@ -96,19 +95,8 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
         var trials = (int)runner.Run(loser, set).CountOf(TrialMeasures.Lost).Trials;
         var avoided = rival is null ? 0 : CountAvoided(rival, losses);
         var rule = FindMainRule(rival, [.. losses.Take(_mostSorted)]);
-        var counts = new LossCounts(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1, LossesAsBuilt: null);
-        return loser == ProtocolVersion.V15 ? WithV15AsBuilt(counts, rival) : counts;
-    }
-
-    /// <summary>A version that promotes nobody loses nothing, so fewer losses alone could mislead.</summary>
-    private LossCounts WithV15AsBuilt(LossCounts counts, ProtocolVersion? rival)
-    {
-        var (lost, stuck) = (TrialMeasures.Lost, Measure.Stuck);
-        var asBuilt = runner.Run(new Experiment(Variant.V15AsBuilt, set, [lost, stuck]));
-        var ofRival = rival is null ? null : runner.Run(rival, set);
-        var tradesLossesForStops = ofRival is not null && asBuilt[lost] < ofRival[lost] && asBuilt[stuck] > ofRival[stuck];
-        var losses = (int)asBuilt.CountOf(lost).Count;
-        return counts with { LossesAsBuilt = losses, StuckAsBuilt = tradesLossesForStops ? asBuilt[stuck] : null };
+        var counts = new LossCounts(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1);
+        return loser == ProtocolVersion.V15 ? counts with { OfV15 = LossesOfV15.Simulate(set, runner) } : counts;
     }
 
     /// <summary>How many of some scenarios lose no write under a version.</summary>

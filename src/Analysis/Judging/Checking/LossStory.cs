@@ -166,12 +166,10 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
 
     private string SayShares(LossCounts counts)
     {
-        string Share(int losses) => losses == 0 ? "none" : NumberText.RarePercent((double)losses / counts.Trials);
-        var condition = Scenarios!.IsSafetyTest ? $"If {SafetyTest.Fault}, " : "";
         var scenarios = NumberText.Counted(counts.Trials, "scenario");
-        var asBuilt = counts.LossesAsBuilt is { } losses ? $", or {Share(losses)} as SeaweedFS built it" : "";
-        var price = counts.StuckAsBuilt is { } stuck ? $" (but {NumberText.RarePercent(stuck)} stay blocked)" : "";
-        return $"{condition}{Loser.Version.Label} loses writes in {Share(counts.Losses)} of {scenarios}{asBuilt}{price}.";
+        var condition = Scenarios!.IsSafetyTest ? $"If {SafetyTest.Fault}, " : "";
+        var share = NumberText.RarePercent((double)counts.Losses / counts.Trials);
+        return counts.OfV15?.Say(scenarios) ?? $"{condition}{Loser.Version.Label} loses writes in {share} of {scenarios}.";
     }
 
     /// <summary>Empty without a rival.</summary>

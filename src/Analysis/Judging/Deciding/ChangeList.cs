@@ -1,5 +1,4 @@
-using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -12,7 +11,8 @@ namespace WalSweep.Analysis.Deciding;
 /// <summary>The changes to a config that a report tries for one version. No two change the same setting.</summary>
 internal sealed class ChangeList
 {
-    private const double _timesTimeout = 10, _partOfLatency = 0.1;
+    private const double _timesRate = 2, _timesTimeout = 10, _partOfLatency = 0.1;
+    private const int _replicasForQuorum = 2;
 
     /// <summary>Every kind of fault besides the outage. A special case comes before its general kind.</summary>
     private static readonly ParameterDefinition[] _faults =
@@ -21,18 +21,24 @@ internal sealed class ChangeList
         DiskLossProbability, PartitionProbability, IsolationProbability, PrimaryLosses, PayloadLossProbability, BaseNewerProbability,
     ];
 
-    private readonly SweepConfig _sweep;
-
     public ChangeList(SweepConfig sweep, ProtocolVersion version)
     {
-        _sweep = sweep.With([version]);
+        Sweep = sweep.With([version]);
         Version = version;
         Specs = sweep.Specs.For(version);
         var allowances = Allowance.Timers.Concat(Allowance.Budgets).Where(allowance => allowance.IsSetIn(Specs));
-        Lifts = [.. allowances.Select(allowance => To(allowance.Setting, double.PositiveInfinity)).Where(IsValid)];
+        Lifts = Valid(allowances.Select(allowance => To(allowance.Setting, double.PositiveInfinity)));
         Retention = MostRetention();
-        Others = [.. OtherSettings().Concat(OtherFaults()).OfType<ComparedValue>().Where(IsValid)];
+        OtherSettings = Valid(ListOtherSettings());
+        Hardware = Valid(ListHardware());
+        Causes = Valid(ListCauses());
     }
+
+    /// <summary>The retention that follows the device, whatever its size.</summary>
+    public static ComparedValue MostOfDevice { get; } = new("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
+
+    /// <summary>The sweep of this version alone.</summary>
+    public SweepConfig Sweep { get; }
 
     public ProtocolVersion Version { get; }
 
@@ -45,34 +51,31 @@ internal sealed class ChangeList
     /// <summary>7/8 of the device. Null if the device is itself a multiple of the retention.</summary>
     public ComparedValue? Retention { get; }
 
-    /// <summary>The other settings, and then the durability, the faults and the latency.</summary>
-    public List<ComparedValue> Others { get; }
+    public List<ComparedValue> OtherSettings { get; }
 
-    public List<ComparedValue> All => Retention is null ? [.. Lifts, .. Others] : [.. Lifts, Retention, .. Others];
+    /// <summary>A quorum, faster links and a larger device: what takes more than an edit of a setting.</summary>
+    public List<ComparedValue> Hardware { get; }
 
-    /// <summary>The most that the device can grow. It is a power of two, so that dividing a multiple by it is exact.</summary>
-    private double DeviceGrowth => Math.ScaleB(1, Math.ILogB(WalCapacityBytes.Max / Specs.Support(WalCapacityBytes).Max));
+    /// <summary>Each removes something that nobody chooses: a kind of fault, or the latency.</summary>
+    public List<ComparedValue> Causes { get; }
 
-    /// <summary>Whether the version is a variant with a value of its own for this setting.</summary>
-    public bool HasOwnValue(ComparedValue change) =>
-        Version is Variant variant && change.Parameter is not null && variant.Settings.ContainsKey(change.Parameter);
+    public List<ComparedValue> All => [.. Lifts, .. Retention is null ? [] : new[] { Retention }, .. OtherSettings, .. Hardware, .. Causes];
 
-    /// <summary>All that a config must set for these changes. Multiples of the device keep their bytes if it grows.</summary>
-    public List<ComparedValue> Settings(IEnumerable<ComparedValue> changes) =>
-        [.. changes.SelectMany(change => change.Parameter == WalCapacityBytes ? TiedToDevice().Prepend(change) : [change])];
+    /// <summary>Whether a version is a variant with a value of its own for this setting.</summary>
+    public static bool HasOwnValue(ProtocolVersion version, ComparedValue change) =>
+        version is Variant variant && change.Parameter is not null && variant.Settings.ContainsKey(change.Parameter);
 
-    /// <summary>The sweep of this version alone. A variant's own value would overrule the config's, so the change replaces it.</summary>
-    public SweepConfig With(IReadOnlyList<ComparedValue> changes)
+    /// <summary>The sweep of one version. A variant's own value would overrule the config's, so the change replaces it.</summary>
+    public static SweepConfig With(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<ComparedValue> changes)
     {
-        var all = Settings(changes);
-        var changed = ComparedValue.SetAll(_sweep, all.Where(change => !HasOwnValue(change)));
-        if (Version is not Variant variant)
+        var changed = ComparedValue.SetAll(sweep.With([version]), changes.Where(change => !HasOwnValue(version, change)));
+        if (version is not Variant variant)
         {
             return changed;
         }
 
         var settings = variant.Settings.ToDictionary();
-        foreach (var change in all.Where(HasOwnValue))
+        foreach (var change in changes.Where(change => HasOwnValue(version, change)))
         {
             settings[change.Parameter!] = change.Spec;
         }
@@ -80,71 +83,71 @@ internal sealed class ChangeList
         return changed.With([variant.WithSettings(settings)]);
     }
 
-    private static ComparedValue To(ParameterDefinition setting, double value) =>
-        new(SpecText.AsWritten(value, setting.Unit), setting, new ConstantSpec(value));
+    public static ComparedValue To(ParameterDefinition setting, double value) =>
+        new(Units.Format(value, setting.Unit), setting, new ConstantSpec(value));
+
+    public SweepConfig With(IReadOnlyList<ComparedValue> changes) => With(Sweep, Version, changes);
+
+    /// <summary>Whether the config is still valid with all these changes.</summary>
+    public bool Allows(IReadOnlyList<ComparedValue> changes)
+    {
+        var changed = With(changes);
+        return SpaceRules.Check(changed.Specs).Count == 0 && SpaceRules.Check(changed.Specs.For(changed.Protocols[0])).Count == 0;
+    }
+
+    private List<ComparedValue> Valid(IEnumerable<ComparedValue?> changes) => [.. changes.OfType<ComparedValue>().Where(IsValid)];
 
     /// <summary>The config must stay valid. And no fault or write rate may be defined as a multiple of the changed setting.</summary>
     private bool IsValid(ComparedValue change)
     {
-        if (change.Parameter is not { } setting)
+        if (change.Parameter is not { Section: not ParameterSection.Weather } setting)
         {
-            return true;
-        }
-
-        var changed = With([change]);
-        if (SpaceRules.Check(changed.Specs).Count > 0 || SpaceRules.Check(changed.Specs.For(changed.Protocols[0])).Count > 0)
-        {
-            return false;
+            return Allows([change]);
         }
 
         var alone = new Design(default, []).With(Change.Tuning("", (setting, change.Spec)));
-        return setting.Section == ParameterSection.Weather || alone.AsVariant().ChangesIn(Specs).IsSubsetOf(VariantReader.Settable);
+        var followers = alone.AsVariant().ChangesIn(Specs).Except([setting]);
+        return Allows([change]) && followers.All(VariantReader.Settable.Contains);
     }
 
+    /// <summary>One size that fits every device. It follows the device instead if that depends on the volume, or is very small.</summary>
     private ComparedValue? MostRetention()
     {
-        var ofDevice = new ComparedValue("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
-        if (!IsValid(ofDevice))
+        if (!IsValid(MostOfDevice))
         {
             return null;
         }
 
-        var (least, most) = Specs.With(RetentionBytes, ofDevice.Spec).Support(RetentionBytes);
-        return least == most ? To(RetentionBytes, least) : ofDevice;
+        var (least, most) = Specs.With(RetentionBytes, MostOfDevice.Spec).Support(RetentionBytes);
+        var fitsAll = Specs[WalCapacityBytes] is not RelativeSpec && least > Specs.Support(RetentionBytes).Min;
+        return least == most || fitsAll ? To(RetentionBytes, least) : MostOfDevice;
     }
 
-    private IEnumerable<ComparedValue?> OtherSettings()
+    private IEnumerable<ComparedValue?> ListOtherSettings()
     {
-        var largest = TiedToDevice().Any() ? Multiplied(WalCapacityBytes, DeviceGrowth, "") : To(WalCapacityBytes, WalCapacityBytes.Max);
-        yield return DeviceGrowth > 1 && largest is not null ? largest with { Text = "no limit" } : null;
-        yield return Multiplied(CatchupRate, 2, "doubled");
-        yield return Multiplied(RebuildRate, 2, "doubled");
-        yield return IfOther(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
+        yield return Sweep.Specs.Streams(Version) ? null : To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
         yield return LongerTimeout();
         yield return IfOther(RestartNotice, 0);
     }
 
-    /// <summary>Ten times as long, or longer if it takes that to sit out the longest latency spike.</summary>
-    private ComparedValue? LongerTimeout()
+    private IEnumerable<ComparedValue?> ListHardware()
     {
-        var spikeS = Specs.Support(SpikeProbability).Max > 0 ? Specs.Support(SpikeLatency).Max : 0;
-        var beyondSpikesS = Math.Min(Math.Floor(2 * spikeS) + 1, BarrierTimeout.Max);
-        var (leastS, mostS) = Specs.Support(BarrierTimeout);
-        if (spikeS > 0 && beyondSpikesS > _timesTimeout * mostS)
-        {
-            return To(BarrierTimeout, beyondSpikesS);
-        }
-
-        return leastS == mostS ? To(BarrierTimeout, _timesTimeout * mostS) : Multiplied(BarrierTimeout, _timesTimeout, "ten times as long");
-    }
-
-    private IEnumerable<ComparedValue?> OtherFaults()
-    {
-        if (_sweep.Durability.Modes is not [Durability.SyncQuorum])
+        if (Sweep.Durability.Modes is not [Durability.SyncQuorum])
         {
             yield return new(Spelling.Of(Durability.SyncQuorum), Parameter: null, new ConstantSpec((double)Durability.SyncQuorum));
         }
 
+        var lacksReplica = Specs.Support(VolumeParameters.Replicas).Min < _replicasForQuorum;
+        var writesPerS = Specs.Support(WriteRate).Min;
+        var sharesLink = Sweep.Specs.RebuildTailOf(Version) == Engine.RebuildTail.Shared;
+        yield return lacksReplica ? To(VolumeParameters.Replicas, _replicasForQuorum) : null;
+        yield return Faster(RebuildRate, competing: sharesLink ? writesPerS * Specs.Support(EntryBytes).Min : 0);
+        yield return Faster(CatchupRate, competing: writesPerS);
+        yield return IfOther(WalCapacityBytes, WalCapacityBytes.Max);
+    }
+
+    private IEnumerable<ComparedValue?> ListCauses()
+    {
         foreach (var fault in _faults.Where(fault => FaultSwitches.WhyIdle(Specs, fault) is null))
         {
             yield return IfOther(fault, 0);
@@ -154,15 +157,32 @@ internal sealed class ChangeList
         yield return Multiplied(Latency, _partOfLatency, "a tenth");
     }
 
-    /// <summary>Each multiple of the device, divided by <see cref="DeviceGrowth"/>.</summary>
-    private IEnumerable<ComparedValue> TiedToDevice() => ParameterSpace.All
-        .Where(setting => Specs[setting] is RelativeSpec multiple && multiple.BaseParameter == WalCapacityBytes)
-        .Select(setting => Multiplied(setting, 1 / DeviceGrowth, ""))
-        .OfType<ComparedValue>();
+    /// <summary>Twice the rate, or twice the writes that compete with it if those are faster.</summary>
+    private ComparedValue? Faster(ParameterDefinition rate, double competing)
+    {
+        var (least, most) = Specs.Support(rate);
+        return least == most
+            ? ValueLadder.Of(rate, Specs).Find(value => value.Number >= _timesRate * Math.Max(most, competing))
+            : Multiplied(rate, _timesRate, "doubled");
+    }
+
+    /// <summary>Ten times as long, or longer if it takes that to sit out the longest latency spike.</summary>
+    private ComparedValue? LongerTimeout()
+    {
+        var spikeS = Specs.Support(SpikeProbability).Max > 0 ? Specs.Support(SpikeLatency).Max : 0;
+        var beyondSpikesS = Math.Min(Math.Floor(2 * spikeS) + 1, BarrierTimeout.Max);
+        var outlastsSpikes = spikeS > 0 && beyondSpikesS > _timesTimeout * Specs.Support(BarrierTimeout).Max;
+        return outlastsSpikes ? To(BarrierTimeout, beyondSpikesS) : Multiplied(BarrierTimeout, _timesTimeout, "ten times as long");
+    }
 
     private ComparedValue? IfOther(ParameterDefinition setting, double value) =>
         Specs.Support(setting) == (value, value) ? null : To(setting, value);
 
     private ComparedValue? Multiplied(ParameterDefinition setting, double factor, string text) =>
-        SpecScaling.Times(Specs[setting], factor, setting) is { } spec ? new(text, setting, spec) : null;
+        SpecScaling.Times(Specs[setting], factor, setting) switch
+        {
+            null => null,
+            ConstantSpec constant => To(setting, constant.Value),
+            var spec => new(text, setting, spec),
+        };
 }

@@ -1,192 +1,137 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Pairs;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Deciding;
 
-/// <summary>A version with some changes, on the same scenarios as without them.</summary>
-/// <param name="Keys">The changes from a <see cref="ChangeList"/>; none for the version as configured.</param>
-/// <param name="Result">It has <see cref="DecidingStudy.Harms"/> and <see cref="DecidingStudy.Time"/>.</param>
-/// <param name="LossTrend">−1 if it loses writes significantly less often than as configured, 1 if more often, and otherwise 0.</param>
-internal sealed record DecidingRow(string[] Keys, ExperimentResult Result, int LossTrend);
-
-/// <summary>Finds by experiment the settings that decide how a version does in a sweep (docs/report.md).</summary>
-internal sealed class DecidingStudy
+internal enum RowRole
 {
-    /// <summary>A change is clear if it gains this much, or halves a harm of at least <see cref="_leastHarmToHalve"/>.</summary>
-    private const double _clearGain = 0.05, _leastHarmToHalve = 0.02;
+    AsConfigured,
+    Settings,
+    Hardware,
 
-    private const double _point = 0.01, _enoughOfBestGain = 0.8, _worseTimeFactor = 1.5;
+    /// <summary>Without a fault or the latency. Nobody can choose that, so it is never advised.</summary>
+    Cause,
 
-    /// <summary>A change in time is clear if it halves the time, and saves at least this much.</summary>
-    private const double _clearTimeS = 60;
+    /// <summary>What a version does if the writes and the copy share one link.</summary>
+    SharedLink,
 
-    /// <summary>A full device holds a little more than its size, through rounding.</summary>
-    private const double _outgrownDevices = 1.01;
+    /// <summary>A design that only serves for comparison.</summary>
+    Reference,
+}
 
-    /// <summary>A long sweep gets more than the usual scenarios.</summary>
-    private const int _usualScenarios = 5_000, _sweptPerStudied = 4_000, _mostScenarios = 250_000;
+/// <summary>A row of the answer's table: a version with some changes, on the same scenarios as every other row.</summary>
+internal sealed record DecidingRow(ProtocolVersion Version, RowRole Kind, List<ComparedValue> Changes, ExperimentResult Result);
 
-    /// <summary>Far below one scenario's share. It only keeps rounding from deciding a gap of exactly a point.</summary>
-    private const int _digitsOfShare = 9;
+/// <summary>A change in the form that a report saves. Only a constant has a number.</summary>
+internal sealed record SavedChange(string Key, string Text, double? Number);
 
-    /// <summary>Shown whenever they help replicas to recover, because tuning often only works around them.</summary>
-    private static readonly string[] _hardware = [VolumeParameters.WalCapacityBytes.Key, VolumeParameters.CatchupRate.Key];
+/// <summary>The one study that picks the rows of the answer, and so its advice. It simulates each row on the whole sweep.</summary>
+/// <param name="sweep">It ends where the sweep has got to.</param>
+/// <param name="saved">Keeps the results.</param>
+/// <param name="stop">Cancels the trials.</param>
+internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
+{
+    private const int _mostScenarios = 200_000;
 
-    private readonly ChangeList _changes;
-    private readonly ScenarioSet _scenarios;
-    private readonly ExperimentRunner _runner;
-    private readonly DecidingRow _asConfigured;
+    /// <summary>A long sweep gets more than the usual scenarios for its search.</summary>
+    private const int _usualSearched = 5_000, _sweptPerSearched = 4_000;
 
-    /// <summary>The trials whose WAL outgrows the config's device, and is still growing at the horizon.</summary>
-    private readonly Measure _endlessWal;
+    /// <summary>About how many rows a table has, and how many experiments their search takes.</summary>
+    private const int _usualRows = 12, _usualExperiments = 200;
 
-    private DecidingStudy(ChangeList changes, ScenarioSet scenarios, CancellationToken stop)
+    private static readonly Measure[] _measures =
+        [.. TableMeasure.CountedFor(TableMeasure.OfAnswer), Measure.CaughtUp, Measure.Mean, TrialMeasures.LongerStop];
+
+    /// <summary>The whole sweep, or its first 200,000 scenarios. They are fewer if trials take thousands of events.</summary>
+    public ScenarioSet Scenarios { get; } =
+        new(sweep, WorkBudget.ScenariosOf(sweep, _mostScenarios, stop: stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
+
+    /// <summary>The version that gets the advice: V2, or else its first variant, or else the one that the others are compared with.</summary>
+    public static ProtocolVersion AdvisedIn(SweepConfig sweep)
     {
-        _changes = changes;
-        _scenarios = scenarios;
-        _runner = new(stop);
-        var deviceBytes = changes.Specs.Support(VolumeParameters.WalCapacityBytes).Max;
-        bool IsEndless(FinishedTrial trial) => !trial.IsSettled && trial.Outcome.WalPeakBytes > _outgrownDevices * deviceBytes;
-        _endlessWal = Measure.Unweighed("endless_wal", trial => IsEndless(trial) ? 1 : 0);
-        _asConfigured = new([], _runner.SimulateAll([ExperimentWith([])])[0], LossTrend: 0);
+        var likeV2 = sweep.Protocols.Where(version => version.Base == ProtocolVersion.V2);
+        return likeV2.MinBy(version => version.IsVariant) ?? sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
     }
 
-    /// <summary>The worst first.</summary>
-    public static Measure[] Harms { get; } = [TrialMeasures.Lost, Measure.NotRecovered, TrialMeasures.LongStop, TrialMeasures.NoRebuild];
+    public static long TrialsFor(long swept) => (_usualRows * Math.Min(swept, _mostScenarios)) + (_usualExperiments * SearchedOf(swept));
 
-    public static Measure Time => TrialMeasures.SlowestTail;
-
-    /// <summary>The first scenarios, once <paramref name="swept"/> are done. They are fewer if trials take thousands of events.</summary>
-    public static ScenarioSet ScenariosOf(SweepConfig sweep, long swept, CancellationToken stop)
+    /// <summary>The best of a version's rows of one kind that clearly help and do no harm. Null if there is none.</summary>
+    public static DecidingRow? BestOf(List<DecidingRow> rows, RowRole kind)
     {
-        var wanted = (int)Math.Min(swept, Math.Clamp(swept / _sweptPerStudied, _usualScenarios, _mostScenarios));
-        var events = WorkBudget.Events / WorkBudget.Scenarios * Math.Max(wanted, _usualScenarios);
-        return new(sweep, WorkBudget.ScenariosOf(sweep, wanted, events, stop));
-    }
-
-    /// <summary>The version as configured, and then the changes worth showing, in the order in which they are tried.</summary>
-    public static List<DecidingRow> Run(ChangeList changes, ScenarioSet scenarios, SavedTrials saved, CancellationToken stop)
-    {
-        var key = new SavedKey(Study.DecidingSettings, scenarios.Config, scenarios.Count, changes.Version);
-        return saved.GetOrSimulate(key, () => new DecidingStudy(changes, scenarios, stop).FindRows());
-    }
-
-    /// <summary>By how much a row lowers the time, or the share of scenarios that have a harm.</summary>
-    public static double Gain(DecidingRow row, DecidingRow than, Measure harm) =>
-        Math.Round(than.Result[harm] - row.Result[harm], _digitsOfShare);
-
-    public static bool IsWorse(DecidingRow row, DecidingRow asConfigured, Measure measure)
-    {
-        if (measure == Time)
+        var asConfigured = rows[0].Result;
+        DecidingRow? best = null;
+        foreach (var row in rows.Where(row => row.Kind == kind))
         {
-            var (timeS, usualS) = (row.Result[Time], asConfigured.Result[Time]);
-            return timeS > usualS && timeS >= _worseTimeFactor * usualS;
-        }
-
-        return measure == TrialMeasures.Lost ? row.LossTrend > 0 : Gain(asConfigured, row, measure) >= _point;
-    }
-
-    /// <summary>Whether a row removes something that nobody chooses: a kind of fault, or the latency.</summary>
-    private static bool RemovesCause(DecidingRow row) =>
-        row.Keys[0] == VolumeParameters.Latency.Key || ParameterSpace.Find(row.Keys[0])?.Section == ParameterSection.Weather;
-
-    private List<DecidingRow> FindRows()
-    {
-        var tried = Simulate(_changes.All.ConvertAll(change => new List<ComparedValue> { change }));
-        var lifts = tried[.._changes.Lifts.Count];
-        if (_changes.Retention is not null && CombineWithLifts(tried[lifts.Count]) is { } combined)
-        {
-            tried.Insert(lifts.Count + 1, combined);
-        }
-
-        // No device is large enough for a replay that never ends. Its gain and its WAL would only measure the horizon.
-        tried.RemoveAll(row => row.Result[_endlessWal] > 0);
-
-        var shown = lifts.FindAll(row => Harms.Any(harm => IsClear(row, harm)));
-        shown.AddRange(tried.Where(row => _hardware.Contains(row.Keys[0]) && IsClear(row, Measure.NotRecovered)));
-        List<DecidingRow> causes = [];
-        void ShowBestFor(Measure measure)
-        {
-            var clear = tried.FindAll(row => IsClear(row, measure));
-            var best = clear.Select(row => Gain(row, _asConfigured, measure)).DefaultIfEmpty().Max();
-            bool HasEnough(DecidingRow row) => Gain(row, _asConfigured, measure) >= Math.Round(_enoughOfBestGain * best, _digitsOfShare);
-            shown.AddRange(shown.Exists(HasEnough) ? [] : clear.Where(HasEnough).Take(1));
-
-            // A setting that cures a harm must not hide its causes.
-            causes.AddRange(clear.Where(RemovesCause));
-        }
-
-        Array.ForEach(Harms, ShowBestFor);
-        if (shown.Count == 0)
-        {
-            ShowBestFor(Time);
-        }
-
-        shown.AddRange(causes);
-        return [.. tried.Where(shown.Contains).Prepend(_asConfigured).Select(row => row with { Result = row.Result.AsPoint() })];
-    }
-
-    /// <summary>
-    /// Limits hide each other, so the retention is also tried with all of them lifted. Then each is put back if it adds under a point.
-    /// Null if none stays lifted.
-    /// </summary>
-    private DecidingRow? CombineWithLifts(DecidingRow retentionAlone)
-    {
-        static bool AddsAPoint(DecidingRow row, DecidingRow than) => Harms.Any(harm => Gain(row, than, harm) >= _point);
-        DecidingRow With(List<ComparedValue> lifts) => lifts.Count == 0 ? retentionAlone : Simulate([[.. lifts, _changes.Retention!]])[0];
-
-        var lifted = _changes.Lifts;
-        var best = With(lifted);
-        if (!AddsAPoint(best, retentionAlone))
-        {
-            return null;
-        }
-
-        foreach (var lift in _changes.Lifts)
-        {
-            var others = lifted.FindAll(other => other != lift);
-            var putBack = With(others);
-            if (!AddsAPoint(best, putBack))
+            var isGood = RowRules.Helps(row.Result, asConfigured) && !RowRules.DoesHarm(row.Result, asConfigured);
+            if (isGood && (best is null || RowRules.IsBetter(row.Result, best.Result)))
             {
-                lifted = others;
-                best = putBack;
+                best = row;
             }
         }
 
-        return lifted.Count == 0 ? null : best;
+        return best;
     }
 
-    private bool IsClear(DecidingRow row, Measure harm)
+    /// <summary>Settings, unless they leave a severe harm that hardware cures. Null if no row can be advised.</summary>
+    public static DecidingRow? AdviceAmong(List<DecidingRow> rows)
     {
-        var before = _asConfigured.Result[harm];
-        if (harm == Time)
+        var settings = BestOf(rows, RowRole.Settings);
+        var hardware = BestOf(rows, RowRole.Hardware);
+        var needsHardware = settings is null || (hardware is not null && RowRules.CutsSevereHarm(hardware.Result, settings.Result));
+        return needsHardware ? hardware : settings;
+    }
+
+    /// <summary>The version as configured, and then the changes worth showing. A sweep that is too small gets no changes.</summary>
+    public List<DecidingRow> RowsOf(ProtocolVersion version)
+    {
+        var list = new ChangeList(sweep, version);
+        var searched = Scenarios.Take(Math.Max(_usualSearched / 10, (int)(SearchedOf(sweep.Count) * ShareAffordable())));
+        var key = new SavedKey(Study.DecidingSettings, sweep, searched.Count, version);
+        List<List<SavedChange>> Search() => new RowSearch(list, searched, stop).Find().ConvertAll(row => row.ConvertAll(Save));
+
+        var found = sweep.Count < Sample.Least ? [] : saved.GetOrSimulate(key, Search);
+        List<List<ComparedValue>> rows = [[], .. found.Select(row => row.ConvertAll(change => Restore(change, list)))];
+        return [.. InParallel.Map(rows, changes => Simulate(version, KindOf(changes, list), changes), stop)];
+    }
+
+    public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes)
+    {
+        var config = ChangeList.With(sweep, version, changes);
+        var experiment = new Experiment(config.Protocols[0], Scenarios with { Config = config }, _measures);
+        var key = new SavedKey(Study.RowsOfTheAnswer, config, Scenarios.Count, config.Protocols[0]);
+        return new(version, kind, changes, saved.GetOrSimulate(key, () => new ExperimentRunner(stop).SimulateAll([experiment])[0]));
+    }
+
+    private static long SearchedOf(long swept) => Math.Min(swept, Math.Clamp(swept / _sweptPerSearched, _usualSearched, _mostScenarios));
+
+    private static SavedChange Save(ComparedValue change) => new(change.Key, change.Text, (change.Spec as ConstantSpec)?.Value);
+
+    private static ComparedValue Restore(SavedChange change, ChangeList list) => change.Number is { } number
+        ? new(change.Text, ParameterSpace.Find(change.Key), new ConstantSpec(number))
+        : list.All.Prepend(ChangeList.MostOfDevice).First(listed => listed.Key == change.Key);
+
+    private static RowRole KindOf(List<ComparedValue> changes, ChangeList list)
+    {
+        bool HasAnyOf(List<ComparedValue> group) => changes.Exists(change => group.Exists(listed => listed.Key == change.Key));
+        if (changes.Count == 0)
         {
-            return row.Result[Time] <= before / 2 && Gain(row, _asConfigured, Time) >= _clearTimeS;
+            return RowRole.AsConfigured;
         }
 
-        var isHalved = before >= _leastHarmToHalve && row.Result[harm] <= before / 2;
-        var cutsLosses = harm == TrialMeasures.Lost && row.LossTrend < 0;
-        return Gain(row, _asConfigured, harm) >= _clearGain || isHalved || cutsLosses;
+        if (HasAnyOf(list.Causes))
+        {
+            return RowRole.Cause;
+        }
+
+        return HasAnyOf(list.Hardware) ? RowRole.Hardware : RowRole.Settings;
     }
 
-    private List<DecidingRow> Simulate(List<List<ComparedValue>> rows)
-    {
-        var results = _runner.SimulateAll(rows.ConvertAll(ExperimentWith));
-        return [.. rows.Zip(results, (changes, result) => new DecidingRow([.. changes.Select(one => one.Key)], result, LossTrend(result)))];
-    }
-
-    private Experiment ExperimentWith(List<ComparedValue> changes)
-    {
-        var config = _changes.With(changes);
-        return new(config.Protocols[0], _scenarios with { Config = config }, [.. Harms, Time, _endlessWal]) { KeptPerTrial = [] };
-    }
-
-    private int LossTrend(ExperimentResult result)
-    {
-        var contrast = result.Against(_asConfigured.Result, TrialMeasures.Lost);
-        return contrast.IsSignificant ? contrast.Value.CompareTo(contrast.RivalValue) : 0;
-    }
+    /// <summary>Long trials shrink the search as much as they shrink the table.</summary>
+    private double ShareAffordable() => (double)Scenarios.Count / Math.Min(sweep.Count, _mostScenarios);
 }

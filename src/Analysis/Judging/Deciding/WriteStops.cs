@@ -27,9 +27,6 @@ internal sealed class WriteStops
     /// <summary>A change cures it below this share.</summary>
     private const double _fewShare = 0.25;
 
-    /// <summary>A share that gets worse by a point is a price.</summary>
-    private const double _leastPrice = 0.01;
-
     private const int _replicasForQuorum = 2;
 
     private readonly SweepConfig _config;
@@ -52,7 +49,7 @@ internal sealed class WriteStops
 
     public string Text => $"{Fact} {Cure()}";
 
-    private string Fact => _config.Durability.Modes switch
+    public string Fact => _config.Durability.Modes switch
     {
         [Durability.SyncQuorum] when MostReplicas == 1 => "With one replica, sync_quorum stops writes for the whole outage.",
         [Durability.SyncAll] => $"Under sync_all, {_version.Label} stops writes for the whole outage.",
@@ -78,24 +75,6 @@ internal sealed class WriteStops
 
         var found = new WriteStops(config, newest, stop);
         return found.Share > _leastStoppedShare ? found : null;
-    }
-
-    /// <summary>Adds what gets worse with the quorum: its writes go on, so replicas fall behind.</summary>
-    public string TextWithPrice(ScenarioSet scenarios, ExperimentRunner runner)
-    {
-        if (!QuorumHelps)
-        {
-            return Text;
-        }
-
-        var quorum = _config.With(WithEnoughReplicas(_config.Specs), new(Durability.SyncQuorum));
-        var before = runner.Run(_version, scenarios);
-        var after = runner.Run(_version, scenarios with { Config = quorum });
-        var prices = new[] { TrialMeasures.NoRebuild, Measure.NotRecovered }
-            .Where(harm => after[harm] - before[harm] >= _leastPrice)
-            .Select(harm => $"{harm.Heading} {harm.Text(before[harm])} → {harm.Text(after[harm])}")
-            .ToList();
-        return prices.Count == 0 ? Text : $"{Text} Price of sync_quorum for {_version.Label}: {string.Join(", ", prices)}.";
     }
 
     private SpaceSpecs WithEnoughReplicas(SpaceSpecs specs) =>

@@ -181,7 +181,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>Whether it leaves out the trials that never settle, because their values grow with the horizon.</summary>
     internal bool SkipsUnsettled { get; private init; }
 
-    /// <summary>Whether the main tables of the report and <c>rules</c> end with it.</summary>
+    /// <summary>Whether the table of <c>rules</c> ends with it.</summary>
     private bool IsInEveryTable { get; init; }
 
     /// <summary>What to write before a time or a size; null for a share.</summary>

@@ -18,9 +18,6 @@ internal enum VerdictKind
 /// </summary>
 internal sealed class Verdict
 {
-    /// <summary>The share of scenarios that recover clearly later from which a shorter median tells only half the story.</summary>
-    private const double _manyLater = 0.1;
-
     private readonly Func<Alternative, Alternative, IEnumerable<Contrast>> _compare;
     private readonly Dictionary<(Alternative, Alternative), List<Contrast>> _differences = [];
 
@@ -79,27 +76,6 @@ internal sealed class Verdict
 
     /// <summary>What any other does better than the choice, by topic.</summary>
     internal List<Contrast> Prices { get; }
-
-    /// <summary>What a gain in recovery time would hide: a longer median, or many scenarios that recover later. Null if nothing.</summary>
-    internal Contrast? CatchOf(Alternative alternative, Contrast gain)
-    {
-        var prices = Differences(alternative, gain.Rival).Where(contrast => !contrast.IsGain);
-        var slower = prices.FirstOrDefault(price => price.Measure == Measure.Median || price.Measure == Measure.Later);
-        if (slower is not null)
-        {
-            return gain.Measure.IsRecoveryTime ? slower : null;
-        }
-
-        if (gain.Measure != Measure.Median)
-        {
-            return null;
-        }
-
-        // Many later recoveries are a catch to a shorter median, even if still more scenarios recover sooner.
-        var contrasts = _compare(alternative, gain.Rival);
-        var later = contrasts.FirstOrDefault(contrast => contrast.Measure == Measure.Later && contrast.Value >= _manyLater);
-        return later is null ? null : later with { Rival = gain.Rival, IsCatch = true };
-    }
 
     /// <summary>What one alternative does better than some rivals: the heaviest difference of each topic, heaviest first.</summary>
     internal List<Contrast> GainsOf(Alternative alternative, params IEnumerable<Alternative> rivals) =>

@@ -26,7 +26,8 @@ internal enum Study
     HoverTexts,
     MapOfChoices,
     DecidingSettings,
-    CommonMeans,
+    RowsOfTheAnswer,
+    BoundaryOfTheHarm,
 }
 
 /// <summary>Everything that a saved result depends on. Of the sweep, only what decides its rows counts.</summary>

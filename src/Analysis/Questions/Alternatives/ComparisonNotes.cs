@@ -241,8 +241,10 @@ internal static class ComparisonNotes
     {
         static string InWords(SafetyFinding finding) => finding.Kept switch
         {
-            Kept.UnlessDiskDies => $"yes, {AnswerTable.CellOf(finding.Kept).Text}",
-            _ => AnswerTable.CellOf(finding.Kept).Text,
+            Kept.Yes => "yes, if at most one disk is lost",
+            Kept.UnlessDiskDies => "yes, unless a disk dies",
+            Kept.No => "no",
+            _ => "undecided",
         };
         static string AnswerOf(IEnumerable<SafetyFinding> versions) => string.Join(' ', versions.GroupBy(InWords).Select(same =>
             $"{DisplayText.Listed(same.Select(one => one.Version.Label))}: {same.Key}."));

@@ -70,12 +70,6 @@ internal static class BoundarySection
             }
         }
 
-        if (study.DecisiveDefaults.Count > 0)
-        {
-            yield return $"Check that your cluster has {LimitText.DecisiveValues(study)}. "
-                + "A tenfold change in any of these values changes the advised retention.";
-        }
-
         if (study.Config.ModelVersion != Simulation.ModelVersion)
         {
             yield return "These experiments ran with today's model.";

@@ -13,17 +13,19 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What V2's design leaves open, and what to choose. The page and a slide both show it.</summary>
 internal static class ChangeSection
 {
-    internal const string Id = "build", Subject = "Four choices that the proposal leaves open.";
+    internal const string Id = "build";
 
     /// <summary>The slide's title, if the answer recommends the choices.</summary>
     internal static string Advice(OpenChoices choices) =>
-        $"Build {choices.Recommended.Label}: {choices.Version.Label} with these four choices.";
+        $"Build {choices.Recommended.Label}: {choices.Version.Label} with {CountOf(choices)} changes.";
+
+    internal static string Subject(OpenChoices choices) => $"{DisplayText.Capital(CountOf(choices))} changes that we would make to V2.";
 
     internal static ReportTable ShortTable(SweepFindings findings)
     {
         static string WithUnbrokenArrows(string text) => text.Replace(" → ", "\u00a0→\u00a0", StringComparison.Ordinal);
         var choices = findings.Choices!;
-        string[] headings = [choices.Recommended.Label, $"Gain over {choices.Version.Label}", "Price"];
+        string[] headings = [choices.Recommended.Label, $"Gain over {choices.Version.Label}", "Cost"];
         return TableOf(headings, RowsOf(findings).Select(row => Array.ConvertAll(row.OnSlide, WithUnbrokenArrows)));
     }
 
@@ -57,10 +59,10 @@ internal static class ChangeSection
             new ReportConfig(
                 "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 safe?", findings.LimitStudy!.Scenarios, versions));
         var baseline = MixedChoices.BaselineOf(findings.Config, choices.Version);
-        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Price for {recommended.Label}"];
+        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Cost for {recommended.Label}"];
         return new(Id, "What does V2's design leave open?")
         {
-            Paragraphs = [Subject],
+            Paragraphs = [Subject(choices)],
             Tables = [TableOf(headings, RowsOf(findings).Select(row => row.OnPage))],
             Slides = [SlideOf(findings, choices)],
             Remarks = [FourChoices.Condition, Outcome(choices), Origin(findings)],
@@ -83,7 +85,7 @@ internal static class ChangeSection
 
     private static TableContent SlideOf(SweepFindings findings, OpenChoices choices)
     {
-        var title = findings.RecommendsChoices ? Advice(choices) : Subject;
+        var title = findings.RecommendsChoices ? Advice(choices) : Subject(choices);
         var caption = choices.IsSound ? FourChoices.Condition : $"{FourChoices.Condition} {Outcome(choices)}";
         return new(title, ShortOrigin(findings), ShortTable(findings), caption);
     }
@@ -91,8 +93,12 @@ internal static class ChangeSection
     private static Row[] RowsOf(SweepFindings findings)
     {
         var choices = findings.Choices!;
-        return [Stream(choices), Beside(choices), Establish(choices, findings), BreakEven(choices)];
+        Row[] ofRecommended = [Beside(choices), Establish(choices, findings), BreakEven(choices)];
+        return choices.WithStreaming is null ? ofRecommended : [Stream(choices), .. ofRecommended];
     }
+
+    /// <summary>V2 streams, unless the config says otherwise. Then that is a fourth change.</summary>
+    private static string CountOf(OpenChoices choices) => choices.WithStreaming is null ? "three" : "four";
 
     private static ReportTable TableOf(string[] headings, IEnumerable<string[]> rows)
     {
@@ -103,16 +109,11 @@ internal static class ChangeSection
 
     private static Row Stream(OpenChoices choices)
     {
-        var (own, shared) = choices.OfSharedLink;
-        var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
-        var stranded = Measure.NotRecovered;
-        var cost = new[] { stranded, TrialMeasures.CountedMean }.FirstOrDefault(measure => shared.IsWorseThan(own, measure));
-        var price = cost is null ? "" : $" If it shares the copy's link: {LimitText.Changes(own, shared, [cost])}.";
         var gain = choices.OfStream is { } effect
-            ? $"{onOwnLink}{Sentence(effect, [stranded])}"
+            ? Sentence(effect, [Measure.NotRecovered])
             : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search.");
         return new(
-            OnPage: ["Stream new writes to the replica during a copy", gain, $"Bandwidth for the stream.{price}"],
+            OnPage: ["Stream new writes to the replica during a copy", gain, "Bandwidth for the stream."],
             OnSlide: ["Stream writes during a copy", gain, "Bandwidth."]);
     }
 
@@ -153,13 +154,16 @@ internal static class ChangeSection
             ]);
     }
 
-    /// <summary>What the boundary adds to the other three choices.</summary>
+    /// <summary>What the boundary adds to the other changes.</summary>
     private static Row BreakEven(OpenChoices choices)
     {
         const string NoGain = "No large gain in this sweep.";
         var (before, after) = choices.OfBreakEven;
         List<Measure> measures =
             [Measure.NotRecovered, TrialMeasures.CountedMean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
+        var ifBothStream = choices.WithStreaming is null ? "" : "if both stream, ";
+        string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + LimitText.Changes(before, after, changed))}.";
+
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return new(
@@ -168,15 +172,15 @@ internal static class ChangeSection
                 "Keep the WAL that a replica misses, and copy only if that is faster",
                 gain is null
                     ? NoGain
-                    : $"Replaces the untuned limits. With streaming: {LimitText.Changes(before, after, [gain])}. "
+                    : $"Replaces the untuned limits. {Say([gain])} "
                         + $"Keeping the WAL alone gives {gain.Text(choices.WithWalKept[gain])}.",
-                $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" With streaming: {LimitText.Changes(before, after, prices)}.")}",
+                $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" {Say(prices)}")}",
             ],
             OnSlide:
             [
                 "Keep the missed WAL, and copy only if that is faster",
-                gain is null ? NoGain : $"No retention to tune. If both stream: {LimitText.Changes(before, after, [gain])}.",
-                prices.Count == 0 ? "Space for that WAL." : $"If both stream: {LimitText.Changes(before, after, prices)}.",
+                gain is null ? NoGain : $"No retention to tune. {Say([gain])}",
+                prices.Count == 0 ? "Space for that WAL." : Say(prices),
             ]);
     }
 

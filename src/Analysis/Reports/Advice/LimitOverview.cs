@@ -49,15 +49,10 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
                 yield return caveats;
             }
 
-            if (study.OwnHardwareChanges.Exists(
+            if (study.SettingChanges.Exists(
                 settingChange => !_effects.Exists(effect => VerdictOn(effect).SettingChange == settingChange)))
             {
-                yield return $"The verdicts assume that you {LimitText.Instruction(study.OwnHardwareChanges)}.";
-            }
-
-            if (study.AdvisesHardware)
-            {
-                yield return $"With new hardware, {LimitText.Instruction(study.SettingChanges)} instead.";
+                yield return $"The verdicts assume that you {LimitText.Instruction(study.SettingChanges)}.";
             }
 
             if (_effects.Max(effect => effect.FullDeviceShare) is { } share)

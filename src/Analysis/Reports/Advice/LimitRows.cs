@@ -22,7 +22,7 @@ internal static class LimitRows
 
         BoundaryRow?[] rows =
         [
-            Telling(Retention(study)) ?? AdviceRow.Of(study),
+            Telling(Retention(study)),
             evidence.Chase is { } chase ? Telling(new ChaseRow(study, chase).Build()) : null,
             Telling(BreakEven(study, evidence)) ?? Telling(Choice(study, evidence)),
         ];

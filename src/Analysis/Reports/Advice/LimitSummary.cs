@@ -127,7 +127,7 @@ internal sealed record LimitLine(LimitStudy Study, LimitFinding Finding, LimitEf
             }
 
             // Limits hide each other, so one that costs nothing today may be the next to bind.
-            if (Finding.SettingChange is not null && Cost is null && Study.OwnHardwareChanges.Count > 1)
+            if (Finding.SettingChange is not null && Cost is null && Study.SettingChanges.Count > 1)
             {
                 return "with other changes";
             }

@@ -35,7 +35,7 @@ internal static class LimitTitle
             _ when kept.Count > faulty.Count => $"{keep}, but {Instructions(faulty, owner: "the")}",
             _ => Instructions(faulty, owner: $"{version}'s"),
         };
-        return study.AdvisesHardware ? $"On this hardware, {advice}" : DisplayText.Capital(advice);
+        return DisplayText.Capital(advice);
     }
 
     public static string NounOf(LimitLine row) => row.Finding.Limit switch

@@ -2,38 +2,29 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What a reader must know besides the headline and the table, a line each.</summary>
+/// <summary>What makes the answer's numbers mislead, and what they assume.</summary>
 internal static class AnswerWarnings
 {
     private const int _mostNamedVersions = 2;
+    private const double _notableShare = 0.01;
 
     /// <summary>The most important first.</summary>
     internal static List<string> For(SweepFindings findings)
     {
         var cutInTest = FindCutOffInSafetyTest(findings);
-        var testObstacle = findings.SafetyTest?.Obstacle;
         string?[] warnings =
         [
-            .. VersionFlaws.SayLostVolumes(findings),
-            WarnOfBestEffort(findings),
+            findings.StoppedWrites,
             WarnOfCutOffInSweep(FindCutOffInSweep(findings)),
             cutInTest.Count == 0 ? null : $"With a failing primary, {DescribeCutOff(cutInTest).Fact}.",
-            testObstacle is null ? null : $"Safety is not tested: {testObstacle}.",
-            WarnOfLuck(findings),
+            MixedChoices.Find(findings.Config, findings.Versions)?.Notice,
         ];
         return [.. warnings.OfType<string>()];
-    }
-
-    /// <summary>Without these, a slide's rows on safety would mislead.</summary>
-    internal static IEnumerable<string> OnSafety(SweepFindings findings)
-    {
-        var losesDisks = findings.Config.Specs.Support(WeatherParameters.DiskLossProbability).Max > 0;
-        string?[] warnings = [losesDisks ? "Disks can die in this sweep." : null, WarnOfBestEffort(findings), WarnOfLuck(findings)];
-        return VersionFlaws.SayLostVolumes(findings).Concat(warnings.OfType<string>());
     }
 
     /// <summary>The limits of the simulator that cut off enough trials to matter.</summary>
@@ -58,12 +49,26 @@ internal static class AnswerWarnings
 
     internal static IEnumerable<string> Assumptions(SweepFindings findings)
     {
-        yield return "The answers on safety come from a search for harmful sequences of faults. \"Yes\" means that it found none.";
+        if (findings.LossesOfV15 is { IsOfSafetyTest: true } losses)
+        {
+            yield return losses.Say($"{DecidingSection.NounOf(findings.Config.Specs)}s");
+        }
+
+        yield return "The answers on safety come from a search for harmful faults with at most one lost disk. \"Yes\" means that it found none.";
+        foreach (var note in new[] { WarnOfLuck(findings), SayLaterStalls(findings), TableCaveats.For(findings.Config.Specs) }.OfType<string>())
+        {
+            yield return note;
+        }
+
         var test = findings.SafetyTest;
         if (test is { Obstacle: null })
         {
             var scenarios = NumberText.Counted(test.Config.Count, "scenario");
             yield return $"To count lost writes, {scenarios} ran again with a primary that fails during the outage.";
+        }
+        else if (test is not null)
+        {
+            yield return $"Safety is not tested: {test.Obstacle}.";
         }
 
         foreach (var version in findings.Versions.Where(version => version.Record is not null))
@@ -72,16 +77,6 @@ internal static class AnswerWarnings
         }
 
         yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step.";
-        if (findings.Versions.Exists(findings.Config.CanRepeat) && findings.First.Count < findings.Scenarios)
-        {
-            yield return $"Later rebuilds, and any design that the sweep did not run, come from {findings.First.Name}.";
-        }
-
-        if (findings.LimitStudy is { Confirmed: { } confirmed } study && (study.Effect ?? study.StreamingEffect) is not null)
-        {
-            yield return $"The advice's gain and price come from another {NumberText.Counted(confirmed.Now.Scenarios, "scenario")}.";
-        }
-
         var controlPlane = ControlPlaneShare.Assumption(findings);
         if (controlPlane is not null)
         {
@@ -95,11 +90,14 @@ internal static class AnswerWarnings
         {
             yield return rebuildRisk;
         }
+    }
 
-        if (findings.Counts.Find<VerdictCounts>() is null)
-        {
-            yield return "The answer leaves out the WAL kept, because an earlier release counted this sweep.";
-        }
+    /// <summary>An endless replay can take days to fill the device. Null if hardly any stall begins that late.</summary>
+    private static string? SayLaterStalls(SweepFindings findings)
+    {
+        var versions = findings.Versions.FindAll(version => findings.ShareStoppingLater(version) >= _notableShare);
+        var shares = versions.Select(version => $"{NumberText.Percent(findings.ShareStoppingLater(version))} under {version.Label}");
+        return versions.Count == 0 ? null : $"More write stalls begin after the horizon: {DisplayText.Listed(shares)}.";
     }
 
     /// <summary>Whether the search makes a version lose writes, although none of the sweep's scenarios does.</summary>
@@ -111,10 +109,6 @@ internal static class AnswerWarnings
 
     private static string? WarnOfLuck(SweepFindings findings) => findings.Versions.FindLast(one => IsLucky(findings, one)) is { } lucky
         ? $"{lucky.Label} lost no write in this sample, but the report shows faults after which it does."
-        : null;
-
-    private static string? WarnOfBestEffort(SweepFindings findings) => VersionMeasure.LeavesOutBestEffort(findings)
-        ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."
         : null;
 
     private static string? WarnOfCutOffInSweep(List<(string Label, double Share, string Key)> cutOff)

@@ -1,134 +1,96 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>
-/// What a <see cref="HeadlinePair"/> can be about: lost writes, unrecovered replicas, long write stops or rebuilds. Each is the share of
-/// scenarios that have the harm. Unlike a mean time, none grows with the horizon.
-/// </summary>
-/// <param name="Measure">Counts it in a sample of trials.</param>
-/// <param name="Verb">What a version does, such as "loses writes".</param>
-/// <param name="ShareOf">The share of the sweep's scenarios that have it under a version; NaN if that is unknown.</param>
-internal sealed record Harm(Measure Measure, string Verb, Func<ProtocolVersion, double> ShareOf)
+/// <summary>What a headline can be about. Its shares are those of the answer's table, or of the counts if the report has no table.</summary>
+/// <param name="Findings">The sweep.</param>
+/// <param name="Column">Its column in that table.</param>
+/// <param name="Verb">What a version does in the share that the column shows.</param>
+/// <param name="Plural">The same for two versions.</param>
+internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string Verb, string Plural)
 {
-    /// <summary>From this share on, the answer mentions later rebuilds, and write stops that begin after the horizon.</summary>
-    private const double _notableLaterShare = 0.01;
+    internal Measure Measure => Column.Counted;
 
-    /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
-    internal required Func<ProtocolVersion, ProtocolVersion, bool> IsClearGap { get; init; }
-
-    /// <summary>Whether it is the mildest harm, a rebuild.</summary>
-    internal bool IsOfRebuilds => Measure == Measure.CaughtUp || Measure == TrialMeasures.NoRebuild;
-
-    /// <summary>Whether the verb describes the scenarios that do not have the harm.</summary>
-    private bool NamesSuccess { get; init; }
-
-    private Func<double, string> Percent { get; init; } = NumberText.Percent;
-
-    /// <summary>How a sentence begins if the harm covers only some scenarios.</summary>
-    private string Scope { get; init; } = "";
+    internal bool IsOfCatchups { get; private init; }
 
     /// <summary>The worst first.</summary>
     internal static Harm[] In(SweepFindings findings) =>
-        [LostWrites(findings), Stranding(findings), LongStops(findings), Rebuilds(findings)];
+    [
+        new(findings, TableMeasure.LostWrites, "loses writes", "lose writes"),
+        new(findings, TableMeasure.NeverRecovers, "never recovers", "never recover"),
+        new(findings, TableMeasure.WriteStall, "stalls writes for over a minute", "stall writes for over a minute"),
+        Rebuilds(findings),
+    ];
+
+    /// <summary>A replica can catch up, and be rebuilt after a later outage. "Catches up" would then have two numbers.</summary>
+    internal static Harm Rebuilds(SweepFindings findings)
+    {
+        static bool Agrees(ExperimentResult result) => TableMeasure.NoRebuild.TextIn(result) == Measure.CaughtUp.Text(result[Measure.CaughtUp]);
+
+        var isCatchUp = findings.Versions.TrueForAll(version => findings.Deciding?.ResultOf(version) is not { } result || Agrees(result));
+        return isCatchUp
+            ? new(findings, TableMeasure.NoRebuild, "catches up", "catch up") { IsOfCatchups = true }
+            : new(findings, TableMeasure.NoRebuild, "needs no rebuild", "need no rebuild");
+    }
+
+    /// <summary>The share of scenarios that have the harm; NaN if that is unknown.</summary>
+    internal double ShareOf(ProtocolVersion version)
+    {
+        if (Findings.Deciding?.ResultOf(version) is { } result)
+        {
+            return result[Measure];
+        }
+
+        var counted = Column == TableMeasure.LostWrites ? Measure.Lost : Column == TableMeasure.NoRebuild ? Measure.CaughtUp : Measure;
+        return Column == TableMeasure.WriteStall ? double.NaN : VersionMeasure.Of(Findings, counted, version).Value;
+    }
+
+    internal string TextOf(ProtocolVersion version) => Findings.Deciding?.ResultOf(version) is { } result
+        ? Column.TextIn(result)
+        : Column.Format(Measure.Shown(ShareOf(version)));
 
     internal bool Separates(ProtocolVersion one, ProtocolVersion other) => IsClearGap(one, other) || IsClearGap(other, one);
 
-    /// <summary>The larger share comes first, as in "V2 catches up in 60 % of scenarios, and V1.5 in 40 %."</summary>
-    internal string SayShares(ProtocolVersion one, ProtocolVersion other)
+    /// <summary>The larger share comes first, as in "V2 catches up in 60 % of outages, and V1.5 in 40 %."</summary>
+    internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {
-        double Shown(ProtocolVersion version) => NamesSuccess ? 1 - ShareOf(version) : ShareOf(version);
-        var (first, second) = Shown(other) > Shown(one) ? (other, one) : (one, other);
-        return $"{Scope}{first.Label} {Verb} in {Percent(Shown(first))} of scenarios, and {second.Label} in {Percent(Shown(second))}.";
-    }
-
-    internal static Harm LongStops(SweepFindings findings)
-    {
-        // Stored counts have the time without a primary apart from blocked writes, so they cannot give the sum.
-        double BeforeHorizon(ProtocolVersion version) => findings.Summary.TellsSafety
-            ? findings.Sampled[version].AsSwept[TrialMeasures.LongStop]
-            : BlockedLongShare(findings, version);
-        double Share(ProtocolVersion version) => BeforeHorizon(version) + findings.ShareStoppingLater(version);
-
-        // Stops may differ by only a few seconds around the minute. The gap counts only if the longer stops do not contradict it.
-        double Longer(ProtocolVersion version) => findings.Sampled[version].AsSwept[TrialMeasures.LongerStop];
-        return new(TrialMeasures.LongStop, "blocks writes for over a minute", Share)
+        var (first, second) = Measure.Shown(ShareOf(other)) > Measure.Shown(ShareOf(one)) ? (other, one) : (one, other);
+        var noun = $"{DecidingSection.NounOf(Findings.Config.Specs)}s";
+        var ofSecond = $"{second.Label} in {TextOf(second)}";
+        if (Column == TableMeasure.LostWrites && first == ProtocolVersion.V15 && Findings.LossesOfV15 is { IsOfSafetyTest: false } losses)
         {
-            IsClearGap = (better, worse) => !(Longer(worse) <= Longer(better)) && IsClear(findings, Share(better), Share(worse)),
-        };
+            return losses.Say(noun, ofSecond);
+        }
+
+        var share = namesScenarios ? $"{TextOf(first)} of {noun}" : TextOf(first);
+        var both = namesScenarios ? $"{first.Label} and {second.Label} both" : "Both";
+        return TextOf(first) == TextOf(second) ? $"{both} {Plural} in {share}." : $"{first.Label} {Verb} in {share}, and {ofSecond}.";
     }
 
-    /// <summary>Explains why the answer has more long stops than the rows and the other tables. Null if it has hardly any more.</summary>
-    internal static string? SayLaterStops(SweepFindings findings)
+    /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
+    private bool IsClearGap(ProtocolVersion better, ProtocolVersion worse)
     {
-        var versions = findings.Versions.FindAll(version => findings.ShareStoppingLater(version) >= _notableLaterShare);
-        var shares = versions.Select(version => $"{NumberText.Percent(findings.ShareStoppingLater(version))} under {version.Label}");
-        return versions.Count == 0 ? null : $"The table counts write stops that begin after the horizon: {DisplayText.Listed(shares)}.";
-    }
-
-    internal static Harm Rebuilds(SweepFindings findings) => Rebuilds(findings, countsLater: HasLaterRebuilds(findings));
-
-    internal static Harm Rebuilds(SweepFindings findings, bool countsLater)
-    {
-        double Share(ProtocolVersion version) =>
-            VersionMeasure.Of(findings, Measure.CaughtUp, version).Value + (countsLater ? RebuiltLaterShare(findings, version) : 0);
-        var verb = countsLater ? "catches up with no later rebuild" : "catches up";
-        return new(countsLater ? TrialMeasures.NoRebuild : Measure.CaughtUp, verb, Share)
+        var scenarios = Math.Min(Findings.Scenarios, WorkBudget.Scenarios);
+        var (low, high) = (ShareOf(better), ShareOf(worse));
+        if (Column == TableMeasure.LostWrites)
         {
-            NamesSuccess = true,
-            IsClearGap = (better, worse) => IsClear(findings, Share(better), Share(worse), Margins.InHeadline.WideGap),
-        };
-    }
+            // A rare loss matters too, so losses are weighed as in a verdict.
+            return high > low && VersionMeasure.Compare(Findings, Measure.Lost, better, worse).Weight > Weight.None;
+        }
 
-    internal static bool HasLaterRebuilds(SweepFindings findings) =>
-        findings.Versions.Exists(version => RebuiltLaterShare(findings, version) >= _notableLaterShare);
-
-    /// <summary>In the sweep itself, not in its safety test. A rare loss matters too, so losses are weighed as in a verdict.</summary>
-    private static Harm LostWrites(SweepFindings findings) =>
-        new(TrialMeasures.Lost, "loses writes", version => VersionMeasure.Of(findings, Measure.Lost, version).Value)
+        // Stalls may differ by only a few seconds around the minute. The gap counts only if the longer stalls do not contradict it.
+        double? LongerStalls(ProtocolVersion version) => Findings.Deciding?.ResultOf(version)?[TrialMeasures.LongerStop];
+        if (Column == TableMeasure.WriteStall && LongerStalls(worse) <= LongerStalls(better))
         {
-            IsClearGap = (better, worse) => VersionMeasure.Compare(findings, Measure.Lost, better, worse).Weight > Weight.None,
-            Percent = NumberText.RarePercent,
-            Scope = VersionMeasure.LeavesOutBestEffort(findings) ? $"Under {VersionMeasure.ModesText(findings)}, " : "",
-        };
+            return false;
+        }
 
-    private static Harm Stranding(SweepFindings findings)
-    {
-        double Share(ProtocolVersion version) => VersionMeasure.Of(findings, Measure.NotRecovered, version).Value;
-        return new(Measure.NotRecovered, "recovers its replicas", Share)
-        {
-            NamesSuccess = true,
-
-            // Trials that the simulator cut off might have recovered.
-            IsClearGap = (better, worse) => IsClear(findings, Share(better), Share(worse) - findings.ShareCutOff(worse)),
-        };
-    }
-
-    private static bool IsClear(SweepFindings findings, double low, double high, double? leastGap = null)
-    {
-        var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
+        // Trials that the simulator cut off might have recovered.
+        high -= Column == TableMeasure.NeverRecovers ? Findings.ShareCutOff(worse) : 0;
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
-        return high - low >= Math.Max(
-            Margins.InHeadline.LeastStandardErrors * standardError, leastGap ?? Margins.InHeadline.LeastGap(low, high));
-    }
-
-    private static double BlockedLongShare(SweepFindings findings, ProtocolVersion version)
-    {
-        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= FinishedTrial.LongStopS);
-        return (double)longSlots.Sum(slot => slot.Count) / findings.Scenarios;
-    }
-
-    /// <summary>The share of scenarios that catch up at first, and have a rebuild later. The first scenarios stand for all.</summary>
-    private static double RebuiltLaterShare(SweepFindings findings, ProtocolVersion version)
-    {
-        var sample = findings.Sampled[version].AsSwept;
-        var (notCaughtUpInSample, sampled) = sample.CountOf(Measure.CaughtUp);
-        var caughtUpInSample = sampled - notCaughtUpInSample;
-        var rebuiltLaterInSample = sample.CountOf(TrialMeasures.NoRebuild).Count - notCaughtUpInSample;
-        var caughtUpShare = (double)findings.TotalsOf(version).CountOf(OutcomeKind.CaughtUp) / findings.Scenarios;
-        return caughtUpShare * rebuiltLaterInSample / Math.Max(1, caughtUpInSample);
+        var leastGap = Column == TableMeasure.NoRebuild ? Margins.InHeadline.WideGap : Margins.InHeadline.LeastGap(low, high);
+        return high - low >= Math.Max(Margins.InHeadline.LeastStandardErrors * standardError, leastGap);
     }
 }

@@ -1,5 +1,5 @@
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -7,75 +7,71 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The first sentence of an answer, if that is not the catch-up shares of a <see cref="HeadlinePair"/>.</summary>
-internal sealed record Headline(string Text)
+/// <summary>The first sentences of an answer. Each names the versions that it is about.</summary>
+internal static class Headline
 {
-    /// <summary>A longer headline leaves its flaw to the table, because it may be the title of the first slide.</summary>
-    private const int _mostWords = 14;
+    private const double _leastSharedHarm = 0.05;
 
-    /// <summary>Whether the sweep is too small, or its trials too short, to recommend anything.</summary>
-    internal bool LacksEvidence { get; private init; }
-
-    /// <summary>Null unless the sweep is too small, too calm or too hard to tell anything apart.</summary>
-    internal static Headline? IfNothingToChoose(SweepFindings findings)
+    
+    /// <summary>Null unless the sweep is too small, or its trials too short, to advise anything.</summary>
+    internal static string? IfUntrustworthy(SweepFindings findings)
     {
         if (findings.Scenarios < Sample.Least)
         {
-            return new($"Too few scenarios to tell: run at least {Sample.Least}.") { LacksEvidence = true };
+            return $"Too few scenarios to tell: run at least {Sample.Least}.";
         }
 
-        var testMayHideLosses = findings.Versions.Exists(
-            version => VersionMeasure.HiddenInTest(findings, version) >= CutOffTrials.ManyShare);
-        if (testMayHideLosses)
-        {
-            return AskForLongerTrials(findings);
-        }
+        // A trial that outlasts the horizon is slow in any case. One that uses up its events might have been the fastest.
+        var advised = DecidingStudy.AdvisedIn(findings.Config);
+        double UnknownShare(ProtocolVersion version) => Math.Max(
+            VersionMeasure.HiddenInTest(findings, version),
+            version.Equals(advised) ? findings.ShareCutOff(version) : findings.ShareOutOfEvents(version));
 
-        // Versions that recover alike can still differ in lost writes.
-        if (findings.Summary.TellsSafety)
-        {
-            return null;
-        }
-
-        var allTotals = findings.Versions.ConvertAll(findings.TotalsOf);
-        if (allTotals.TrueForAll(totals => totals.CountOf(OutcomeKind.NotRecovered) == totals.TrialCount))
-        {
-            var isAnyCutOff = findings.Versions.Exists(findings.IsCutOff);
-            return isAnyCutOff ? AskForLongerTrials(findings) : new("No replica recovers.");
-        }
-
-        var isCalm =
-            allTotals.TrueForAll(totals => totals.CountOf(OutcomeKind.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0);
-        return isCalm ? new("No replica falls behind.") : null;
+        var isCutOff = findings.Versions.Exists(version => UnknownShare(version) >= CutOffTrials.ManyShare);
+        return isCutOff ? $"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep." : null;
     }
 
-    internal static Headline AskForLongerTrials(SweepFindings findings) =>
-        new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.") { LacksEvidence = true };
-
-    internal static Headline AllLoseWrites(SweepFindings findings)
+    /// <summary>The worst harm in which the two versions differ, and how often they catch up.</summary>
+    internal static List<string> Of(SweepFindings findings, HeadlinePair? pair)
     {
-        var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort];
-        return new($"{(isBestEffort ? "Under best_effort, every version" : "Each of these versions")} can lose acknowledged writes.");
+        var all = VerdictText.Either(findings.Versions.Select(version => version.Label));
+        var totals = findings.Versions.ConvertAll(findings.TotalsOf);
+        var (harms, rebuilds) = (Harm.In(findings), Harm.Rebuilds(findings));
+        var differsInSafety = pair?.Harm?.Measure == harms[0].Measure;
+        if (!differsInSafety && totals.TrueForAll(one => one.CountOf(OutcomeKind.NotRecovered) == one.TrialCount))
+        {
+            return [$"No replica recovers under {all}."];
+        }
+
+        if (!differsInSafety && totals.TrueForAll(IsCalm))
+        {
+            return [$"No replica falls behind under {all}."];
+        }
+
+        if (pair is null)
+        {
+            return [OfOneVersion(findings, findings.Versions[0], harms)];
+        }
+
+        // What tells the two apart comes first. A severe harm that they share is named too.
+        var shared = Array.Find(harms[..^1], harm => harm.ShareOf(pair.Subject) >= _leastSharedHarm);
+        Harm?[] named = pair.Harm?.Column == rebuilds.Column ? [rebuilds, shared] : [pair.Harm ?? shared, rebuilds];
+        return [.. named.OfType<Harm>().Select((harm, place) => harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0))];
     }
 
-    /// <summary>Says that a version can lose writes, or else how often it catches up, with its worst flaw.</summary>
-    internal static Headline OfOneVersion(SweepFindings findings, ProtocolVersion version)
+    internal static bool IsCalm(ProtocolTotals totals) => totals.CountOf(OutcomeKind.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0;
+
+    /// <summary>How often it catches up, and its worst other harm.</summary>
+    private static string OfOneVersion(SweepFindings findings, ProtocolVersion version, Harm[] harms)
     {
-        var flaw = VersionFlaws.Worst(findings, version);
-        if (findings.Keeps(version, Promise.Lost) == Kept.No)
+        var noun = $"{DecidingSection.NounOf(findings.Config.Specs)}s";
+        var catchesUp = $"{version.Label} {harms[^1].Verb} in {harms[^1].TextOf(version)} of {noun}";
+        var worst = Array.Find(harms[..^1], harm => harm.ShareOf(version) > 0);
+        if (worst?.Column == harms[0].Column && findings.LossesOfV15 is { IsOfSafetyTest: false } losses)
         {
-            // Lost writes are always the worst flaw.
-            return new($"{version.Label} {flaw}.");
+            return $"{losses.Say(noun)} {catchesUp}.";
         }
 
-        var caughtUpShare = 1 - VersionMeasure.Of(findings, Measure.CaughtUp, version).Value;
-        if (caughtUpShare == 0)
-        {
-            return new($"{version.Label} never catches up.");
-        }
-
-        var mainClause = $"{version.Label} catches up in {VersionFlaws.HowMany(caughtUpShare)} scenarios";
-        var withFlaw = $"{mainClause}, but {flaw}.";
-        return new(flaw is not null && withFlaw.Split(' ').Length <= _mostWords ? withFlaw : $"{mainClause}.");
+        return worst is null ? $"{catchesUp}." : $"{catchesUp}, and {worst.Verb} in {worst.TextOf(version)}.";
     }
 }

@@ -24,13 +24,6 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
         return FindWorstGap(findings, verdict.Choice, usualRival: runnerUp, rivals: [.. verdict.Rivals.Union([runnerUp])]);
     }
 
-    /// <summary>The catch-up shares, and then the shares of every other harm in which the two clearly differ.</summary>
-    internal List<string> Sentences(SweepFindings findings)
-    {
-        var clear = Harm.In(findings).SkipLast(1).Where(harm => harm.Separates(Subject, Rival));
-        return [.. clear.Prepend(Harm.Rebuilds(findings)).Select(harm => harm.SayShares(Subject, Rival))];
-    }
-
     /// <summary>
     /// Takes the first harm in which any rival clearly differs from the subject. It names the usual rival if that is one of them, and
     /// otherwise the one that differs most.

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -8,227 +7,151 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The fixed form that opens every report. The terminal, the page and verdict.json all show this one value. Its parts are, in order:
-/// <list type="number">
-/// <item>its sentences: a <see cref="Headline"/>, the shares of a <see cref="Reports.HeadlinePair"/>, or both;</item>
-/// <item>one table: the <see cref="AnswerTable"/>, or the rules that the sweep compares;</item>
-/// <item>the <see cref="AnswerWarnings"/>, and notes on the table;</item>
-/// <item>the <see cref="DecidingSection"/>;</item>
-/// <item>a <see cref="Recommendation"/> on what to set, and one on what to build.</item>
-/// </list>
+/// What opens every report: a headline, where the worst harm begins, one table with the advice as a row, and what is safe. The terminal,
+/// the page, the first slide and verdict.json all show this one value.
 /// </summary>
-internal sealed record SweepAnswer(string Question, List<string> Sentences)
+internal sealed class SweepAnswer
 {
-    /// <summary>Null unless the answer compares versions.</summary>
-    internal HeadlinePair? HeadlinePair { get; private init; }
+    /// <summary>With the lines that a run prints around them, they fit a terminal of 24.</summary>
+    private const int _mostLines = 19;
 
-    /// <summary>Null unless they differ much from the table's means.</summary>
-    internal CommonMeans? CommonMeans { get; private init; }
+    private readonly SweepFindings _findings;
+    private readonly bool _isTrustworthy;
 
-    /// <summary>The versions whose deciding settings the report looks for.</summary>
-    internal List<ProtocolVersion> Subjects { get; private init; } = [];
-
-    internal DecidingFindings? Deciding { get; init; }
-
-    /// <summary>Stopped writes come first, because they make versions look alike.</summary>
-    internal List<string> Warnings => [.. Present(StoppedWrites), .. OtherWarnings];
-
-    /// <summary>What the table says on safety, for readers who do not get it.</summary>
-    internal List<string> SafetyInWords { get; private init; } = [];
-
-    /// <summary>Null without results.</summary>
-    internal ReportTable? Table { get; private init; }
-
-    /// <summary>The choices whose values the table averages together; null if there are none.</summary>
-    internal MixedChoices? Mixed { get; private init; }
-
-    /// <inheritdoc cref="ChoicesColumn.Origin"/>
-    internal string? SampleNote { get; private init; }
-
-    /// <summary>What a reader needs to compare the columns fairly.</summary>
-    internal List<string> TableNotes => Present(StreamingNote, LaterStopsNote, Caveats);
-
-    /// <inheritdoc cref="Recommendation.ToBuild"/>
-    internal Recommendation? ToBuild { get; private init; }
-
-    /// <inheritdoc cref="Recommendation.ToSet"/>
-    internal Recommendation? ToSet { get; private init; }
-
-    internal List<Recommendation> Recommendations => [.. new[] { ToSet, ToBuild }.OfType<Recommendation>()];
-
-    /// <summary>The paragraph under the page's heading, which is the first sentence.</summary>
-    internal List<string> Cautions => [.. Sentences.Skip(1), .. Warnings, .. Present(Mixed?.Notice), .. TableNotes];
-
-    /// <summary>What the table assumes. Only the page has room for it.</summary>
-    internal IReadOnlyList<string> Notes { get; private init; } = [];
-
-    /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
-    internal VersionVerdict? Versions { get; private init; }
-
-    internal string? StoppedWrites { get; private init; }
-
-    private string? Caveats { get; init; }
-
-    private List<string> OtherWarnings { get; init; } = [];
-
-    private JsonObject? VersionsJson { get; init; }
-
-    /// <inheritdoc cref="Recommendation.CreditStreaming"/>
-    private string? StreamingNote { get; init; }
-
-    /// <inheritdoc cref="Harm.SayLaterStops"/>
-    private string? LaterStopsNote { get; init; }
-
-    private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
-
-    internal static SweepAnswer For(SweepFindings findings, ExperimentRunner runner)
+    /// <summary>The findings must have at least one scenario, and all studies of the first two rounds.</summary>
+    private SweepAnswer(SweepFindings findings)
     {
-        if (findings.Scenarios == 0)
-        {
-            return new(findings.Config.Title, ["No results yet"]);
-        }
-
-        if (Headline.IfNothingToChoose(findings) is { } headline)
-        {
-            return WithoutChoice(findings, headline);
-        }
-
-        var rules = RuleWorth.For(findings);
-        if (rules is not null)
-        {
-            return Assemble(findings, "Which rule of V2 matters most?", [rules.Sentence], ownTable: rules.Table);
-        }
-
+        _findings = findings;
+        var distrust = Headline.IfUntrustworthy(findings);
+        _isTrustworthy = distrust is null;
         var verdict = VersionVerdict.For(findings);
-        if (verdict is not null)
+        var pair = verdict is null ? null : HeadlinePair.Find(findings, verdict);
+        Sentences = [.. Present(distrust), .. Headline.Of(findings, pair)];
+        if (findings.LossesOfV15 is { IsOfSafetyTest: false } losses && !string.Concat(Sentences).Contains(LossesOfV15.Gates))
         {
-            return ForSeveralVersions(findings, runner, verdict);
+            // The table has our share, so the share as built must come before it.
+            Sentences.Add(losses.Say($"{DecidingSection.NounOf(findings.Config.Specs)}s"));
         }
 
-        var version = findings.Versions[0];
-        var ofOne = Assemble(findings, $"How does {version.Label} do?", [Headline.OfOneVersion(findings, version).Text]);
-        return ofOne with { Subjects = [version] };
+        Pair = _isTrustworthy ? pair : null;
+        Verdict = _isTrustworthy ? verdict : null;
+        ToBuild = _isTrustworthy ? Recommendation.ToBuild(findings, verdict, pair) : null;
+        Warnings = AnswerWarnings.For(findings);
+        Safety = VersionFlaws.SaySafety(findings);
+        Link = Deciding is null ? null : Recommendation.NameLink(Deciding);
+        Measures = AnswerTable.Build(findings);
+        Notes = [.. AnswerWarnings.Assumptions(findings)];
     }
 
-    /// <summary>The form for a terminal, in blocks: the finding, the table, the deciding settings and the advice.</summary>
+    private SweepAnswer(SweepFindings findings, string headline) => (_findings, Sentences) = (findings, [headline]);
+
+    /// <summary>The headline.</summary>
+    internal List<string> Sentences { get; }
+
+    /// <summary>Null for a single version, or too little evidence.</summary>
+    internal HeadlinePair? Pair { get; }
+
+    /// <inheritdoc cref="Pair"/>
+    internal VersionVerdict? Verdict { get; }
+
+    internal DecidingFindings? Deciding => _findings.Deciding;
+
+    internal Recommendation? ToBuild { get; }
+
+    /// <summary>What makes the table's numbers mislead.</summary>
+    internal List<string> Warnings { get; } = [];
+
+    internal List<string> Safety { get; } = [];
+
+    /// <inheritdoc cref="Recommendation.NameLink"/>
+    internal string? Link { get; }
+
+    /// <summary>The proposal's five measures. Null without results.</summary>
+    internal ReportTable? Measures { get; }
+
+    /// <summary>What the tables assume. Only the page has room for it.</summary>
+    internal List<string> Notes { get; } = [];
+
+    /// <summary>The paragraph under the page's heading, which is the first sentence.</summary>
+    internal List<string> Cautions => [.. Sentences.Skip(1), .. Present(Deciding?.Where), .. Warnings, .. Safety, .. Present(Link)];
+
+    /// <summary>A sentence for each broken promise, for readers who do not get the <see cref="Measures"/>.</summary>
+    internal List<string> Flaws => Measures is null ? [] : [.. VersionFlaws.SayRowsOnSafety(_findings)];
+
+    private string? ToSet => Deciding?.Advice is { } row ? $"To tune {row.Version.Label}: set {RowText.Label(row)}." : null;
+
+    private string? NoAdvice => _isTrustworthy && Deciding is { Advice: null } deciding && !Headline.IsCalm(_findings.TotalsOf(deciding.Advised))
+        ? $"No change that we tried clearly helps {deciding.Advised.Label} without doing harm."
+        : null;
+
+    internal static SweepAnswer For(SweepFindings findings) => findings.Scenarios == 0 ? new(findings, "No results yet") : new(findings);
+
+    /// <summary>What to set, with its command, and what to build.</summary>
+    internal List<ReportCommand> Recommendations()
+    {
+        var texts = Present(NoAdvice, ToBuild?.Text).ConvertAll(text => new ReportCommand(text, ""));
+        return ToSet is null ? texts : [new(ToSet, SweepCommands.LineOf(AdviceCommand(_findings.Commands))), .. texts];
+    }
+
+    /// <summary>Empty without advice, or if only another program can simulate its version.</summary>
+    internal string[] AdviceCommand(SweepCommands commands) =>
+        Deciding?.Advice is { } row ? RowText.Command(row, commands, Deciding.Scenarios.Count) : [];
+
+    /// <summary>The form for a terminal. It has as many of the table's changes as fit.</summary>
     /// <param name="width">The terminal's columns.</param>
     /// <param name="isTerminal">Whether to wrap sentences.</param>
-    /// <param name="commandOf">A recommendation's command, as the user would type it.</param>
-    internal List<string> Lines(int width, bool isTerminal, Func<Recommendation, string>? commandOf = null)
+    /// <param name="command">The <see cref="AdviceCommand"/>, as the user would type it.</param>
+    internal List<string> Lines(int width, bool isTerminal, string command = "")
     {
         IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        List<string> lines = [.. Sentences.Concat(Present(StoppedWrites)).SelectMany(Wrap)];
-        if (Table is not null)
+
+        List<string> above = [.. Present(string.Join(' ', Sentences), Deciding?.Where).SelectMany(Wrap)];
+        if (Measures is null)
         {
-            var (headings, rows, _) = TableText.Shown(Table);
-            headings[0] = Table.Columns[0].Heading!;
-            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true, RepeatsText = false };
-            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+            return above;
         }
 
-        lines.AddRange(OtherWarnings.Concat(Present(Mixed?.Notice)).Concat(TableNotes).SelectMany(Wrap));
-        lines.AddRange(Deciding is null ? [] : ["", .. DecidingSection.Lines(Deciding, width, isTerminal)]);
-        lines.AddRange(Recommendations.Count > 0 ? [""] : []);
-        foreach (var recommendation in Recommendations)
+        var obstacle = Deciding is null ? DecidingSection.SayObstacle(_findings) : null;
+        var safety = Safety.Count == 0 ? null : string.Join(' ', Safety);
+        List<string> below = [.. Present([.. Warnings, obstacle, safety, Link, NoAdvice, ToBuild?.Text]).SelectMany(Wrap)];
+        below.AddRange(command.Length > 0 ? [$"To try the advice ({DecidingSection.AdviceMark}): {command}"] : []);
+        if (Deciding is not { } deciding)
         {
-            string[] unwrapped = [recommendation.Action, string.Join(' ', recommendation.Effect)];
-            lines.AddRange(isTerminal ? Wrap(recommendation.Text) : unwrapped.Except([""]));
-            if (commandOf?.Invoke(recommendation) is { Length: > 0 } command)
-            {
-                lines.AddRange([recommendation == ToSet ? "To try the advice:" : "To test it:", $"    {command}"]);
-            }
+            return [.. above, "", .. AnswerTable.Lines(Measures, width, isTerminal), "", .. below];
         }
 
-        return lines;
+        List<string> With(int furtherChanges)
+        {
+            var rows = DecidingSection.MainRows(deciding, furtherChanges);
+            var legend = rows.Exists(row => deciding.WorseIn(row).Any()) ? DecidingSection.AboutWorse : "";
+            return [.. above, "", .. DecidingSection.Lines(deciding, rows, width, isTerminal), .. Wrap(legend), .. below];
+        }
+
+        return Enumerable.Range(1, deciding.Rows.Count).Select(With).LastOrDefault(lines => lines.Count <= _mostLines) ?? With(0);
     }
 
     /// <summary>The content of verdict.json.</summary>
     internal JsonObject Json(params IEnumerable<string> folderWarnings)
     {
         static JsonNode Plain(string text) => text.Replace('\u00a0', ' ');
+        static JsonArray List(IEnumerable<string> texts) => [.. texts.Select(Plain)];
+
+        var question = _findings.Versions is [var only] ? $"How does {only.Label} do?" : "Which version should we build?";
+        var rows = Deciding is null ? [] : TableText.JsonLines(DecidingSection.Table(Deciding, Deciding.Rows));
         return new()
         {
             ["format"] = 1,
-            ["question"] = Plain(Question),
+            ["question"] = question,
             ["answer"] = Plain(string.Join(' ', Sentences)),
-            ["remarks"] = new JsonArray([.. folderWarnings.Concat(Warnings).Union(SafetyInWords).Select(Plain)]),
-            ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
-            ["verdict"] = VersionsJson?.DeepClone(),
-            ["recommendations"] = new JsonArray([.. Present(ToBuild?.Text, ToSet?.Text).Select(Plain)]),
-            ["advised"] = new JsonArray([.. (ToSet?.SettingChanges ?? []).Select(change => Plain(change.ToString()))]),
+            ["where"] = Deciding?.Where is { } where ? Plain(where) : null,
+            ["remarks"] = List([.. folderWarnings, .. Warnings, .. Safety, .. Present(Link), .. Flaws]),
+            ["raise"] = List(_isTrustworthy || Measures is null ? [] : AnswerWarnings.SettingsToRaise(_findings)),
+            ["rows"] = new JsonArray([.. rows.Select(row => JsonNode.Parse(row))]),
+            ["verdict"] = Verdict?.Json(),
+            ["recommendations"] = List(Present(ToBuild?.Text, ToSet)),
+            ["advised"] = List(Deciding?.Advice?.Changes.Select(RowText.Spelled) ?? []),
         };
     }
-
-    private static SweepAnswer WithoutChoice(SweepFindings findings, Headline headline)
-    {
-        var lead = VersionVerdict.For(findings) is { } verdict ? HeadlinePair.Find(findings, verdict) : null;
-        var shares = headline.LacksEvidence ? lead?.Sentences(findings)[0] : null;
-        var answer = Assemble(findings, "How do replicas recover?", Present(headline.Text, shares), headline.LacksEvidence);
-        return headline.LacksEvidence ? answer : answer with { Subjects = SubjectsOf(findings, lead) };
-    }
-
-    private static SweepAnswer ForSeveralVersions(SweepFindings findings, ExperimentRunner runner, VersionVerdict verdict)
-    {
-        var pair = HeadToHead.IfCertain(findings, verdict);
-        var lead = HeadlinePair.Find(findings, verdict);
-        var shares = lead.Sentences(findings);
-        List<string> sentences = pair?.Stance switch
-        {
-            null => [Headline.AskForLongerTrials(findings).Text, shares[0]],
-            Stance.AllLoseWrites => [Headline.AllLoseWrites(findings).Text, .. shares],
-            _ => shares,
-        };
-        var answer = Assemble(findings, "Which version should we build?", sentences, lacksEvidence: pair is null, pair);
-
-        // If the advice is to build it, the advice has the condition.
-        var prefersStreaming = pair?.Stance == Stance.Prefer && pair.Choice.CopiesLive;
-        var condition = prefersStreaming ? Recommendation.WarnOfLink(findings, pair!.Choice) : null;
-        var commonMeans = pair is null ? null : CommonMeans.Find(findings, lead, runner);
-        return answer with
-        {
-            HeadlinePair = pair is null ? null : lead,
-            CommonMeans = commonMeans,
-            Notes = [.. answer.Notes, .. Present(commonMeans?.Sentence)],
-            Subjects = pair is null ? [] : SubjectsOf(findings, lead),
-            OtherWarnings = [.. answer.OtherWarnings, .. Present(condition)],
-            Versions = verdict,
-            VersionsJson = verdict.Json(),
-        };
-    }
-
-    /// <summary>
-    /// Adds the warnings, the table and the recommendations. A sweep with its <paramref name="ownTable"/> of rules does not ask
-    /// what to build.
-    /// </summary>
-    private static SweepAnswer Assemble(
-        SweepFindings findings, string question, List<string> sentences, bool lacksEvidence = false, HeadToHead? pair = null,
-        ReportTable? ownTable = null)
-    {
-        var toBuild = lacksEvidence || ownTable is not null ? null : Recommendation.ToBuild(findings, pair);
-        var recommendsChoices = toBuild is { IsOfFourChoices: true };
-        var addedColumn = recommendsChoices ? ChoicesColumn.For(findings) : null;
-        return new(question, sentences)
-        {
-            StoppedWrites = findings.StoppedWrites,
-            OtherWarnings = AnswerWarnings.For(findings),
-            SafetyInWords = [.. VersionFlaws.SayRowsOnSafety(findings).Except(sentences)],
-            Table = ownTable ?? AnswerTable.Build(findings, addedColumn),
-            Caveats = TableCaveats.For(findings.Config.Specs),
-            SampleNote = addedColumn?.Origin,
-            StreamingNote = recommendsChoices ? Recommendation.CreditStreaming(findings) : null,
-            LaterStopsNote = Harm.SayLaterStops(findings),
-            Mixed = MixedChoices.Find(findings.Config, findings.Versions),
-            ToBuild = toBuild,
-            ToSet = lacksEvidence ? null : Recommendation.ToSet(findings, isBaselineShown: ownTable is null),
-            Notes = [.. AnswerWarnings.Assumptions(findings)],
-
-            // A pair is known to hold even if the trials that were cut off had recovered.
-            SettingsToRaise = pair is null ? AnswerWarnings.SettingsToRaise(findings) : [],
-        };
-    }
-
-    private static List<ProtocolVersion> SubjectsOf(SweepFindings findings, HeadlinePair? lead) =>
-        lead is null ? findings.Versions : [.. findings.Versions.Intersect([lead.Subject, lead.Rival])];
 
     private static List<string> Present(params string?[] sentences) => [.. sentences.OfType<string>()];
 }

@@ -4,31 +4,45 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What is wrong with a version whatever its rivals do, in the words that follow its name.</summary>
+/// <summary>What each version promises, and what is wrong with it whatever its rivals do.</summary>
 internal static class VersionFlaws
 {
-    /// <summary>A version that fails to recover in this share of the scenarios has a flaw.</summary>
-    internal const double LeastStrandedShare = 0.01;
-
-    /// <summary>The shares at which "some" becomes "many", and "many" becomes "most".</summary>
-    private const double _shareOfMany = 0.2, _shareOfMost = 0.5;
-
-    /// <summary>Null if the version has no flaw.</summary>
-    internal static string? Worst(SweepFindings findings, ProtocolVersion version)
+    /// <summary>Under which of the table's versions acknowledged writes are safe, and which can lose them.</summary>
+    internal static List<string> SaySafety(SweepFindings findings)
     {
-        // Trials that the simulator cut off are no fault of the version.
-        var strandedShare = VersionMeasure.Of(findings, Measure.NotRecovered, version).Value - findings.ShareCutOff(version);
-        return BrokenPromises(findings, version, Kept.No).FirstOrDefault()
-            ?? (strandedShare >= LeastStrandedShare ? $"leaves {HowMany(strandedShare)} replicas unrecovered" : null)
-            ?? LostVolume(findings, version)
-            ?? BrokenPromises(findings, version, Kept.UnlessDiskDies).FirstOrDefault();
+        Kept KeptBy(ProtocolVersion version) => HasOnlyKnownLoss(findings, version) ? Kept.No : findings.Keeps(version, Promise.Lost);
+
+        var versions = findings.Versions.ConvertAll(version => (version.Label, Kept: KeptBy(version)));
+        if (findings.Choices is { } choices && !findings.Versions.Contains(choices.Recommended))
+        {
+            versions.Add((choices.Recommended.Label, choices.KeepsWrites));
+        }
+
+        string? Those(Kept kept) =>
+            versions.FindAll(one => one.Kept == kept) is [_, ..] some ? DisplayText.Listed(some.Select(one => one.Label)) : null;
+
+        string?[] conditions =
+        [
+            Those(Kept.Yes) is { } safe ? $"under {safe} if at most one disk is lost" : null,
+            Those(Kept.UnlessDiskDies) is { } withDisks ? $"under {withDisks} unless a disk dies" : null,
+        ];
+        var ofSafe = string.Join(", and ", conditions.OfType<string>());
+        var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort] && versions.TrueForAll(one => one.Kept == Kept.No);
+        var lossy = isBestEffort ? "Under best_effort, every version" : Those(Kept.No);
+        string?[] sentences =
+        [
+            ofSafe.Length > 0 ? $"Acknowledged writes are safe {ofSafe}." : null,
+            lossy is null ? null : $"{lossy} can lose {(ofSafe.Length > 0 ? "them" : "acknowledged writes")}.",
+            Those(Kept.Undecided) is { } undecided ? $"Safety is undecided for {undecided}." : null,
+            VersionMeasure.LeavesOutBestEffort(findings)
+                ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."
+                : null,
+            .. Say(findings, version => [LostVolume(findings, version)]),
+        ];
+        return [.. sentences.OfType<string>()];
     }
 
-    /// <summary>No cell of the table shows how much is lost, so this is always said in words.</summary>
-    internal static IEnumerable<string> SayLostVolumes(SweepFindings findings) =>
-        Say(findings, version => [LostVolume(findings, version)]);
-
-    /// <summary>A sentence for each broken promise and for stuck writes, for readers who do not get the table.</summary>
+    /// <summary>A sentence for each broken promise and for stuck writes, for readers who do not get the page's tables.</summary>
     internal static IEnumerable<string> SayRowsOnSafety(SweepFindings findings)
     {
         var ofPromises = Say(findings, version =>
@@ -37,7 +51,7 @@ internal static class VersionFlaws
             HasOnlyKnownLoss(findings, version) ? $"can {CheckText.Harm(Promise.Lost)}" : null,
             .. BrokenPromises(findings, version, Kept.UnlessDiskDies),
         ]);
-        var stuck = StuckWrites(findings);
+        var stuck = findings.Summary.TellsSafety ? Measure.Stuck : Measure.StuckInTest;
         var ofStuckWrites =
             from version in findings.Versions
             let share = VersionMeasure.Of(findings, stuck, version).Value
@@ -49,18 +63,6 @@ internal static class VersionFlaws
     /// <summary>Whether a version is known to lose writes, although no search could tell whether it needs a dead disk for that.</summary>
     internal static bool HasOnlyKnownLoss(SweepFindings findings, ProtocolVersion version) =>
         findings.Keeps(version, Promise.Lost) == Kept.Undecided && findings.Safety.KnownLossesOf(version).Count > 0;
-
-    /// <summary>The share in which writes stay blocked or slowed after a failover: in the sweep, or else in its safety test.</summary>
-    internal static Measure StuckWrites(SweepFindings findings) => findings.Summary.TellsSafety ? Measure.Stuck : Measure.StuckInTest;
-
-    /// <summary>A share above 0, in a word.</summary>
-    internal static string HowMany(double share) => share switch
-    {
-        1 => "all",
-        > _shareOfMost => "most",
-        >= _shareOfMany => "many",
-        _ => "some",
-    };
 
     private static string? LostVolume(SweepFindings findings, ProtocolVersion version)
     {

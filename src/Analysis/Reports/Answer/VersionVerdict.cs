@@ -18,13 +18,10 @@ internal sealed class VersionVerdict
     /// <summary>The one to prefer among equals comes first.</summary>
     private readonly List<ProtocolVersion> _versions;
 
-    private readonly bool _assumesRecovery;
-
-    private VersionVerdict(SweepFindings findings, List<ProtocolVersion> versions, bool assumesRecovery)
+    private VersionVerdict(SweepFindings findings, List<ProtocolVersion> versions)
     {
         _findings = findings;
         _versions = versions;
-        _assumesRecovery = assumesRecovery;
         Verdict = DecideAmong(versions);
     }
 
@@ -66,7 +63,7 @@ internal sealed class VersionVerdict
             }
         }
 
-        return versions.Count > 1 ? new(findings, versions, assumesRecovery: false) : null;
+        return versions.Count > 1 ? new(findings, versions) : null;
     }
 
     /// <summary>The best of a version and the config's own variants of it; null if the verdict has none of them.</summary>
@@ -78,9 +75,6 @@ internal sealed class VersionVerdict
 
     internal bool Covers(ProtocolVersion version) => _versions.Contains(version);
 
-    /// <summary>The verdict if the trials that the simulator cut off had recovered.</summary>
-    internal VersionVerdict AssumingRecovery() => new(_findings, _versions, assumesRecovery: true);
-
     /// <summary>What a version does better and worse than a rival, the heaviest first.</summary>
     internal (List<Contrast> Gains, List<Contrast> Prices) Between(ProtocolVersion version, ProtocolVersion rival)
     {
@@ -88,9 +82,6 @@ internal sealed class VersionVerdict
         var prices = Verdict.PricesOf(AlternativeOf(version), AlternativeOf(rival));
         return (gains, prices);
     }
-
-    /// <inheritdoc cref="Verdict.CatchOf"/>
-    internal Contrast? CatchOf(Contrast gain) => Verdict.CatchOf(Verdict.Choice, gain);
 
     /// <summary>
     /// Compares the promises that are decided for both. Losing writes with every disk intact is worst, and between two such versions only
@@ -122,7 +113,8 @@ internal sealed class VersionVerdict
     private static ProtocolVersion FamilyOf(ProtocolVersion version) => Variant.Named.Contains(version) ? version : version.Origin;
 
     /// <summary>A diagnostic version only shows what one of V2's rules is worth.</summary>
-    private static bool IsDiagnostic(ProtocolVersion version) => version == ControlPlaneShare.Shared || RuleWorth.IsAblation(version);
+    private static bool IsDiagnostic(ProtocolVersion version) =>
+        version == ControlPlaneShare.Shared || (version.ComparedWith is null && !ProtocolVersion.Generations.Contains(version));
 
     /// <summary>Whether a version can lose acknowledged writes with every disk intact.</summary>
     private static bool CanLoseWrites(SweepFindings findings, ProtocolVersion version) => findings.Keeps(version, Promise.Lost) == Kept.No;
@@ -178,42 +170,7 @@ internal sealed class VersionVerdict
             contrasts.RemoveAll(contrast => contrast.Measure == Measure.TwoPrimariesPossible);
         }
 
-        return _assumesRecovery ? contrasts.ConvertAll(contrast => IfCutOffHadRecovered(contrast, version, rival)) : contrasts;
-    }
-
-    /// <summary>Counts the trials that were cut off as recovered. Their times are unknown, and count against no version.</summary>
-    private Contrast IfCutOffHadRecovered(Contrast contrast, ProtocolVersion version, ProtocolVersion rival)
-    {
-        if (contrast.Measure == Measure.NotRecovered)
-        {
-            var isEitherCutOff = _findings.IsCutOff(version) || _findings.IsCutOff(rival);
-            if (!isEitherCutOff)
-            {
-                return contrast;
-            }
-
-            var failures = FailuresWithoutCutOff(version, contrast.Value);
-            var rivalFailures = FailuresWithoutCutOff(rival, contrast.RivalValue);
-            return Contrast.OfCounts(contrast.Measure, failures, rivalFailures, _findings.Scenarios);
-        }
-
-        if (contrast.Measure.Topic != Topic.Time)
-        {
-            return contrast;
-        }
-
-        // A few trials can move a p99, but it takes many to move a median.
-        var harmlessShare = contrast.Measure == Measure.Tail ? 0 : CutOffTrials.ManyShare;
-        var slower = contrast.IsGain ? rival : version;
-        var mayComeFromCutOff = _findings.ShareCutOff(slower) > harmlessShare && _findings.IsCutOff(slower);
-        return mayComeFromCutOff ? contrast with { IsSignificant = false } : contrast;
-    }
-
-    private long FailuresWithoutCutOff(ProtocolVersion version, double notRecoveredShare)
-    {
-        var isCutOff = _findings.IsCutOff(version);
-        var cutOffShare = isCutOff ? _findings.ShareCutOff(version) : 0;
-        return (long)Math.Round(_findings.Scenarios * (notRecoveredShare - cutOffShare));
+        return contrasts;
     }
 
     /// <summary>

@@ -3,168 +3,144 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The table of the settings that decide the answer, for the page, its file and the terminal.</summary>
+/// <summary>The answer's one table, for the page, its file, the first slide and the terminal.</summary>
 internal static class DecidingSection
 {
-    internal const string Id = "deciding";
+    internal const string Id = "deciding", AdviceMark = ">", AboutWorse = $"{_worseMark} marks a number that the change makes worse.";
 
-    private const string _question = "What decides this?", _file = $"{Id}.csv", _worseMark = "!", _lostHeading = "writes lost";
+    private const string _worseMark = "!";
 
-    private const int _mostChangesInTerminal = 4;
+    /// <summary>The terminal's labels wrap rather than leave its numbers less room than this.</summary>
+    private const int _widthOfNumbers = 52, _leastWidthOfLabels = 28;
 
-    /// <summary>Each with its name in the file, and its heading.</summary>
-    private static readonly (string Name, string Heading, Measure Measure)[] _measures =
+    /// <summary>The documented columns of deciding.csv, where they differ from a measure's key.</summary>
+    private static readonly Dictionary<TableMeasure, string> _namesInFile = new()
+    {
+        [TableMeasure.WriteStall] = "no_writes_over_a_minute",
+        [TableMeasure.LostWrites] = "losses",
+        [TableMeasure.RecoveryP99] = "slowest_s_p99",
+        [TableMeasure.PeakWal] = "wal_peak_bytes_max",
+    };
+
+    private static readonly string[] _guide =
     [
-        ("no_rebuild", "no rebuild", TrialMeasures.NoRebuild),
-        ("not_recovered", "not recovered", Measure.NotRecovered),
-        ("no_writes_over_a_minute", "writes stop >\u00a01\u00a0min", TrialMeasures.LongStop),
-        ("losses", _lostHeading, TrialMeasures.Lost),
-        ("slowest_s_p99", "p99 recovery", DecidingStudy.Time),
+        "An indented row is the version above it with these changes to your config.",
+        "\"No rebuild\" means that every replica recovers, and none is rebuilt. A write stall is over a minute without writes.",
+        "The recovery time is that of a scenario's slowest replica. Peak WAL is the most in any scenario; more scenarios can need more.",
+        "V1.5 patched has a safe failover, streams writes during a copy, and has no timer on its WAL. Any version could have these.",
+        "On a shared link, the writes that are streamed during a copy take their bandwidth from rebuild_rate.",
     ];
 
-    internal static ReportSection? Of(SweepFindings findings)
+    internal static ReportSection Of(SweepFindings findings)
     {
+        var section = new ReportSection(Id, "What decides this?") { Display = SectionDisplay.AsAnswer };
         if (findings.Deciding is not { } deciding)
         {
-            return null;
+            return section with { Paragraphs = [SayObstacle(findings)], KeptFiles = [$"{Id}.csv"] };
         }
 
-        var section = new ReportSection(Id, _question) { Display = SectionDisplay.BelowNumbers };
-        if (deciding.Obstacle is not null)
-        {
-            return section with { Paragraphs = [SayObstacle(deciding)], KeptFiles = [_file] };
-        }
+        ReportCommand CommandOf(DecidingRow row) =>
+            new(RowText.Description(row), SweepCommands.LineOf(RowText.Command(row, findings.Commands, deciding.Scenarios.Count)));
 
-        var lines = LinesOf(deciding, mostChanges: int.MaxValue);
-        ReportCommand CommandOf(DecidingLine line) =>
-            new(line.Description, SweepCommands.LineOf(line.Command(findings.Commands, deciding.Scenarios.Count)));
-        var hasChanges = lines.Count > deciding.Versions.Count;
+        var notSwept = deciding.Rows.Where(row => row.Changes.Count > 0 || !findings.Config.Protocols.Contains(row.Version));
         return section with
         {
-            Tables = [Table(deciding, lines) with { IsStackedOnPhones = true, IsFileOnly = !hasChanges }],
-            Remarks = [.. Footnotes(deciding, lines)],
-            Guide =
-            [
-                "Each line is one change to your config. If it starts with \"and\", it adds to the line above it.",
-                "\"No rebuild\" means that every replica recovers, and none is rebuilt. The time is that of a scenario's slowest replica.",
-                "\"Most WAL\" is the largest peak in these scenarios. More scenarios can need more.",
-            ],
-            Commands = hasChanges ? [.. lines.Select(CommandOf).Where(command => command.Line.Length > 0)] : [],
+            Tables = [Table(deciding, deciding.Rows) with { IsStackedOnPhones = true }],
+            Remarks = deciding.Rows.Exists(row => deciding.WorseIn(row).Any()) ? [AboutWorse] : [],
+            Guide = _guide,
+            Commands = [.. notSwept.Select(CommandOf).Where(command => command.Line.Length > 0)],
         };
     }
 
-    /// <summary>The form for a terminal. It has a version's largest changes, and says how many it leaves to the page.</summary>
-    internal static List<string> Lines(DecidingFindings deciding, int width, bool isTerminal)
+    internal static string SayObstacle(SweepFindings findings)
     {
-        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        if (deciding.Obstacle is not null)
-        {
-            return [.. Wrap($"{_question} {SayObstacle(deciding)}")];
-        }
-
-        var lines = LinesOf(deciding, _mostChangesInTerminal);
-        var footnotes = Footnotes(deciding, lines).ToList();
-        if (lines.Count == deciding.Versions.Count)
-        {
-            return [.. Wrap($"{_question} {footnotes[0]}")];
-        }
-
-        var leftOut = deciding.Versions.Sum(version => version.Rows.Count) - lines.Count;
-        if (leftOut > 0)
-        {
-            footnotes.Add($"The page has {NumberText.Counted(leftOut, "more row")}.");
-        }
-
-        var (headings, rows, _) = TableText.Shown(Table(deciding, lines));
-        headings[0] = $"{_question} (first\u00a0{NumberText.Count(deciding.Scenarios.Count)})";
-        List<string[]> labelled = [.. lines.Zip(rows).SelectMany(row => WithLabel(row.First.Label, row.Second))];
-        var layout = new TerminalLayout(headings, labelled, new bool[headings.Length]) { PrefersOneBlock = true };
-        return [.. layout.InOneBlock(width) ?? layout.Lines(width, isTerminal), .. footnotes.SelectMany(Wrap)];
+        var external = findings.Config.Protocols.FirstOrDefault(version => version.Record is not null);
+        var reason = external is null ? "an earlier model simulated the sweep" : $"only the program that defines {external.Label} can simulate it";
+        return $"This report cannot try changes, because {reason}. It keeps an earlier {Id}.csv, if there is one.";
     }
 
-    private static string SayObstacle(DecidingFindings deciding) =>
-        $"This report cannot tell, because {deciding.Obstacle}. It keeps an earlier {_file}, if there is one.";
-
-    /// <summary>A cut in lost writes is the last to be left out.</summary>
-    private static List<DecidingLine> LinesOf(DecidingFindings deciding, int mostChanges)
+    /// <summary>The versions, the advice and a shared link that does harm, and some further changes: the largest gains first.</summary>
+    internal static List<DecidingRow> MainRows(DecidingFindings deciding, int furtherChanges)
     {
-        List<DecidingLine> lines = [];
-        foreach (var version in deciding.Versions)
-        {
-            var asConfigured = version.Rows[0];
-            double LargestGain(DecidingRow row) => DecidingStudy.Harms.Max(harm => DecidingStudy.Gain(row, asConfigured, harm));
-            var largest = version.Rows.Skip(1).OrderByDescending(row => row.LossTrend < 0).ThenByDescending(LargestGain).Take(mostChanges);
-            lines.AddRange(DecidingLine.Arrange(version, version.Rows.Intersect(largest.Append(asConfigured))));
-        }
+        double GainOf(DecidingRow row) => RowRules.Harms.Sum(harm => RowRules.Gain(row.Result, deciding.ResultOf(row.Version)!, harm));
 
-        return lines;
+        var changes = deciding.Rows.Where(row => row.Kind is RowRole.Settings or RowRole.Hardware or RowRole.Cause && row != deciding.Advice);
+        var further = changes.OrderBy(row => row.Kind == RowRole.Cause).ThenByDescending(GainOf).Take(furtherChanges);
+        List<DecidingRow?> chosen = [deciding.Advice, deciding.WorseOnSharedLink, .. further];
+        return deciding.Rows.FindAll(row => row.Kind == RowRole.AsConfigured || chosen.Contains(row));
     }
 
-    /// <summary>The numbers stand beside a label's last line, because they include every change above it.</summary>
-    private static IEnumerable<string[]> WithLabel(List<string> label, string[] row)
-    {
-        string[] Alone(string line) => [line, .. row.Skip(1).Select(_ => "")];
-        return [.. label[..^1].Select(Alone), [label[^1], .. row[1..]]];
-    }
-
-    private static ReportTable Table(DecidingFindings deciding, List<DecidingLine> lines)
+    /// <summary>The first heading says what was simulated.</summary>
+    internal static ReportTable Table(DecidingFindings deciding, List<DecidingRow> rows)
     {
         static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
 
-        // The first table's losses leave out best effort if modes are mixed. These have it, or they would hide what that mode costs.
-        var modes = deciding.Scenarios.Config.Durability.Modes.Count > 1 ? ", all\u00a0modes" : "";
-        var lostHeading = lines.Exists(line => line.Row.Result[TrialMeasures.Lost] > 0) ? $"{_lostHeading}{modes}" : null;
-        var columns = new TableColumns<DecidingLine>
+        ReportCell LabelOf(DecidingRow row) =>
+            new(RowText.Description(row), string.Join(' ', row.Changes.Select(RowText.Spelled))) { Lines = [Indented(deciding, row)] };
+
+        var hasLosses = deciding.Rows.Exists(row => row.Result[TrialMeasures.Lost] > 0);
+        var columns = new TableColumns<DecidingRow>
         {
-            { Words("change", "change"), line => new(line.Description, line.Spelled) { Lines = line.Label } },
-            { Words("protocol", null), line => TableCells.Version(line.Version) },
-            { "scenarios", null, line => TableCells.Count(line.Row.Result.Scenarios) },
+            { Words("change", Corner(deciding.Scenarios)), LabelOf },
+            { Words("protocol", null), row => TableCells.Version(row.Version) },
+            { "scenarios", null, row => TableCells.Count(row.Result.Scenarios) },
         };
-        foreach (var (name, heading, measure) in _measures)
+        foreach (var measure in TableMeasure.OfAnswer)
         {
-            columns.Add(name, measure == TrialMeasures.Lost ? lostHeading : heading, line => Cell(line, measure));
+            var isShown = hasLosses || measure != TableMeasure.LostWrites;
+            columns.Add(NameInFile(measure), isShown ? measure.Heading : null, row => Cell(deciding, row, measure));
         }
 
-        columns.Add("wal_peak_bytes_max", "most WAL", line => TableCells.Value(line.Row.Result.MostWalBytes, Maps.AxisUnit.Bytes));
-        columns.Add(Words("worse", null), line => ReportCell.Of(string.Join(' ', WorseIn(line))));
-        return columns.Of(Id, $"Each change to your config, simulated on {deciding.Scenarios.Name}", lines, line => line.Version.Name);
+        columns.Add(Words("worse", null), row => ReportCell.Of(string.Join(' ', deciding.WorseIn(row).Select(NameInFile))));
+        columns.Add(Words("advised", null), row => ReportCell.Of(row == deciding.Advice ? "true" : "false"));
+        return columns.Of(Id, "Each version and change, on the same scenarios", rows, row => row.Version.Name);
     }
 
-    private static bool IsWorse(DecidingLine line, Measure measure) => DecidingStudy.IsWorse(line.Row, line.Of.Rows[0], measure);
-
-    private static IEnumerable<string> WorseIn(DecidingLine line) =>
-        _measures.Where(column => IsWorse(line, column.Measure)).Select(column => column.Name);
-
-    private static ReportCell Cell(DecidingLine line, Measure measure)
+    internal static List<string> Lines(DecidingFindings deciding, List<DecidingRow> rows, int width, bool isTerminal)
     {
-        var value = line.Row.Result[measure];
-        var (harmed, trials) = line.Row.Result.CountOf(measure);
-        var shown = measure.ShowsComplement ? (double)(trials - harmed) / trials : value;
-        var text = measure is { Statistic: null, ShowsComplement: false } && value == 0 ? "none" : measure.Text(value);
-        var isWorse = IsWorse(line, measure);
-        return TableCells.Number(shown, isWorse ? $"{text}\u00a0{_worseMark}" : text) with { IsBroken = isWorse };
+        var (headings, cells, _) = TableText.Shown(Table(deciding, rows));
+        var labelWidth = Math.Max(_leastWidthOfLabels, width - _widthOfNumbers - (headings.Length > 6 ? 9 : 0));
+        List<string[]> lines = [];
+        foreach (var (row, numbers) in rows.Zip(cells))
+        {
+            // The numbers stand beside a label's last line, because they include every change above it.
+            var label = TerminalLayout.Wrap(Indented(deciding, row), labelWidth, hanging: row == deciding.Advice ? "    " : "  ");
+            lines.AddRange(label.SkipLast(1).Select(line => (string[])[line, .. numbers.Skip(1).Select(_ => "")]));
+            lines.Add([label[^1], .. numbers[1..]]);
+        }
+
+        var layout = new TerminalLayout(headings, lines, new bool[headings.Length]) { PrefersOneBlock = true };
+        return [.. layout.InOneBlock(width) ?? layout.Lines(width, isTerminal)];
     }
 
-    private static IEnumerable<string> Footnotes(DecidingFindings deciding, List<DecidingLine> lines)
+    /// <summary>"Outages" if each scenario has exactly one.</summary>
+    internal static string NounOf(SpaceSpecs specs) => specs.Support(WeatherParameters.Outages) == (1, 1) ? "outage" : "scenario";
+
+    private static string NameInFile(TableMeasure measure) => _namesInFile.GetValueOrDefault(measure, measure.Key);
+
+    private static string Corner(ScenarioSet scenarios)
     {
-        var unchanged = deciding.Versions.FindAll(version => version.Rows.Count == 1).ConvertAll(version => version.Changes.Version.Label);
-        if (unchanged.Count > 0)
-        {
-            yield return $"No change that we tried clearly helps {VerdictText.Either(unchanged)}.";
-        }
+        var config = scenarios.Config;
+        var counted = NumberText.Counted(scenarios.Count, NounOf(config.Specs));
+        var modes = config.Durability.Modes is [var mode] ? Spelling.Of(mode) : "all modes";
+        return $"{(scenarios.Count < config.Count ? "first " : "")}{counted}, {modes}".Replace(' ', '\u00a0');
+    }
 
-        var hasDefault = lines.Exists(line => line.Row.Keys.Length > 0 && string.Concat(line.Label).Contains(DecidingLine.DefaultMark));
-        if (hasDefault)
-        {
-            yield return $"{DecidingLine.DefaultMark} the default";
-        }
+    private static string Indented(DecidingFindings deciding, DecidingRow row) =>
+        row == deciding.Advice ? $"{AdviceMark} {RowText.Label(row)}" : $"{(row.Changes.Count > 0 ? "  " : "")}{RowText.Label(row)}";
 
-        if (lines.Exists(line => WorseIn(line).Any()))
-        {
-            yield return $"{_worseMark} worse than as configured";
-        }
+    private static ReportCell Cell(DecidingFindings deciding, DecidingRow row, TableMeasure measure)
+    {
+        var result = row.Result;
+        var fallsBehind = result.SumsOf(Measure.Mean).Count > 0 || result[TrialMeasures.NoRebuild] > 0;
+        var isOfRecovery = measure == TableMeasure.NoRebuild || measure == TableMeasure.NeverRecovers || measure == TableMeasure.RecoveryP99;
+        var value = isOfRecovery && !fallsBehind ? double.NaN : measure.ValueIn(result);
+        var isWorse = deciding.WorseIn(row).Contains(measure);
+        var text = measure.Format(value);
+        return TableCells.Number(value, isWorse ? $"{text}\u00a0{_worseMark}" : text) with { IsBroken = isWorse };
     }
 }

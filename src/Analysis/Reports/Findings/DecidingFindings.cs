@@ -3,14 +3,25 @@ using WalSweep.Analysis.Experiments;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The settings that decide a sweep's answer.</summary>
+/// <summary>The answer's one table. The terminal, the page, the files and the deck all show these rows.</summary>
 /// <param name="Scenarios">What every row was simulated on.</param>
-/// <param name="Versions">One or two. Empty if there is an <see cref="Obstacle"/>.</param>
-internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidedVersion> Versions)
+/// <param name="Rows">Each version as configured, followed by its changes.</param>
+/// <param name="Advised">The version that gets the advice.</param>
+internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow> Rows, ProtocolVersion Advised)
 {
-    /// <summary>Why nothing was simulated, as a clause; null if the rows are there.</summary>
-    internal string? Obstacle { get; init; }
-}
+    /// <summary>Null if no row can be advised, or if the numbers cannot be trusted.</summary>
+    internal DecidingRow? Advice { get; init; }
 
-/// <summary>A version's rows. The first has no change.</summary>
-internal sealed record DecidedVersion(ChangeList Changes, List<DecidingRow> Rows);
+    /// <summary>Where the advised version has its worst harm, as a sentence. Null if no finding explains that.</summary>
+    internal string? Where { get; init; }
+
+    /// <summary>The row of a shared link, if that is clearly worse.</summary>
+    internal DecidingRow? WorseOnSharedLink => Rows.Find(row => row.Kind == RowRole.SharedLink && WorseIn(row).Any());
+
+    /// <summary>The version as configured; null if the table lacks it.</summary>
+    internal ExperimentResult? ResultOf(ProtocolVersion version) => Rows.Find(row => row.Version.Equals(version))?.Result;
+
+    /// <summary>The numbers that are worse than those of the row's version as configured.</summary>
+    internal IEnumerable<TableMeasure> WorseIn(DecidingRow row) => TableMeasure.OfAnswer
+        .Where(measure => measure != TableMeasure.PeakWal && RowRules.IsWorse(row.Result, ResultOf(row.Version)!, measure.Counted));
+}

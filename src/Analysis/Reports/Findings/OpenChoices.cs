@@ -9,17 +9,18 @@ namespace WalSweep.Analysis.Reports;
 
 /// <summary>The choices that V2's design leaves open, and what the report found out about them.</summary>
 /// <param name="Version">V2, or the sweep's variant of it.</param>
-/// <param name="Recommended">The same with all four choices.</param>
+/// <param name="Recommended">The same with all its changes.</param>
 /// <param name="Needed">The choices that each remove a harm that the report found.</param>
-/// <param name="Search">What the report's search finds with all four choices.</param>
-/// <param name="Results">How V2 does with all four.</param>
+/// <param name="Search">What the report's search finds with all its changes.</param>
+/// <param name="Results">How V2 does with them.</param>
 internal sealed record OpenChoices(
     ProtocolVersion Version, ProtocolVersion Recommended, List<Change> Needed, VersionResult Search, BothResults Results)
 {
     /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and V2's rare cases.</summary>
     internal bool IsSound { get; init; }
 
-    internal bool SharesLink { get; init; }
+    /// <summary>Whether V2 recommended keeps acknowledged writes, in the search and in the scenarios.</summary>
+    internal Kept KeepsWrites => Search.Keeps(Promise.Lost) == Kept.Yes && Results[TrialMeasures.Lost] > 0 ? Kept.No : Search.Keeps(Promise.Lost);
 
     /// <summary>Null unless rebuilding beside the old data prevents a loss.</summary>
     internal InPlaceLoss? Losses { get; init; }
@@ -30,14 +31,8 @@ internal sealed record OpenChoices(
     /// <summary>V2 with only the choice to stream. Null if it streams already.</summary>
     internal Variant? WithStreaming { get; init; }
 
-    /// <summary>V2 if it streams on the link that the config has.</summary>
-    internal required ExperimentResult Streamed { get; init; }
-
     /// <summary>Null unless more replicas recover if V2 streams on a link of its own.</summary>
     internal BeforeAndAfter? OfStream { get; init; }
-
-    /// <summary>V2 recommended with a link of its own for the stream, and with a shared one.</summary>
-    internal required BeforeAndAfter OfSharedLink { get; init; }
 
     /// <summary>V2 recommended without this choice and with it, if the primary fails.</summary>
     internal required BeforeAndAfter OfEstablishing { get; init; }

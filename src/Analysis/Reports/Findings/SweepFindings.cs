@@ -20,7 +20,6 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
-
     /// <summary>The scenarios on which the report compares designs that the sweep did not run.</summary>
     internal ScenarioSet First { get; set; } = new(Config, Count: 0);
 
@@ -39,8 +38,17 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The warning that the durability mode stops writes in most outages; null if it does not.</summary>
     internal string? StoppedWrites { get; set; }
 
-    /// <summary>Null if the sweep compares rules, or is too small or too short to tell.</summary>
+    /// <summary>The answer's table. Null if this program cannot simulate one of the versions.</summary>
     internal DecidingFindings? Deciding { get; set; }
+
+    /// <summary>Null unless the sweep has V1.5, and that loses writes if the primary fails.</summary>
+    internal LossesOfV15? LossesOfV15 { get; set; }
+
+    /// <summary>For every section that has V1.5's share of lost writes. Empty if it loses none.</summary>
+    internal string[] CaveatOnV15 => LossesOfV15 is null ? [] : [LossesOfV15.Caveat];
+
+    /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
+    internal ScenarioSet ForLosses => SafetyTest is null && Deciding is not null ? Deciding.Scenarios : Failovers;
 
     internal TypicalScenarios? Typical { get; set; }
 
@@ -83,7 +91,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
     internal FailureCounts? Failures => Counts.Find<BoundaryCounts>()?.Failures;
-
 
     internal List<ComparedPair> Pairs => field ??= ComparedPair.All(this);
 

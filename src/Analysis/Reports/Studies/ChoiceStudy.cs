@@ -9,7 +9,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all four as V2 recommended.</summary>
+/// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all as V2 recommended.</summary>
 /// <param name="findings">With the safety of the versions, and the study of limits.</param>
 /// <param name="ofV2">What the report's search finds for V2 without the choices.</param>
 /// <param name="runner">Runs the experiments.</param>
@@ -41,20 +41,15 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         var search = InParallel.Begin(SearchRecommended);
         var results = new BothResults(runner.Run(_recommended, findings.First), runner.Run(_recommended, findings.Failovers));
         var streamsAlready = findings.Config.Specs.Streams(_version);
-        var sharesLink = findings.Config.Specs.RebuildTailOf(_version) == RebuildTail.Shared;
-        var streaming = streamsAlready ? null : Design.Of(_version).With(sharesLink ? FourChoices.LiveCopy : FourChoices.Stream)
+        var streaming = streamsAlready ? null : Design.Of(_version).With(FourChoices.Stream)
             .AsVariant("step_streaming", "streaming step", _version);
-        var onOwnLink = sharesLink ? Run(findings.First, _recommended, FourChoices.Stream) : results.AsSwept;
         var promotionOfV2 = Change.Of(Rule.Promotion, _version.Rules!.Value[Rule.Promotion]);
         var choices = new OpenChoices(_version, _recommended, [.. needed.OfType<Change>()], search.GetAwaiter().GetResult(), results)
         {
-            SharesLink = sharesLink,
             Losses = losses,
             RareRetries = RetryRareCases(findings, _version, _recommended, runner.Stop),
             WithStreaming = streaming,
-            Streamed = runner.Run(streaming ?? _version, findings.First),
             OfStream = ofStream,
-            OfSharedLink = new(onOwnLink, Run(findings.First, _recommended, FourChoices.StreamOnSharedLink)),
             OfEstablishing = new(Run(findings.Failovers, _recommended, promotionOfV2), results.InFailovers),
             WithWalKept = runner.Run(OpenChoices.KeepingWal(_recommended), findings.First),
             OfBreakEven = new(Run(findings.First, _version, FourChoices.LiveCopy, FourChoices.Establish), results.AsSwept),

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
@@ -6,6 +7,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
@@ -28,13 +30,11 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         SweepAnswer? answer = null;
         if (findings.Scenarios > 0)
         {
-            AtOnce([Limits], [Versions, Promises], [Maps], [MapOfCluster]);
+            AtOnce([Limits], [Versions, Rows, Promises], [Maps], [MapOfCluster]);
             AtOnce([Choices], [EffectsOfLimits]);
-            AtOnce(
-                [() => answer = Answer(), () => Steps(answer!), () => answer = Decide(answer!)],
-                [LimitCharts], [MapOfChoices]);
+            AtOnce([() => answer = Answer(), () => Steps(answer!)], [LimitCharts], [MapOfChoices]);
             findings.RightChoice = findings.RightChoice?.WithSweepOf(findings.LimitEvidence);
-            findings.RecommendsChoices = answer!.ToBuild is { IsOfFourChoices: true };
+            findings.RecommendsChoices = answer!.ToBuild is { } advice && advice.Design.Equals(findings.Choices?.Recommended);
         }
 
         return answer ?? Answer();
@@ -45,10 +45,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     {
         findings.SafetyTest = findings.Summary.HasFailover ? null : SafetyTest.Of(_config, stop, _saved, swept: findings.Scenarios);
         findings.First = ScenarioSet.FirstOf(_config, findings.Scenarios, stop);
-        if (WriteStops.Find(_config, stop) is { } stops)
-        {
-            findings.StoppedWrites = stops.TextWithPrice(DecidingStudy.ScenariosOf(_config, findings.Scenarios, stop), _runner);
-        }
+        findings.StoppedWrites = WriteStops.Find(_config, stop)?.Fact;
 
         foreach (var version in findings.Versions)
         {
@@ -57,7 +54,18 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         }
     }
 
-    internal void Promises() => findings.Safety = new SafetyStudy(findings, _runner).Run();
+    /// <summary>The answer's table. A sweep whose numbers cannot be trusted gets its rows, but no advice.</summary>
+    internal void Rows()
+    {
+        var rows = AnswerStudy.Run(_done, _saved, stop);
+        findings.Deciding = rows is null || Headline.IfUntrustworthy(findings) is null ? rows : rows with { Advice = null, Where = null };
+    }
+
+    internal void Promises()
+    {
+        findings.Safety = new SafetyStudy(findings, _runner).Run();
+        findings.LossesOfV15 = findings.Versions.Contains(ProtocolVersion.V15) ? LossesOfV15.Simulate(findings.ForLosses, _runner) : null;
+    }
 
     internal void Maps()
     {
@@ -75,48 +83,20 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
 
     internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
 
-    internal SweepAnswer Answer() => SweepAnswer.For(findings, _runner);
-
-    /// <summary>The same answer with the settings that decide it.</summary>
-    internal SweepAnswer Decide(SweepAnswer answer)
-    {
-        if (answer.Subjects.Count == 0)
-        {
-            return answer;
-        }
-
-        if (answer.Subjects.Find(version => !_config.CanRepeat(version)) is { } unknown)
-        {
-            var obstacle = unknown.Record is null
-                ? "an earlier model simulated the sweep"
-                : $"only the program that defines {unknown.Label} can simulate it";
-            findings.Deciding = new(findings.First, []) { Obstacle = obstacle };
-        }
-        else
-        {
-            var scenarios = DecidingStudy.ScenariosOf(_config, findings.Scenarios, stop);
-            DecidedVersion Study(ProtocolVersion version)
-            {
-                var changes = new ChangeList(_config, version);
-                return new(changes, DecidingStudy.Run(changes, scenarios, _saved, stop));
-            }
-
-            findings.Deciding = new(scenarios, [.. InParallel.Map(answer.Subjects, Study, stop)]);
-        }
-
-        return answer with { Deciding = findings.Deciding };
-    }
+    internal SweepAnswer Answer() => SweepAnswer.For(findings);
 
     /// <summary>The steps between the two versions that the answer compares.</summary>
     internal void Steps(SweepAnswer answer)
     {
-        if (answer.HeadlinePair?.Plan is { } plan)
+        if (answer.Pair?.Plan is { } plan)
         {
             var startsWithV1 = plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
             StepRow[] before = startsWithV1 ? [StepRow.StartingAt(ProtocolVersion.V1)] : [];
             var after = findings.Choices?.Version == plan.To ? findings.Choices.Steps() : [];
             var table = StepTable.Simulate(plan, findings.First, findings.Failovers, _runner, before, after);
-            findings.Steps = new(table, answer.HeadlinePair.Harm?.Measure);
+            var headline = answer.Pair.Harm is { } harm ? (harm.IsOfCatchups ? Measure.CaughtUp : harm.Measure) : null;
+            var ofV15 = plan.From == ProtocolVersion.V15 ? LossesOfV15.Simulate(findings.Failovers, _runner) : null;
+            findings.Steps = new(table, headline) { LossesOfV15 = ofV15 };
         }
     }
 
@@ -147,7 +127,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         var testCost = SweepTally.CanLosePrimary(sweep) ? 0 : FailoverCost;
         var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
         var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
-        var inParallel = ofSteps + ofSafetyTest + LimitEffects.TrialsFor(sweep.Count);
+        var inParallel = ofSteps + ofSafetyTest + LimitEffects.TrialsFor(sweep.Count) + DecidingStudy.TrialsFor(sweep.Count);
         var trials = OtherTrials + LimitStudy.TrialsFor(sweep)  + (inParallel / threads);
         return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
     }
@@ -191,6 +171,7 @@ internal sealed class HeadStart
     {
         void Others()
         {
+            AnswerStudy.Run(config, Saved, stop);
             SafetyStudy.Prepare(config, Saved, stop);
             ClusterView.Simulate(config, Saved, stop);
             var test = SafetyTest.Of(config, stop, Saved, swept: config.Count);

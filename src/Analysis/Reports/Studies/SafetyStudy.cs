@@ -101,7 +101,7 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
             return null;
         }
 
-        return new CommonLoss(findings.Failovers, loser, check.Plan.Versions, runner).Find(_modes);
+        return new CommonLoss(findings.ForLosses, loser, check.Plan.Versions, runner).Find(_modes);
     }
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>

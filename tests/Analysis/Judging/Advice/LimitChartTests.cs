@@ -19,8 +19,7 @@ public sealed class LimitChartTests
     {
         var study = _twoChanges.Value;
         Assert.Equal(2, study.SettingChanges.Count);
-        string[] titles = [RetentionRow().Title, AdviceRow.Of(study)!.Title];
-        Assert.All(titles, title => Assert.All(study.SettingChanges, change => MessageAssert.Names(title, LimitText.ValueOf(change))));
+        Assert.All(study.SettingChanges, change => MessageAssert.Names(RetentionRow().Title, LimitText.ValueOf(change)));
     }
 
     [Fact]
@@ -30,7 +29,6 @@ public sealed class LimitChartTests
         MessageAssert.InOrder(row.Title, "V2 catches up in 100 %");
         MessageAssert.InOrder(row.Charts[0].Heading, "Caught up: 100 %");
         MessageAssert.Fits("… is too low (…", row.Text);
-        MessageAssert.InOrder(AdviceRow.Of(_twoChanges.Value)!.Title, "caught up 0 % → 100 %");
     }
 
     [Fact]
@@ -41,7 +39,6 @@ public sealed class LimitChartTests
         var level = row.Charts.ConvertAll(chart => chart with { Series = [.. chart.Series.Select(Level)] });
         Assert.True((row with { Charts = level }).IsBlank);
         Assert.False((row with { Charts = [.. level, row.Charts[0]] }).IsBlank);
-        Assert.False(AdviceRow.Of(_twoChanges.Value)!.IsBlank);
     }
 
     /// <summary>The writes reach 780 MiB/s. A link of 2 GB/s has room for them and the copy, and one of 600 MB/s has not.</summary>

@@ -34,20 +34,6 @@ public sealed class LimitOverviewTests
     }
 
     [Fact]
-    public void A_verdict_does_not_assume_the_new_hardware_that_the_report_advises()
-    {
-        var study = LimitStudy.For(Configs.Parse(_slowReplay), new(), default)!;
-        Assert.Contains(study.SettingChanges, settingChange => settingChange.Setting == VolumeParameters.CatchupRate);
-        var summary = new LimitSummary(study, study.Findings, LimitEffects.For(study, swept: 3000, new(), default));
-        var rounds = summary.Rows.Single(row => row.Finding.Limit == V2Limit.Rounds);
-        Assert.True(rounds is { Saving: null, Cost: { Kind: CostKind.NotRecovered, With.Mean: > 0.95, Without.Mean: < 0.05 } });
-        Assert.StartsWith("raise to", rounds.Verdict, StringComparison.Ordinal);
-        Assert.StartsWith("On this hardware, ", summary.Title, StringComparison.Ordinal);
-        Assert.DoesNotContain(study.ChangesOf(rounds.Finding), settingChange => settingChange.Setting == VolumeParameters.CatchupRate);
-        Assert.True(study.OnOwnHardware![Measure.NotRecovered] < study.Confirmed!.Now[Measure.NotRecovered] - 0.1);
-    }
-
-    [Fact]
     public void A_long_sweep_gives_one_scenario_in_100_on_any_number_of_threads()
     {
         var study = ReviewTests.ReportOf("boundaries", 3000).Findings().LimitStudy!;

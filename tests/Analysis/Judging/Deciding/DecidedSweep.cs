@@ -1,9 +1,10 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Deciding;
 
-/// <summary>The table "What decides this?" for a config. The rest of the report is left out.</summary>
+/// <summary>The answer's table for a config. The rest of the report is left out, unless a test asks for the whole answer.</summary>
 internal sealed class DecidedSweep
 {
     public DecidedSweep(string json)
@@ -17,10 +18,7 @@ internal sealed class DecidedSweep
         Config = config;
         Outcomes = simulated.Trials.ConvertAll(trial => trial.Outcome);
         Findings = simulated.Findings;
-        var studies = new ReportStudies(Findings, new(), default);
-        studies.Versions();
-        studies.Promises();
-        studies.Decide(studies.Answer());
+        Findings.Deciding = AnswerStudy.Run(Config, new(), default);
     }
 
     public SweepConfig Config { get; }
@@ -29,22 +27,42 @@ internal sealed class DecidedSweep
 
     public SweepFindings Findings { get; }
 
-    public ReportSection Section => DecidingSection.Of(Findings)!;
+    public DecidingFindings Table => Findings.Deciding!;
 
     /// <summary>The lines of deciding.csv, each as its values by column name.</summary>
     public List<Dictionary<string, string>> Rows
     {
         get
         {
-            var table = Section.Tables[0];
+            var table = DecidingSection.Of(Findings).Tables[0];
             return [.. table.Rows.Select(row => table.Columns.Zip(row.Cells).ToDictionary(one => one.First.Name, one => one.Second.Value))];
         }
     }
 
-    /// <summary>The terminal's lines, with one space between columns.</summary>
-    public List<string> Lines => DecidingSection.Lines(Findings.Deciding!, width: 200, isTerminal: false)
-        .ConvertAll(line => string.Join(' ', line.Split([' ', '\u00a0'], StringSplitOptions.RemoveEmptyEntries)));
+    /// <summary>All rows as a terminal would show them, with one space between columns.</summary>
+    public string Text => Packed(DecidingSection.Lines(Table, Table.Rows, width: 300, isTerminal: false));
 
+    /// <summary>The whole answer in the same form.</summary>
+    public string Answer => Packed(Findings.Answer().Lines(300, isTerminal: false));
+
+    /// <summary>Null without advice.</summary>
+    public string? Advice => Rows.SingleOrDefault(row => row["advised"] == "true")?["change"];
+
+    public string? Where => Table.Where?.Replace('\u00a0', ' ');
+
+    /// <summary>A sweep of 200 scenarios.</summary>
+    public static DecidedSweep Of(string members, string versions = "\"v1_5\", \"v2\"") => new(ConfigOf(members, versions));
+
+    public static string ConfigOf(string members, string versions) =>
+        $$"""{ "name": "x", "count": 200, "protocols": [{{versions}}], {{members}} }""";
+
+    /// <summary>Without the row of a shared link.</summary>
     public List<string> ChangesOf(string version) =>
-        [.. Rows.Where(row => row["protocol"] == version).Skip(1).Select(row => row["change"])];
+    [
+        .. Table.Rows.Zip(Rows).Where(row => row.First.Version.Name == version && row.First.Kind != RowRole.SharedLink)
+            .Skip(1).Select(row => row.Second["change"]),
+    ];
+
+    private static string Packed(List<string> lines) =>
+        string.Join('\n', lines.Select(line => string.Join(' ', line.Split([' ', '\u00a0'], StringSplitOptions.RemoveEmptyEntries))));
 }

@@ -4,160 +4,149 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Deciding;
 
-/// <summary>Which rows the table "What decides this?" shows, and how it words them.</summary>
+/// <summary>Which rows the answer's table shows, and which one is the advice.</summary>
+[Heavy]
 public sealed class DecidingTableTests
 {
-    /// <summary>The outage misses 2.3 GiB and outlasts V1.5's timer. A copy takes 9 min.</summary>
+    private const string _v2 = "\"v2\"";
+
+    /// <summary>The outage misses 2.29 GiB and outlasts V1.5's timer. A copy takes 9 min.</summary>
     private const string _longOutage = """
         "parameters": { "write_rate": "1k/s", "volume_bytes": "100GiB", "retention_bytes": { "choice": ["1GiB", "4GiB"] } },
         "weather": { "outage": "10min" }
         """;
 
     [Fact]
-    public void A_limit_that_hides_another_is_lifted_with_it_and_only_the_addition_is_named()
+    public void A_row_has_the_smallest_value_and_lifts_the_limit_that_hides_it()
     {
-        var sweep = Sweep(_longOutage);
+        var sweep = DecidedSweep.Of(_longOutage);
 
-        Assert.Equal(["retention_time=none", "retention_time=none retention_bytes=14GiB"], sweep.ChangesOf("v1_5"));
-        Assert.Equal(["retention_bytes=14GiB"], sweep.ChangesOf("v2"));
+        Assert.Equal(["retention_time=none", "retention_bytes=2.3GiB retention_time=none"], sweep.ChangesOf("v1_5"));
+        Assert.Equal(["retention_bytes=2.3GiB"], sweep.ChangesOf("v2"));
         MessageAssert.InOrder(
-            string.Join('\n', sweep.Lines),
-            "What decides this? (first 200) no rebuild not recovered writes stop > 1 min p99 recovery most WAL",
-            "V1.5 as configured 0 % none none", "\nretention_time 5 min* → none", "\nand retention_bytes → 14 GiB 100 % none none",
-            "V2 as configured", "\nretention_bytes → 14 GiB 100 %", "\n* the default");
+            sweep.Text, "200 outages, sync_quorum no rebuild never recovers write stall p99 recovery peak WAL", "\nV1.5 0 % none none",
+            "\nretention_bytes=2.3GiB retention_time=none 100 % none none", "\nV1.5 patched", "\nV2 ", "\non a shared link",
+            "\n> retention_bytes=2.3GiB 100 %", "\nV2 recommended 100 %");
     }
 
-    /// <summary>A copy takes 85 min, in which 20 GiB are written.</summary>
+    /// <summary>The outage misses 7.1 GiB. Its replay takes 620 s, and a copy far longer.</summary>
     [Fact]
-    public void A_refused_copy_is_no_catch_up_and_the_device_is_shown_with_the_most_WAL()
-    {
-        var sweep = Sweep("""
-            "parameters": { "write_rate": "1k/s", "volume_bytes": "1000GiB", "wal_capacity_bytes": "2GiB" },
-            "weather": { "outage": "10min" }
-            """, versions: "\"v2\"");
+    public void Limits_that_end_a_replay_too_soon_move_together() => Assert.Matches(
+        "^reservation_ttl=11min max_catchup_time=11min$",
+        DecidedSweep.Of("""
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "wal_capacity_bytes": "1TiB",
+                            "volume_bytes": "4TiB", "max_catchup_time": "1min" },
+            "weather": { "outage": "31min" }
+            """, _v2).Advice);
 
-        Assert.StartsWith("V2 as configured 0 % 100 % none never", sweep.Lines[1], StringComparison.Ordinal);
-        Assert.StartsWith("wal_capacity_bytes 2 GiB → no limit 0 % none none", sweep.Lines[2], StringComparison.Ordinal);
-        Assert.InRange(double.Parse(sweep.Rows[1]["wal_peak_bytes_max"], CultureInfo.InvariantCulture) / (1L << 30), 19.5, 20.5);
+    /// <summary>Nine outages in ten miss 2.29 GiB, and the others 22.9 GiB, which is more than the device.</summary>
+    [Fact]
+    public void A_setting_is_preferred_to_hardware_that_only_saves_more_rebuilds()
+    {
+        var sweep = DecidedSweep.Of("""
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "100k/s", "volume_bytes": "100GiB" },
+            "weather": { "outage": { "choice": { "values": ["10min", "100min"], "weights": [9, 1] } } }
+            """, _v2);
+
+        Assert.Equal(["retention_bytes=2.3GiB", "wal_capacity_bytes=27GiB retention_bytes=23GiB"], sweep.ChangesOf("v2"));
+        Assert.Equal("retention_bytes=2.3GiB", sweep.Advice);
     }
 
-    /// <summary>The outage misses 2.3 GiB, and the retention is 0.2 GiB at most.</summary>
-    [Theory]
-    [InlineData("\"2GiB\"")]
-    [InlineData("""{ "log_uniform": ["1GiB", "2GiB"] }""")]
-    public void A_larger_device_does_not_raise_a_retention_that_is_tied_to_it(string device)
+    /// <summary>A second replica alone would let the outage's 11.4 GiB of writes overflow the retention.</summary>
+    [Fact]
+    public void A_quorum_comes_with_what_it_needs_for_each_version_and_its_cost_is_marked()
     {
-        var sweep = Sweep($$"""
-            "parameters": { "write_rate": "1k/s", "volume_bytes": "1000GiB", "wal_capacity_bytes": {{device}},
-              "retention_bytes": { "of": "wal_capacity_bytes", "times": 0.1 } },
-            "weather": { "outage": "10min" }
-            """, versions: "\"v2\"");
+        var sweep = DecidedSweep.Of("""
+            "durability": "sync_all", "weather": { "outage": "10min" },
+            "parameters": { "replicas": 1, "write_rate": "5k/s", "catchup_rate": "50k/s", "volume_bytes": "500GiB" }
+            """);
 
-        Assert.Matches("^wal_capacity_bytes.* → no limit 0 % none none", sweep.Lines[2]);
+        const string Cure = "durability=sync_quorum replicas=2 retention_bytes=12GiB";
+        Assert.Equal([$"{Cure} retention_time=none"], sweep.ChangesOf("v1_5"));
+        Assert.Equal(Cure, sweep.Advice);
+        Assert.Equal("slowest_s_p99", sweep.Rows.Single(row => row["advised"] == "true")["worse"]);
+        Assert.Matches($@"> {Cure} 100 % none none \d+ s !", sweep.Text);
+    }
+
+    /// <summary>A copy takes a second, and a replay of the missed WAL 150 s.</summary>
+    [Fact]
+    public void A_change_that_avoids_rebuilds_but_recovers_more_slowly_is_shown_and_not_advised()
+    {
+        var sweep = DecidedSweep.Of(""" "parameters": { "write_rate": "1k/s", "volume_bytes": "1MiB" }, "weather": { "outage": "10min" } """, _v2);
+
+        Assert.Equal(["retention_bytes=2.3GiB"], sweep.ChangesOf("v2"));
+        Assert.Null(sweep.Advice);
+        MessageAssert.InOrder(sweep.Answer, "s !", "! marks", "No change that we tried clearly helps V2 without doing harm.");
+    }
+
+    /// <summary>Both replicas drop out together, so a quorum saves the writes but stalls them.</summary>
+    [Fact]
+    public void A_cure_that_does_clear_harm_is_not_advised()
+    {
+        var sweep = DecidedSweep.Of("""
+            "durability": "best_effort", "parameters": { "retention_bytes": "8GiB" },
+            "weather": { "outage": "5min", "correlated_probability": 1, "primary_losses": 1, "primary_loss_delay": "280s", "primary_loss": "25s" }
+            """, _v2);
+
+        var quorum = sweep.Rows.Single(row => row["change"].Contains("sync_quorum", StringComparison.Ordinal));
+        Assert.Equal(("0", "false"), (quorum["losses"], quorum["advised"]));
+        Assert.Contains("no_writes_over_a_minute", quorum["worse"], StringComparison.Ordinal);
+    }
+
+    /// <summary>A held copy takes 85 min, in which 19.5 GiB are written. The outage misses more than any device that is tried in its place.</summary>
+    [Fact]
+    public void Hardware_that_saves_replicas_is_shown_with_its_smallest_value()
+    {
+        var sweep = DecidedSweep.Of("""
+            "parameters": { "write_rate": "1k/s", "volume_bytes": "1000GiB", "wal_capacity_bytes": "2GiB", "rebuild_tail": "held" },
+            "weather": { "outage": "10min" }
+            """, _v2);
+
+        MessageAssert.InOrder(sweep.Text, "\nV2 0 % 100 % none never", "\nwal_capacity_bytes=20GiB 0 % none none");
     }
 
     /// <summary>The outage misses 39 MiB, or 780 MiB in a burst.</summary>
     [Fact]
     public void The_fault_that_causes_a_harm_is_shown_beside_the_setting_that_cures_it()
     {
-        var sweep = Sweep("""
+        var sweep = DecidedSweep.Of("""
             "parameters": { "write_rate": "1k/s", "catchup_rate": "100k/s" },
             "weather": { "outage": "10s", "burst_probability": 0.5, "burst_factor": 20, "spike_probability": 0.5 }
-            """, versions: "\"v2\"");
+            """, _v2);
 
-        Assert.Equal(["retention_bytes=14GiB", "burst_probability=0"], sweep.ChangesOf("v2"));
+        Assert.Equal([sweep.Advice!, "burst_probability=0"], sweep.ChangesOf("v2"));
+        Assert.Matches(@"^retention_bytes=\d+MiB$", sweep.Advice);
     }
-
-    /// <summary>A replay needs about 100 rounds, and no copy fits the device.</summary>
-    [Fact]
-    public void The_catch_up_rate_is_shown_although_lifting_limits_helps_as_much() => Assert.Contains(
-        "catchup_rate=2.1k/s",
-        Sweep("""
-            "parameters": { "write_rate": "1k/s", "catchup_rate": "1050/s", "volume_bytes": "1000GiB", "reservation_ttl": "none" },
-            "weather": { "outage": "10s" }
-            """, versions: "\"v2\"").ChangesOf("v2"));
 
     /// <summary>At ten writes a second, one is usually on its way for 200 ms, but seldom for 20 ms.</summary>
     [Fact]
-    public void The_latency_is_shown_if_it_decides_lost_writes() => Assert.Contains(
-        "latency=20ms",
-        Sweep("""
+    public void Lost_writes_get_a_column_only_where_there_are_some_and_their_cause_a_row()
+    {
+        var sweep = DecidedSweep.Of("""
             "durability": "best_effort", "parameters": { "write_rate": { "uniform": ["5/s", "20/s"] }, "latency": "200ms" },
             "weather": { "outages": 0, "primary_losses": 1 }
-            """, versions: "\"v2\"").ChangesOf("v2"));
+            """, _v2);
 
-    [Fact]
-    public void A_number_that_gets_worse_is_marked()
-    {
-        var sweep = Sweep("""
-            "durability": "sync_all", "parameters": { "replicas": 2, "volume_bytes": "100GiB" }, "weather": { "outage": "10min" }
-            """, versions: "\"v2\"");
-
-        Assert.Equal(["durability=sync_quorum"], sweep.ChangesOf("v2"));
-        Assert.Equal("no_rebuild slowest_s_p99", sweep.Rows[1]["worse"]);
-        MessageAssert.InOrder(string.Join('\n', sweep.Lines), "durability → sync_quorum 0 % ! none none", "min !", "! worse than");
-    }
-
-    [Fact]
-    public void Lost_writes_get_a_column_only_where_there_are_some()
-    {
-        var sweep = Sweep("""
-            "durability": "best_effort", "weather": { "outage": "1min", "primary_losses": 1, "primary_loss_delay": "30s" },
-            "parameters": { "replicas": 1 }
-            """);
-
-        MessageAssert.Names(sweep.Lines[0], "writes lost");
-        Assert.Contains("durability=sync_quorum", sweep.ChangesOf("v2"));
-        Assert.DoesNotContain("lost", Sweep(_longOutage).Lines[0], StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Losses_under_best_effort_are_shown_if_modes_are_mixed()
-    {
-        var sweep = Sweep("""
-            "durability": { "choice": ["best_effort", "sync_quorum"] }, "parameters": { "replicas": 1 },
-            "weather": { "outage": "1min", "primary_losses": 1, "primary_loss_delay": "30s" }
-            """, versions: "\"v2\"");
-
-        MessageAssert.Names(sweep.Lines[0], "writes lost, all modes");
-        Assert.Equal("0", sweep.Rows.Single(row => row["change"] == "durability=sync_quorum")["losses"]);
+        MessageAssert.InOrder(sweep.Text, "write stall lost writes p99", "\nlatency=20ms");
+        Assert.DoesNotContain("lost", DecidedSweep.Of(_longOutage).Text, StringComparison.Ordinal);
     }
 
     /// <summary>Every replica catches up, but V2 must wait for the control plane to register a restart.</summary>
     [Fact]
-    public void If_no_share_can_improve_the_time_decides()
-    {
-        var sweep = Sweep("""
+    public void If_no_share_can_improve_the_time_decides() => Assert.Contains(
+        "control_outage_probability=0",
+        DecidedSweep.Of("""
             "parameters": { "write_rate": "10/s" },
             "weather": { "outage": "5s", "restart_probability": 1, "control_outage_probability": 0.5, "control_outage": "10min" }
-            """, versions: "\"v2\"");
-
-        Assert.Contains("control_outage_probability=0", sweep.ChangesOf("v2"));
-    }
+            """, _v2).ChangesOf("v2"));
 
     [Fact]
-    public void Without_a_clear_change_the_terminal_has_one_line_and_the_file_has_both_versions()
+    public void Without_outages_the_shares_of_recoveries_are_dashes()
     {
-        var sweep = Sweep(""" "weather": { "outage": "2s" } """);
+        var sweep = DecidedSweep.Of(""" "weather": { "outages": 0 } """);
 
-        Assert.Equal(["What decides this? No change that we tried clearly helps V1.5 or V2."], sweep.Lines);
-        Assert.Equal(["v1_5", "v2"], sweep.Rows.Select(row => row["protocol"]));
-    }
-
-    [Fact]
-    public void The_terminal_shows_the_four_largest_changes_and_the_page_all()
-    {
-        var sweep = Sweep(_longOutage, versions: "\"v1_5\"");
-        var version = sweep.Findings.Deciding!.Versions[0];
-        var (small, large) = (version.Rows[1], version.Rows[2]);
-        string[] keys = ["max_rounds", "max_sessions", "reservation_ttl", "rebuild_attempts"];
-        version.Rows.AddRange(keys.Select(key => large with { Keys = [key] }));
-        version.Rows.Remove(large);
-
-        Assert.Equal(6, sweep.Rows.Count);
-        Assert.Equal(keys, sweep.Lines[2..6].Select(line => line.Split(' ')[0]));
-        Assert.DoesNotContain(sweep.Lines, line => line.Contains(small.Keys[0], StringComparison.Ordinal));
-        Assert.Equal("The page has 1 more row.", sweep.Lines[^1]);
+        MessageAssert.InOrder(sweep.Answer, "No replica falls behind under V1.5 or V2.", "\nV1.5 – – none –", "\nV2 – – none –");
+        Assert.All(sweep.Findings.Answer().Measures!.Rows, row => Assert.DoesNotContain(row.Cells, cell => cell.Text == "100\u00a0%"));
     }
 
     [Theory]
@@ -171,42 +160,38 @@ public sealed class DecidingTableTests
     }
 
     [Theory]
-    [InlineData("0", "2\u00a0s")]
-    [InlineData("1", "9\u00a0s")]
+    [InlineData("0", "2s")]
+    [InlineData("1", "9s")]
     public void The_longer_timeout_covers_a_round_trip_in_a_spike(string probability, string timeout)
     {
         var config = Configs.With($$"""
             "parameters": { "barrier_timeout": "200ms" }, "weather": { "spike_probability": {{probability}}, "spike_latency": "4s" }
             """);
+
         Assert.Equal(timeout, new ChangeList(config, ProtocolVersion.V2).All.Single(change => change.Key == "barrier_timeout").Text);
     }
 
     [Theory]
     [InlineData(300, 300)]
-    [InlineData(200_000, 5_000)]
-    [InlineData(250_000_000, 62_500)]
-    public void A_long_sweep_gets_more_scenarios(long swept, int scenarios) =>
-        Assert.Equal(scenarios, DecidingStudy.ScenariosOf(Configs.With("\"seed\": 1").EndingAt(swept), swept, default).Count);
+    [InlineData(200_000, 200_000)]
+    [InlineData(250_000_000, 200_000)]
+    public void Every_row_has_the_whole_sweep_or_its_first_200_000_scenarios(long swept, int scenarios) =>
+        Assert.Equal(scenarios, new DecidingStudy(Configs.With("\"seed\": 1").EndingAt(swept), new(), default).Scenarios.Count);
 
     [Fact]
-    [Heavy]
     public void A_report_that_cannot_simulate_a_version_says_so_and_keeps_the_file()
     {
         using var folder = new TemporaryFolder();
         var twin = ProtocolVersion.Create<ProtocolV2>("twin", "Twin");
-        var config = Configs.Parse(ConfigOf(_longOutage, "\"v2\"")).With([ProtocolVersion.V2, twin]);
+        var config = Configs.Parse(DecidedSweep.ConfigOf(_longOutage, _v2)).With([ProtocolVersion.V2, twin]);
         var page = ReportedSweep.Run(config, folder["out"]).ReportPath;
         var written = File.ReadAllText(folder["out/report/deciding.csv"]);
-        MessageAssert.InOrder(written, "retention_bytes=14GiB,v2,", "retention_bytes=14GiB,twin,");
+        MessageAssert.InOrder(written, "retention_bytes=2.3GiB,v2,", ",twin,");
 
-        TestCli.Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
+        var (_, said) = TestCli.Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
 
         Assert.Equal(written, File.ReadAllText(folder["out/report/deciding.csv"]));
         MessageAssert.InOrder(File.ReadAllText(page), "What decides this?", "only the program that defines Twin can simulate it");
+        MessageAssert.InOrder(said, "Twin", "Does recovery complete?", "only the program that defines Twin");
     }
-
-    private static DecidedSweep Sweep(string members, string versions = "\"v1_5\", \"v2\"") => new(ConfigOf(members, versions));
-
-    private static string ConfigOf(string members, string versions) =>
-        $$"""{ "name": "x", "count": 200, "protocols": [{{versions}}], {{members}} }""";
 }

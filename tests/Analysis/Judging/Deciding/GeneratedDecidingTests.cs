@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Deciding;
 
-/// <summary>Checks the table of deciding settings against the rows of real sweeps, which it counts with no code of the report.</summary>
+/// <summary>Checks the answer's table against the rows of real sweeps, which it counts with no code of the report.</summary>
 [Sampled]
 public sealed class GeneratedDecidingTests
 {
@@ -18,7 +19,7 @@ public sealed class GeneratedDecidingTests
     ];
 
     private static readonly string[] _columns =
-        ["ended", "rebuilds", "blocked_s", "unavailable_s", "lost_entries", "worst_recovery_s", "wal_peak_bytes"];
+        ["protocol", "durability", "ended", "rebuilds", "blocked_s", "unavailable_s", "lost_entries", "worst_recovery_s", "wal_peak_bytes"];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 6, full: 100))];
 
@@ -30,25 +31,49 @@ public sealed class GeneratedDecidingTests
     {
         using var folder = new TemporaryFolder();
         var sweep = new DecidedSweep(Draw(seed).ToJsonString());
-        if (sweep.Findings.Deciding is not { } deciding)
+
+        Directory.CreateDirectory(folder["x"]);
+        File.WriteAllBytes(folder["x/config.lock.json"], ConfigLock.Write(sweep.Config));
+        foreach (var (row, shown) in sweep.Table.Rows.Zip(sweep.Rows).Where(one => one.First.Changes.Count > 0 || one.First.Kind == RowRole.Reference))
         {
-            Assert.Contains(sweep.Findings.Versions, sweep.Findings.IsCutOff);
+            var counted = Sweep(RowText.Command(row, new(sweep.Config, folder["x"]), _scenarios), row.Version);
+            Assert.Equal(counted.Shown(), counted.Shown().ToDictionary(one => one.Key, one => Number(shown[one.Key], one.Value)));
+        }
+
+        var version = sweep.Table.Advised;
+        var asConfigured = Sweep(["walsweep", "run", folder["x/config.lock.json"], "--out", folder["as-configured"]], version);
+        var clear = _timersAndBudgets.Where(key => SweepWithout(key, version, sweep.Config, folder).IsClearlyBetter(asConfigured));
+        Assert.Subset(sweep.ChangesOf(version.Name).Select(change => change.Split('=')[0]).ToHashSet(), clear.ToHashSet());
+    }
+
+    /// <summary>The advice is followed as a user would, on a seed that had no part in choosing it.</summary>
+    [Theory]
+    [Heavy]
+    [MemberData(nameof(Seeds))]
+    public void On_another_seed_the_advice_helps_and_does_no_harm(int seed)
+    {
+        using var folder = new TemporaryFolder();
+        var sweep = new DecidedSweep(Draw(seed).ToJsonString());
+        if (sweep.Table.Advice is not { } advice)
+        {
+            Assert.DoesNotContain(sweep.Rows, row => row["advised"] == "true");
             return;
         }
 
         Directory.CreateDirectory(folder["x"]);
         File.WriteAllBytes(folder["x/config.lock.json"], ConfigLock.Write(sweep.Config));
-        var lines = deciding.Versions.SelectMany(version => DecidingLine.Arrange(version, version.Rows));
-        foreach (var (line, shown) in lines.Zip(sweep.Rows))
+        Counted Follow(DecidingRow row)
         {
-            var counted = Sweep(line.Command(new(sweep.Config, folder["x"]), deciding.Scenarios.Count));
-            Assert.Equal(counted.Shown(), counted.Shown().ToDictionary(one => one.Key, one => Number(shown[one.Key])));
-            if (shown["change"].Length == 0)
-            {
-                var clear = _timersAndBudgets.Where(key => SweepWithout(key, line.Version, sweep.Config, folder).IsClearlyBetter(counted));
-                Assert.Subset(sweep.ChangesOf(line.Version.Name).ToHashSet(), clear.Select(key => $"{key}=none").ToHashSet());
-            }
+            var command = RowText.Command(row, new(sweep.Config, folder["x"]), scenarios: 4 * _scenarios);
+            return Sweep([.. command[..^2], "--set", "seed=987654", .. command[^2..]], row.Version);
         }
+
+        var (before, after) = (Follow(advice with { Changes = [] }), Follow(advice));
+        var text = $"{RowText.Label(advice)}: {string.Join(' ', before.Harms)} -> {string.Join(' ', after.Harms)}";
+        var isSafetyMixed = sweep.Config.Durability.Modes.Count > 1;
+        Assert.All(before.Harms.Zip(after.Harms).Skip(isSafetyMixed ? 1 : 0), harm => Assert.True(harm.Second <= harm.First + 0.025, text));
+        var isFaster = after.Shown()["slowest_s_p99"] < before.Shown()["slowest_s_p99"];
+        Assert.True(isFaster || before.Harms.Zip(after.Harms).Any(harm => harm.Second < harm.First), text);
     }
 
     /// <summary>Adds what the table must override or double: a variant's own values, and drawn or tied rates and sizes.</summary>
@@ -79,7 +104,13 @@ public sealed class GeneratedDecidingTests
         return config;
     }
 
-    private static double Number(string text) => text == "inf" ? double.PositiveInfinity : double.Parse(text, CultureInfo.InvariantCulture);
+    /// <summary>A dash is right only if no replica falls behind, and then every share of recoveries is 0 or 1.</summary>
+    private static double Number(string text, double counted) => text switch
+    {
+        "inf" => double.PositiveInfinity,
+        "" => counted is 0 or 1 ? counted : double.NaN,
+        _ => double.Parse(text, CultureInfo.InvariantCulture),
+    };
 
     private static Counted SweepWithout(string key, ProtocolVersion version, SweepConfig config, TemporaryFolder folder)
     {
@@ -89,18 +120,24 @@ public sealed class GeneratedDecidingTests
         variant["parameters"]![key] = "none";
         var path = folder[$"{version.Name}-{key}"];
         File.WriteAllBytes($"{path}.json", ConfigLock.Write(config));
-        return Sweep(["walsweep", "run", $"{path}.json", "--set", $"protocols=[{variant.ToJsonString()}]", "--out", path]);
+        return Sweep(["walsweep", "run", $"{path}.json", "--set", $"protocols=[{variant.ToJsonString()}]", "--out", path], version: null);
     }
 
-    private static Counted Sweep(string[] command)
+    private static Counted Sweep(string[] command, ProtocolVersion? version)
     {
         TestCli.Expect(ExitCode.Done, [.. command[1..], "--no-report"]);
-        return new(StoredRows.Of(command[^1], _columns));
+        return new(StoredRows.Of(command[^1], _columns).FindAll(row => version is null || row["protocol"] == version.Name));
     }
 
     private sealed class Counted(List<Dictionary<string, string>> rows)
     {
-        private int Lost => rows.Count(row => row.Number("lost_entries") > 0);
+        /// <summary>The worst first, as shares.</summary>
+        public double[] Harms => [(double)Lost / Promising.Count, .. new[] { Unrecovered, Stopped, Rebuilt }.Select(count => (double)count / rows.Count)];
+
+        /// <summary>Rows have a durability only if it varies, and best effort then promises nothing.</summary>
+        private List<Dictionary<string, string>> Promising => rows.FindAll(row => row.GetValueOrDefault("durability") != "best_effort");
+
+        private int Lost => Promising.Count(row => row.Number("lost_entries") > 0);
 
         private int Unrecovered => rows.Count(row => row["ended"] != "completed");
 
@@ -114,7 +151,7 @@ public sealed class GeneratedDecidingTests
             ["no_rebuild"] = (double)(rows.Count - Rebuilt) / rows.Count,
             ["not_recovered"] = (double)Unrecovered / rows.Count,
             ["no_writes_over_a_minute"] = (double)Stopped / rows.Count,
-            ["losses"] = (double)Lost / rows.Count,
+            ["losses"] = Harms[0],
             ["slowest_s_p99"] = rows.Select(SlowestS).Order().ElementAt((((99 * rows.Count) + 99) / 100) - 1),
             ["wal_peak_bytes_max"] = rows.Max(row => row.Number("wal_peak_bytes")),
         };

@@ -25,12 +25,9 @@ internal sealed class JudgedSweep : IDisposable
         var (sweep, counted) = StoredSweep.Count(
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted;
-        Opening = Studied.Answer(Findings);
+        Opening = Findings.AnswerWithRows();
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
-        var table = Opening.Table!.Name == "opening" ? Opening.Table : AnswerTable.Build(Findings);
-
-        // An added column for V2 recommended has no stored rows. EqualTermsTests checks it.
-        Table = table with { Rows = [.. table.Rows.Where(row => row.Version is not null)] };
+        Table = Opening.Measures!;
     }
 
     public SweepFindings Findings { get; }
@@ -42,7 +39,7 @@ internal sealed class JudgedSweep : IDisposable
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
 
-    /// <summary>The table of versions. A test can plant a fault in it.</summary>
+    /// <summary>The table of the proposal's five measures. A test can plant a fault in it.</summary>
     public ReportTable Table { get; set; }
 
     public string Answer => (string)Json["answer"]!;
@@ -100,7 +97,9 @@ internal sealed class JudgedSweep : IDisposable
             yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";
         }
 
-        var recommended = Opening.ToBuild is { IsOfFourChoices: true } ? Findings.Choices!.Recommended.Label : "V2 recommended";
+        var recommended = Findings.Deciding?.Rows[^1].Version is { Origin: var last } added && last == ProtocolVersion.V2Recommended
+            ? added.Label
+            : "V2 recommended";
         var rest = listed.OrderBy(one => -one.Label.Length)
             .Aggregate(Text.Replace(recommended, "", StringComparison.Ordinal),
                 (text, one) => Regex.Replace(text, $@"{Regex.Escape(one.Label)}(?!\.\d)", ""));
@@ -135,27 +134,6 @@ internal sealed class JudgedSweep : IDisposable
         var rows = StoredRows.Of(_folder[name], Recount.Columns);
         rows.ForEach(row => row.TryAdd("durability", Spelling.Of(Findings.Config.Durability.Modes[0])));
         MarkEnds(rows, config);
-        var byVersion = rows.ToLookup(row => row["protocol"]);
-        foreach (var ofVersion in byVersion)
-        {
-            MarkLaterStops(ofVersion, new(config, config.Protocols.Single(version => version.Name == ofVersion.Key), default));
-        }
-
-        return byVersion;
-    }
-
-    private static void MarkLaterStops(IEnumerable<Row> rows, VersionTrials trials)
-    {
-        const double TenYearsS = 3650 * 86_400.0;
-        var failed = rows.Where(row => row["ended"] != "completed").OrderBy(row => row.Number("scenario")).Take(Recount.MostRunLonger);
-        foreach (var row in failed.Where(row => row["ended"] is not ("failed" or "event_budget") && !Recount.StopsLong(row)))
-        {
-            ref var parameters = ref trials.Drawn.Draw((long)row.Number("scenario")).Parameters;
-            parameters.HorizonS = Math.Max(parameters.HorizonS, TenYearsS);
-            if (trials.FinishDrawn().WithoutWritesS >= 60.5)
-            {
-                row[Recount.StopsLater] = "";
-            }
-        }
+        return rows.ToLookup(row => row["protocol"]);
     }
 }

@@ -8,10 +8,10 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [NightlyData("small_volume", "V2 over V1.5 for safety", "set the retention to")]
+    [NightlyData("small_volume", "V2 over V1.5 for safety", "retention_bytes=")]
     [InlineData("retention", "V2.2 over V2.1 for clearly_later", "V2.2 can overwrite the last replica")]
     [NightlyData("bigvol_rare", "V2.2 over V2.1 for not_recovered", "V1.5 recovers", "and V2 in 12 %")]
-    [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "Mean time to first recovery 57 min")]
+    [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "p99 recovery")]
     [NightlyData("rare_burst", "V2.2 over V2.1", "at the price of blocked_s_mean")]
     [Sampled]
     public void The_decision_and_the_answer_agree_with_the_rows(string name, params string[] facts)
@@ -51,22 +51,11 @@ public sealed class MisleadingConfigTests
         Assert.Empty(sweep.Faults());
     }
 
-    [Theory]
-    [InlineData("small_volume", "count=1000", "V2 catches up")]
-    [NightlyData("never", "parameters.retention_bytes={'choice':['64MiB','1GiB']}", "No replica recovers")]
-    [Sampled]
-    public void No_retention_is_advised_without_evidence(string name, string setting, string start)
-    {
-        using var sweep = new JudgedSweep(MisleadingConfigs.Of(name), "--protocols", "v2,v2_2", "--set", "count=400", "--set", setting);
-        Assert.StartsWith(start, sweep.Answer, StringComparison.Ordinal);
-        Assert.DoesNotContain("by retention", sweep.Text, StringComparison.Ordinal);
-    }
-
     [Fact]
     public void A_version_that_can_overwrite_the_last_replica_is_not_called_safe()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("bigvol_rare"), "--count", "500");
-        MessageAssert.InOrder(sweep.Decision, "Prefer V2.2");
+        MessageAssert.InOrder(sweep.Decision, "V2.2");
         Assert.DoesNotContain("build V2.2", sweep.Text, StringComparison.Ordinal);
         MessageAssert.InOrder(sweep.Text, "can overwrite the last replica");
         Assert.Equal("unless a disk dies", sweep.Cell("v2_2", "safe"));
@@ -77,7 +66,7 @@ public sealed class MisleadingConfigTests
     public void In_a_sweep_of_rules_safety_comes_first()
     {
         using var sweep = new JudgedSweep("ablations-failover", "--count", "1k");
-        MessageAssert.InOrder(sweep.Text, "V2 needs promotion by lineage for safety", "ends worse");
+        MessageAssert.InOrder(sweep.Text, "V2 no lineage loses writes in", "and V2 in");
     }
 
     [Fact]
@@ -93,7 +82,7 @@ public sealed class MisleadingConfigTests
     public void If_nothing_recovers_that_is_the_answer()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("never"), "--count", "200");
-        Assert.Equal("No replica recovers.", sweep.Answer);
+        Assert.Equal("No replica recovers under V1, V1.5, V2, V2.1 or V2.2.", sweep.Answer);
     }
 
     [Fact]

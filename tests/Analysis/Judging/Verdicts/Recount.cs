@@ -10,10 +10,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     public const string Wal = "wal_peak_bytes_mean", BestEffort = "best_effort", TwoPrimaries = "two_primaries_possible";
 
     /// <summary>Marks that are added to a row, because no column has the state at the end of a trial.</summary>
-    public const string Stuck = "stuck", Unsettled = "unsettled", StopsLater = "stops_later";
-
-    /// <summary>So many of a version's first unrecovered trials run again with a horizon of ten years.</summary>
-    public const int MostRunLonger = 400;
+    public const string Stuck = "stuck", Unsettled = "unsettled";
 
     public static readonly string[] Columns =
     [
@@ -60,21 +57,9 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 
     public double Explicit => rows.Average(row => row["explicit"] == "true" ? 1 : 0);
 
-    public double MeanRecoveryS => rows.Average(TimeOf) ?? double.NaN;
-
     public double WithoutRebuild => rows.Average(row => !Fails(row) && row["rebuilds"] == "0" ? 1 : 0);
 
-    /// <summary>The stops in the rows, and those after the horizon. The latter count once one trial in 1,000 is unrecovered.</summary>
-    public double BlockedLong
-    {
-        get
-        {
-            var failed = rows.FindAll(row => row["ended"] != "completed");
-            var runLonger = Math.Min(failed.Count, MostRunLonger);
-            var later = 1000 * failed.Count < rows.Count ? 0 : (double)failed.Count(row => row.ContainsKey(StopsLater)) / runLonger;
-            return (rows.Count(StopsLong) + (later * failed.Count)) / rows.Count;
-        }
-    }
+    public double BlockedLong => rows.Average(row => StopsLong(row) ? 1 : 0);
 
     /// <summary>The share whose writes stop for well over a minute.</summary>
     public double BlockedFarLonger => rows.Average(row => row.Number("blocked_s") + row.Number("unavailable_s") >= 120 ? 1 : 0);
@@ -125,7 +110,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
             Kept.No => answer == "no",
             Kept.UnlessDiskDies => answer == "unless a disk dies" && (!isSeen || CanLoseDisk),
             _ when harm == "losses" && CanLoseVolume => answer is "not always" && !isSeen,
-            _ => answer is "yes" or "undecided" && !isSeen,
+            _ => answer is "yes" or "yes, if at most one disk is lost" or "undecided" && !isSeen,
         };
     }
 

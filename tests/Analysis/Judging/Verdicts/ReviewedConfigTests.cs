@@ -33,25 +33,12 @@ public sealed class ReviewedConfigTests
         """;
 
     [Fact]
-    public void Lost_writes_come_before_the_retention()
+    public void A_listed_retention_gets_advice_and_the_verdict_is_on_versions()
     {
         using var sweep = new JudgedSweep(_restarts);
-        MessageAssert.InOrder(sweep.Text, "Are acknowledged writes safe? no unless a disk dies", "set the retention to");
+        MessageAssert.InOrder(sweep.Text, "> retention_bytes=", "under V2 unless a disk dies", "V1.5 can lose them");
         Assert.Equal("v2", (string)sweep.Json["verdict"]!["choice"]!);
         Assert.Empty(sweep.Faults());
-    }
-
-    [Theory]
-    [InlineData("v1_5,v2", "V2 catches up", "Are acknowledged writes safe? no unless a disk dies")]
-    [NightlyData("v1_5", "V1.5 can lose acknowledged writes", "--compare promotion_hold")]
-    [Sampled]
-    public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start, string table)
-    {
-        using var sweep = new JudgedSweep(
-            _restarts, "--protocols", versions, "--set", "parameters.retention_bytes=1GiB",
-            "--set", "parameters.promotion_hold={'choice':['1s','1min']}");
-        Assert.StartsWith(start, sweep.Answer, StringComparison.Ordinal);
-        MessageAssert.InOrder(sweep.Text, start, table);
     }
 
     [Theory]
@@ -64,12 +51,12 @@ public sealed class ReviewedConfigTests
             { "name": "slow", "count": 100, "protocols": ["v1_5", "v2"], "weather": { "outage": "1min" },
               "parameters": { "write_rate": "2k/s", "catchup_rate": "1k/s", "volume_bytes": "{{volume}}" } }
             """);
-        MessageAssert.InOrder(sweep.Text, $"main failure stalls {ending}");
+        Assert.Equal(("stalls", ending), (sweep.Cell("v1_5", "otherwise"), sweep.Cell("v2", "otherwise")));
         Assert.Empty(sweep.Faults());
     }
 
     [Fact]
-    public void A_single_version_that_loses_writes_opens_with_that()
+    public void A_single_version_that_loses_writes_says_so()
     {
         using var sweep = new JudgedSweep(_mixed, "--protocols", "v1_5");
         MessageAssert.InOrder(sweep.Text, "V1.5 can lose acknowledged writes", "sync_quorum", "Under best_effort");
@@ -142,16 +129,6 @@ public sealed class ReviewedConfigTests
         Assert.Empty(sweep.Faults());
     }
 
-    [Fact]
-    public void Counts_without_the_WAL_kept_claim_nothing_about_it()
-    {
-        var config = Configs.Parse(_tuned);
-        config = config.CountedAs(SweepTally.FormatOf(config).Replace("counts 13", "counts 11", StringComparison.Ordinal));
-        var opening = Studied.Answer(new Reports.SimulatedFindings(config, 500).Findings);
-        MessageAssert.InOrder(opening.Notes[^1], "leaves out the WAL kept", "earlier release");
-        Assert.DoesNotContain(opening.Table!.Columns, column => column.Name == Recount.Wal);
-    }
-
     [Theory]
     [InlineData("""{ "time": "1s", "fault": "crash", "node": 1 }""", "node 1 never came back")]
     [InlineData("""{ "time": "1s", "fault": "crash", "node": 0 }""", "node 0 never came back")]
@@ -177,19 +154,16 @@ public sealed class ReviewedConfigTests
     {
         using var sweep = new JudgedSweep(_restarts);
         var (table, older) = (sweep.Table, sweep.Table.Rows[0]);
-        sweep.Json["answer"] = "V2 recovers its replicas in 1.0 % of scenarios, and V1.5 in 100 %. V2 is safer than V1.5.";
+        sweep.Json["answer"] = "V2 never recovers in 1.0 % of outages, and V1.5 in 100 %.";
         sweep.Json["remarks"] = new JsonArray("V2 can have two primaries at once.", "V2 leaves writes stuck in 77 % of scenarios.");
-        sweep.Json["recommendations"] = new JsonArray(
-            "Or keep V2.",
-            "To change the design: build V1.5. It keeps more of the safety promises than V1.5.",
-            "To change the design: build V2. It keeps less WAL than V1.5 (mean peak 1 MiB vs 2 MiB). "
-                + "Price: it recovers clearly later than V1.5 in 99 % of the scenarios (sooner in 1.0 %).");
+        sweep.Json["recommendations"] = new JsonArray("Or keep V2.", "To change the design: build V1.5, which is safer than V2.");
+        sweep.Json["rows"]![0]!["no_rebuild"] = 0.1234;
         sweep.Table = table with { Rows = [older with { Cells = [.. older.Cells.Select(_ => ReportCell.Of("12.34 %"))] }] };
+
         var faults = string.Join('\n', sweep.Faults());
         MessageAssert.Names(
-            faults, "wrong about V2", "lacks the catch-up shares", "fixed form", "not come first", "calls a version safer", "no column",
-            "whether V1.5 can lose acknowledged writes", "whether V2 can have two primaries", "not in 77 %", "no label", "unsafe version",
-            "no more promises", "contradict \"less WAL", "contradict \"recovers clearly later");
+            faults, "wrong about V2", "lacks the catch-up shares", "not come first", "no column", "the row of v1_5 has no_rebuild",
+            "whether V1.5 can lose acknowledged writes", "whether V2 can have two primaries", "not in 77 %", "no label", "unsafe version");
         MessageAssert.Names(faults,
             [.. table.Columns.Skip(1).Where(column => column.Heading is not null).Select(column => $"{column.Name} under v1_5 is not")]);
     }

@@ -60,25 +60,23 @@ public sealed class SavedTrialsTests : IDisposable
 
     [Fact]
     [Heavy]
-    public void A_report_with_a_cure_is_the_same_from_the_file()
+    public void A_report_with_advice_is_the_same_from_the_file()
     {
-        var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).LimitStudy!;
-        AssertSaved(Study.UnrecoveredReplicas);
-        Assert.NotEmpty(study.Cure!);
+        var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).Deciding!;
+        AssertSaved(Study.UnrecoveredReplicas, Study.DecidingSettings, Study.RowsOfTheAnswer, Study.BoundaryOfTheHarm);
+        Assert.NotNull(study.Advice);
     }
 
     [Fact]
     [Heavy]
-    public void An_objection_and_special_numbers_survive()
+    public void Special_numbers_survive()
     {
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
         List<SettingChange> changes = [.. numbers.Select(number => new SettingChange(RecoveryParameters.MaxRounds, number))];
-        var effect = new ConfirmedEffect(ExperimentResult.Empty, ExperimentResult.Empty, Gains: [Measure.Tail], Prices: []);
-        var study = new LimitStudy(1) { SettingChanges = changes, Effect = effect };
+        var study = new LimitStudy(1) { SettingChanges = changes };
         Assert.Same(study, GetAndSave(study));
 
-        var loaded = GetAndSave(study with { SettingChanges = [], Effect = null });
-        Assert.Same(Measure.Tail, loaded.Effect!.Gains[0]);
+        var loaded = GetAndSave(study with { SettingChanges = [] });
         Assert.Equal(changes, loaded.SettingChanges);
         Assert.True(double.IsNegative(loaded.SettingChanges[3].Value));
     }

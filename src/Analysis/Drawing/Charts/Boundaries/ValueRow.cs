@@ -31,7 +31,7 @@ internal static class ValueRow
         BoundaryChart Plot(Measure measure) => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points));
         var measures = MeasuresOf(curve);
         var plotted = measures.ConvertAll(Plot);
-        var others = study.OwnHardwareChanges.FindAll(change => change.Setting != curve.Setting);
+        var others = study.SettingChanges.FindAll(change => change.Setting != curve.Setting);
 
         // The title quotes one of these numbers, which nobody could read off a curve.
         Chart DrawWithValue(BoundaryChart chart, Measure measure)

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
@@ -27,6 +28,9 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
 
     /// <summary>For a slide: it has only the main measures, the steps that clearly move one, and the numbers of those moves.</summary>
     internal bool IsShort { get; init; }
+
+    /// <summary>Null unless the chart has V1.5's lost writes. A title has no room for its share as built, so it names another gain.</summary>
+    internal LossesOfV15? LossesOfV15 { get; init; }
 
     internal List<StepColumn> Columns
     {
@@ -63,7 +67,8 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         get
         {
             var starred = Table.HasSafetyTest ? $"If {SafetyTest.Fault}" : "Only scenarios with a failover";
-            return HasFootnote ? $"{Guide} *\u00a0{starred}." : Guide;
+            var guide = HasFootnote ? $"{Guide} *\u00a0{starred}." : Guide;
+            return LossesOfV15 is null ? guide : $"{guide} {LossesOfV15.Caveat}";
         }
     }
 
@@ -116,7 +121,8 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             var (older, newer) = (Table.Start, Table.PlannedRows[^1]);
             var differing = AllColumns.Where(column => StepTable.ClearChange(older.Results, newer.Results, column.Measure) != 0);
             var findings = differing.Select(column => new Finding(column, older[column.Measure], newer[column.Measure]));
-            return findings.OrderBy(finding => !finding.IsLarge).FirstOrDefault();
+            bool NeedsCaveat(Finding finding) => LossesOfV15 is not null && finding.Column.Measure == TrialMeasures.Lost;
+            return findings.OrderBy(NeedsCaveat).ThenBy(finding => !finding.IsLarge).FirstOrDefault();
         }
     }
 

@@ -1,8 +1,8 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Why;
 
-namespace WalSweep.Analysis.Why;
+namespace WalSweep.Analysis.Charts;
 
 /// <summary>A bar for the total effect of each factor, with its interval.</summary>
 internal sealed class EffectFigure : Figure

@@ -1,6 +1,6 @@
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Advice;
+namespace WalSweep.Analysis.Experiments;
 
 internal static class SpecScaling
 {

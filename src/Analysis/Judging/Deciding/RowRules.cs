@@ -1,0 +1,90 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Deciding;
+
+/// <summary>When one row of the answer's table is clearly better or worse than another on the same scenarios (docs/report.md).</summary>
+internal static class RowRules
+{
+    /// <summary>A change is clear if it gains this much, or halves a harm of at least <see cref="_leastHarmToHalve"/>.</summary>
+    private const double _clearGain = 0.05, _leastHarmToHalve = 0.02;
+
+    /// <summary>A change in time is clear if it halves the time, and saves at least this much.</summary>
+    private const double _clearTimeS = 60;
+
+    private const double _point = 0.01, _worseTimeFactor = 1.5;
+
+    /// <summary>A stranded replica never comes back, so much less than a point of them counts against a change.</summary>
+    private const double _mostNewlyStranded = 0.001;
+
+    /// <summary>Far below one scenario's share. It only keeps rounding from deciding a gap of exactly a point.</summary>
+    private const int _digitsOfShare = 9;
+
+    /// <summary>The worst first.</summary>
+    public static Measure[] Harms { get; } = [TrialMeasures.Lost, Measure.NotRecovered, TrialMeasures.LongStop, TrialMeasures.NoRebuild];
+
+    public static Measure Time => TrialMeasures.SlowestTail;
+
+    /// <summary>By how much a row lowers the time, or the share of scenarios that have a harm.</summary>
+    public static double Gain(ExperimentResult row, ExperimentResult than, Measure measure) =>
+        Math.Round(than[measure] - row[measure], _digitsOfShare);
+
+    public static bool IsClear(ExperimentResult row, ExperimentResult than, Measure measure)
+    {
+        var isHalved = row[measure] <= than[measure] / 2;
+        if (measure == Time)
+        {
+            return isHalved && Gain(row, than, Time) >= _clearTimeS;
+        }
+
+        var cutsLosses = measure == TrialMeasures.Lost && IsWorse(than, row, measure);
+        return Gain(row, than, measure) >= _clearGain || (isHalved && than[measure] >= _leastHarmToHalve) || cutsLosses;
+    }
+
+    /// <summary>Whether a number gets the table's mark.</summary>
+    public static bool IsWorse(ExperimentResult row, ExperimentResult than, Measure measure)
+    {
+        if (measure == Time)
+        {
+            return row[Time] > than[Time] && row[Time] >= _worseTimeFactor * than[Time];
+        }
+
+        return measure == TrialMeasures.Lost
+            ? row.Against(than, measure) is { IsSignificant: true, IsGain: false }
+            : Gain(than, row, measure) >= _point;
+    }
+
+    public static bool CutsHarm(ExperimentResult row, ExperimentResult than) => Harms.Any(harm => IsClear(row, than, harm));
+
+    /// <summary>Whether it clearly cuts lost writes, stranded replicas or write stalls.</summary>
+    public static bool CutsSevereHarm(ExperimentResult row, ExperimentResult than) => Harms[..^1].Any(harm => IsClear(row, than, harm));
+
+    public static bool Helps(ExperimentResult row, ExperimentResult than) => CutsHarm(row, than) || IsClear(row, than, Time);
+
+    /// <summary>A slower recovery is a fair cost only for a severe harm. A rebuild matters only because it takes time.</summary>
+    public static bool DoesHarm(ExperimentResult row, ExperimentResult than)
+    {
+        var isOnlySlower = IsWorse(row, than, Time) && !CutsSevereHarm(row, than);
+        return isOnlySlower || Harms.Any(harm => Worsens(row, than, harm));
+    }
+
+    /// <summary>Whether it gains a point in any harm.</summary>
+    public static bool AddsAPoint(ExperimentResult row, ExperimentResult than) => Harms.Any(harm => IsWorse(than, row, harm));
+
+    /// <summary>The worst harm in which the two differ decides.</summary>
+    public static bool IsBetter(ExperimentResult row, ExperimentResult than)
+    {
+        var deciding = Array.Find(Harms, harm => IsWorse(than, row, harm) || Worsens(row, than, harm));
+        return deciding is not null && row[deciding] < than[deciding];
+    }
+
+    /// <summary>Whether it comes within half a point of the best row, and loses no more writes.</summary>
+    public static bool IsNearlyAsGood(ExperimentResult row, ExperimentResult best)
+    {
+        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == TrialMeasures.Lost ? 0 : _point / 2);
+        return Harms.All(IsNear) && !IsWorse(row, best, Time);
+    }
+
+    private static bool Worsens(ExperimentResult row, ExperimentResult than, Measure harm) =>
+        IsWorse(row, than, harm) || (harm == Measure.NotRecovered && Gain(than, row, harm) > _mostNewlyStranded);
+}

@@ -1,0 +1,96 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Why;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>Puts the answer's table together: every version, the changes that help V1.5 and V2, and the rows for comparison.</summary>
+internal static class AnswerStudy
+{
+    /// <summary>A rarer harm gets no sentence, unless it is lost writes.</summary>
+    private const double _leastHarm = 0.01;
+
+    /// <summary>V1.5 with what any version could have, so that V2 gets no credit for it: a safe failover, streaming and no timer.</summary>
+    private static readonly Variant _patched = Design.Of(ProtocolVersion.V15).With(
+            FourChoices.Establish, Change.Of(Rule.EpochOnRestart, Behaviour.V2), Change.Of(Rule.Truncation, Behaviour.V2),
+            Change.Of(Rule.Fencing, Behaviour.V2), SettingChange.Lifting(VolumeParameters.RetentionTime).Change)
+        .AsVariant("v1_5_patched", "V1.5 patched", ProtocolVersion.V15);
+
+    /// <summary>The sweep must end where it has got to. Null if this program cannot simulate one of its versions.</summary>
+    internal static DecidingFindings? Run(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
+    {
+        var advised = DecidingStudy.AdvisedIn(sweep);
+        List<ProtocolVersion> versions = [.. sweep.Shown.Union([advised]).OrderBy(ProtocolList.ReadingPlaceOf)];
+        if (!versions.TrueForAll(sweep.CanRepeat))
+        {
+            return null;
+        }
+
+        var study = new DecidingStudy(sweep, saved, stop);
+        var isV2 = advised.Base == ProtocolVersion.V2;
+        if (isV2 && !versions.Exists(version => version.Origin == ProtocolVersion.V2Recommended))
+        {
+            versions.Add(FourChoices.MadeBy(advised, sweep.Protocols));
+        }
+
+        List<DecidingRow> RowsOf(ProtocolVersion version)
+        {
+            if (version.Equals(advised))
+            {
+                var rows = study.RowsOf(version);
+                rows.InsertRange(1, OnSharedLink(study, version));
+                return rows;
+            }
+
+            return version == ProtocolVersion.V15
+                ? [.. study.RowsOf(version), .. isV2 ? Patched(study, advised) : []]
+                : [study.Simulate(version, RowRole.AsConfigured)];
+        }
+
+        var byVersion = InParallel.Map(versions, RowsOf, stop);
+        var ofAdvised = byVersion[versions.IndexOf(advised)];
+        return new(study.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
+        {
+            Advice = DecidingStudy.AdviceAmong(ofAdvised),
+            Where = FindWhere(study.Scenarios, ofAdvised[0], saved, stop),
+        };
+    }
+
+    /// <summary>Empty unless the version streams on a link of its own.</summary>
+    private static List<DecidingRow> OnSharedLink(DecidingStudy study, ProtocolVersion version)
+    {
+        var specs = study.Scenarios.Config.Specs;
+        var shared = ChangeList.To(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared);
+        var hasOwnLink = specs.Streams(version) && specs.RebuildTailOf(version) != RebuildTail.Shared;
+        return hasOwnLink ? [study.Simulate(version, RowRole.SharedLink, shared)] : [];
+    }
+
+    /// <summary>It streams on the same kind of link as V2. Empty if the config has a version of that name, or rules it out.</summary>
+    private static List<DecidingRow> Patched(DecidingStudy study, ProtocolVersion v2)
+    {
+        var sweep = study.Scenarios.Config;
+        var sharesLink = sweep.Specs.RebuildTailOf(v2) == RebuildTail.Shared;
+        var design = Design.Of(_patched).With(sharesLink ? FourChoices.StreamOnSharedLink : FourChoices.Stream);
+        var isNameTaken = sweep.Protocols.Any(version => version.IsCalled(_patched.Name) || version.IsCalled(_patched.Label));
+        return isNameTaken || !design.Suits(sweep.Specs) ? [] : [study.Simulate(_patched.WithSettings(design.Settings), RowRole.Reference)];
+    }
+
+    private static string? FindWhere(ScenarioSet scenarios, DecidingRow row, SavedTrials saved, CancellationToken stop)
+    {
+        var worst = Array.Find(RowRules.Harms, harm => harm == TrialMeasures.Lost ? row.Result[harm] > 0 : row.Result[harm] >= _leastHarm);
+        if (worst is null || scenarios.Count < Statistics.Sample.Least)
+        {
+            return null;
+        }
+
+        var surveyed = scenarios.Take(WorkBudget.Scenarios);
+        var key = new SavedKey(Study.BoundaryOfTheHarm, scenarios.Config, surveyed.Count, row.Version) { Options = [worst.Id, row.Version.Label] };
+        var sentence = saved.GetOrSimulate(key, () => HarmBoundary.Find(surveyed, row.Version, worst, stop));
+        return sentence.Length > 0 ? sentence : null;
+    }
+}
