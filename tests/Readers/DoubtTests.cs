@@ -94,6 +94,13 @@ public sealed class DoubtTests : IDisposable
         AssertSize("4304MB", Run(_history, History(",")));
     }
 
+    [Fact]
+    public void A_fence_or_a_line_of_empty_units_is_no_damaged_row()
+    {
+        AssertSize("480MB", Run(_log, "```\nhost,duration_s\ndb-1,30\ndb-2,40\n```\n"));
+        AssertSize("4304MB", Run(_history, Table("time,write_MB/s\n,-", 60, row => $"{At(10 * row)},20")));
+    }
+
     [Theory]
     [InlineData("start,end\n2026-03-03T08:00:00Z,2026-03-03 10:00:30")]
     [InlineData("start,end\n2026-03-03 10:00:00,2026-03-03T10:00:30Z")]

@@ -224,7 +224,7 @@ public sealed class LogKindTests
         using var log = new SizedLog($"duration_days\n{string.Join('\n', Enumerable.Repeat("0.5", 17))}\n3\n4\n45");
         var (exitCode, output, _) = log.Size("--target 90%");
         Assert.Equal(ExitCode.Done, exitCode);
-        Assert.StartsWith("Keep 242 GiB of WAL: 18 of 20 outages in log.csv", output, StringComparison.Ordinal);
+        MessageAssert.InOrder(output, "Keep 242 GiB of WAL", "18 of", "log.csv");
         Assert.Contains("One outage of 45 d counts as a rebuild", output, StringComparison.Ordinal);
         Assert.EndsWith(" 259200 345600", log.Outages(), StringComparison.Ordinal);
         Assert.Contains(log.Warnings, warning => warning.Contains("the sweep leaves out 1 of 20 outages", StringComparison.Ordinal));

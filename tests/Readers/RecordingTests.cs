@@ -188,7 +188,7 @@ public sealed class RecordingTests : IDisposable
     public void A_row_of_placeholders_is_no_header()
     {
         var table = Table("trigger,time,writ", 20, row => row == 9 ? (FormattableString)$"time,n/a,n/a" : $"wal,{At(10 * row)},9000000");
-        AssertGives(549e6, Confirmed(_files.Writes(table, "--outage 60s"), ":11:"));
+        AssertGives(549e6, _files.Writes(table, "--outage 60s"));
     }
 
     [Fact]

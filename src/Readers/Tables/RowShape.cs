@@ -126,7 +126,8 @@ internal sealed class RowShape
         }
 
         var hasOnlyTexts = filled.TrueForAll(cell => !IsValue(_usual.ElementAtOrDefault(cell.Index)));
-        var mayBeName = _usual is [Content.Text, ..] && !cells[0].Contains(' ') && _sample.Exists(row => row[0].Length >= cells[0].Length);
+        var mayBeName = _usual is [Content.Text, ..] && cells[0].Any(char.IsLetter) && !cells[0].Contains(' ')
+            && _sample.Exists(row => row[0].Length >= cells[0].Length);
         return HasValue(cells) || (hasOnlyTexts && (cells.Length >= _usual.Length || mayBeName || BeginsLikeData(cells[0])));
     }
 

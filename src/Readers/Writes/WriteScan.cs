@@ -79,7 +79,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     {
         if (CellText.IsMissing(row[source.Values[0]]) || !row[source.Time.Column].ContainsAnyInRange('0', '9'))
         {
-            Remarks.LeaveOutIncomplete(row, "no time", isHarmless: !table.HasTotals && LacksAllValues(row));
+            Remarks.LeaveOutIncomplete(row, "no time", isHarmless: IsGap(row));
         }
         else if (Remarks.Admit(row, last))
         {
@@ -103,9 +103,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
 
             if (LacksAllValues(row))
             {
-                // A sample without a value is a gap in the history. A row that ends early is damaged.
-                var isWhole = row.Count >= table.Width || !table.HasTotals;
-                Remarks.LeaveOutIncomplete(row, "no value", isHarmless: isWhole && !source.ListsFiles);
+                Remarks.LeaveOutIncomplete(row, "no value", isHarmless: IsGap(row));
             }
             else
             {
@@ -118,6 +116,9 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
 
         return true;
     }
+
+    /// <summary>A sample without a value is a gap in the history. A row that ends early, or a file without a size, is damaged.</summary>
+    private bool IsGap(LogRows row) => LacksAllValues(row) && (row.Count >= table.Width || !table.HasTotals) && !source.ListsFiles;
 
     /// <summary>A sum that lacks only some of its parts is refused, because neither 0 nor a gap is safe to assume.</summary>
     private bool LacksAllValues(LogRows row) =>
