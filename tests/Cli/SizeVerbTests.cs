@@ -1,3 +1,4 @@
+using WalSweep.Tests.Analysis.Sizing;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;
@@ -83,7 +84,7 @@ public sealed class SizeVerbTests
         string log = Log(folder, [20, 30, 40, 600]);
         string config = folder["my.json"];
         Assert.Equal(ExitCode.Done, TestCli.Run("size", "--write-rate", "1MB/s", "--outages", log, "--save", config).ExitCode);
-        Assert.Equal(1, SizingStudy.Today(ConfigReader.Load(config), ProtocolVersion.V2, retentionBytes: 0).Share);
+        Assert.Equal(1, SizingStudyTests.CaughtUp(ConfigReader.Load(config), 1000));
     }
 
     /// <summary>V2.1 copies the volume after a long outage. The advice is for the others, and so is the saved config.</summary>

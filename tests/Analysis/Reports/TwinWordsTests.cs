@@ -61,8 +61,7 @@ public sealed class TwinWordsTests
     public void Size_says_that_a_twin_of_V1_always_copies()
     {
         var config = _outages.With([_twinOfV1]);
-        var curve = SizingStudy.OfConfig(config, scenarios: 50, threads: 1)[0];
-        var lines = new ConfigAnswer(config, curve, target: 0.99, isDecimal: false).Lines(perMonth: null);
-        MessageAssert.Names(string.Join('\n', lines), "Twin copies the volume after every outage");
+        var lines = new ConfigAnswer(config, target: 0.99, isDecimal: false, scenarios: 50).Lines(perMonth: null);
+        MessageAssert.Names(string.Join('\n', lines), "Twin rebuilds after every outage");
     }
 }

@@ -124,7 +124,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     /// <summary>The same as <see cref="Details"/>, for an outage that has no lines to paste.</summary>
     public string CatchUp(SizedOutage outage, bool isOneOfMany)
     {
-        var settings = SettingsFor(outage).Select(setting => $"{setting.Name} to {setting.Value} ({setting.Before})").ToList();
+        var settings = SettingsFor(outage).ConvertAll(one => $"{one.Name} to {one.Value} ({one.BeforeText})");
         return CatchUpTime(outage, isOneOfMany) + (settings.Count == 0 ? "" : $" Also set {DisplayText.Listed(settings)}.");
     }
 

@@ -15,19 +15,8 @@ internal sealed class ClusterAnswer
     /// <summary>What the size is for, such as "to add a new standby".</summary>
     private readonly string _purpose;
 
-    /// <summary>For a question about outages.</summary>
-    public ClusterAnswer(ClusterAdvice advice, SizeAnswer outages, KeptToday? today)
-        : this(advice, outages.Lines, outages, today)
-    {
-    }
-
-    /// <summary>For a question about today's retention, a copy or the disk alone.</summary>
-    public ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, KeptToday? today)
-        : this(advice, sentences, null, today)
-    {
-    }
-
-    private ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, SizeAnswer? outages, KeptToday? today)
+    /// <summary>Without <paramref name="outages"/>, the question is about today's size, a copy or the disk alone.</summary>
+    public ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, KeptToday? today, SizeAnswer? outages = null)
     {
         (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? "to add a new standby");
         _hasDetails = outages?.Deciding is not null;
@@ -39,9 +28,7 @@ internal sealed class ClusterAnswer
         Slots = settings.SlotLimit is null ? null : new(advice, needed, settings.IsAmbiguous ? DiskWith(null) : Disk);
         if (needed is { } bytes)
         {
-            Decision = settings.ReliesOnSlots
-                ? Slots!.Decision
-                : SizeDecision.Of(advice, bytes, today, RoomBytes);
+            Decision = settings.ReliesOnSlots ? Slots!.Decision : SizeDecision.Of(advice, bytes, today, RoomBytes);
         }
 
         if (advice is { System: null, Copy: { } copy })
@@ -64,11 +51,8 @@ internal sealed class ClusterAnswer
         // A size that fills the disk covers nothing, and a slot that times out covers less than its size suggests.
         var fillsDisk = Disk?.IsFilledToday == true || (Slots?.FillsDisk == true && (settings.ReliesOnSlots || settings.IsAmbiguous));
         var isTodayMoot = fillsDisk || ForSystem?.SlotTimesOut == true;
-        _sentences = outages?.Today is { } covered && !isTodayMoot ? [.. sentences, covered] : sentences;
-        if (outages is null && fillsDisk)
-        {
-            _sentences = [];
-        }
+        var others = outages is null && fillsDisk ? [] : sentences;
+        _sentences = outages?.Today is { } covered && !isTodayMoot ? [.. others, covered] : others;
     }
 
     public ClusterAdvice Advice { get; }

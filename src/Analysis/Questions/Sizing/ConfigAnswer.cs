@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -6,126 +8,144 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>Answers how much WAL a config's outages need under one version.</summary>
-internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, double target, bool isDecimal)
+/// <summary>Answers how much WAL a config's outages need: a sentence for each version, and a simulated row for each advice.</summary>
+internal sealed class ConfigAnswer(
+    SweepConfig config, double target, bool isDecimal, int scenarios = SizingStudy.Scenarios, CancellationToken stop = default)
 {
     private const int _mostReasons = 3;
 
-    /// <summary>The shares that are always shown.</summary>
-    private static readonly double[] _shares = [0.5, 0.9, 0.95, 0.99, 0.999];
+    public List<SizePlanner> Versions { get; } =
+        [.. SizingStudy.OfConfig(config, scenarios, stop).Select(curve => new SizePlanner(config, curve, target, isDecimal, stop))];
 
-    /// <summary>The shares to show, including the target, that some retention reaches.</summary>
-    public IReadOnlyList<double> Shares { get; } = [.. SharesWith(target).Where(share => curve.SizeFor(share) < double.PositiveInfinity)];
+    /// <summary>The curves for the slide, and the change that they assume. While writes stall, the config's own would mislead.</summary>
+    public (List<RetentionCurve> Curves, string Change) Drawn => (
+        Versions.ConvertAll(version => version.Plans.FirstOrDefault()?.Curve ?? version.Curve),
+        Versions.SelectMany(version => version.Plans.Take(1)).Select(With).LastOrDefault(""));
 
-    public static IReadOnlyList<double> SharesWith(double target) => [.. _shares.Append(target).Distinct().Order()];
+    private bool StallsWrites => Versions.Exists(version => version.StallsWrites);
 
-    /// <summary>For <see cref="SizeFinding.WritesStop"/>, where this answer's config is the user's with best_effort.</summary>
-    public string WithBestEffort()
-    {
-        var (bytes, outages) = (curve.SizeFor(target), $"{NumberText.ExactPercent(target)} of the outages");
-        if (double.IsPositiveInfinity(bytes))
-        {
-            return $"With best_effort, no size covers {outages}. {Limit()}";
-        }
-
-        var size = curve.SizesDevice ? $"a WAL device of {Size(bytes)}" : $"{Size(bytes)} of WAL";
-        return $"With best_effort, {curve.Version.Label} needs {size} for {outages}. Change the config and ask again.";
-    }
+    /// <summary>The shares that are shown.</summary>
+    public static double[] SharesWith(double target) => [.. new[] { 0.5, 0.9, 0.95, 0.99, 0.999, target }.Distinct().Order()];
 
     public IEnumerable<string> Lines(double? perMonth, int width = int.MaxValue)
     {
-        if (curve.Sizes[0] == curve.Sizes[^1] && Shares.Count > 0)
+        if (config.Specs.Support(WeatherParameters.Outages).Max == 0 && !SweepTally.CanLosePrimary(config))
         {
-            var advice = curve.SizesDevice ? $"the WAL device must hold {Size(curve.Sizes[0])}" : $"keep {Size(curve.Sizes[0])} of WAL";
-            yield return $"{curve.Version.Label}: {advice}. No outage in this config needs more.";
-        }
-        else if (Shares.Count > 0)
-        {
-            foreach (var line in TableText.Aligned(Table(perMonth), width))
-            {
-                yield return line;
-            }
+            return ["This config has no outages, so it needs no WAL for a catch-up."];
         }
 
-        if (curve.Obstacles.Count > 0)
-        {
-            yield return Limit();
-        }
-
-        if (Shares.Count > 0)
-        {
-            foreach (var line in Today(curve.SizeFor(Math.Min(Shares[^1], target))))
-            {
-                yield return line;
-            }
-        }
-    }
-
-    private ReportTable Table(double? perMonth) => new(
-        "size", $"{curve.Version.Label}: how much WAL {(curve.SizesDevice ? "the device must hold" : "to keep")}",
+        var mode = config.Durability.Modes is [var only] ? Spelling.Of(only) : "the durability mode";
+        var stall = $"Writes stall in most outages, because {mode} waits for an absent replica. More WAL does not change that.";
+        var varies = Versions.SelectMany(version => version.Plans).Any(plan => plan.Curve.SizeFor(0.5) * 1.01 < plan.Curve.Sizes[^1]);
+        return
         [
-            new("share", "outages that catch up"), new("retention_bytes", curve.SizesDevice ? "device" : "keep"),
-            new("interval", "95 % confidence"),
-            .. perMonth is null ? Array.Empty<ReportColumn>() : [new("rebuilds_per_month", "rebuilds a month")],
-        ],
-        [.. Shares.Select(share => new ReportRow([.. Cells(share, perMonth)]))]);
-
-    private IEnumerable<ReportCell> Cells(double share, double? perMonth)
-    {
-        var interval = curve.IntervalFor(share);
-        yield return ReportCell.Of(NumberText.ExactPercent(share));
-        yield return ReportCell.Of(Size(curve.SizeFor(share)));
-        yield return ReportCell.Of($"{Size(interval.Low)} – {Size(interval.High)}");
-        if (perMonth is { } outages)
-        {
-            yield return ReportCell.Of(((1 - share) * outages).ToString("0.###", CultureInfo.InvariantCulture));
-        }
+            .. StallsWrites ? [stall] : Array.Empty<string>(),
+            .. Versions.OrderBy(version => version.Plans.Count == 0).SelectMany(Sentences),
+            .. TableText.Aligned(Outcomes(), width), "> marks advice, and ! a cost. A write stall counts if it lasts over a minute.",
+            .. varies ? TableText.Aligned(Sizes(perMonth), width) : [],
+        ];
     }
 
-    /// <summary>Why some outages end in a copy however much is kept.</summary>
-    private string Limit()
+    public JsonObject Json(double? todayBytes)
     {
-        if (curve.MostShare == 0 && curve.Obstacles.Count == 1)
+        double ShareToday(RetentionCurve curve) => TableMeasure.NoRebuild.ValueIn(Versions.Find(one => one.Curve == curve)!.Today);
+        var json = SizingJson.Of(Versions.ConvertAll(one => one.Curve), SharesWith(target), todayBytes, ShareToday, areDrawn: true);
+        foreach (var (version, place) in Versions.Zip(json["versions"]!.AsArray()))
         {
-            var keepsNoWal = curve.Version.Retention == RetentionRule.CheckpointOnly;
-            var result = keepsNoWal ? "copies the volume after every outage" : "never catches up";
-            return $"{curve.Version.Label} {result}, {curve.AtAnySize}: {Reason(curve.Obstacles.Keys.Single())}.";
+            var advice = version.Plans.Find(plan => plan.IsAdvised)?.Settings ?? [];
+            place!["advice"] = new JsonArray([.. advice.Select(setting => SizingJson.Setting(setting.Name, setting.Value))]);
         }
 
+        if (StallsWrites)
+        {
+            json["finding"] = Spelling.Of(SizeFinding.WritesStop);
+        }
+
+        return json;
+    }
+
+    private static string With(SizePlan plan) => plan.Mode is not { } mode ? ""
+        : plan.Settings.Exists(setting => setting.Name == VolumeParameters.Replicas.Key) ? " with a second replica"
+        : $" with {Spelling.Of(mode)}";
+
+    private static string WordsFor(TableMeasure harm) =>
+        harm == TableMeasure.RecoveryP99 ? "today's rebuilds are much faster" : $"\"{harm.Heading}\" gets worse";
+
+    private static ReportRow RowOf(string label, IEnumerable<string> cells) => new([.. cells.Prepend(label).Select(ReportCell.Of)]);
+
+    /// <summary>Why some outages end in a rebuild however much is kept.</summary>
+    private static string Limit(string label, RetentionCurve curve)
+    {
+        if (curve.MostShare == 0 && curve.Version.Retention == RetentionRule.CheckpointOnly)
+        {
+            return $"{label} rebuilds after every outage, {curve.AtAnySize}.";
+        }
+
+        string Reason(Cause obstacle) => obstacle switch
+        {
+            Cause.Recovered => "another replica is rebuilt",
+            Cause.Horizon => "the replica is still behind when the simulation ends",
+            Cause.NotRetained when curve.SizesDevice => "the WAL is no longer reserved when the replica returns",
+
+            // The old primary kept everything, but V1.5 keeps WAL for a replica only until the next primary takes over.
+            Cause.NotRetained => "a new primary no longer keeps the WAL that the replica needs",
+            _ => CauseWords.Of(obstacle),
+        };
         var reasons = curve.Obstacles.OrderByDescending(obstacle => obstacle.Value).Take(_mostReasons)
-            .Select(obstacle => $"{Reason(obstacle.Key)} ({NumberText.Percent(obstacle.Value / (double)curve.Sizes.Count)})");
-        return $"{curve.Version.Label} stops at {NumberText.Percent(curve.MostShare)}, {curve.AtAnySize}: "
-            + $"{string.Join("; ", reasons)}.";
+            .Select(obstacle => $" In {NumberText.Percent(obstacle.Value / (double)curve.Sizes.Count)}, {Reason(obstacle.Key)}.");
+        var most = curve.MostShare == 0 ? "never catches up" : $"catches up in at most {NumberText.Percent(curve.MostShare)} of outages";
+        return $"{label} {most}, {curve.AtAnySize}.{string.Concat(reasons)}";
     }
 
-    private string Reason(Cause obstacle) => obstacle switch
+    private IEnumerable<string> Sentences(SizePlanner version)
     {
-        Cause.Recovered => "another replica is copied",
-        Cause.NotRetained when curve.SizesDevice => "the WAL is no longer reserved when the replica returns",
-
-        // The old primary kept everything, but V1.5 keeps WAL for a replica only until the next primary takes over.
-        Cause.NotRetained => "a new primary no longer keeps the WAL that the replica needs",
-        _ => CauseWords.Of(obstacle),
-    };
-
-    /// <summary>What the config keeps today, and the settings that would undo the advice.</summary>
-    private IEnumerable<string> Today(double size)
-    {
-        var (today, specs) = (SizingStudy.Today(config, curve.Version, size), config.Specs.For(curve.Version));
-        string Having(string bytes) => curve.SizesDevice ? $"a WAL device of {bytes}" : $"{bytes} kept";
-        var kept = specs[curve.SizesDevice ? VolumeParameters.WalCapacityBytes : VolumeParameters.RetentionBytes] is ConstantSpec own
-            ? Having(SizeText.Exact(own.Value))
-            : "the settings in the config";
-        yield return $"With {kept}, {NumberText.Percent(today.Share)} catch up.";
-        yield return $"With {Having(Size(size))}, a catch-up takes up to {SizeText.Duration(today.CatchUpS)}.";
-        foreach (var (limit, share, needed) in today.InTheWay)
+        var label = version.Curve.Version.Label;
+        var first = version.Plans.FirstOrDefault();
+        if ((first?.Share ?? version.Curve.MostShare) < target)
         {
-            var value = specs[limit] is ConstantSpec constant ? $" of {Units.Format(constant.Value, limit.Unit)}" : "";
-            var text = limit.Unit == UnitKind.Size
-                ? SizeText.InConfig(SizeText.RoundedUpBytes(needed, isDecimal))
-                : SizeText.TimeInConfig(needed).Text;
-            yield return $"Also set {limit.Key} to {text}: its current value{value} lets only {NumberText.Percent(share)} catch up.";
+            yield return Limit(label + (first is null ? "" : With(first)), first?.Curve ?? version.Curve);
         }
+
+        foreach (var plan in version.Plans)
+        {
+            var bytes = plan.Curve.SizeFor(plan.Share);
+            var isForAll = plan.Curve.Sizes[^1] <= SizeText.RoundedUpBytes(bytes, isDecimal);
+            var size = plan.Curve.SizesDevice ? $"a WAL device of {Size(bytes)}" : $"{Size(bytes)} of WAL";
+            var needs = $"{label}{With(plan)} needs {size} for {(isForAll ? "all" : $"{NumberText.ExactPercent(plan.Share)} of")} outages.";
+            var settings = string.Join(' ', plan.Settings.Select(setting => $"{setting.Name}={setting.Value}"));
+            yield return plan switch
+            {
+                { Settings: [] } => $"{needs} Today's settings are enough.",
+                { Harm: { } harm } => $"{needs} That is not advised, because {WordsFor(harm)}. It would need {settings}",
+                { IsAdvised: false } => $"{needs} If you accept that a failover can lose acknowledged writes, set {settings}",
+                _ => $"{needs} Set {settings}",
+            };
+        }
+    }
+
+    private ReportTable Outcomes()
+    {
+        var results = Versions.SelectMany(version => version.Plans.Select(plan => plan.Result).Append(version.Today));
+        var losesWrites = results.Any(result => TableMeasure.LostWrites.ValueIn(result) > 0);
+        var measures = TableMeasure.OfAnswer.Where(measure => losesWrites || measure != TableMeasure.LostWrites).ToList();
+        ReportRow Row(SizePlanner version, string label, ExperimentResult result) => RowOf(
+            label, measures.Select(measure => measure.TextIn(result) + (version.IsWorseThanToday(result, measure) ? " !" : "")));
+        var rows = Versions.SelectMany(version => version.Plans.Where(plan => plan.Settings.Count > 0)
+            .Select(plan => Row(version, $"{(plan.IsAdvised ? '>' : ' ')} resized{With(plan)}", plan.Result))
+            .Prepend(Row(version, $"{version.Curve.Version.Label} today", version.Today)));
+        ReportColumn first = new("version", NumberText.Counted(scenarios, "outage"), IsNumber: false);
+        return new("advice", "", [first, .. measures.Select(measure => new ReportColumn(measure.Key, measure.Heading))], [.. rows]);
+    }
+
+    private ReportTable Sizes(double? perMonth)
+    {
+        var shares = SharesWith(target);
+        var rows = Versions.SelectMany(version => version.Plans.Select(plan => RowOf(
+            version.Curve.Version.Label + With(plan) + (plan.Curve.SizesDevice ? ", device" : ""),
+            shares.Select(share => share <= plan.Curve.MostShare ? Size(plan.Curve.SizeFor(share)) : "–")))).ToList();
+        rows.AddRange(perMonth is { } count ? [RowOf("rebuilds a month", shares.Select(one => NumberText.Plain((1 - one) * count)))] : []);
+        var columns = shares.Select((share, index) => new ReportColumn($"share_{index}", NumberText.ExactPercent(share)));
+        return new("size", "", [new("version", "WAL for this share of outages", IsNumber: false), .. columns], rows);
     }
 
     private string Size(double bytes) => SizeText.RoundedUp(bytes, isDecimal);

@@ -120,9 +120,6 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         return (missed, missed + (parameters.WriteRatePerS * parameters.ReconnectIntervalS * parameters.EntryBytes));
     }
 
-    /// <summary>The outcome of the last trial.</summary>
-    public readonly Outcome Last => _state.Result;
-
     /// <summary>Whether the scenario completes without a rebuild, with its own settings.</summary>
     public bool GetsThrough(in ScenarioParameters parameters, ReadOnlySpan<Fault> timeline) =>
         CaughtUp(in Simulation.Run(version.Base, new Scenario(in parameters, timeline), ref _state));

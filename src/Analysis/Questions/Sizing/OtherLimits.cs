@@ -3,13 +3,10 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>A setting besides the retention that must change for the advice to work. The value uses config syntax.</summary>
-internal sealed record NeededSetting(string Name, string Value, string Default)
+/// <remarks>The value before is the default, unless the user gave theirs: then it is known.</remarks>
+internal sealed record NeededSetting(string Name, string Value, string Before, bool IsKnown = false)
 {
-    /// <summary>The value that it replaces, within a sentence.</summary>
-    public string Before { get; init; } = $"default {Default}";
-
-    /// <summary>Whether the user gave the server's value, which then takes the place of the default.</summary>
-    public bool IsKnown { get; init; }
+    public string BeforeText => $"{(IsKnown ? "today" : "default")} {Before}";
 
     /// <summary>What follows "is too low", if only a part of the value is.</summary>
     public string? Reason { get; init; }
@@ -55,12 +52,11 @@ internal static class OtherLimits
             var value = $"{(double.IsFinite(hardBytes) ? system.ValueFor(hardBytes) : "0")} 0 0";
             var before = limit.Today
                 ?? $"{system.ValueFor(limit.HardBytes)}, or {system.ValueFor(limit.SoftBytes)} for {SizeText.Duration(limit.SoftS)}";
-            var setting = new NeededSetting(limit.Setting, value, before)
+            yield return new(limit.Setting, value, before, IsKnown: limit.Today is not null)
             {
                 Reason = exceedsHard ? null : " because of its soft limit",
                 IfHigher = "If your hard limit is higher or 0, keep it as the first number.",
             };
-            yield return limit.Today is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
         }
     }
 
@@ -70,19 +66,13 @@ internal static class OtherLimits
         if (system.TimeLimit is var (name, defaultS) && neededS > (system.TimeLimitTodayS ?? defaultS))
         {
             var before = (system.TimeLimitTodayS ?? defaultS).ToString(CultureInfo.InvariantCulture);
-            var setting = new NeededSetting(name, neededS.ToString("0", CultureInfo.InvariantCulture), before);
-            yield return system.TimeLimitTodayS is null ? setting : setting with { Before = $"today {before}", IsKnown = true };
+            yield return new(name, neededS.ToString("0", CultureInfo.InvariantCulture), before, system.TimeLimitTodayS is not null);
         }
 
         if (system.SlotTimeoutS is { } timeoutS && neededS > timeoutS)
         {
-            var before = SizeText.Duration(timeoutS);
-            yield return new(SystemProfile.SlotTimeoutSetting, FormattableString.Invariant($"{neededS:0}s"), before)
-            {
-                Before = $"today {before}",
-                IsKnown = true,
-                Reason = " for the slot to outlast the outage",
-            };
+            var value = FormattableString.Invariant($"{neededS:0}s");
+            yield return new(SystemProfile.SlotTimeoutSetting, value, SizeText.Duration(timeoutS), IsKnown: true);
         }
     }
 
@@ -99,7 +89,7 @@ internal static class OtherLimits
         if (version.Retention == RetentionRule.Holds && awayS > (today?.TimeS ?? (defaults.RetentionTimeS / _margin)))
         {
             var setting = Time(VolumeParameters.RetentionTime, awayS, defaults.RetentionTimeS);
-            yield return today?.TimeS is null ? setting : setting with { Before = $"today {today.Text}" };
+            yield return today?.TimeS is null ? setting : setting with { Before = today.Text, IsKnown = true };
         }
         else if (version.Retention == RetentionRule.WindowAndReservations && (version != ProtocolVersion.V21 || mayStall)
             && _margin * outage.CatchUpS > defaults.ReservationTtlS)

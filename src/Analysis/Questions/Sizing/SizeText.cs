@@ -53,9 +53,11 @@ internal static class SizeText
     public static string InConfig(double bytes)
     {
         var whole = Math.Ceiling(bytes);
-        foreach (var isDecimal in (ReadOnlySpan<bool>)[false, true])
+
+        // A config rounds a large size such as 10.1MiB up to whole bytes, which would then round up to 10.2MiB.
+        foreach (var (less, isDecimal) in (ReadOnlySpan<(int, bool)>)[(0, false), (0, true), (whole > 1e6 ? 1 : 0, false)])
         {
-            var (number, unit) = Round(whole, isDecimal);
+            var (number, unit) = Round(whole - less, isDecimal);
             if (Units.TryParse(number, unit, UnitKind.Size, out var read) && Math.Ceiling(read) == whole)
             {
                 return number + unit;

@@ -191,7 +191,7 @@ internal sealed class SystemAdvice(
 
     private static string WhyNeeded(NeededSetting setting)
     {
-        var isTooLow = $"{setting.Name} ({setting.Default}) is too low{setting.Reason}.";
+        var isTooLow = $"{setting.Name} ({setting.Before}) is too low{setting.Reason}.";
         return setting.IsKnown ? $"Your {isTooLow}" : $"The default of {isTooLow} {setting.IfHigher}";
     }
 

@@ -161,8 +161,7 @@ public sealed class AdviceTests
         using var folder = new TemporaryFolder();
         Lines(options, "--save", folder["my.json"]);
         Assert.Contains(expected, File.ReadAllText(folder["my.json"]), StringComparison.Ordinal);
-        var config = ConfigReader.Load(folder["my.json"]);
-        Assert.Equal(1, SizingStudy.Today(config, config.Protocols[0], retentionBytes: 0).Share);
+        Assert.Equal(1, SizingStudyTests.CaughtUp(ConfigReader.Load(folder["my.json"]), 1000));
     }
 
     [Fact]

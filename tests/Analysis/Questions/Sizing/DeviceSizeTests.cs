@@ -71,9 +71,10 @@ public sealed class DeviceSizeTests
         var answer = Answer("--target 20%", folder["x.json"]);
 
         // At 1,000 entries of 4 KiB a second, 200 MiB last 51.2 s, and a copy is faster after 262 s.
-        Assert.StartsWith("V2.2: how much WAL the device must hold", answer, StringComparison.Ordinal);
-        Assert.Matches(@"V2\.2 stops at 4[34] %, however large the WAL device is: copying the volume was faster", answer);
-        Assert.Matches(@"With a WAL device of 200 MiB, [789](\.\d)? % catch up\.", answer);
-        Assert.DoesNotContain("Also set", answer, StringComparison.Ordinal);
+        Assert.Matches(@"^V2\.2 needs a WAL device of 4\d\d MiB for 20 % of outages\. Set wal_capacity_bytes=4\d0MiB\n", answer);
+        Assert.Matches(@"\nV2\.2 today +[789](\.\d)? %", answer);
+        Assert.Matches(
+            @"at most 4[34] % of outages, however large the WAL device is\. In 5[67] %, copying the volume was faster",
+            Answer(folder["x.json"]));
     }
 }

@@ -20,6 +20,7 @@ public sealed class SizeTextTests
     /// <summary>Who typed 1.9GiB reads that again, and not its bytes.</summary>
     [Theory]
     [InlineData(1.9 * 1073741824, "1.9GiB")]
+    [InlineData(10_590_618, "10.1MiB")]
     [InlineData(2_030_000_000, "2.03GB")]
     [InlineData(2_023_255_829, "2023255829B")]
     public void Sizes_in_a_config_use_the_printed_form_when_it_is_exact(double bytes, string expected) =>

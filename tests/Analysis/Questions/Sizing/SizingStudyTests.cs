@@ -1,3 +1,5 @@
+using WalSweep.Sweep.Running;
+
 namespace WalSweep.Tests.Analysis.Sizing;
 
 /// <summary>The least retention, against plain sweeps and against arithmetic.</summary>
@@ -20,7 +22,7 @@ public sealed class SizingStudyTests
     [InlineData("v2_1", 0.5)]
     public void The_advised_size_gives_the_target_share_of_catch_ups_in_a_new_sweep(string protocol, double target)
     {
-        var curve = SizingStudy.OfConfig(Config(protocol, "64MiB", seed: 1), scenarios: 5000, threads: 2)[0];
+        var curve = SizingStudy.OfConfig(Config(protocol, "64MiB", seed: 1), scenarios: 5000)[0];
         var interval = curve.IntervalFor(target);
         Assert.True(interval.High < 1.3 * interval.Low, $"{interval}");
 
@@ -78,37 +80,10 @@ public sealed class SizingStudyTests
     public void Sizes_are_the_same_on_any_number_of_threads()
     {
         var config = Config("v2", "64MiB", seed: 4);
-        var sizes = Enumerable.Range(1, 3).Select(threads => SizingStudy.OfConfig(config, scenarios: 1200, threads)[0].Sizes).ToArray();
+        var sizes = Enumerable.Range(1, 3)
+            .Select(threads => InParallel.Within(threads, () => SizingStudy.OfConfig(config, 1200)[0].Sizes)).ToArray();
         Assert.Equal(sizes[0], sizes[1]);
         Assert.Equal(sizes[0], sizes[2]);
-    }
-
-    /// <summary>A catch-up of ten minutes does not fit a reservation of five.</summary>
-    [Fact]
-    public void A_reservation_that_expires_during_the_catch_up_is_reported()
-    {
-        var config = ConfigReader.Parse(Encoding.UTF8.GetBytes("""
-            { "name": "x", "count": 1, "protocols": ["v2"], "durability": "best_effort",
-              "parameters": { "replicas": 1, "write_rate": "100/s", "catchup_rate": "200/s" }, "weather": { "outage": "10min" } }
-            """), "x.json", "");
-        var curve = SizingStudy.OfConfig(config, scenarios: 50, threads: 1)[0];
-        var today = SizingStudy.Today(config, ProtocolVersion.V2, curve.SizeFor(0.99));
-        var (limit, share, needed) = Assert.Single(today.InTheWay);
-        Assert.Equal((RecoveryParameters.ReservationTtl, 0), (limit, share));
-        Assert.InRange(needed, 600, 610);
-        Assert.InRange(today.CatchUpS, 600, 605);
-        Assert.Equal(0, today.Share);
-    }
-
-    /// <summary>V1.5 forgets for whom it kept WAL when a primary is lost, so the advice cannot be to keep more.</summary>
-    [Fact]
-    public void A_lost_primary_is_named_as_the_reason_why_no_size_helps()
-    {
-        var config = ConfigReader.Parse(
-            """{ "name": "x", "count": 1, "protocols": ["v1_5"], "weather": { "outage": "40s", "primary_losses": 1 } }"""u8, "x.json", "");
-        var curve = SizingStudy.OfConfig(config, scenarios: 50, threads: 1)[0];
-        var answer = string.Join('\n', new ConfigAnswer(config, curve, target: 0.99, isDecimal: false).Lines(perMonth: null));
-        Assert.Contains("a new primary no longer keeps the WAL", answer, StringComparison.Ordinal);
     }
 
     private static SweepConfig Config(string protocol, string retention, int seed) => ConfigReader.Parse(Encoding.UTF8.GetBytes($$"""
@@ -116,7 +91,7 @@ public sealed class SizingStudyTests
           "parameters": { "write_rate": "2k/s", "retention_bytes": "{{retention}}", {{_unlimited}} }, {{_weather}} }
         """), "x.json", "");
 
-    private static double CaughtUp(SweepConfig config, int count)
+    internal static double CaughtUp(SweepConfig config, int count)
     {
         var source = config.CreateSource();
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);

@@ -118,7 +118,7 @@ public sealed class WriteHistoryTests : IDisposable
     {
         var path = Write(Table("time,wal (B/s)", hour => $"{_nightly[hour]}"));
         Lines("--system postgres --outage 10min --catchup-rate 5MB/s --writes", path, "--save", _folder["my.json"]);
-        Assert.Equal(1, SizingStudy.Today(ConfigReader.Load(_folder["my.json"]), ProtocolVersion.V15, retentionBytes: 0).Share);
+        Assert.Equal(1, SizingStudyTests.CaughtUp(ConfigReader.Load(_folder["my.json"]), 1000));
     }
 
     /// <summary>Ten minutes of the job leave 12 GB. Its other 50 min add 30 GB, since only half of it can be replayed.</summary>
