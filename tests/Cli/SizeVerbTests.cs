@@ -7,8 +7,9 @@ namespace WalSweep.Tests.Cli;
 public sealed class SizeVerbTests
 {
     private const string Then = "Then 783 MiB of WAL is enough for an outage of 40 s.";
+    private const string Link = "Its rebuilds need a link that carries more than the write rate: see --volume.";
     private const string Margin = "Sizes include 1 s to reconnect.";
-    private const string Fails = "A rebuild fails too, so the replica never recovers.";
+    private const string Rebuilds = "The catch-up is aborted, and a rebuild follows.";
 
     [Fact]
     public void One_outage_gets_a_short_answer() => AssertAnswer(
@@ -18,19 +19,19 @@ public sealed class SizeVerbTests
         Today's 256 MiB covers an outage of up to 12.1 s.
 
         Assumed: steady writes of 20.5 MB/s (5k entries of 4 KiB a second). Replay runs at 103 MB/s (a guess: --catchup-rate). {Margin}
-        This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
+        This is for WalSweep's V2. {Link} For a real server, add --system postgres, redis, valkey or galera.
         """,
         "--write-rate", "5k/s", "--outage", "40s", "--retention", "256MiB");
 
     [Fact]
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         $"""
-        More WAL does not help V2. The replica replays 22 MB/s while 20 MB/s is written. {Fails}
+        More WAL does not help V2. The replica replays 22 MB/s while 20 MB/s is written. {Rebuilds}
         Raise max_rounds from 32 to 85. {Then} The catch-up takes 6.84 min. Also set reservation_ttl to 6.92min (default 5min).
         With max_rounds at 32, replay has to reach 25.8 MB/s. {Then} The catch-up takes 2.37 min.
 
         Assumed: steady writes of 20 MB/s (4.88k entries of 4 KiB a second). Replay runs at 22 MB/s. {Margin}
-        This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
+        This is for WalSweep's V2. {Link} For a real server, add --system postgres, redis, valkey or galera.
         """,
         "--write-rate", "20MB/s", "--outage", "40s", "--catchup-rate", "22MB/s");
 
@@ -72,7 +73,7 @@ public sealed class SizeVerbTests
         using var folder = new TemporaryFolder();
         string log = Log(folder, Enumerable.Range(1, 1000));
         string output = TestCli.Run("size", "--write-rate", "1MB/s", "--outages", log, "--retention", "1GB").Output;
-        Assert.Contains("992 MB is needed to avoid a rebuild after 990 of the 1,000 outages in log.csv.\n", output, StringComparison.Ordinal);
+        MessageAssert.Names(output, "Only 992 MB is needed to avoid a rebuild after 990 of the 1,000 outages in log.csv.\n");
         Assert.Contains("\nFor all 1,000 outages, you need 1.01 GB.\n", output, StringComparison.Ordinal);
     }
 

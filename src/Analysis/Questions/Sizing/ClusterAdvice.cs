@@ -36,15 +36,13 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             ? System.RoundUp(Worst(bytes / trials.ReplayBytesPerS).Bytes)
             : null;
 
-    /// <summary>Null unless a copy was asked about, and succeeds only with more rounds.</summary>
-    public double? RoundsForCopy => Copy is { } copy && !trials.CopySucceeds(copy)
-        ? trials.With(parameters => parameters with { VolumeBytes = _roundsMargin * parameters.VolumeBytes })
-            .LeastRounds(changed => changed.CopySucceeds(copy))
-        : null;
+    /// <summary>Whether live writes go to the replica during a copy, so that the primary keeps no WAL for it.</summary>
+    public bool Streams => trials.Parameters.Under(trials.Cluster.Version).StreamsBesideCopy;
 
-    private ProtocolVersion Version => trials.Cluster.Version;
+    /// <summary>The WAL that the primary holds for a copy, if one was asked about.</summary>
+    public double HeldBytes => Streams ? 0 : Copy?.Bytes ?? 0;
 
-    public string Name => System?.Label ?? Version.Label;
+    public string Name => System?.Label ?? trials.Cluster.Version.Label;
 
     /// <summary>The longest outage that can be asked about.</summary>
     public double LongestS => Math.Min(WeatherParameters.Outage.Max, trials.Cluster.History?.SpanS ?? double.PositiveInfinity);
@@ -109,10 +107,6 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     public double WithMargin(double outageS) =>
         Math.Min(WeatherParameters.Outage.Max, (_roundsMargin * (outageS + trials.ReconnectS)) - trials.ReconnectS);
 
-    /// <summary>How long the catch-up takes, and what else has to be set. A real server's other settings are lines to paste.</summary>
-    public string Details(SizedOutage outage, bool isOneOfMany) =>
-        System is null ? CatchUp(outage, isOneOfMany) : CatchUpTime(outage, isOneOfMany);
-
     /// <summary>A size as a clause, for a case that is not the advice: "1 GiB of WAL is enough".</summary>
     public string EnoughClause(double bytes) => trials.SizesDevice
         ? $"a WAL device of {unit.Text(bytes)} is enough"
@@ -121,15 +115,25 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     /// <summary>Today's size as the subject of a sentence.</summary>
     public string Subject(KeptToday today) => $"Today's {(trials.SizesDevice ? "WAL device of " : "")}{today.Text}";
 
-    /// <summary>The same as <see cref="Details"/>, for an outage that has no lines to paste.</summary>
-    public string CatchUp(SizedOutage outage, bool isOneOfMany)
+    /// <summary>The same as <see cref="CatchUp"/>, except that a real server's other settings are left to the lines to paste.</summary>
+    public string Details(SizedOutage outage, bool isOneOfMany) => CatchUp(outage, isOneOfMany, hasSettings: System is null);
+
+    /// <summary>How long the catch-up takes, and what else has to be set.</summary>
+    public string CatchUp(SizedOutage outage, bool isOneOfMany, bool hasSettings = true)
     {
-        var settings = SettingsFor(outage).ConvertAll(one => $"{one.Name} to {one.Value} ({one.BeforeText})");
-        return CatchUpTime(outage, isOneOfMany) + (settings.Count == 0 ? "" : $" Also set {DisplayText.Listed(settings)}.");
+        var window = System is null && outage.Bytes <= trials.Parameters.CheckpointWindowBytes
+            ? "The checkpoint window, which is always kept, is enough (--checkpoint-window). "
+            : "";
+        var cost = trials.SizesDevice && outage.HeldBackS > 0
+            ? $" It slows writes, which costs as much as a write stall of {SizeText.Duration(outage.HeldBackS)}."
+            : "";
+        var settings = hasSettings ? SettingsFor(outage).ConvertAll(one => $"{one.Name} to {one.Value} ({one.BeforeText})") : [];
+        var also = settings.Count == 0 ? "" : $" Also set {DisplayText.Listed(settings)}.";
+        return $"{window}The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.{cost}{also}";
     }
 
     public List<NeededSetting> SettingsFor(SizedOutage outage) =>
-        OtherLimits.Of(trials, outage, unit.RoundUp(outage.Bytes), Copy, isDecimal, keptToday);
+        OtherLimits.Of(trials, outage, unit.RoundUp(outage.Bytes), Streams ? null : Copy, isDecimal, keptToday);
 
     /// <summary>The log written during a copy. No server's setting holds it, so there it has the volume's kind of unit.</summary>
     public string CopySize(double bytes) => System is null
@@ -188,19 +192,8 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
 
         var headroom = System is null ? "" : $" and {NumberText.ExactPercent(System.Headroom)} headroom";
         rates += $" Sizes include {SizeText.Duration(trials.ReconnectS)} to reconnect{headroom}.";
-        return [rates, System?.NoHelp ?? $"This is for WalSweep's {Version.Label}. For a real server, add --system {SystemProfiles.Names}."];
-    }
-
-    private string CatchUpTime(SizedOutage outage, bool isOneOfMany)
-    {
-        var time = $"The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.";
-        if (System is null && outage.Bytes <= trials.Parameters.CheckpointWindowBytes)
-        {
-            return $"The checkpoint window, which is always kept, is enough (--checkpoint-window). {time}";
-        }
-
-        return trials.SizesDevice && outage.HeldBackS > 0
-            ? $"{time} It slows writes, which costs as much as a write stall of {SizeText.Duration(outage.HeldBackS)}."
-            : time;
+        var link = Streams && Copy is null ? " Its rebuilds need a link that carries more than the write rate: see --volume." : "";
+        var scope = $"This is for WalSweep's {Name}.{link} For a real server, add --system {SystemProfiles.Names}.";
+        return [rates, System?.NoHelp ?? scope];
     }
 }

@@ -9,9 +9,6 @@ internal sealed class ClusterAnswer
     private readonly KeptToday? _today;
     private readonly IReadOnlyList<string> _sentences;
 
-    /// <summary>Whether the first of the sentences has the details of a size.</summary>
-    private readonly bool _hasDetails;
-
     /// <summary>What the size is for, such as "to add a new standby".</summary>
     private readonly string _purpose;
 
@@ -19,7 +16,6 @@ internal sealed class ClusterAnswer
     public ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, KeptToday? today, SizeAnswer? outages = null)
     {
         (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? "to add a new standby");
-        _hasDetails = outages?.Deciding is not null;
         var (settings, free) = (advice.Trials.Cluster.Settings, advice.Trials.Cluster.DiskBytes);
         DiskAdvice? DiskWith(KeptToday? kept) => free is null ? null : new(advice, free.Value, kept);
         Disk = DiskWith(settings.ReliesOnSlots ? null : today);
@@ -35,7 +31,7 @@ internal sealed class ClusterAnswer
         {
             Copy = new(advice, copy, today, Disk);
             Decision = Decision?.LoweredNoFurtherThan(advice.Unit.RoundUp(Copy.RetentionBytes ?? 0), RoomBytes);
-            Faster = outages is null ? null : FasterCopy.Find(advice, Copy, outages);
+            Faster = outages is null ? null : FasterCopy.Find(advice, Copy, outages, RoomBytes);
         }
         else if (outages?.Deciding is { } deciding && advice.System is not null)
         {
@@ -47,6 +43,7 @@ internal sealed class ClusterAnswer
             : null;
 
         Finding = Enum.GetValues<SizeFinding>().Where(Applies).Cast<SizeFinding?>().FirstOrDefault();
+        OpeningHasDetails = outages?.Deciding is not null && (AdvisesCopy || Finding == SizeFinding.CopyNeedsMore);
 
         // A size that fills the disk covers nothing, and a slot that times out covers less than its size suggests.
         var fillsDisk = Disk?.IsFilledToday == true || (Slots?.FillsDisk == true && (settings.ReliesOnSlots || settings.IsAmbiguous));
@@ -86,7 +83,7 @@ internal sealed class ClusterAnswer
     private bool CopyNeedsMore => Copy?.NeedsMoreThan(Decision) == true;
 
     /// <summary>Whether the opening puts the outage's size second. Its details, such as other settings, then stay on that line.</summary>
-    private bool OpeningHasDetails => _hasDetails && (AdvisesCopy || Finding == SizeFinding.CopyNeedsMore);
+    private bool OpeningHasDetails { get; }
 
     /// <summary>For a real server, a faster copy is only pointed out, and the lines to paste still avoid it.</summary>
     private bool AdvisesCopy => Finding == SizeFinding.CopyIsFaster && ForSystem is null;

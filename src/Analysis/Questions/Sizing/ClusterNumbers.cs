@@ -107,7 +107,6 @@ internal sealed record ClusterNumbers
             ["wal_capacity_bytes"] = SizeText.InConfig(Math.Clamp(capacityBytes, leastCapacityBytes, LeastRetention.MostBytes)),
             ["volume_bytes"] = VolumeSize,
             ["rebuild_rate"] = RebuildRate,
-            ["rebuild_tail"] = "held",
         };
         foreach (var missing in parameters.Where(parameter => parameter.Value is null).ToList())
         {

@@ -10,11 +10,8 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
     /// <summary>A copy loads the primary and discards the replica's data, so it must be twice as fast and save a minute.</summary>
     private const double _leastTimesFaster = 2, _leastSavedS = 60;
 
-    /// <summary>Where only max_rounds prevents a catch-up, it is timed with this many.</summary>
-    private const double _manyRounds = 1000;
-
     /// <summary>Null unless the user gave the volume's size. Versions that size the device choose a copy by themselves.</summary>
-    public static FasterCopy? Find(ClusterAdvice advice, CopyAdvice copy, SizeAnswer outages)
+    public static FasterCopy? Find(ClusterAdvice advice, CopyAdvice copy, SizeAnswer outages, double roomBytes)
     {
         var trials = advice.Trials;
         if (trials.Cluster.VolumeSize is null || trials.SizesDevice || !copy.CanSucceed || copy.ExceedsDisk)
@@ -22,14 +19,10 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
             return null;
         }
 
-        var outage = outages.Deciding ?? WithManyRounds(trials, outages.Uncovered);
-        if (outage is not { Bytes: < double.PositiveInfinity } caughtUp)
-        {
-            return null;
-        }
-
+        // Where no size helps, ample WAL only delays the rebuild until the catch-up is aborted.
+        SizedOutage? aborted = outages.Uncovered is { } one ? one with { CatchUpS = trials.Run(one).WorstRecoveryS } : null;
         var forCopyBytes = copy.RetentionBytes ?? trials.Parameters.CheckpointWindowBytes;
-        if (RecoveryIfMuchFaster(trials, caughtUp, forCopyBytes) is not { } recoveryS)
+        if ((outages.Deciding ?? aborted) is not { } caughtUp || RecoveryIfMuchFaster(trials, caughtUp, forCopyBytes) is not { } recoveryS)
         {
             return null;
         }
@@ -37,8 +30,8 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         bool ReplayIsFaster(double lengthS) => advice.Worst(lengthS) is { Bytes: < double.PositiveInfinity } shorter
             && shorter.CatchUpS <= recoveryS;
         var breakEvenS = ClusterAdvice.Bisect(0, caughtUp.LengthS, ReplayIsFaster);
-        var roomBytes = copy.Disk?.RoomBytes ?? double.PositiveInfinity;
-        var forReplayBytes = Math.Min(advice.Worst(breakEvenS).Bytes, Math.Min(caughtUp.Bytes, SizeDecision.ShareOfRoom * roomBytes));
+        var shorterBytes = advice.Covered(breakEvenS)?.Bytes ?? 0;
+        var forReplayBytes = Math.Min(shorterBytes, Math.Min(caughtUp.Bytes, SizeDecision.ShareOfRoom * roomBytes));
         var forBothBytes = Math.Max(forCopyBytes, forReplayBytes);
         var recoveryForBothS = RecoveryIfMuchFaster(trials, caughtUp, advice.Unit.RoundUp(forBothBytes));
         var bestBytes = recoveryForBothS is null ? forCopyBytes : forBothBytes;
@@ -80,10 +73,6 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         var device = $" The WAL device must hold {advice.Unit.Text(deviceBytes)} for that, including {CopyAdvice.Headroom}.";
         return [Times(advice), copy.ExceedsDevice(deviceBytes) ? keep + device : keep];
     }
-
-    private static SizedOutage? WithManyRounds(OutageTrials trials, SizedOutage? uncovered) => uncovered is { } outage
-        ? trials.With(parameters => parameters with { MaxRounds = _manyRounds }).Size(outage)
-        : null;
 
     /// <summary>Simulates the outage with a retention. Null unless one copy then brings the replica back much sooner.</summary>
     private static double? RecoveryIfMuchFaster(OutageTrials trials, SizedOutage caughtUp, double retentionBytes)

@@ -1,10 +1,11 @@
 using WalSweep.Analysis.Text;
+using WalSweep.Readers;
 using WalSweep.Sweep.Sampling;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>Answers how much WAL a log's outages need at a steady write rate, and how far the sample can be trusted.</summary>
+/// <summary>Answers how much WAL a log's outages need, and how far the sample can be trusted.</summary>
 internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IReadOnlyList<double> outagesS, string file)
 {
     private const double _error = 0.05;
@@ -14,80 +15,85 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
 
     private int Count => outagesS.Count;
 
+    /// <summary>With a history of writes, each outage may begin at any moment of it.</summary>
+    private WriteHistory? History => advice.Trials.Cluster.History;
+
     /// <summary>The share of future outages that are no longer than the longest one here, with 95 % confidence.</summary>
     private double ConfidentShare => Math.Floor(100 * DeterministicMath.Exp(DeterministicMath.Log(_error) / Count)) / 100;
 
     /// <summary>The sample size whose longest outage covers a share of future outages with 95 % confidence.</summary>
     public static int OutagesFor(double share) => (int)Math.Ceiling(DeterministicMath.Log(_error) / DeterministicMath.Log(share));
 
-    public static IEnumerable<string> TooLong(IReadOnlyList<double> outagesS)
-    {
-        var (limit, longest) = (SizeText.Duration(WeatherParameters.Outage.Max), SizeText.Duration(outagesS.Max()));
-        return outagesS.Count(outageS => outageS > WeatherParameters.Outage.Max) switch
-        {
-            0 => [],
-            1 => [$"One outage of {longest} counts as a rebuild, because the limit for sizing is {limit}."],
-            var count =>
-                [$"{NumberText.Count(count)} outages of up to {longest} count as rebuilds, because the limit for sizing is {limit}."],
-        };
-    }
-
-    public static string TooFew(double target) =>
-        $"A reliable size for {NumberText.ExactPercent(target)} needs a log of {NumberText.Count(OutagesFor(target))} outages.";
-
-    public static string Rebuilds(double number) => NumberText.Plain(number) is "1" ? "1 rebuild" : $"{NumberText.Plain(number)} rebuilds";
-
-    public static string Monthly(double perMonth, string rebuilds) =>
-        $"At {NumberText.Plain(perMonth)} outages a month, expect {rebuilds} a month.";
-
     /// <summary>The size for the target share; +∞ if none is enough. With too few outages, it covers them all if possible.</summary>
-    public double SizeFor(double target) => _curve.SizeFor(HasEnoughOutagesFor(target) || _curve.MostShare < 1 ? target : 1);
+    public double SizeFor(double target) => _curve.SizeFor(IsForAll(target) ? 1 : target);
 
     /// <summary>Where no size reaches the target, the answer is for all outages that WAL can help.</summary>
     public SizeAnswer For(double target, KeptToday? today, double? perMonth)
     {
         var isReached = SizeFor(target) < double.PositiveInfinity;
         var needed = isReached ? SizeFor(target) : _curve.SizeFor(_curve.MostShare);
+        var share = History is null ? _curve.ShareWithin(needed) : Math.Min(target, _curve.MostShare);
         SizedOutage? deciding = needed < double.PositiveInfinity ? outages.Deciding(needed) : null;
-        var isForAll = isReached && !HasEnoughOutagesFor(target) && _curve.MostShare == 1;
+        var worst = History is null || deciding is null ? "" : $" {OutageAnswer.WorstOf(advice, outages)}";
         List<string> lines =
         [
-            .. deciding is { } outage ? [advice.Details(outage, isOneOfMany: Count > 1)] : Array.Empty<string>(),
+            .. deciding is { } outage ? [advice.Details(outage, isOneOfMany: _curve.Sizes.Count > 1) + worst] : Array.Empty<string>(),
             .. !isReached && outages.LongestUncovered is { } uncovered
                 ? advice.Obstacles.WhyNot(uncovered)
                 : advice.Obstacles.CopiesInstead(),
-            .. TooLong(outagesS),
-            .. isForAll ? Longest().Concat(Unsure(target))
+            .. TooLong(),
+            .. IsForAll(target) ? Longest().Concat(Unsure(target))
                 : !isReached ? []
-                : HasEnoughOutagesFor(target) ? Spread(target)
-                : [TooFew(target)],
+                : Count < OutagesFor(target) ? [TooFew(target)]
+                : History is null ? Spread(target) : [],
         ];
         if (perMonth is { } count)
         {
-            var rebuilds = isForAll ? $"up to {Rebuilds(count * (1 - ConfidentShare))}" : Rebuilds(count * RebuiltShare(needed));
-            lines.Add(Monthly(count, rebuilds));
+            var rebuiltShare = deciding is null ? 1 : 1 - share;
+            var rebuilds = IsForAll(target) ? $"up to {Rebuilds(count * (1 - ConfidentShare))}" : Rebuilds(count * rebuiltShare);
+            lines.Add($"At {NumberText.Plain(count)} outages a month, expect {rebuilds} a month.");
         }
 
-        return new(lines, deciding, _curve.ShareWithin(needed), Purpose(needed)) { Today = today is null ? null : Today(today, perMonth) };
+        var percent = share == target ? NumberText.ExactPercent(share) : NumberText.Percent(share);
+        var purpose = $"to avoid a rebuild after {(History is null ? Counted(needed) : $"{percent} of the outages")} in {file}";
+        return new(lines, deciding, share, purpose) { Today = today is null ? null : Today(today, perMonth) };
     }
 
-    private bool HasEnoughOutagesFor(double target) => Count >= OutagesFor(target);
+    private static string TooFew(double target) =>
+        $"A reliable size for {NumberText.ExactPercent(target)} needs a log of {NumberText.Count(OutagesFor(target))} outages.";
 
-    private string Purpose(double needed)
+    private static string Rebuilds(double number) => NumberText.Plain(number) is "1" ? "1 rebuild" : $"{NumberText.Plain(number)} rebuilds";
+
+    private bool IsForAll(double target) => History is null && Count < OutagesFor(target) && _curve.MostShare == 1;
+
+    private IEnumerable<string> TooLong()
     {
-        var (within, all) = (_curve.Within(needed), NumberText.Count(Count));
-        var which = Count == 1 ? "the outage" : $"{(within == Count ? "any" : NumberText.Count(within))} of the {all} outages";
-        return $"to avoid a rebuild after {which} in {file}";
+        var (limit, longest) = (SizeText.Duration(WeatherParameters.Outage.Max), SizeText.Duration(outagesS.Max()));
+        if (outagesS.Count(outageS => outageS > WeatherParameters.Outage.Max) is > 0 and var count)
+        {
+            var which = count == 1 ? $"One outage of {longest} counts" : $"{NumberText.Count(count)} outages of up to {longest} each count";
+            yield return $"{which} as a rebuild, because the limit for sizing is {limit}.";
+        }
+
+        if (outagesS.Count(outageS => outageS > History?.SpanS) is > 0 and var longer)
+        {
+            yield return $"Assumed: the history repeats, because it is shorter than {NumberText.Counted(longer, "outage")}.";
+        }
+    }
+
+    private string Counted(double needed)
+    {
+        var within = _curve.Within(needed) == Count ? "any" : NumberText.Count(_curve.Within(needed));
+        return Count == 1 ? "the outage" : $"{within} of the {NumberText.Count(Count)} outages";
     }
 
     private string Today(KeptToday today, double? perMonth)
     {
         var kept = advice.Kept(today);
-        var rebuilds = perMonth is { } count ? $" That means {Rebuilds(count * RebuiltShare(kept))} a month." : "";
-        return $"{advice.Subject(today)} covers {NumberText.Count(_curve.Within(kept))} of {NumberText.Counted(Count, "outage")}.{rebuilds}";
+        var covers = History is not null ? OutageAnswer.Covers(advice, outages, today, "outages")
+            : $"{advice.Subject(today)} covers {NumberText.Count(_curve.Within(kept))} of {NumberText.Counted(Count, "outage")}.";
+        return perMonth is { } count ? $"{covers} That means {Rebuilds(count * (1 - _curve.ShareWithin(kept)))} a month." : covers;
     }
-
-    private double RebuiltShare(double kept) => double.IsPositiveInfinity(kept) ? 1 : 1 - _curve.ShareWithin(kept);
 
     /// <summary>What a small sample supports, and an extrapolation beyond it.</summary>
     private IEnumerable<string> Unsure(double target)

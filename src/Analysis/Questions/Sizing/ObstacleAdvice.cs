@@ -49,39 +49,29 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     {
         if (_trials.Cluster.Version.Retention == RetentionRule.CheckpointOnly)
         {
-            yield return $"{advice.Name} rebuilds after every outage, however much WAL you keep. All later versions can catch up.";
-            yield break;
+            return [$"{advice.Name} rebuilds after every outage, however much WAL you keep. All later versions can catch up."];
         }
 
         var isByChoice = IsCopiedByChoice(outage);
-        yield return $"More WAL does not help {advice.Name}. {Result(outage, isByChoice)}";
+        var result = $"More WAL does not help {advice.Name}. {Result(outage, isByChoice)}";
         if (isByChoice)
         {
-            yield break;
+            return [result];
         }
 
-        var rounds = LeastRounds(_trials, outage);
-        if (rounds is not null)
+        // Today's rounds can be all that asks for a high rate. So more rounds are tried at today's rate, and then at a modest one.
+        var neededPerS = LeastReplayRate(outage);
+        var modestPerS = advice.RoundRateUp(_modestReplayFactor * BusiestBytesPerS);
+        var withRounds = MoreRounds(_trials, outage, "Raise");
+        if (withRounds is null && modestPerS <= _clearlySlower * neededPerS)
         {
-            var count = Math.Max(rounds.Value, advice.RoundsForCopy ?? 0);
-            yield return FormattableString.Invariant($"Raise max_rounds from {_trials.Parameters.MaxRounds} to {count}. ")
-                + SizeAfter(_trials.With(parameters => parameters with { MaxRounds = count }), outage);
+            var start = $"A replay of {advice.LogRate(modestPerS)} is enough if you also raise";
+            withRounds = MoreRounds(ReplayingAt(modestPerS), outage, start);
         }
 
-        if (LeastReplayRate(outage) is not { } needed)
-        {
-            yield break;
-        }
-
-        var withMoreRounds = rounds is null ? SlowerWithMoreRounds(outage, needed) : null;
-        if (withMoreRounds is not null)
-        {
-            yield return withMoreRounds;
-        }
-
-        var todaysRounds = FormattableString.Invariant($"With max_rounds at {_trials.Parameters.MaxRounds}, replay");
-        var start = rounds is null && withMoreRounds is null ? Replay : todaysRounds;
-        yield return $"{start} has to reach {advice.LogRate(needed)}. {SizeAfter(ReplayingAt(needed), outage)}";
+        var replay = withRounds is null ? Replay : $"With max_rounds at {(long)_trials.Parameters.MaxRounds}, replay";
+        var withRate = neededPerS is { } perS ? Cure($"{replay} has to reach {advice.LogRate(perS)}.", ReplayingAt(perS), outage) : null;
+        return new[] { result, withRounds, withRate }.OfType<string>();
     }
 
     private static string Reason(Cause obstacle) => obstacle switch
@@ -118,29 +108,23 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         return $"The replica replays {replayed} while {written} is written. {ending}";
     }
 
-    /// <summary>Today's rounds can be all that asks for a high rate. Null if more of them hardly lower it.</summary>
-    private string? SlowerWithMoreRounds(SizedOutage outage, double withTodaysRounds)
+    /// <summary>The least max_rounds with which some size helps, as advice that begins with these words; null if there is none.</summary>
+    private string? MoreRounds(OutageTrials trials, SizedOutage outage, string start)
     {
-        var bytesPerS = advice.RoundRateUp(_modestReplayFactor * BusiestBytesPerS);
-        var faster = ReplayingAt(bytesPerS);
-        if (bytesPerS > _clearlySlower * withTodaysRounds || LeastRounds(faster, outage) is not { } rounds)
-        {
-            return null;
-        }
-
-        var raise = FormattableString.Invariant($"raise max_rounds from {_trials.Parameters.MaxRounds} to {rounds}");
-        return $"A replay of {advice.LogRate(bytesPerS)} is enough if you also {raise}. "
-            + SizeAfter(faster.With(parameters => parameters with { MaxRounds = rounds }), outage);
+        OutageTrials With(double rounds) => trials.With(parameters => parameters with { MaxRounds = Math.Floor(rounds) });
+        bool Helps(double rounds) => double.IsFinite(Worst(With(rounds), outage).Bytes) && HasRoundsToSpare(With(rounds), outage);
+        var (today, most) = (trials.Parameters.MaxRounds, RecoveryParameters.MaxRounds.Max);
+        var least = Helps(most) ? ClusterAdvice.Least(today, most, Helps) : today;
+        return least > today ? Cure($"{start} max_rounds from {(long)today} to {(long)least}.", With(least), outage) : null;
     }
 
-    private double? LeastRounds(OutageTrials trials, SizedOutage outage) =>
-        trials.LeastRounds(changed => double.IsFinite(Worst(changed, outage).Bytes) && HasRoundsToSpare(changed, outage));
-
-    private string SizeAfter(OutageTrials changed, SizedOutage outage)
+    /// <summary>A change, and the size that is enough with it. Null if the catch-up would be slower than today's rebuild.</summary>
+    private string? Cure(string change, OutageTrials changed, SizedOutage outage)
     {
-        var worst = Worst(changed, outage);
-        return $"Then {advice.EnoughClause(worst.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}. "
-            + advice.For(changed).CatchUp(worst, isOneOfMany: false);
+        var (worst, today) = (Worst(changed, outage), _trials.Run(outage));
+        var isSlower = _trials.Cluster.VolumeSize is not null && today.Ended == Ending.Completed && worst.CatchUpS > today.WorstRecoveryS;
+        var enough = $"Then {advice.EnoughClause(worst.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}.";
+        return isSlower ? null : $"{change} {enough} {advice.For(changed).CatchUp(worst, isOneOfMany: false)}";
     }
 
     private SizedOutage Worst(OutageTrials changed, SizedOutage outage) =>

@@ -16,7 +16,7 @@ internal sealed record SizeAnswer(IReadOnlyList<string> Lines, SizedOutage? Deci
     public SizedOutage? Uncovered { get; init; }
 }
 
-/// <summary>Answers how much WAL one outage needs, and how much many need if the writes vary too.</summary>
+/// <summary>Answers how much WAL one outage needs.</summary>
 internal static class OutageAnswer
 {
     /// <summary>For one outage, at steady writes or at a share of the starts in a history.</summary>
@@ -39,41 +39,12 @@ internal static class OutageAnswer
         return new(lines, deciding, share, $"to avoid a rebuild after an outage of {length}{starts}") { Today = kept };
     }
 
-    /// <summary>For the outages of a log, each of which may begin at any moment of a history.</summary>
-    public static SizeAnswer For(
-        ClusterAdvice advice, SizedOutages outages, IReadOnlyList<double> outagesS, double target, KeptToday? today, double? perMonth)
-    {
-        var (curve, history) = (outages.Curve, advice.Trials.Cluster.History!);
-        var share = Math.Min(target, curve.MostShare);
-        var (lines, purpose) = (new List<string>(), "");
-        SizedOutage? deciding = share > 0 ? outages.Deciding(curve.SizeFor(share)) : null;
-        if (deciding is { } outage)
-        {
-            var percent = share == target ? NumberText.ExactPercent(share) : NumberText.Percent(share);
-            purpose = $"to avoid a rebuild after {percent} of the outages";
-            lines.Add($"{advice.Details(outage, isOneOfMany: true)} {WorstOf(advice, outages)}");
-        }
-
-        lines.AddRange(share < target && outages.LongestUncovered is { } uncovered
-            ? advice.Obstacles.WhyNot(uncovered)
-            : advice.Obstacles.CopiesInstead());
-        lines.AddRange(LogAnswer.TooLong(outagesS));
-        if (outagesS.Count(outageS => outageS > history.SpanS) is > 0 and var longer)
-        {
-            lines.Add($"Assumed: the history repeats, because it is shorter than {NumberText.Counted(longer, "outage")}.");
-        }
-
-        lines.AddRange(outagesS.Count < LogAnswer.OutagesFor(target) ? [LogAnswer.TooFew(target)] : []);
-        lines.AddRange(perMonth is { } count ? [LogAnswer.Monthly(count, LogAnswer.Rebuilds(count * (1 - share)))] : []);
-        return new(lines, deciding, share, purpose) { Today = today is null ? null : Covers(advice, outages, today, "outages") };
-    }
-
-    private static string WorstOf(ClusterAdvice advice, SizedOutages outages) => outages.Curve.MostShare < 1
+    public static string WorstOf(ClusterAdvice advice, SizedOutages outages) => outages.Curve.MostShare < 1
         ? $"No size covers the worst {NumberText.RarePercent(1 - outages.Curve.MostShare)}."
         : $"The worst case starts at {advice.Trials.Cluster.History!.TimeAt(outages.Deciding(double.MaxValue).StartS)} "
             + $"and needs {advice.Unit.Text(outages.Curve.Sizes[^1])}.";
 
-    private static string Covers(ClusterAdvice advice, SizedOutages outages, KeptToday today, string cases) =>
+    public static string Covers(ClusterAdvice advice, SizedOutages outages, KeptToday today, string cases) =>
         $"{advice.Subject(today)} covers {NumberText.Percent(outages.Curve.ShareWithin(advice.Kept(today)))} of the {cases}.";
 
     /// <summary>What WAL can still do: cover some starts, or shorter outages.</summary>

@@ -92,14 +92,6 @@ internal sealed class OutageTrials
         return Run([new(0, FaultKind.StartsNeedingRebuild, 1), .. rates], sizeBytes) is { Ended: Ending.Completed, Rebuilds: 1 };
     }
 
-    /// <summary>The least max_rounds that helps, where today's is too low; null if none does.</summary>
-    public double? LeastRounds(Predicate<OutageTrials> helps)
-    {
-        bool Helps(double rounds) => helps(With(parameters => parameters with { MaxRounds = Math.Floor(rounds) }));
-        var most = RecoveryParameters.MaxRounds.Max;
-        return Helps(most) ? Math.Floor(ClusterAdvice.Least(_parameters.MaxRounds, most, Helps)) : null;
-    }
-
     /// <summary>Finds what an outage needs, within a relative tolerance.</summary>
     public SizedOutage Size(SizedOutage outage, double tolerance = 0)
     {

@@ -25,13 +25,7 @@ internal static class SizeText
     /// <summary>A time in config syntax, rounded up to three digits in the unit of <see cref="Duration"/>: 12.2h.</summary>
     public static (string Text, double Seconds) TimeInConfig(double seconds)
     {
-        var (unit, size) = seconds switch
-        {
-            >= Units.Day => ("d", Units.Day),
-            >= Units.Hour => ("h", Units.Hour),
-            >= 60 => ("min", 60),
-            _ => ("s", 1),
-        };
+        var (size, unit) = Array.Find(UnitText.TimeUnits, one => one.Size <= Math.Max(1, seconds));
         var number = ThreeDigitsUp(seconds / size);
         return (number.ToString("0.##", CultureInfo.InvariantCulture) + unit, number * size);
     }

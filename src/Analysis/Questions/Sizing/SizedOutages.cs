@@ -22,8 +22,7 @@ internal sealed class SizedOutages
     private SizedOutages(ProtocolVersion version, SizedOutage[] all)
     {
         _all = all;
-        var obstacles =
-            all.Where(outage => double.IsPositiveInfinity(outage.Bytes) && !outage.IsTooLong).CountBy(outage => outage.Obstacle);
+        var obstacles = Uncovered.CountBy(outage => outage.Obstacle);
         var tooLong = all.Count(outage => outage.IsTooLong);
         Curve = new(version, [.. all.Select(outage => outage.Bytes)], obstacles.ToDictionary()) { TooLong = tooLong };
     }
@@ -31,9 +30,9 @@ internal sealed class SizedOutages
     public RetentionCurve Curve { get; }
 
     /// <summary>The longest outage that can be simulated but that no retention covers, or null.</summary>
-    public SizedOutage? LongestUncovered =>
-        _all.Where(outage => double.IsPositiveInfinity(outage.Bytes) && !outage.IsTooLong).Cast<SizedOutage?>()
-            .MaxBy(outage => outage!.Value.LengthS);
+    public SizedOutage? LongestUncovered => Uncovered.Cast<SizedOutage?>().MaxBy(outage => outage!.Value.LengthS);
+
+    private IEnumerable<SizedOutage> Uncovered => _all.Where(outage => double.IsPositiveInfinity(outage.Bytes) && !outage.IsTooLong);
 
     /// <summary>Solves each outage. With a history of writes, each may begin at any moment of it.</summary>
     public static SizedOutages Of(

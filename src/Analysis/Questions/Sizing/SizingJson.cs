@@ -130,6 +130,11 @@ internal static class SizingJson
             json["retention_bytes"] = Bytes(needed);
         }
 
+        if (answer.Copy?.LinkBytesPerS is { } linkPerS)
+        {
+            json["link_bytes_per_s"] = linkPerS;
+        }
+
         if (answer.Faster is { } faster)
         {
             json["recovery_s"] = faster.RecoveryS;
@@ -168,7 +173,7 @@ internal static class SizingJson
 
     private static JsonArray Lines(IEnumerable<string> lines) => new([.. lines.Select(line => JsonValue.Create(line))]);
 
-    private static JsonObject Setting(string name, string value) => new() { ["name"] = name, ["value"] = value };
+    public static JsonObject Setting(string name, string value) => new() { ["name"] = name, ["value"] = value };
 
     private static JsonObject Version(
         RetentionCurve curve, IReadOnlyList<double> shares, double? todayBytes, Func<RetentionCurve, double> shareToday, bool areDrawn)

@@ -49,7 +49,7 @@ internal static class SavedCluster
             streams.Say($"A config needs a steady rate, so it has the mean during the deciding outage: {ClusterAdvice.Rate(perS)}.");
         }
 
-        var json = cluster.ToJson("my-cluster", outageFor(folder), advice.Unit.RoundUp(outage.Bytes), advice.Copy?.Bytes ?? 0);
+        var json = cluster.ToJson("my-cluster", outageFor(folder), advice.Unit.RoundUp(outage.Bytes), advice.HeldBytes);
         foreach (var setting in advice.SettingsFor(outage).Where(setting => setting.Name == RecoveryParameters.Horizon.Key))
         {
             json["parameters"]![setting.Name] = setting.Value;

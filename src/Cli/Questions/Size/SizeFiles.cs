@@ -53,8 +53,8 @@ internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool 
         var having = asked.SizesDevice ? $"a WAL device of {size}" : $"{size} of WAL";
         var drawn = curves.Where(curve => curve.MostShare > 0 || curve == asked);
         var content = new SizingSlideContent(
-            helps ? $"With {having}, {share} end in catch-up under {LabelOf(asked)}"
-                : $"{LabelOf(asked)} stops at {NumberText.Percent(asked.MostShare)}, {asked.AtAnySize}",
+            helps ? $"With {having}, {LabelOf(asked)} catches up after {share}"
+                : $"{LabelOf(asked)} catches up after at most {NumberText.Percent(asked.MostShare)} of outages, {asked.AtAnySize}",
             [.. drawn.Select(curve => new SizingCurve(LabelOf(curve) + (curve.SizesDevice ? ", device" : ""), curve.Sizes))],
             request.Target,
             today is null ? null : new(today.Bytes, $"today: {today.Text}"),

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 using NumberText = WalSweep.Analysis.Text.NumberText;
 
@@ -59,29 +59,11 @@ internal sealed class SizeVerb : Verb
         ConfigChange[] changes = today is null ? [] : [new("--retention", VolumeParameters.RetentionBytes.Path, today.Value.Text)];
         var config = ConfigReader.LoadChanged(path, changes);
         streams.Warn(config.Warnings);
-        var curves = CurvesOf(config, request);
-        var opening = WriteStopLines(path, changes, config.With([SizePicture.Asked(curves).Version]), request, isDecimal);
-        if (request.AsJson)
-        {
-            var json = SizingJson.Of(curves, ConfigAnswer.SharesWith(request.Target), today?.Value, ShareToday, areDrawn: true);
-            if (opening.Length > 0)
-            {
-                json["finding"] = Spelling.Of(SizeFinding.WritesStop);
-                streams.Say(opening);
-            }
+        var answer = InParallel.Within(
+            request.Threads, () => Interruption.Run(stop => new ConfigAnswer(config, request.Target, isDecimal, stop: stop)));
+        streams.Give(request.AsJson ? [SizingJson.Text(answer.Json(today?.Value))] : answer.Lines(request.PerMonth, streams.Width));
 
-            streams.Give(SizingJson.Text(json));
-        }
-        else
-        {
-            streams.Give(opening.Length == 0 ? [] : [.. opening, "", "The sizes below are for the config as it is.", ""]);
-            foreach (var curve in curves)
-            {
-                streams.Give([.. new ConfigAnswer(config, curve, request.Target, isDecimal).Lines(request.PerMonth, streams.Width), ""]);
-            }
-        }
-
-        double ShareToday(RetentionCurve curve) => SizingStudy.Today(config, curve.Version, today!.Value.Value).Share;
+        var (curves, change) = answer.Drawn;
         var todayBytes = SizePicture.Asked(curves).SizesDevice
             ? (config.Specs[VolumeParameters.WalCapacityBytes] as ConstantSpec)?.Value
             : today?.Value ?? (config.Specs[VolumeParameters.RetentionBytes] as ConstantSpec)?.Value;
@@ -89,24 +71,7 @@ internal sealed class SizeVerb : Verb
             curves,
             curve => curve.SizeFor(request.Target),
             todayBytes is { } bytes ? new(bytes, SizeText.Exact(bytes)) : null,
-            $"{NumberText.Count(SizingStudy.Scenarios)} scenarios of {Path.GetFileName(path)}");
-    }
-
-    private static IReadOnlyList<RetentionCurve> CurvesOf(SweepConfig config, SizeRequest request) =>
-        Interruption.Run(stop => SizingStudy.OfConfig(config, SizingStudy.Scenarios, request.Threads, stop));
-
-    /// <summary>That the durability mode stops writes, and the size without that. It is empty if writes mostly go on.</summary>
-    private static string[] WriteStopLines(string path, ConfigChange[] changes, SweepConfig asked, SizeRequest request, bool isDecimal)
-    {
-        if (Interruption.Run(stop => WriteStops.Find(asked, stop)) is not { } stops)
-        {
-            return [];
-        }
-
-        var bestEffort = new ConfigChange(path, ConfigKeys.Durability, Spelling.Of(Durability.BestEffort));
-        var writing = ConfigReader.LoadChanged(path, [.. changes, bestEffort]).With(asked.Protocols);
-        var answer = new ConfigAnswer(writing, CurvesOf(writing, request)[0], request.Target, isDecimal);
-        return [stops.Text, answer.WithBestEffort()];
+            $"{NumberText.Count(SizingStudy.Scenarios)} scenarios of {Path.GetFileName(path)}{change}");
     }
 
     private static void ForCluster(SizeRequest request, Streams streams)
@@ -114,12 +79,6 @@ internal sealed class SizeVerb : Verb
         if (request is { Cluster.WriteRate: null, WritesPath: null })
         {
             throw new UsageException("Add the rate at which the log grows. For example: --write-rate 20MB/s");
-        }
-
-        if (request is { Cluster.Settings: { Today: null, SlotLimit: not null }, OutageText: null, Log: null })
-        {
-            throw new UsageException($"A {request.Cluster.System!.SlotSetting} of -1 sets no limit: a slot then covers any outage, "
-                + "until its WAL fills the disk. To find a limit, give both --outage and --disk.");
         }
 
         var inputs = ReadOrAsk(request);
@@ -134,7 +93,7 @@ internal sealed class SizeVerb : Verb
             return;
         }
 
-        var (outagesS, outages, steadyLog, answer) = Solve(request, log, advice, today);
+        var (outagesS, outages, forLog, answer) = Solve(request, log, advice, today);
         var json = new JsonObject();
         if (request.AsJson)
         {
@@ -145,15 +104,15 @@ internal sealed class SizeVerb : Verb
         }
 
         NameDecidingLines(inputs, outagesS, answer.Deciding, trials, streams);
-        var clusterAnswer = new ClusterAnswer(advice, answer, today) { Understood = inputs.Understood };
+        var clusterAnswer = new ClusterAnswer(advice, answer.Lines, today, answer) { Understood = inputs.Understood };
         Give(request, clusterAnswer, json, streams);
         if (request.SavePath is not null && answer.Deciding is not null && clusterAnswer.Finding == SizeFinding.CopyIsFaster)
         {
-            streams.Say("The saved config has the size that avoids the copy.");
+            streams.Say("The saved config has the size that avoids the rebuild.");
         }
 
         var picture = new SizePicture(request, unit, isDecimal, streams);
-        if (steadyLog is null)
+        if (forLog is null || trials.Cluster.History is not null)
         {
             picture.WriteHistory(advice, answer);
         }
@@ -161,26 +120,23 @@ internal sealed class SizeVerb : Verb
         {
             var origin = $"{NumberText.Counted(outagesS.Count, "outage")} of {Path.GetFileName(request.Log)}, "
                 + $"{advice.LogRate(trials.WriteBytesPerS)} written";
-            picture.Write([outages.Curve], _ => steadyLog.SizeFor(request.Target), today, origin);
+            picture.Write([outages.Curve], _ => forLog.SizeFor(request.Target), today, origin);
         }
 
         JsonNode OutageSpec(string folder) => log is null ? request.OutageText! : SavedCluster.SpecOf(log, request.Log!, folder);
         SavedCluster.Write(request, advice, answer.Deciding, OutageSpec, streams);
     }
 
-    private static (List<double> LengthsS, SizedOutages Outages, LogAnswer? SteadyLog, SizeAnswer Answer) Solve(
+    private static (List<double> LengthsS, SizedOutages Outages, LogAnswer? ForLog, SizeAnswer Answer) Solve(
         SizeRequest request, ObservedValues? log, ClusterAdvice advice, KeptToday? today)
     {
         var carried = log is null ? null : new CarriedBacklog(advice.Trials, log);
         var outagesS = carried?.LengthsS() ?? [request.OutageS];
         var outages = Interruption.Run(stop => SizedOutages.Of(advice.Trials, outagesS, request.Threads, carried, stop));
-        var steadyLog = log is not null && advice.Trials.Cluster.History is null
-            ? new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!))
-            : null;
-        var answer = log is null ? OutageAnswer.For(advice, outages, request.OutageS, request.HasTarget ? request.Target : 1, today)
-            : steadyLog?.For(request.Target, today, request.PerMonth)
-                ?? OutageAnswer.For(advice, outages, outagesS, request.Target, today, request.PerMonth);
-        return (outagesS, outages, steadyLog, answer);
+        var forLog = log is null ? null : new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!));
+        var answer = forLog?.For(request.Target, today, request.PerMonth)
+            ?? OutageAnswer.For(advice, outages, request.OutageS, request.HasTarget ? request.Target : 1, today);
+        return (outagesS, outages, forLog, answer);
     }
 
     /// <summary>Readings are compared by quick estimates, but each offer shows the size that its command gives.</summary>
@@ -208,7 +164,7 @@ internal sealed class SizeVerb : Verb
             return offer;
         }
 
-        var decision = new ClusterAnswer(advice, answer, today).Decision;
+        var decision = new ClusterAnswer(advice, answer.Lines, today, answer).Decision;
         var size = unit.Text(decision?.Action == SizeAction.Raise ? decision.Bytes : bytes);
         return offer with { Answer = offer.Answer with { Text = inputs.Log is { } log ? $"{size} for {SizeInputs.CountOf(log)}" : size } };
     }

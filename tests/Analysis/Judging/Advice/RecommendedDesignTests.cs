@@ -67,7 +67,7 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
     {
         var command = "size --protocol v2_recommended --write-rate 20MB/s --outage 40s --volume 2TiB --disk 10GiB";
         var answer = TestCli.Expect(ExitCode.Done, command.Split(' ')).Output.ReplaceLineEndings(" ");
-        MessageAssert.InOrder(answer, "keeps no WAL", FourChoices.Condition);
+        MessageAssert.InOrder(answer, "the link must carry 230\u00a0MB/s", "needs no WAL");
         Assert.DoesNotContain("slows writes", answer, StringComparison.Ordinal);
     }
 

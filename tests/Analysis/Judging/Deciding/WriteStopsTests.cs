@@ -34,12 +34,12 @@ public sealed class WriteStopsTests : IDisposable
     /// <summary>Outages of 20 min miss 2,000/s × 1,200 s × 4 KiB = 9.16 GiB, and up to a second more until the replica is found.</summary>
     [Fact]
     [Heavy]
-    public void Size_opens_with_it_and_with_the_size_for_best_effort()
+    public void Size_opens_with_it_and_with_the_size_for_a_second_replica()
     {
         var lines = SizeCalls.Lines(Pair("\"v1_5\", \"v2\""));
 
-        Assert.StartsWith(_fact, lines[0], StringComparison.Ordinal);
-        Assert.Matches(@"^With best_effort, V2 needs 9\.1[6-9] GiB of WAL for 99 % of the outages", lines[1]);
+        Assert.StartsWith("Writes stall in most outages", lines[0], StringComparison.Ordinal);
+        Assert.Matches(@"^V1\.5 with a second replica needs 9\.1[6-9] GiB of WAL for all outages\. Set replicas=2 ", lines[1]);
         Assert.Equal("writes_stop", (string?)SizeCalls.Json(Pair("\"v2\""))["finding"]);
     }
 

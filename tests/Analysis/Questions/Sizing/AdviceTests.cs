@@ -70,8 +70,7 @@ public sealed class AdviceTests
     [InlineData("--write-rate 0.5/s --entry-size 350B --outage 3h --retention 3000", "from 3,000 entries to 5,40")]
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "today's 9,000 entries is enough")]
     [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default 5min)")]
-    [InlineData(
-        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "A rebuild needs 55 GB on the WAL device")]
+    [InlineData("--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "would instead need 55 GB on the WAL device")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s",
         "because the catch-up needs more rounds than max_rounds allows.")]
     public void The_answer_states_sizes_times_and_settings_in_the_units_of_the_question(string options, string expected)
@@ -168,12 +167,12 @@ public sealed class AdviceTests
     public void The_saved_device_holds_the_WAL_written_during_a_copy()
     {
         using var folder = new TemporaryFolder();
-        Lines("--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --save", folder["my.json"]);
+        Lines("--protocol v2_1 --write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --save", folder["my.json"]);
         var config = ConfigReader.Load(folder["my.json"]);
         config.CreateSource().Draw(0, out var parameters, new Fault[ScenarioSource.TimelineCapacity], [], out _);
         var state = default(TrialState);
         var outcome =
-            Simulation.Run(ProtocolVersion.V2, new Scenario(in parameters, [new(0, FaultKind.StartsNeedingRebuild, 1)]), ref state);
+            Simulation.Run(ProtocolVersion.V21, new Scenario(in parameters, [new(0, FaultKind.StartsNeedingRebuild, 1)]), ref state);
         Assert.Equal((Ending.Completed, 1), (outcome.Ended, outcome.Rebuilds));
     }
 

@@ -73,7 +73,7 @@ public sealed class ConfigAdviceTests
         Text("v2", """
             "parameters": { "write_rate": "100/s", "catchup_rate": "200/s", "volume_bytes": "1TiB" }, "weather": { "outage": "10min" }
             """),
-        " reservation_ttl=11min\n");
+        " reservation_ttl=10min\n");
 
     [Fact]
     public void Settings_that_are_enough_are_not_lowered() => MessageAssert.Names(

@@ -47,13 +47,13 @@ public sealed class ConsistentAdviceTests
         expected, Answer($"{_postgres} --outage {outage} --retention {_floor}=64MB --retention {_ceiling}=2GB"), StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("--outage 2min --disk 105GB", false)]
-    [InlineData("--outage 2min --disk 105GB --retention 5GB", false)]
+    [InlineData("--outage 2min --disk 105GB --protocol v2_1", false)]
+    [InlineData("--outage 2min --disk 105GB --retention 5GB --protocol v2_1", false)]
     [InlineData("--outage 2min --disk 105GB --protocol v2_2", false)]
     [InlineData("--outage 2min --disk 90GB --protocol v1_5", false)]
-    [InlineData("--disk 105GB", false)]
-    [InlineData("--outage 2min --disk 110GB", true)]
-    [InlineData("--outage 2min --disk 115GB", true)]
+    [InlineData("--disk 105GB --protocol v2_1", false)]
+    [InlineData("--outage 2min --disk 110GB --protocol v2_1", true)]
+    [InlineData("--outage 2min --disk 1GB", true)]
     public void The_disk_gets_one_verdict_that_includes_the_copy(string options, bool fits)
     {
         var verdicts = Regex.Matches(Answer($"{_longCopy} {options}"), "does not fit|fits").Select(match => match.Value).Distinct();
@@ -63,11 +63,11 @@ public sealed class ConsistentAdviceTests
     }
 
     [Theory]
-    [InlineData("--outage 2min --retention 5GB", "110 GB on the WAL device (100 GB plus 10 % headroom)")]
-    [InlineData("--disk 105GB", "(100 GB plus 10 % headroom) does not fit, so add at least 5 GB to")]
-    [InlineData("--outage 8h --disk 105GB", "(100 GB plus 10 % headroom) does not fit either.")]
-    [InlineData("--outage 2min --disk 115GB", "needs 100 GB of WAL. The WAL device must hold that, plus 10 % headroom, until")]
-    [InlineData("--outage 3d --catchup-rate 10MB/s", "for that, including 10 % headroom.")]
+    [InlineData("--protocol v2_1 --outage 2min --retention 5GB", "110 GB on the WAL device (100 GB plus 10 % headroom)")]
+    [InlineData("--protocol v2_1 --disk 105GB", "(100 GB plus 10 % headroom) does not fit, so add at least 5 GB to")]
+    [InlineData("--protocol v2_1 --outage 8h --disk 105GB", "(100 GB plus 10 % headroom) does not fit either.")]
+    [InlineData("--protocol v2_1 --outage 2min --disk 115GB", "needs 100 GB of WAL. The WAL device must hold that, plus 10 % headroom,")]
+    [InlineData("--outage 3d --catchup-rate 10MB/s --protocol v1_5", "for that, including 10 % headroom.")]
     public void The_headroom_of_a_copy_is_named(string options, string expected) =>
         Assert.Contains(expected, Answer($"{_longCopy} {options}"), StringComparison.Ordinal);
 

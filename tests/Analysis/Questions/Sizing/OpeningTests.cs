@@ -13,6 +13,7 @@ public sealed class OpeningTests
     private const string _slowReplay = "--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h --volume 3GB --rebuild-rate 300MB/s";
     private const string _fewRounds = "--write-rate 10MB/s --catchup-rate 15MB/s --outage 8h";
     private const string _v2Copy = "--write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 90GB/h";
+    private const string _heldCopy = $"--protocol v2_1 {_v2Copy}";
     private const string _longCopy = $"--protocol v1_5 {_v2Copy}";
 
     [Theory]
@@ -20,20 +21,22 @@ public sealed class OpeningTests
     [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "To get the rebuild, lower the retention to ")]
     [InlineData($"{_slowReplay} --retention 5MB", "copy_is_faster", "instead of 2 h.", "So raise the retention only to ")]
     [InlineData($"{_slowReplay} --disk 1GB", "copy_is_faster", "instead of 2 h.", "So keep only ")]
-    [InlineData($"{_fewRounds} --volume 400GB --rebuild-rate 200MB/s", "copy_is_faster", "instead of 16 h.", "So keep only ")]
+    [InlineData($"{_fewRounds} --volume 400GB --rebuild-rate 200MB/s", "copy_is_faster", "instead of 16.5 h.", "So keep only ")]
     [InlineData(_fewRounds, "no_size_helps", "More WAL does not help", "Raise max_rounds")]
     [InlineData($"{_longCopy} --retention 3h", "copy_needs_more", "4.01 h of WAL, which is more than today's 3 h", "today's 3 h is")]
     [InlineData($"{_longCopy} --retention 1min", "copy_needs_more", "more than the outage needs.", "Also set retention_time")]
     [InlineData($"{_longCopy} --retention 5h", "enough", "Keep the retention as it is", "The catch-up takes")]
     [InlineData($"{_longCopy} --retention 40GB --disk 35GB", "fills_disk", "Lower the retention to 28.9 GB", "The catch-up takes")]
     [InlineData($"{_longCopy} --retention 3h --disk 10GB", "fills_disk", "Lower the retention", "That does not fit in the 10 GB")]
-    [InlineData($"{_v2Copy} --retention 1GB", "copy_needs_more", "A rebuild needs 31.7 GB on the WAL device", "today's 1 GB is enough")]
-    [InlineData($"{_v2Copy} --disk 10GB", "copy_needs_more", "That does not fit in the 10 GB", "For the outage alone, 603 MB of WAL")]
+    [InlineData($"{_v2Copy} --retention 1GB", "enough", "Keep the retention as it is", "The catch-up takes")]
+    [InlineData($"{_heldCopy} --retention 1GB", "copy_needs_more", "A rebuild needs 31.7 GB on the WAL device", "today's 1 GB is enough")]
+    [InlineData($"{_heldCopy} --disk 10GB", "copy_needs_more", "That does not fit in the 10 GB", "For the outage alone, 603 MB of WAL")]
     [InlineData($"{_v2Copy} --protocol v2_2",
         "copy_needs_more", "A rebuild needs 29.6 GiB on the WAL device (26.9 GiB", "alone, a WAL device of")]
     [InlineData($"{_longCopy} --retention 10GB", "copy_needs_more", "The WAL device must be larger still.", "today's 10 GB is enough")]
-    [InlineData($"{_v2Copy} --disk 50GB", "outage_needs_more", "Keep 603 MB", "The catch-up takes")]
-    [InlineData("--write-rate 1MB/s --outage 2h --disk 1GB", "does_not_fit", "6.21 GB to the 1 GB of free space. You need 7.21 GB", "catch-up")]
+    [InlineData($"{_heldCopy} --disk 50GB", "outage_needs_more", "Keep 603 MB", "The catch-up takes")]
+    [InlineData("--write-rate 1MB/s --outage 2h --disk 1GB", "does_not_fit",
+        "Add at least 6.21 GB to the 1 GB of free space. You need 7.21 GB", "The catch-up takes")]
     [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h", "outage_needs_more", "Keep 6.71 GiB", "The catch-up takes")]
     [InlineData("--system postgres --write-rate 9MB/s --outage 1min --retention wal_keep_size=1GB --volume 2TB",
         "copy_needs_more", "which is more than today's 1GB.", "For the outage alone, today's 1GB is enough.")]
@@ -56,8 +59,8 @@ public sealed class OpeningTests
     [InlineData("--write-rate 100GB/h --catchup-rate 25MB/s --outage 2h", "replays 90 GB/h while 100 GB/h", "writes of 100 GB/h")]
     [InlineData("--write-rate 12.345MiB/s --outage 1s --rebuild-rate 100GB/h", "steady writes of 12.345 MiB/s", "at 100 GB/h.")]
     [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 90min", "takes 1.5 h.", "reservation_ttl to 1.52h")]
-    [InlineData("--protocol v2 --write-rate 1MB/s --retention 1h --volume 240GB --rebuild-rate 120GB/h", "needs 2 h of WAL")]
-    [InlineData("--write-rate 1MB/s --outage 1min --volume 240GB", "Keep 58.3 MiB", "needs 1.07 GiB of WAL")]
+    [InlineData("--protocol v2_1 --write-rate 1MB/s --retention 1h --volume 240GB --rebuild-rate 120GB/h", "needs 2 h of WAL")]
+    [InlineData("--write-rate 1MB/s --outage 1min --volume 240GB", "Keep 58.3 MiB", "need 1.18 GiB on")]
     public void Each_quantity_has_one_unit_and_rates_are_repeated_as_typed(string options, params string[] facts) =>
         Assert.All(facts, fact => Assert.Contains(fact, Answer(options), StringComparison.Ordinal));
 
@@ -91,7 +94,7 @@ public sealed class OpeningTests
             ["volume_bytes"] = volume,
             ["rebuild_rate"] = copyRate,
             ["retention_bytes"] = retention,
-            ["rebuild_tail"] = "rolling",
+            ["rebuild_tail"] = protocol == "v2" ? "auto" : "rolling",
         };
 
         var (before, after) = (Sweep(protocol, outage, today), Sweep(protocol, outage, Followed(opening, today)));

@@ -65,7 +65,8 @@ internal sealed class PrintedClaims
     /// <summary>In a pattern, # stands for a number with its unit.</summary>
     private (string Pattern, Func<string[], bool> Holds)[] Claims =>
     [
-        ("(?:to|hold|Keep|Only|alone,(?: a WAL device of)?) # (?:of WAL )?(?:is needed |is enough )?to avoid", said => IsLeastSize(Bytes(said[0]))),
+        ("(?:to|hold|Keep|Only|alone,(?: a WAL device of)?) # (?:of WAL )?(?:is needed |is enough )?to avoid", said =>
+            IsLeastSize(Bytes(said[0]))),
         ("^To avoid the rebuild anyway, keep #", said => IsLeastSize(Bytes(said[0]))),
         ("^After an outage .* back in # instead of #", said =>
             IsBackByCopy(Number(said[0])) && IsNear(Run(_cluster).WorstRecoveryS, Number(said[1]))),
@@ -106,8 +107,9 @@ internal sealed class PrintedClaims
         ("^The WAL device must hold that", _ => IsCopied(_cluster)),
         ("^Even with|cannot keep up", _ => Copy(_cluster, _ample) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("^With less room", _ => IsCopied(_cluster) && Copy(_cluster, 0.9 * _copyBytes) is not { Ended: Ending.Completed, BlockedS: 0 }),
-        ("needs a max_rounds of #", said =>
-            IsCopied(_cluster with { MaxRounds = Number(said[0]) }) && !IsCopied(_cluster with { MaxRounds = Number(said[0]) - 3 })),
+        ("the link must carry #/s", said => IsCopyOnLink(Bytes(said[0]))),
+        ("held copy .* never catch up", _ => !IsCopied(_cluster with { RebuildTail = RebuildTail.Held })),
+        ("held copy .* need # on the WAL device", said => IsCopied(Held(Bytes(said[0]))) && !IsCopied(Held(0.85 * Bytes(said[0])))),
         (@"^Copying the volume takes #\.?$", said => IsCopy(Number(said[0]), Number(said[0]) * _asked.WriteRatePerS * 4096)),
         ("(?:^A rebuild needs(?=.* of WAL)|during the copy, keep) #", said =>
             IsCopied(_cluster with { RebuildTail = RebuildTail.Rolling }, Bytes(said[0]))
@@ -116,7 +118,7 @@ internal sealed class PrintedClaims
         // These state no outcome of their own. The other settings are tried together with the size.
         ("^(Also set|The checkpoint|All later|If yours|PostgreSQL always|Under Patroni|wal_keep_size =|gcache)|not go below", _ => true),
         ("^(Put that|Galera reads|Then restart|Each needs|A rebuild at|The replica replays)", _ => true),
-        ("^With less, a system|must be larger still", _ => true),
+        ("^With less, a system|must be larger still|reserves that beyond", _ => true),
     ];
 
     /// <summary>The sentences that do not hold; null if all do.</summary>
@@ -206,7 +208,19 @@ internal sealed class PrintedClaims
     }
 
     private bool IsFasterThanReplay(double bytes) =>
-        Run(_cluster with { RebuildTail = RebuildTail.Rolling }, bytes).WorstRecoveryS < 0.6 * Run(_cluster).WorstRecoveryS;
+        Run(_version == ProtocolVersion.V2 ? _cluster : _cluster with { RebuildTail = RebuildTail.Rolling }, bytes)
+            .WorstRecoveryS < 0.6 * Run(_cluster).WorstRecoveryS;
+
+    private ScenarioParameters Held(double deviceBytes) => _cluster with
+    {
+        RebuildTail = RebuildTail.Held,
+        WalCapacityBytes = Math.Max(deviceBytes, _cluster.CheckpointWindowBytes),
+    };
+
+    /// <summary>On a shared link of that rate, the copy takes as long as with bandwidth of its own.</summary>
+    private bool IsCopyOnLink(double bytesPerS) => IsNear(
+        Copy(_cluster with { RebuildTail = RebuildTail.Shared, RebuildRateBytesPerS = bytesPerS }, _ample).RebuildTimeS,
+        Copy(_cluster, _ample).RebuildTimeS);
 
     private bool IsCopiedOnDevice(double bytes)
     {

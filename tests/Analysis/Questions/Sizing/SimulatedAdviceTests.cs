@@ -9,9 +9,41 @@ public sealed class SimulatedAdviceTests
     private const string _slots = "--system postgres --outage 1min --retention -1 --disk 100GiB";
 
     [Fact]
-    public void A_copy_that_runs_out_of_rounds_is_not_promised() => Assert.Matches(
-        @"^More WAL .* the replica never recovers\.\nRaise max_rounds from 32 to \d+\. .* Also set reservation_ttl",
-        Answer("--write-rate 10MB/s --catchup-rate 11.5MB/s --outage 8min --volume 50GB"));
+    public void A_held_copy_that_runs_out_of_rounds_is_not_promised() => MessageAssert.Names(
+        Answer("--write-rate 10MB/s --catchup-rate 11.5MB/s --outage 8min --volume 50GB"), "held) would never catch up");
+
+    /// <summary>A replay of 33 MB/s takes 3.3 h. The rebuilds take 200 s and 14 h.</summary>
+    [Theory]
+    [InlineData("80GB", false)]
+    [InlineData("20TB", true)]
+    public void A_cure_is_offered_only_if_its_catch_up_beats_the_rebuild(string volume, bool isOffered) => Assert.Equal(
+        isOffered,
+        Answer($"--write-rate 30MB/s --catchup-rate 25MB/s --outage 20min --rebuild-rate 400MB/s --volume {volume}")
+            .Contains("A replay of 33 MB/s is enough", StringComparison.Ordinal));
+
+    /// <summary>The copy takes 4 h, in which 28.8 GB is written.</summary>
+    [Fact]
+    public void V2_streams_and_the_answer_gives_its_link_and_the_WAL_of_a_held_copy()
+    {
+        const string Options = "--write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 25MB/s --disk 1GB";
+        var json = Json(Options);
+
+        MessageAssert.InOrder(Answer(Options), "V2 streams", "must carry 27 MB/s", "A held copy", "31.7 GB on the WAL device");
+        Assert.Equal(27e6, (double)json["copy"]!["link_bytes_per_s"]!, 1.0);
+        Assert.Equal(28.8e9, (double)json["copy"]!["wal_bytes"]!, 1.0);
+        Assert.True((bool)json["disk"]!["fits"]!);
+    }
+
+    /// <summary>A config's default would replay this quiet volume at 5,000 entries a second.</summary>
+    [Fact]
+    public void The_saved_config_streams_and_has_the_estimated_catchup_rate()
+    {
+        using var folder = new TemporaryFolder();
+        Lines("--write-rate 10/s --outage 1h --save", folder["my.json"]);
+        var saved = new ScenarioBuffer(ConfigReader.Load(folder["my.json"]).CreateSource()).Draw(0).Parameters;
+
+        Assert.Equal((50, RebuildTail.Auto), (saved.CatchupRatePerS, saved.RebuildTail));
+    }
 
     /// <summary>The copy takes 1 s to plan and 20 s or 80 s to run. The replay is five times as fast as the writes.</summary>
     [Theory]
@@ -58,7 +90,7 @@ public sealed class SimulatedAdviceTests
             $"2026-05-04 02:{5 * index}:00.000 UTC [7] LOG:  checkpoint complete: wrote 40 buffers (0.2%); write=9.1 s, sync=0.1 s, "
             + $"total=10.000 s; sync files=3; distance={(index == 5 ? 10 : 6)}400000 kB, estimate=7 kB"));
 
-        MessageAssert.Names(Answer(_slots, "--writes", folder["server.log"]), "= 61440MB", "max_wal_size of 20GB (a guess from your checkpoints");
+        MessageAssert.Names(Answer(_slots, "--writes", folder["server.log"]), "= 61440MB", "max_wal_size of 20GB (a guess from");
     }
 
     [Theory]

@@ -56,7 +56,7 @@ public sealed class WriteHistoryTests : IDisposable
         using var files = new Readers.SizeFiles();
         var log = files.Save(Readers.SizeFiles.Table("duration_s", 200, row => $"{(row == 0 ? 40_000_000 : 100)}"));
         var lines = Lines("--threads 1", "--outages", log, "--writes", Write(Table("time,wal (B/s)", _ => "500000")));
-        MessageAssert.InOrder(string.Join('\n', lines), "after 99 % of the outages.\n", "No size covers the worst 0.5 %.");
+        MessageAssert.InOrder(string.Join('\n', lines), "after 99 % of the outages in data.csv.\n", "No size covers the worst 0.5 %.");
     }
 
     [Fact]
