@@ -67,14 +67,17 @@ public sealed class LossStoryTests
         Assert.Equal(
             [
                 "V1, V1.5 | broken | broken | broken | none found | none found",
-                "V2 | broken if a disk dies | none found | none found | broken if a disk dies | broken",
+                "V2 | broken if a disk dies | none found | none found | broken if a disk dies | none found",
             ],
             PromiseSection.Table(_fleet.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
     }
 
     [Fact]
-    public void A_broken_promise_of_recovery_is_set_apart_from_the_share_that_recovers() => MessageAssert.InOrder(
-        Assert.Single(PromiseSection.AboutRecovery(_fleet.Value)), "Every replica recovers", "100", "faults of its own");
+    public void A_broken_promise_of_recovery_is_set_apart_from_the_share_that_recovers()
+    {
+        var holding = Check("fleet", Durability.SyncQuorum, [ProtocolVersion.V21]);
+        MessageAssert.InOrder(Assert.Single(PromiseSection.AboutRecovery(holding)), "Every replica recovers", "100", "faults of its own");
+    }
 
     /// <summary>Its fast replay rules out the three steps that break V1.5 elsewhere.</summary>
     [Fact]

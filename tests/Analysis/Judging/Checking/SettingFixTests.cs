@@ -10,7 +10,7 @@ public sealed class SettingFixTests
     [Theory]
     [Heavy]
     [InlineData("v2_amended", "not_recovered", """{"min_write_share":0}""")]
-    [InlineData("v2", "not_recovered", null)]
+    [InlineData("v2_1", "not_recovered", null)]
     [InlineData("v2", "lost", """{"rebuild_target":"beside"}""")]
     [InlineData("v1_5", "lost", null)]
     public void Check_names_the_setting_that_fixes_an_example(string version, string promise, string? expected)

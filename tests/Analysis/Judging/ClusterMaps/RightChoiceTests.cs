@@ -61,6 +61,10 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         {
             var seed = random.Next();
             var config = Configs.Parse(GeneratedCluster.Config(seed, scenarios: 1)).With([ProtocolVersion.V15, ProtocolVersion.V2]);
+
+            // Only with held copies does a replica never recover.
+            var tail = new ConstantSpec((double)(seed % 2 == 0 ? RebuildTail.Held : RebuildTail.Auto));
+            config = config.With(config.Specs.With(RecoveryParameters.RebuildTail, tail), config.Durability);
             var map = MapOf(config, advisedGiB: random.Next(1, 15));
             Assert.Equal(6, map.Panels.Count());
             foreach (var (plane, panel) in map.Rows.SelectMany(row => row.Panels.Select(panel => (row.Plane, panel))))
@@ -141,11 +145,11 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays too long in … of the area of its maps…")]
     [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…right here by construction.")]
     [InlineData("regions", "parameters.replicas=1", 0, "…right here by construction.")]
-    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild too soon…Only V2 recommended also streams…")]
+    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild too soon…is full.")]
+    [InlineData("failover", "parameters.rebuild_tail=held", 0, "V2 rebuilds too soon in … and never recovers in …also streams…")]
     [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 can rebuild too soon…")]
     [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
     [InlineData("boundaries", "", 16, "V2 can rebuild too soon…")]
-    [InlineData("failover", "", 0, "V2 rebuilds too soon in … and never recovers in …")]
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {
         var map = MapOf(Shipped(name, change), advisedGiB);

@@ -209,14 +209,22 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
-    [Nightly]
-    public void A_step_that_later_ones_make_needless_is_taken_back()
+    [Heavy]
+    public void A_step_that_later_ones_replace_is_not_planned_and_no_gain_is_given_back()
     {
-        var answer = Answer(_usual with { Scenarios = 4000 });
-        var (before, after) = Assert.Single(answer.Rows.Zip(answer.Rows.Skip(1)), rows => Names(rows.Second.Changes) == "take back step 2");
-        Assert.True(after.IsSafe);
-        Assert.InRange(after.Sample[Measure.WalKept], 1, before.Sample[Measure.WalKept] / 4);
-        MessageAssert.InOrder(TextOf(answer), "2. Keep more WAL", "Take back step 2", "It keeps less WAL");
+        var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"));
+        var samples = new DesignJudge(new(config, 3_000), new(default));
+        var search = new RouteSearch(config.Specs, samples, flaws: null);
+        var start = Design.Of(_safe).With(Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy));
+        var changes = Change.Between(start.AsVariant(), ProtocolVersion.V2Recommended);
+
+        var first = Assert.Single(search.Run(start, changes, mostSteps: 1).Steps);
+        var steps = search.Run(start, changes).Steps;
+
+        Assert.Equal([Change.KeepMoreWal], first.Changes);
+        Assert.DoesNotContain(steps, step => step.Changes.Contains(Change.KeepMoreWal));
+        Assert.True(steps[^1].Design.Rules.ReservesToBreakEven);
+        Assert.InRange(samples[steps[^1].Design][Measure.CaughtUp], 0, samples[start][Measure.CaughtUp] / 2);
     }
 
     private static List<Change> Only(params string[] names) => _usual.Changes.FindAll(change => names.Contains(change.Name));
