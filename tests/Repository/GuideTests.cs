@@ -29,10 +29,10 @@ public sealed partial class GuideTests
         Assert.NotEmpty(commands);
         Assert.All(TestSample.Cases(commands, IsQuick), command =>
         {
-            using var run = Walsweep.StartInFolder(folder[""], command.Groups["arguments"].Value.Split(' '));
+            using var run = Walsweep.StartInFolder(folder[""], command.Groups["arguments"].Value.Replace("\"", "").Split(' '));
 
             // The guide asks for the status of a sweep that is unfinished, and checks versions that are unsafe.
-            var exitCode = command.Groups["arguments"].Value.Split(' ')[0] switch
+            var exitCode = command.Groups["arguments"].Value.Replace("\"", "").Split(' ')[0] switch
             {
                 "status" => ExitCode.Incomplete,
                 "check" => ExitCode.Unequal,

@@ -8,6 +8,9 @@ namespace WalSweep.Analysis.Goals;
 /// <summary>Which values of one key meet all the goals?</summary>
 internal sealed record GoalQuestion : ComparisonQuestion
 {
+    /// <summary>No verdict rests on fewer, whatever the config's count.</summary>
+    public const int LeastScenarios = 2_000;
+
     /// <summary>With this many expected cases, a share is known to a fifth. With the least, a sample that has none confirms it.</summary>
     private const double _wantedCases = 100, _leastCases = 3;
 
@@ -54,11 +57,11 @@ internal sealed record GoalQuestion : ComparisonQuestion
         return problem is null ? new GoalQuestion(question!, goals) : throw Goal.Refusal(problem);
     }
 
-    /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a rare share.</summary>
+    /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a small config or a rare share.</summary>
     public int SizeFor(SweepConfig sweep, long swept)
     {
         var most = Math.Clamp(sweep.Count, _mostAddedScenarios, _mostScenarios);
-        return (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Min(WantedScenarios, most));
+        return (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, most));
     }
 
     /// <summary>How many of these the safety test takes, whose trials are slower.</summary>

@@ -57,6 +57,11 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting)
     /// <summary>If all scenarios contradict the scan at its most doubtful value, the scan is repeated on all of them.</summary>
     public GoalSearch Run()
     {
+        if (Values.Count == 0)
+        {
+            throw Goal.Refusal($"the config's other settings leave no round value for {setting.Key}");
+        }
+
         Confirm(GoalTrials.Scan);
         var doubtful = MostDoubtful();
         if (trials.Meets(doubtful, trials.Fresh) != (Ranges.Count > 0))

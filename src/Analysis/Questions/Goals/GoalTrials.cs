@@ -13,7 +13,7 @@ internal sealed class GoalTrials
     /// <summary>Each sample is this many times as large as the one before.</summary>
     private const int _growth = 5;
 
-    private const int _leastScan = 2_000, _wantedPerScanned = 10;
+    private const int _wantedPerScanned = 10;
 
     private static readonly Measure[] _measures = [.. ComparedMeasure.OfTrials.Union(TableMeasure.CountedFor(TableMeasure.OfAnswer))];
 
@@ -27,8 +27,8 @@ internal sealed class GoalTrials
     public GoalTrials(SweepConfig sweep, GoalQuestion question, int scenarios, ExperimentRunner runner)
     {
         (Sweep, Question, _runner, _asConfigured) = (sweep, question, runner, this);
-        var scanned = (int)Math.Min(scenarios, Math.Max(_leastScan, question.WantedScenarios / _wantedPerScanned));
-        Sizes = [Math.Max(1, scanned / _growth), scanned];
+        var scanned = (int)Math.Min(scenarios, Math.Max(GoalQuestion.LeastScenarios, question.WantedScenarios / _wantedPerScanned));
+        Sizes = [scanned / _growth, scanned];
         while (Sizes[^1] < scenarios)
         {
             // A sample of nearly all the scenarios would save nothing.

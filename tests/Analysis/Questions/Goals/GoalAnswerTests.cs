@@ -89,7 +89,7 @@ public sealed class GoalAnswerTests
     }
 
     [Theory]
-    [InlineData("peak_wal<1GiB", 1_000)]
+    [InlineData("peak_wal<1GiB", 2_000)]
     [InlineData("recovery_p99<1h", 10_000)]
     [InlineData("no_rebuild>99.9%", 100_000)]
     [InlineData("write_stall<0.00001%", 1_000_000)]
@@ -102,6 +102,28 @@ public sealed class GoalAnswerTests
         const string TooFew = "1,000,000 scenarios cannot confirm a share of 0.00001 %. That needs --count 30M";
         string[] expected = scenarios < 1_000_000 ? [] : [TooFew];
         Assert.Equal(expected, new GoalAnswer(sweep, question, scenarios, []).Warnings.Select(Plain));
+    }
+
+    /// <summary>Keys differ in units, and in whether they take 0, "none" or "auto".</summary>
+    [Fact]
+    [Sampled]
+    public void Every_numeric_key_can_be_searched_and_drawn()
+    {
+        string[] unusual = ["replicas", "fsync", "max_rounds", "inflight_entries", "burst_probability", "changed_fraction", "outages"];
+        var keys = ParameterSpace.All.Where(one => Units.Words(one.Unit).Length == 0).Select(one => one.Key);
+        Assert.All(TestSample.Cases(keys, unusual.Contains), key =>
+        {
+            var answer = Ask($"{key} v2", "no_rebuild>45%", "peak_wal<10GiB");
+            Assert.Matches(@"^(any|no value|(at least|at most|only) \S.*|\d.* to .*)$", answer.Rows[0].Answer);
+            MessageAssert.Names(Encoding.UTF8.GetString(GoalSlide.Of(answer).ToSvg()), key, "goal: 45");
+        });
+    }
+
+    [Fact]
+    public void A_key_that_other_settings_pin_is_refused()
+    {
+        const string Pinned = "checkpoint_window v2 snapshot_lag=123MiB checkpoint_window=123MiB wal_capacity_bytes=123MiB";
+        MessageAssert.Names(Assert.Throws<ConfigException>(() => Ask(Pinned, "rebuilt=0")).Message, "no round value");
     }
 
     /// <summary>The words are the key, a version if any, and settings.</summary>
