@@ -56,12 +56,12 @@ public class TallyBenchmarks
     [Benchmark(OperationsPerInvoke = _scenarios)]
     public void Tally()
     {
-        for (var index = 0; index < _scenarios; index++)
+        const int Slice = ScenarioBatch.SliceLength;
+        var variedCount = _varied.Length / _scenarios;
+        for (var first = 0; first < _scenarios; first += Slice)
         {
-            for (var protocol = 0; protocol < _protocols; protocol++)
-            {
-                _tally.Add(protocol, Varied(index), in _weather[index], in _outcomes[(index * _protocols) + protocol]);
-            }
+            var varied = _varied.AsSpan(first * variedCount, Slice * variedCount);
+            _tally.Add(new(varied, _weather.AsSpan(first, Slice), _outcomes.AsSpan(first * _protocols, Slice * _protocols)));
         }
     }
 

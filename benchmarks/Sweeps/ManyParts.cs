@@ -73,16 +73,16 @@ internal static class ManyParts
             _isSum = false;
         }
 
-        public void Add(int protocolIndex, ReadOnlySpan<double> varied, in WeatherSummary weather, in Outcome outcome)
+        public void Add(in SimulatedScenarios scenarios)
         {
         }
 
         public byte[] Save() => _isSum ? sum.Save() : counts;
 
-        public bool TryAdd(byte[] saved)
+        public void AddSaved(byte[] saved)
         {
             _isSum = true;
-            return sum.TryAdd(saved);
+            sum.AddSaved(saved);
         }
     }
 

@@ -91,7 +91,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         files.RemoveOthers();
         files.Write(_pageFile, Encoding.UTF8.GetBytes(SlideLinks.AddTo(text, linked)));
         return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)],
-            [.. figures.Select(figure => new ReportPicture(files.PathOf(figure.FileName), figure.Wide.WidthPx))]);
+            [.. figures.Select(figure => new ReportPicture(files.PathOf(figure.FileName)))]);
     }
 
     /// <summary>Keeps the earlier slides if the page is unchanged. Returns those that it linked to and that still exist.</summary>
@@ -144,8 +144,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
 
 /// <summary>A figure of a report as a file.</summary>
 /// <param name="SvgPath">The file.</param>
-/// <param name="WidthPx">Its width in its own pixels.</param>
-internal readonly record struct ReportPicture(string SvgPath, double WidthPx)
+internal readonly record struct ReportPicture(string SvgPath)
 {
     /// <summary>The name of the same picture as PNG, beside it.</summary>
     public string PngName => PngNameOf(Path.GetFileName(SvgPath));

@@ -281,7 +281,7 @@ internal sealed class RunVerb : Verb
     private static void Announce(SweepFolder folder, RunRequest request, Streams streams)
     {
         var config = folder.Config;
-        int threads = Workers.ThreadsFor(request.Threads, FolderAudit.OfNothing(folder.Plan).Missing, canShare: true);
+        int threads = Workers.ThreadsFor(request.Threads, FolderAudit.OfNothing(folder.Plan).Missing);
         string limit = request.Duration is { } time ? $"for {NumberText.Duration(time.TotalSeconds)}, up to " : "";
         streams.Say($"Sweep {config.Name}: {limit}{NumberText.Counted(config.Count, "scenario")} under "
             + $"{string.Join(", ", config.Protocols.Select(version => version.Label))}, on {NumberText.Counted(threads, "thread")}");

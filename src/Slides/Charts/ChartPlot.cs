@@ -49,10 +49,10 @@ internal static class ChartPlot
     }
 
     /// <summary>An axis without labels keeps its tick marks, and has no title.</summary>
-    internal static void SetAxes(Plot plot, ChartAxis x, ChartAxis y, bool hasXLabels = true, bool hasYLabels = true)
+    internal static void SetAxes(Plot plot, ChartAxis x, ChartAxis y, bool hasYLabels = true)
     {
         plot.Axes.SetLimits(0, 1, 0, 1);
-        SetAxis(plot.Axes.Bottom, x, hasXLabels);
+        SetAxis(plot.Axes.Bottom, x, true);
         SetAxis(plot.Axes.Left, y, hasYLabels);
     }
 

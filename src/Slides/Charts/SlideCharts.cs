@@ -84,11 +84,8 @@ internal sealed record SlideCharts(params IReadOnlyList<Chart> Charts)
 /// <summary>A curve's label. <c>Detail</c> goes below the name; <c>At</c> is the value where the curve ends, or null for the top.</summary>
 internal sealed record CurveName(Series Series, string Detail = "", double? At = null)
 {
-    /// <summary>The names of all versions that have this curve.</summary>
-    internal IReadOnlyList<string> Labels { get; init; } = [Series.Label];
-
     internal List<NameLine> Lines =>
-        [.. Labels.Select(label => new NameLine(label, "strong")), .. Detail.Length > 0 ? new NameLine[] { new(Detail, "note") } : []];
+        [new(Series.Label, "strong"), .. Detail.Length > 0 ? new NameLine[] { new(Detail, "note") } : []];
 }
 
 internal sealed record NameLine(string Text, string Style);

@@ -9,18 +9,6 @@ namespace WalSweep.Sweep.Config;
 /// </summary>
 internal static class Quantity
 {
-    private const string _bytes = "([kKMGTP]i?)?(B|bytes?|bits?)";
-    private const string _period = @"/([0-9]+(\.[0-9]+)? ?)?(ms|s|sec|m|min|h|hour|d|day|w|week)";
-
-    /// <summary>The usual spellings beyond <see cref="Units.Suffixes"/>, for the JSON Schema.</summary>
-    public static string[] Patterns(UnitKind kind) => kind switch
-    {
-        UnitKind.Size => [_bytes, "[KMGTP]i"],
-        UnitKind.ByteRate => [_bytes + _period, "([kKMGTP]i?)?[Bb]ps"],
-        UnitKind.EntryRate => ["[kMG]?" + _period],
-        _ => [],
-    };
-
     /// <summary>The value is in the kind's base unit, finite and not negative.</summary>
     public static bool TryParse(string text, UnitKind kind, out double value)
     {

@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>Format constants, and limits that protect the reader from damaged files.</summary>
@@ -41,7 +43,7 @@ internal static class Format
         [PhysicalType.Int32, PhysicalType.Int64, PhysicalType.Double, PhysicalType.Boolean, PhysicalType.ByteArray];
 
     /// <summary>A CRC-32 as the metadata stores it.</summary>
-    public static string Checksum(ReadOnlySpan<byte> bytes) => Crc32.Compute(bytes).ToString("x8", CultureInfo.InvariantCulture);
+    public static string Checksum(ReadOnlySpan<byte> bytes) => Crc32.HashToUInt32(bytes).ToString("x8", CultureInfo.InvariantCulture);
 }
 
 // Values from parquet.thrift.

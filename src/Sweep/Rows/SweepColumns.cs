@@ -18,10 +18,6 @@ internal static class SweepColumns
             .. config.OwnParameters.Except(config.Specs.Varied).Select(definition => Column(config, definition)),
         ]);
 
-    /// <summary>For each of <see cref="SweepConfig.OwnParameters"/>, its place in <see cref="RowSchema.Varied"/>.</summary>
-    public static int[] OwnColumnsOf(RowSchema schema) =>
-        [.. schema.Varied.Index().Where(column => column.Item.IsOwn).Select(column => column.Index)];
-
     /// <summary>What the rows depend on, including the fixed parameters, which have no column.</summary>
     public static IReadOnlyList<KeyValuePair<string, string>> MetadataOf(SweepConfig config) =>
     [

@@ -35,8 +35,6 @@ internal sealed class PartSimulator
     private readonly SweepJob _job;
     private readonly ITally _tally;
     private readonly bool _checksInvariants;
-    private readonly int[] _ownColumns;
-    private readonly double[] _variedOfRow;
     private ScenarioBatch _batch;
     private ScenarioBatch? _spareBatch;
     private PartRows? _rows; // A thread that only helps others needs none.
@@ -54,7 +52,6 @@ internal sealed class PartSimulator
     public PartSimulator(SweepJob job)
     {
         (_job, _checksInvariants) = (job, job.Options.Check);
-        (_ownColumns, _variedOfRow) = (SweepColumns.OwnColumnsOf(job.Schema), new double[job.Schema.Varied.Count]);
         _tally = job.Options.CreateTally();
         _batch = NewBatch();
     }
@@ -94,13 +91,15 @@ internal sealed class PartSimulator
         content = default;
         _rows ??= new PartRows(_job);
         _rows.Begin(part.Part.FirstScenario, output);
-        bool hasAllCounts = true;
         try
         {
             RestoreRows(part, _rows, cancel);
             part.Open(_rows);
             Work(part, cancel);
-            hasAllCounts = part.Start is null || _tally.TryAdd(part.Start.Tally);
+            if (part.Start is not null)
+            {
+                _tally.AddSaved(part.Start.Tally);
+            }
         }
         catch
         {
@@ -111,18 +110,13 @@ internal sealed class PartSimulator
         {
             while (part.TakeCounts() is { } counts)
             {
-                hasAllCounts &= _tally.TryAdd(counts);
+                _tally.AddSaved(counts);
             }
         }
 
         if (!part.IsWhole())
         {
             return false;
-        }
-
-        if (!hasAllCounts)
-        {
-            throw new InvalidOperationException("the tally added empty counts, but refused those of another thread");
         }
 
         var (rows, bytes) = _rows.End();
@@ -321,48 +315,17 @@ internal sealed class PartSimulator
                 (_scenario, _protocolIndex) = (from + place, 0);
                 var slice = _batch.Slice(place, Math.Min(ScenarioBatch.SliceLength, _batch.Count - place));
                 slice.PrefetchNext();
-                Count(in slice);
+                _tally.Add(in slice);
             }
         }
 #pragma warning disable CA1031 // It is passed on with what it takes to replay the trial.
         catch (Exception failure)
 #pragma warning restore CA1031
         {
-            throw failure is ArgumentException && _tally is IBulkTally
+            throw failure is ArgumentException
                 ? _job.ImpossibleOutcomeNear(_scenario, failure)
                 : _job.FailureOf(_scenario, _protocolIndex, failure);
         }
-    }
-
-    private void Count(in SimulatedScenarios scenarios)
-    {
-        if (_tally is IBulkTally bulk)
-        {
-            bulk.Add(in scenarios);
-            return;
-        }
-
-        for (int index = 0, row = 0; index < scenarios.Count; index++, _scenario++)
-        {
-            for (int protocol = 0; protocol < _job.Protocols.Length; protocol++)
-            {
-                _protocolIndex = protocol;
-                _tally.Add(protocol, VariedOf(in scenarios, index, row), in scenarios.Weather[index], in scenarios.Outcomes[row]);
-                row++;
-            }
-        }
-    }
-
-    /// <summary>A row's values in the columns of <see cref="RowSchema.Varied"/>.</summary>
-    private ReadOnlySpan<double> VariedOf(in SimulatedScenarios scenarios, int index, int row)
-    {
-        scenarios.VariedOf(index).CopyTo(_variedOfRow);
-        for (int own = 0; own < _ownColumns.Length; own++)
-        {
-            _variedOfRow[_ownColumns[own]] = scenarios.OwnValuesOf(row)[own];
-        }
-
-        return _variedOfRow;
     }
 }
 

@@ -89,7 +89,7 @@ internal sealed class ReceiptBundler
         }
     });
 
-    /// <summary>The receipts of a bundle; null if one is damaged or gone, or if the counts cannot be added up.</summary>
+    /// <summary>The receipts of a bundle; null if one is damaged or gone.</summary>
     private ReceiptBundle? Sum(int bundle)
     {
         _sum.Value.Clear();
@@ -112,7 +112,8 @@ internal sealed class ReceiptBundler
     {
         try
         {
-            return _sum.Value.TryAdd(tally);
+            _sum.Value.AddSaved(tally);
+            return true;
         }
         catch (InvalidDataException)
         {

@@ -21,7 +21,7 @@ public sealed record RunOptions
     internal TimeSpan? Duration { get; init; }
 
     /// <summary>Creates the tally of a worker.</summary>
-    public Func<ITally> CreateTally { get; init; } = () => new NoTally();
+    internal Func<ITally> CreateTally { get; init; } = () => new NoTally();
 
     /// <summary>Sweeps with more parts bundle their receipts. Tests lower it.</summary>
     internal int MostSingleReceipts { get; init; } = PartPlan.ManyParts;

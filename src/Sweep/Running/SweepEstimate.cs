@@ -72,7 +72,7 @@ internal sealed record SweepEstimate
             Rows = rows,
             Parts = audit.MissingPartCount,
             Bytes = _bytesMargin * ((rows * ((double)sample.Bytes / sample.Rows)) + (audit.MissingPartCount * bytesPerPart)),
-            Threads = Math.Max(1, Workers.ThreadsFor(options.Threads, audit.Missing, job.CanShareParts())),
+            Threads = Math.Max(1, Workers.ThreadsFor(options.Threads, audit.Missing)),
             ScenariosPerS = double.NaN,
         };
     }

@@ -25,13 +25,6 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
 
     public IReadOnlyList<KeyValuePair<string, string>> Metadata { get; } = SweepColumns.MetadataOf(config);
 
-    /// <summary>Whether threads can share a part. Each counts its own scenarios, so the tally must be able to add counts.</summary>
-    public bool CanShareParts()
-    {
-        var tally = Options.CreateTally();
-        return tally is IBulkTally || tally.TryAdd(tally.Save());
-    }
-
     /// <summary>The job as earlier releases ran it (docs/model.md §24). Such trials can break invariants, so it checks none.</summary>
     public IEnumerable<SweepJob> AsInEarlierReleases() => Config.AsInEarlierReleases().Select(earlier =>
         new SweepJob(earlier, new RunOptions { Origin = Options.Origin, Threads = 1, CreateTally = Options.CreateTally }, RowsEvery));

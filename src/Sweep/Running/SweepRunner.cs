@@ -15,10 +15,11 @@ public sealed class SweepRunner
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Threads, 1);
         var tally = options.CreateTally();
-        if (tally is IVersionedTally versioned && folder.Config.StoredTally is { } stored && stored != tally.Format)
+        if (folder.Config.StoredTally is { } stored && stored != tally.Format)
         {
             // Existing parts determine the tally format.
-            options = options with { CreateTally = () => versioned.CountedAs(stored) };
+            var create = options.CreateTally;
+            options = options with { CreateTally = () => create().CountedAs(stored) };
             tally = options.CreateTally();
         }
 
@@ -123,7 +124,13 @@ public sealed class SweepRunner
         try
         {
             var found = ReceiptFile.Read(Folder.Layout, Folder.Plan.PartOf(end).Index, withTally: true)?.Sum;
-            return found?.EndScenario == end && found.Sweep == _identity && Options.CreateTally().TryAdd(found.Tally) ? found : null;
+            if (found?.EndScenario != end || found.Sweep != _identity)
+            {
+                return null;
+            }
+
+            Options.CreateTally().AddSaved(found.Tally);
+            return found;
         }
         catch (InvalidDataException)
         {

@@ -20,7 +20,6 @@ internal sealed class Workers : IDisposable
 
     private readonly IEnumerator<Part> _missing;
     private readonly List<SharedPart> _inProgress = [];
-    private readonly bool _sharesParts;
     private readonly CancellationTokenSource _stop;
     private readonly SweepJob _job;
     private readonly PartTarget? _target;
@@ -37,8 +36,7 @@ internal sealed class Workers : IDisposable
     {
         (_missing, _stop) = (audit.Missing.GetEnumerator(), stop);
         (_job, _target) = (job, target);
-        _sharesParts = job.CanShareParts();
-        _writers = new PartWriter?[ThreadsFor(job.Options.Threads, audit.Missing, _sharesParts)];
+        _writers = new PartWriter?[ThreadsFor(job.Options.Threads, audit.Missing)];
         _running = new CountdownEvent(_writers.Length);
     }
 
@@ -63,9 +61,9 @@ internal sealed class Workers : IDisposable
     public IReadOnlyList<PartReceipt> Published => [.. _writers.SelectMany(writer => writer!.Published)];
 
     /// <summary>How many threads these parts can keep busy, up to <paramref name="most"/>.</summary>
-    public static int ThreadsFor(int most, IEnumerable<Part> parts, bool canShare)
+    public static int ThreadsFor(int most, IEnumerable<Part> parts)
     {
-        var shares = parts.Take(most).Select(part => canShare ? Math.Max(1L, part.ScenarioCount / LeastShare) : 1).ToList();
+        var shares = parts.Take(most).Select(part => Math.Max(1L, part.ScenarioCount / LeastShare)).ToList();
         long worthwhile = Math.Min(shares.Sum(), _cheapThreads + ((shares.Sum() - _cheapThreads) / _sharesPerPart));
         return (int)Math.Min(most, Math.Max(shares.Count, worthwhile));
     }
@@ -115,7 +113,7 @@ internal sealed class Workers : IDisposable
     {
         lock (_gate)
         {
-            var toHelp = _sharesParts ? _inProgress.MaxBy(part => part.ShareOfNewHelper) : null;
+            var toHelp = _inProgress.MaxBy(part => part.ShareOfNewHelper);
             toHelp = toHelp?.ShareOfNewHelper >= LeastShare / 2 ? toHelp : null;
             if ((toHelp is null || HasTimeForPartLike(toHelp.Part)) && Claim() is { } own)
             {

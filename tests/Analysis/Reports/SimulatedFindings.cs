@@ -6,23 +6,26 @@ internal sealed class SimulatedFindings
     public SimulatedFindings(SweepConfig config, int scenarios)
     {
         var (tally, source, state) = (new SweepTally(config), config.CreateSource(), default(TrialState));
-        var (sources, schema) = (config.Protocols.Select(config.CreateSource).ToList(), SweepColumns.SchemaOf(config));
-        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[schema.Varied.Count]);
+        var sources = config.Protocols.Select(config.CreateSource).ToList();
+        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
+        var outcomes = new Outcome[sources.Count];
         for (var index = 0; index < scenarios; index++)
         {
             source.Draw(index, out _, timeline, varied, out var weather);
+            List<double> ownValues = [];
             foreach (var (protocolIndex, protocol) in config.Protocols.Index())
             {
                 var faults = sources[protocolIndex].Draw(index, out var parameters, timeline, new double[ParameterSpace.Slots], out _);
-                foreach (var (column, own) in SweepColumns.OwnColumnsOf(schema).Zip(config.OwnParameters))
+                foreach (var own in config.OwnParameters)
                 {
-                    varied[column] = own.Field!.Value.Get(ref parameters);
+                    ownValues.Add(own.Field!.Value.Get(ref parameters));
                 }
 
-                var outcome = Simulation.Run(protocol.Base, new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state);
-                Trials.Add((parameters.Durability, protocol, outcome));
-                tally.Add(protocolIndex, varied, in weather, in outcome);
+                outcomes[protocolIndex] = Simulation.Run(protocol.Base, new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state);
+                Trials.Add((parameters.Durability, protocol, outcomes[protocolIndex]));
             }
+
+            tally.Add(new(varied, new[] { weather }, outcomes) { OwnValues = ownValues.ToArray() });
         }
 
         var counts = SweepTally.CountsOf(config);

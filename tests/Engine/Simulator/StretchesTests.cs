@@ -28,7 +28,6 @@ public class StretchesTests(ITestOutputHelper output)
             }
 
             var (from, to) = (random.Next(-2, _entries + 2), random.Next(-2, _entries + 2));
-            Assert.Equal(entries.Count > 0, stretches.Any);
             Assert.Equal(entries.Count(entry => !(entry > from && entry <= to)), stretches.EntriesOutside(from, to));
             Assert.Equal(entries.Count(entry => entry > from), stretches.EntriesAfter(from));
         }

@@ -7,6 +7,9 @@ namespace WalSweep.Tests.Sweep.Config;
 /// <summary>Writes the JSON Schema for configs, and the parts shared with scenario files.</summary>
 internal static class SchemaWriter
 {
+    private const string _bytes = "([kKMGTP]i?)?(B|bytes?|bits?)";
+    private const string _period = @"/([0-9]+(\.[0-9]+)? ?)?(ms|s|sec|m|min|h|hour|d|day|w|week)";
+
     private const string _numberPattern = @"^[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)? ?";
 
     private static readonly JsonSerializerOptions _format =
@@ -261,7 +264,7 @@ internal static class SchemaWriter
     /// <summary>A number with its unit.</summary>
     public static JsonObject Number(UnitKind unit)
     {
-        var suffixes = Suffixes(unit).Concat(Units.WrittenAs(unit).SelectMany(Quantity.Patterns));
+        var suffixes = Suffixes(unit).Concat(Units.WrittenAs(unit).SelectMany(PatternsOf));
         var text = Described(Units.Describe(unit), Pattern($"{_numberPattern}({string.Join("|", suffixes)})$"));
         return unit switch
         {
@@ -335,4 +338,13 @@ internal static class SchemaWriter
         new(items.Select(item => KeyValuePair.Create(key(item), (JsonNode?)value(item))));
 
     private static JsonArray Strings(IEnumerable<string> words) => [.. words.Select(word => JsonValue.Create(word))];
+
+    /// <summary>The usual spellings beyond <see cref="Units.Suffixes"/>, which <see cref="Quantity"/> reads.</summary>
+    private static string[] PatternsOf(UnitKind kind) => kind switch
+    {
+        UnitKind.Size => [_bytes, "[KMGTP]i"],
+        UnitKind.ByteRate => [_bytes + _period, "([kKMGTP]i?)?[Bb]ps"],
+        UnitKind.EntryRate => ["[kMG]?" + _period],
+        _ => [],
+    };
 }

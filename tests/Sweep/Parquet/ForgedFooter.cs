@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 
 namespace WalSweep.Tests.Sweep.Parquet;
 
@@ -24,7 +25,7 @@ internal static class ForgedFooter
         }
 
         file.AsSpan(digits, 8).Fill((byte)'0');
-        uint checksum = Crc32.Compute(file.AsSpan(file.Length - 8 - (int)length, (int)length));
+        uint checksum = Crc32.HashToUInt32(file.AsSpan(file.Length - 8 - (int)length, (int)length));
         System.Text.Encoding.ASCII.GetBytes(checksum.ToString("x8", System.Globalization.CultureInfo.InvariantCulture)).CopyTo(
             file, digits);
         return file;

@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+
 namespace WalSweep.Tests.Sweep.Parquet;
 
 /// <summary>Damages pages and recomputes their checksums, so that the damage reaches the decoders.</summary>
@@ -43,7 +45,7 @@ internal static class ForgedPage
             }
 
             encoded.Truncate();
-            encoded.WriteZigzag((int)Crc32.Compute(file.AsSpan(page.ContentStart, page.ContentBytes)));
+            encoded.WriteZigzag((int)Crc32.HashToUInt32(file.AsSpan(page.ContentStart, page.ContentBytes)));
         }
         while (encoded.Length != length);
         encoded.Written.CopyTo(file.AsSpan(checksum));

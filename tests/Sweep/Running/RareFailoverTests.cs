@@ -38,14 +38,11 @@ public sealed class RareFailoverTests
         {
             scene.Draw(scenario);
             var parameters = scene.Parameters;
-            foreach (var (index, version) in _config.Protocols.Index())
+            var outcomes = _config.Protocols.Select(one => Simulation.Run(one, new Scenario(in parameters, scene.Timeline))).ToArray();
+            tally.Add(new(scene.Varied, new[] { scene.Weather }, outcomes));
+            if (outcomes.Any(outcome => outcome.LostEntries > 0))
             {
-                var outcome = Simulation.Run(version, new Scenario(in parameters, scene.Timeline));
-                tally.Add(index, scene.Varied, scene.Weather, in outcome);
-                if (outcome.LostEntries > 0)
-                {
-                    losing.Add(scenario);
-                }
+                losing.Add(scenario);
             }
         }
 

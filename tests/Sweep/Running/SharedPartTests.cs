@@ -43,26 +43,12 @@ public sealed class SharedPartTests
     }
 
     [Theory]
-    [InlineData(300_000, 16, true, 16)]
-    [InlineData(20_000_000, 64, true, 64)]
-    [InlineData(10_000, 64, true, 2)]
-    [InlineData(1, 64, true, 1)]
-    [InlineData(300_000, 16, false, 5)]
-    public void A_sweep_uses_as_many_threads_as_it_has_work_for(long count, int offered, bool canShare, int expected) =>
-        Assert.Equal(expected, Workers.ThreadsFor(offered, FolderAudit.OfNothing(new PartPlan(count, 1)).Missing, canShare));
-
-    [Fact]
-    public void A_tally_that_cannot_add_counts_keeps_one_thread_to_a_part()
-    {
-        using var folder = new TemporaryFolder();
-        var config = SmallSweep.Config(3 * Workers.LeastShare);
-        int trials = 0;
-        var record = Run(folder.Path, config, 3, options => options with
-        {
-            CreateTally = () => new SweepRunnerTests.WatchedTally(new NoTally(), () => trials++),
-        });
-        Assert.Equal((1, 3 * config.Count), (record.Threads, trials));
-    }
+    [InlineData(300_000, 16, 16)]
+    [InlineData(20_000_000, 64, 64)]
+    [InlineData(10_000, 64, 2)]
+    [InlineData(1, 64, 1)]
+    public void A_sweep_uses_as_many_threads_as_it_has_work_for(long count, int offered, int expected) =>
+        Assert.Equal(expected, Workers.ThreadsFor(offered, FolderAudit.OfNothing(new PartPlan(count, 1)).Missing));
 
     [Fact]
     public void A_cancelled_shared_part_leaves_no_file_and_resumes_to_the_same_bytes()
@@ -124,22 +110,6 @@ public sealed class SharedPartTests
             new(new SweepJob(config, options with { CreateTally = () => new FirstTrialTally(atFirstTrial) }, rowsEvery: 1));
     }
 
-    [Fact]
-    public async Task A_tally_that_refuses_the_counts_of_a_helper_fails_the_part()
-    {
-        var config = SmallSweep.Config(Count);
-        using var bothHaveWork = new Barrier(2);
-        var options = SmallSweep.Options(2, config) with
-        {
-            CreateTally = () => new FirstTrialTally(() => bothHaveWork.SignalAndWait(_patience)) { CanAdd = false },
-        };
-        var job = new SweepJob(config, options, rowsEvery: 1);
-        var part = new SharedPart(new Part(0, 0, Count));
-        var helping = Task.Run(() => new PartSimulator(job).TryHelp(part, CancellationToken.None));
-        Assert.Throws<InvalidOperationException>(() => new PartSimulator(job).TryWrite(part, Stream.Null, CancellationToken.None, out _));
-        Assert.True(await helping);
-    }
-
     private static RunRecord Run(
         string root, SweepConfig config, int threads, Func<RunOptions, RunOptions>? change = null, CancellationToken stop = default)
     {
@@ -156,13 +126,11 @@ public sealed class SharedPartTests
 
         public string Format => format;
 
-        public bool CanAdd { get; init; } = true;
-
         public void Clear()
         {
         }
 
-        public void Add(int protocolIndex, ReadOnlySpan<double> varied, in WeatherSummary weather, in Outcome outcome)
+        public void Add(in SimulatedScenarios scenarios)
         {
             if (!_hasBegun)
             {
@@ -173,7 +141,9 @@ public sealed class SharedPartTests
 
         public byte[] Save() => [];
 
-        public bool TryAdd(byte[] saved) => CanAdd;
+        public void AddSaved(byte[] saved)
+        {
+        }
     }
 
     private sealed class FullDisk : MemoryStream

@@ -174,15 +174,15 @@ public sealed class SweepRunnerTests
     }
 
     [Fact]
-    public void A_failed_trial_is_reported_with_its_scenario_version_and_seed()
+    public void A_failure_while_counting_names_the_first_trial_of_its_slice_and_the_seed()
     {
         using var folder = new TemporaryFolder();
         var failure = Assert.Throws<TrialFailedException>(
             () => SmallSweep.Run(folder.Path, SmallSweep.Config(Count), 2, change: options => options with
             { CreateTally = () => new FailingTally() }));
-        Assert.Equal((FailingTally.After / 3, "v2"), (failure.Scenario % SmallSweep.ScenariosPerPart, failure.Protocol));
+        Assert.Equal((FailingTally.After, "v1"), (failure.Scenario % SmallSweep.ScenariosPerPart, failure.Protocol));
         Assert.Equal("small", failure.Origin);
-        MessageAssert.Fits($"…scenario {failure.Scenario} … v2 …seed 7…a rule is broken", failure.Message);
+        MessageAssert.Fits($"…scenario {failure.Scenario} … v1 …seed 7…a rule is broken", failure.Message);
         Assert.Empty(TemporaryFolder.StampsOf(folder.Path));
     }
 
@@ -263,33 +263,41 @@ public sealed class SweepRunnerTests
 
         public void Clear() => inner.Clear();
 
-        public void Add(int protocolIndex, ReadOnlySpan<double> varied, in WeatherSummary weather, in Outcome outcome)
+        public void Add(in SimulatedScenarios scenarios)
         {
-            inner.Add(protocolIndex, varied, in weather, in outcome);
-            watch();
+            inner.Add(in scenarios);
+            for (int trial = 0; trial < scenarios.Outcomes.Length; trial++)
+            {
+                watch();
+            }
         }
 
         public byte[] Save() => inner.Save();
+
+        public void AddSaved(byte[] saved) => inner.AddSaved(saved);
     }
 
     /// <summary>Counts to a number and then fails.</summary>
     private sealed class FailingTally : ITally
     {
-        public const int After = 302;
+        public const int After = 2 * ScenarioBatch.SliceLength;
         private int _count;
 
         public string Format => "failing";
 
         public void Clear() => _count = 0;
 
-        public void Add(int protocolIndex, ReadOnlySpan<double> varied, in WeatherSummary weather, in Outcome outcome)
+        public void Add(in SimulatedScenarios scenarios)
         {
-            if (_count++ == After)
+            _count += scenarios.Count;
+            if (_count > After)
             {
                 throw new ModelViolationException("a rule is broken");
             }
         }
 
         public byte[] Save() => [];
+
+        public void AddSaved(byte[] saved) => throw new NotSupportedException();
     }
 }

@@ -33,8 +33,8 @@ public class ExpectationTests
     {
         var scenario = Scripts.Parse(Scripts.With("", expect: "{\"v2\": {\"path\": \"no_gap\", \"events\": 0}, \"v1\": {}}"));
         var results = ScenarioComparison.Run(scenario).Results;
-        Assert.Equal(RowColumns.Outcome.Count, results[0].Unexpected.Count());
-        Assert.Equal(RowColumns.Outcome.Except([RowColumns.Path, RowColumns.Events]), results[2].Unexpected);
+        Assert.Empty(results[0].Expected);
+        Assert.Equal([RowColumns.Path, RowColumns.Events], RowColumns.Outcome.Where(column => results[2].Of(column) is not null));
         Assert.Empty(results[2].Failed);
     }
 }

@@ -23,8 +23,7 @@ internal static class EstimateWriter
 
         foreach (var (index, column) in table.Columns.Index())
         {
-            var head = new ReportColumn(column.Name, column.Heading, column.IsNumber, column.BeginsGroup);
-            columns.Add(head with { ShownAfter = column.ShownAfter }, row => CellOf(column, row.Cells[index]));
+            columns.Add(new ReportColumn(column.Name, column.Heading, column.IsNumber), row => CellOf(column, row.Cells[index]));
             AddEnds(index, IntervalColumns.Next);
         }
 

@@ -82,7 +82,7 @@ internal sealed record ReportColumn(string Name, string? Heading, bool IsNumber 
     /// <summary>Whether a value in it is not as expected. A terminal shows it in red.</summary>
     internal bool HasFailure { get; init; }
 
-    /// <summary>The column after which it is displayed. In files new columns come last, because programs may read by position.</summary>
+    /// <summary>The column after which it is displayed.</summary>
     internal string? ShownAfter { get; init; }
 }
 
@@ -98,11 +98,6 @@ internal readonly record struct ReportCell(string Text, string Value)
 {
     /// <summary>The interval or count behind the text, shown on hover; null for none.</summary>
     public string? Detail { get; init; }
-
-    /// <summary>
-    /// The length of the bar behind the text, 0…1; null for no bar. The column's <see cref="ReportColumn.OutcomeKind"/> gives its colour.
-    /// </summary>
-    public double? Bar { get; init; }
 
     /// <summary>Whether it says that a promise is broken, so that it stands out.</summary>
     internal bool IsBroken { get; init; }

@@ -68,7 +68,7 @@ internal static class TableWriter
             "tbody", shown.Where(index => index > 0).Select(index => Html.Of(
                 "tr", ("class", table.Columns[index].BeginsGroup ? "group" : null), ("data-versions", table.Columns[index].Version),
                 Html.Of("th", table.Columns[index].Heading, ("scope", "row")),
-                table.Rows.Select(row => Value(table.Columns[index], row, row.Cells[index]))))),
+                table.Rows.Select(row => Value(row, row.Cells[index]))))),
     ];
 
     private static string? StyleOf(ReportColumn column, bool isBroken)
@@ -78,22 +78,7 @@ internal static class TableWriter
         return joined.Length > 0 ? joined : null;
     }
 
-    /// <summary>A value of a turned table, with its bar and hover text.</summary>
-    private static XElement Value(ReportColumn column, ReportRow row, ReportCell cell)
-    {
-        // The bar is SVG, because the page's security policy forbids style attributes. It grows leftwards, behind its number.
-        object content = cell.Bar is > 0 and var bar && column.OutcomeKind is { } outcome
-            ? new[]
-            {
-                Html.Of(
-                    "svg", ("class", "ws bar"), ("viewBox", "0 0 100 1"), ("preserveAspectRatio", "none"), ("aria-hidden", "true"),
-                    Html.Of("rect", ("class", Theme.OutcomeStyle(outcome, shade: 0)),
-                        ("x", (100 - (100 * bar)).ToString("0.##", CultureInfo.InvariantCulture)),
-                        ("width", (100 * bar).ToString("0.##", CultureInfo.InvariantCulture)), ("height", "1"))),
-                Html.Of("span", cell.Text),
-            }
-            : cell.Text;
-        return Html.Of(
-            "td", ("class", cell.IsBroken ? "number broken" : "number"), ("title", cell.Detail), ("data-versions", row.Version), content);
-    }
+    /// <summary>A value of a turned table, with its hover text.</summary>
+    private static XElement Value(ReportRow row, ReportCell cell) => Html.Of(
+        "td", ("class", cell.IsBroken ? "number broken" : "number"), ("title", cell.Detail), ("data-versions", row.Version), cell.Text);
 }

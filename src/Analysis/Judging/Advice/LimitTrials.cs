@@ -107,9 +107,9 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     }
 
     /// <summary>One length is five years. Two are the most that a config allows.</summary>
-    private Design Extended(Change[] changes, int lengths, long leastEvents = _eventsPerTrial)
+    private Design Extended(Change[] changes, int lengths)
     {
-        var events = Math.Clamp(_specs.Support(EventBudget).Max, leastEvents, EventBudget.Max / 2);
+        var events = Math.Clamp(_specs.Support(EventBudget).Max, _eventsPerTrial, EventBudget.Max / 2);
         var design = Design.Of(study.Version).With(changes);
         var horizon = new SettingChange(Horizon, lengths * Horizon.Max / 2);
         var budget = new SettingChange(EventBudget, lengths * events);

@@ -77,15 +77,10 @@ internal sealed class ProtocolTotals : CountGroup
 
     /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts =>
-        [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), .. _numbers.Take(TrialNumber.ReleasedCount)];
+        [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), .. _numbers];
 
     /// <inheritdoc/>
-    internal override IEnumerable<ICounts> LaterParts => [WithoutTime, .. LaterPartsOf([this])];
-
-    /// <summary>Numbers added after Release 1, each for all protocols, because saved counts may have only the first few.</summary>
-    internal static IEnumerable<ICounts> LaterPartsOf(IReadOnlyList<ProtocolTotals> protocols) =>
-        Enumerable.Range(0, TrialNumber.All.Count).Skip(TrialNumber.ReleasedCount)
-            .SelectMany(number => protocols.Select(totals => totals._numbers[number]));
+    internal override IEnumerable<ICounts> LaterParts => [WithoutTime];
 
     /// <summary>Trials with a certain outcome.</summary>
     public long CountOf(OutcomeKind outcome) => _kinds.Where((_, kind) => TrialKind.OutcomeOf(kind) == outcome).Sum();

@@ -40,18 +40,10 @@ internal sealed class SweepAccumulator : CountGroup
     /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [.. _totals, .. _pairs, .. _maps];
 
-    /// <inheritdoc/>
     internal override IEnumerable<ICounts> LaterParts =>
-    [
-        .. IsFromConstructor ? [Counters(new long[1])] : Added.AsEnumerable<ICounts>(),
-        .. IsOfEarlierRelease ? [] : _totals.Select(totals => totals.WithoutTime),
-        .. Appended,
-        .. ProtocolTotals.LaterPartsOf(_totals),
-    ];
+        [.. Added, .. IsOfEarlierRelease ? [] : _totals.Select(totals => totals.WithoutTime), .. Appended];
 
-    private bool IsFromConstructor => Added.Length == 0 && !IsOfEarlierRelease;
-
-    /// <summary>Counts that Releases 1 and 2 lack. Empty for their folders, and after the public constructor.</summary>
+    /// <summary>Counts that the folders of Releases 1 and 2 lack.</summary>
     internal IAddedCounts[] Added { get; init; } = [];
 
     /// <summary>Counts added in version 11 or later. They are saved after all of version 10, so its receipts can still be added.</summary>
@@ -116,10 +108,7 @@ internal sealed class SweepAccumulator : CountGroup
     }
 
     /// <summary>Whether another accumulator has exactly the same counts.</summary>
-    public bool HasCountsOf(SweepAccumulator other) =>
-        (Added.Length, Appended.Length, IsOfEarlierRelease) == (other.Added.Length, other.Appended.Length, other.IsOfEarlierRelease)
-        ? Save().AsSpan().SequenceEqual(other.Save())
-        : SaveWithoutAdded().AsSpan().SequenceEqual(other.SaveWithoutAdded());
+    public bool HasCountsOf(SweepAccumulator other) => Save().AsSpan().SequenceEqual(other.Save());
 
     /// <summary>The summary of everything counted so far.</summary>
     /// <param name="protocols">The protocols, in the order of their indexes.</param>
@@ -133,33 +122,6 @@ internal sealed class SweepAccumulator : CountGroup
         }
 
         return new SweepSummary([.. _totals.Select((totals, index) => ProtocolSummary.Of(protocols[index], totals))], hasFailover);
-    }
-
-    /// <summary>
-    /// The public constructor has no config, so it cannot allocate <see cref="Added"/>. Such an accumulator skips that section of a
-    /// receipt, which starts with the scenario count, and saves a 0 in its place.
-    /// </summary>
-    internal override void AddWhole(ref CountReader reader)
-    {
-        var before = _totals[0].TrialCount;
-        AddSaved(ref reader);
-        var ahead = reader;
-        var first = IsFromConstructor && !ahead.IsAtEnd ? ahead.Read() : 0;
-        if (first == 0)
-        {
-            AddLaterParts(ref reader);
-        }
-        else if (first != _totals[0].TrialCount - before)
-        {
-            throw CountReader.Damaged();
-        }
-    }
-
-    private byte[] SaveWithoutAdded()
-    {
-        var writer = new CountWriter();
-        Save(writer);
-        return writer.ToArray();
     }
 }
 

@@ -14,7 +14,7 @@ namespace WalSweep.Analysis.Counting;
 /// Counts everything that the report needs while a sweep runs, and saves it in each part's receipt. That slows the sweep slightly, but
 /// recounting rows would not work for sweeps that store only some of them.
 /// </summary>
-internal sealed class SweepTally : ITally, IBulkTally, IVersionedTally
+internal sealed class SweepTally : ITally
 {
     /// <summary>Increase when released counts change in content, order or meaning.</summary>
     private const int _version = 13;
@@ -35,8 +35,6 @@ internal sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     private SweepAccumulator Counts => field ??= CountsOf(_config);
 
     private TrialBatch Batch => field ??= new(_config, BatchScenariosOf(_config));
-
-    private int[] OwnColumns => field ??= SweepColumns.OwnColumnsOf(SweepColumns.SchemaOf(_config));
 
     private int[] VariedInUse => field ??= [.. Enumerable.Range(0, Batch.Varied.Length).Where(Counts.Reads)];
 
@@ -74,7 +72,7 @@ internal sealed class SweepTally : ITally, IBulkTally, IVersionedTally
         };
     }
 
-    ITally IVersionedTally.CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
+    public ITally CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
 
     /// <inheritdoc/>
     public void Clear()
@@ -83,28 +81,7 @@ internal sealed class SweepTally : ITally, IBulkTally, IVersionedTally
         Batch.Clear();
     }
 
-    /// <inheritdoc/>
-    public void Add(int protocolIndex, ReadOnlySpan<double> varied, in WeatherSummary weather, in Outcome outcome)
-    {
-        Batch.SetTrial(protocolIndex, in outcome);
-        for (var own = 0; own < Batch.Own.Length; own++)
-        {
-            Batch.Own[own][Batch.TrialCount + protocolIndex] = varied[OwnColumns[own]];
-        }
-
-        if (protocolIndex < Batch.ProtocolCount - 1)
-        {
-            return;
-        }
-
-        Batch.SetWeather(Batch.ScenarioCount, weather.Ordinal, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
-        if (Batch.AddScenario(varied, weather.FirstOutageS, _mode.Of(varied)))
-        {
-            Count();
-        }
-    }
-
-    void IBulkTally.Add(in SimulatedScenarios scenarios)
+    public void Add(in SimulatedScenarios scenarios)
     {
         if (!Batch.HasRoomFor(scenarios.Count))
         {
@@ -121,12 +98,7 @@ internal sealed class SweepTally : ITally, IBulkTally, IVersionedTally
         return Counts.SaveReusing(_writer);
     }
 
-    /// <inheritdoc/>
-    public bool TryAdd(byte[] saved)
-    {
-        Counts.AddSaved(saved);
-        return true;
-    }
+    public void AddSaved(byte[] saved) => Counts.AddSaved(saved);
 
     /// <summary>The counts that a version added, in saved order. The list of a released version must not change.</summary>
     private static IAddedCounts[] AddedIn(int version, SweepConfig config, IReadOnlyList<SweepMap> maps) => version switch

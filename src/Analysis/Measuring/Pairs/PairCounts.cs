@@ -80,20 +80,11 @@ internal enum PairedTime : byte
     Exposed = 4,
 }
 
-/// <summary>All times that are compared, and their names.</summary>
+/// <summary>All times that are compared.</summary>
 internal static class PairedTimes
 {
     /// <summary>All of them, in the order of tables.</summary>
     public static ImmutableArray<PairedTime> All { get; } = [.. Enum.GetValues<PairedTime>()];
-
-    private static readonly string[] _labels =
-    [
-        "recovery", "recovery without PromotionHold", "recovery minus fastest possible", "writes blocked",
-        "fewer durable copies than promised",
-    ];
-
-    /// <summary>The display name.</summary>
-    public static string Label(PairedTime time) => _labels[(int)time];
 
     /// <summary>The values in a batch, by trial; NaN for a trial that has none.</summary>
     internal static double[] In(TrialBatch batch, PairedTime time) => time switch

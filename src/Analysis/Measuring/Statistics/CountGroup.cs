@@ -68,18 +68,7 @@ internal abstract class CountGroup : ICounts
         }
 
         var reader = new CountReader(saved[..^sizeof(uint)]);
-        AddWhole(ref reader);
-    }
-
-    /// <summary>Adds all that <see cref="Save()"/> wrote before the checksum.</summary>
-    internal virtual void AddWhole(ref CountReader reader)
-    {
         AddSaved(ref reader);
-        AddLaterParts(ref reader);
-    }
-
-    private protected void AddLaterParts(ref CountReader reader)
-    {
         foreach (var part in LaterParts)
         {
             if (!reader.IsAtEnd)

@@ -166,7 +166,7 @@ internal sealed class TrialBatch
     {
         var row = TrialCount + protocolIndex;
         (HoldS[row], BestRecoveryS[row]) = (outcome.HoldS, outcome.BestRecoveryS);
-        _writesFailover = true; // The arrays are public, so the caller may have changed them.
+        _writesFailover = true; // The caller may have changed the arrays.
         SetTrials(row, new(in outcome));
     }
 

@@ -13,8 +13,6 @@ internal static class MapTable
     /// <param name="map">The map.</param>
     public static ReportTable Of(SweepConfig config, MapCounts map)
     {
-        ArgumentNullException.ThrowIfNull(config);
-        ArgumentNullException.ThrowIfNull(map);
         var (x, y) = (map.Map.X.Axis, map.Map.Y.Axis);
         var columns = new TableColumns<(int Version, int X, int Y, OutcomeCounts Counts)>
         {

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 
 namespace WalSweep.Sweep.Parquet;
 
@@ -55,7 +56,7 @@ internal readonly struct ChunkCheck(Column column, ChunkInfo chunk, Place place)
             throw Error(position, $"expected a page of {page.UnpackedBytes} bytes, found {unpacked}");
         }
 
-        return chunk.IsCompressed || Crc32.Compute(content) == page.Checksum ? page
+        return chunk.IsCompressed || Crc32.HashToUInt32(content) == page.Checksum ? page
             : throw Error(page.ContentStart, $"the page is damaged: its checksum is {Format.Checksum(content)}, not {page.Checksum:x8}");
     }
 

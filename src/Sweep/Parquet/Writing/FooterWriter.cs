@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 
 namespace WalSweep.Sweep.Parquet;
 
@@ -103,7 +104,7 @@ internal sealed class FooterWriter(TableSchema schema)
         }
 
         thrift.EndStruct(outermost);
-        uint checksum = Crc32.Compute(_footer.Written);
+        uint checksum = Crc32.HashToUInt32(_footer.Written);
         checksum.TryFormat(_footer.Written.Slice(checksumEnd - 8, 8), out _, "x8", CultureInfo.InvariantCulture);
         int length = _footer.Length;
         _footer.WriteUInt32((uint)length);

@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
@@ -160,7 +162,7 @@ internal sealed class DataPageWriter
         thrift.Int32(1, (int)kind);
         thrift.Int32(2, content.Length);
         thrift.Int32(3, content.Length);
-        thrift.Int32(4, (int)Crc32.Compute(content.Written));
+        thrift.Int32(4, (int)Crc32.HashToUInt32(content.Written));
         int outer = thrift.BeginStruct(kind == PageKind.Dictionary ? 7 : 5);
         thrift.Int32(1, valueCount);
         thrift.Int32(2, (int)encoding);

@@ -16,7 +16,7 @@ internal static partial class SamplePages
         Finding = "What was found.",
         Numbers =
             new ReportTable("few", "Few", [new("version", "version"), new("caught_up", "caught up") { OutcomeKind = OutcomeKind.CaughtUp }],
-            [new([new("V1", "v1"), new("24 %", "") { Bar = 0.24, Detail = "24 of 100" }], "v1")])
+            [new([new("V1", "v1"), new("24 %", "") { Detail = "24 of 100" }], "v1")])
         { IsTurned = true, IsOfPageOnly = true },
     };
 

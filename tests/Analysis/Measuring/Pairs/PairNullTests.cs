@@ -60,7 +60,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
 
         output.WriteLine($"seeds {FirstSeed} and {SecondSeed}, {Replications} replications of {PairsEach} pairs, 5 %: "
             + $"caught up significant {significant[0]}, safe {significant[1]}; "
-            + $"means missed {string.Join(", ", PairedTimes.All.Select(time => $"{PairedTimes.Label(time)} {missed[(int)time]}"))}");
+            + $"means missed {string.Join(", ", PairedTimes.All.Select(time => $"{time} {missed[(int)time]}"))}");
         Assert.All(significant, count => AssertRate(count, 0.02, Level));
         Assert.All(missed, count => AssertRate(count, 0.03, 0.06));
     }

@@ -103,13 +103,7 @@ internal sealed record EstimateColumn(string Name, string? Heading, ColumnRole R
 {
     public IntervalColumns Interval { get; init; }
 
-    public bool IsNumber { get; init; } = Role == ColumnRole.Estimate;
-
-    /// <summary>Whether a page sets it apart from the column before.</summary>
-    public bool BeginsGroup { get; init; }
-
-    /// <summary>The column after which people see it, if a file must have it later.</summary>
-    public string? ShownAfter { get; init; }
+    public bool IsNumber => Role == ColumnRole.Estimate;
 }
 
 /// <summary>The version gives the bars their colour, and a page hides the row with it.</summary>

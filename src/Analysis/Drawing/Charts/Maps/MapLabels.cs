@@ -115,18 +115,18 @@ internal sealed class MapLabels
         }
     }
 
-    internal void Avoid(ReadOnlySpan<PointPx> line, double radiusPx = 0)
+    internal void Avoid(ReadOnlySpan<PointPx> line)
     {
         for (var at = 1; at < line.Length; at++)
         {
-            _obstacles.Add(new(line[at - 1], line[at], radiusPx));
+            _obstacles.Add(new(line[at - 1], line[at], RadiusPx: 0));
         }
     }
 
-    internal void Add(MapLabel[]? lines, double apartPx = 0)
+    internal void Add(MapLabel[]? lines)
     {
         Placed.AddRange(lines ?? []);
-        _obstacles.AddRange((lines ?? []).Select(line => new Obstacle(line.Spine.From, line.Spine.To, MapLabel.RadiusPx + apartPx)));
+        _obstacles.AddRange((lines ?? []).Select(line => new Obstacle(line.Spine.From, line.Spine.To, MapLabel.RadiusPx)));
     }
 
     /// <summary>Whether some lines of text touch nothing, when moved by <paramref name="shift"/>.</summary>

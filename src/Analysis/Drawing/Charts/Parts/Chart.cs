@@ -17,11 +17,6 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
 
     internal bool HasGrid { get; init; } = true;
 
-    /// <summary>What the page draws behind the series. Slides have no layers.</summary>
-    internal IReadOnlyList<Panel.Layer> Behind { get; init; } = [];
-
-    internal IReadOnlyList<Panel.Layer> InFront { get; init; } = [];
-
     /// <summary>Lines behind the series, each at a value of the horizontal axis.</summary>
     internal IReadOnlyList<(double X, string Style)> VerticalLines { get; init; } = [];
 
@@ -79,7 +74,7 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
             YTitle = Y.Title,
             XTicks = X.TicksAlong(box.Width, isVertical: false),
             YTicks = Y.TicksAlong(box.Height, isVertical: true),
-            Layers = [.. Behind, DrawSeries, .. InFront],
+            Layers = [DrawSeries],
         };
     }
 }

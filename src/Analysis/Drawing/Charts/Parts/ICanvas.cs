@@ -23,9 +23,6 @@ internal interface ICanvas
     /// <summary>A line through points.</summary>
     void Line(ReadOnlySpan<PointPx> points, string style);
 
-    /// <summary>A line with a tooltip, if the canvas supports that.</summary>
-    void Line(ReadOnlySpan<PointPx> points, string style, string tooltip) => Line(points, style);
-
     internal void Outline(BoxPx box, string style) =>
         Line([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom), new(box.X, box.Y)], style);
 

@@ -105,8 +105,8 @@ internal sealed record LegendItem(string Text, double SampleWidthPx, Action<ICan
     internal static LegendItem OfArea(string text, string style) => OfAreas(text, [style], _swatchWidthPx);
 
     /// <summary>A bar of styles side by side, such as the shades of a colour.</summary>
-    internal static LegendItem OfAreas(string text, IReadOnlyList<string> styles, double widthPx = LineWidthPx,
-        Action<ICanvas, BoxPx>? mark = null) => new(text, widthPx, (canvas, sample) =>
+    internal static LegendItem OfAreas(string text, IReadOnlyList<string> styles, double widthPx = LineWidthPx) =>
+        new(text, widthPx, (canvas, sample) =>
     {
         var width = sample.Width / styles.Count;
         canvas.BeginGroup("cells");
@@ -116,7 +116,6 @@ internal sealed record LegendItem(string Text, double SampleWidthPx, Action<ICan
         }
 
         canvas.EndGroup();
-        mark?.Invoke(canvas, sample);
         canvas.Outline(sample, "frame");
     });
 

@@ -44,9 +44,6 @@ internal sealed record Panel(PlotArea Area)
 
     internal bool HasGrid { get; init; }
 
-    /// <summary>Without a frame the panel has only a baseline, and text can run over its sides.</summary>
-    internal bool HasFrame { get; init; } = true;
-
     /// <summary>The hover texts of the cells, if any.</summary>
     internal CellGrid? Texts { get; init; }
 
@@ -70,15 +67,7 @@ internal sealed record Panel(PlotArea Area)
         }
 
         DrawMarks(canvas, box);
-        if (HasFrame)
-        {
-            canvas.Outline(box, "frame");
-        }
-        else
-        {
-            canvas.Line([new(box.X, box.Bottom), new(box.Right, box.Bottom)], "edge");
-        }
-
+        canvas.Outline(box, "frame");
         if (Texts is not null)
         {
             // Last, because anything drawn on top would catch the pointer.

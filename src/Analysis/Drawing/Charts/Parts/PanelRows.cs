@@ -18,9 +18,7 @@ internal sealed record PanelRows(int Count, int Columns, double TopPx, double Wi
     /// <summary>The room below each panel, for its horizontal axis.</summary>
     internal double BelowPx { get; init; } = 52;
 
-    internal double MostWidthPx { get; init; } = double.PositiveInfinity;
-
-    internal double PlotWidthPx => Math.Min(MostWidthPx, Math.Floor((WidthPx - LeftPx - RightPx - ((Columns - 1) * GapPx)) / Columns));
+    internal double PlotWidthPx => Math.Floor((WidthPx - LeftPx - RightPx - ((Columns - 1) * GapPx)) / Columns);
 
     internal double BottomPx => TopPx + ((Count + Columns - 1) / Columns * RowHeightPx);
 

@@ -98,8 +98,6 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
 
     public void Line(ReadOnlySpan<PointPx> points, string style) => Path(points, style, isClosed: false);
 
-    public void Line(ReadOnlySpan<PointPx> points, string style, string tooltip) => Path(points, style, isClosed: false, tooltip);
-
     public void Area(ReadOnlySpan<PointPx> points, string style) => Path(points, style, isClosed: true);
 
     public void Text(PointPx at, string text, string style, Anchor anchor = Anchor.Start, bool turned = false)
@@ -171,7 +169,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         return path.ToString();
     }
 
-    private void Path(ReadOnlySpan<PointPx> points, string style, bool isClosed, string? tooltip = null)
+    private void Path(ReadOnlySpan<PointPx> points, string style, bool isClosed)
     {
         var path = new StringBuilder(grids is null ? "" : Compact(points, _pagePx));
         foreach (PointPx point in grids is null ? points : [])
@@ -179,7 +177,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
             path.Append(path.Length == 0 ? 'M' : 'L').Append(Number(point.X)).Append(' ').Append(Number(point.Y));
         }
 
-        if (grids is not null && !isClosed && string.IsNullOrEmpty(tooltip))
+        if (grids is not null && !isClosed)
         {
             if (style != _linesStyle)
             {
@@ -193,7 +191,6 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
 
         Start("path", style);
         xml.WriteAttributeString("d", path.Append(isClosed ? "Z" : "").ToString());
-        WriteTooltip(tooltip);
         xml.WriteEndElement();
     }
 
