@@ -48,7 +48,6 @@ internal static class ReportSlides
         ChartsContent charts => BoundarySlide.Of(charts.Row, charts.Origin),
         LossContent loss => StorySlides.Loss(loss.Story),
         StepsContent steps => StorySlides.Steps(steps.Chart),
-        LimitsContent limits => LimitsSlide.Of(limits.Summary),
         RegionContent region => MapSlide.Of(region.Chart),
         ClusterContent cluster => MapSlide.Of(cluster.Row),
         RightChoiceContent choice => MapSlide.Of(choice.Map),

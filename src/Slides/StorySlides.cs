@@ -4,12 +4,12 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Analysis.Timeline;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Slides;
 
-/// <summary>The slides that tell the story, besides the maps and V2's limits. </summary>
+/// <summary>The slides that tell the story, besides the maps and V2's limits.</summary>
 internal static class StorySlides
 {
     /// <summary>The title says what the sweep found. What to build comes later.</summary>
@@ -21,7 +21,9 @@ internal static class StorySlides
             return null;
         }
 
-        var table = answer.Deciding is { } deciding ? DecidingSection.Table(deciding, DecidingSection.MainRows(deciding, 1)) : answer.Measures;
+        var table = answer.Deciding is { } deciding
+            ? DecidingSection.Table(deciding, DecidingSection.MainRows(deciding, 1))
+            : answer.Measures;
         var mixed = MixedChoices.Find(findings.Config, findings.Versions) is { } choices ? $", averaged over {choices.OnSlide}" : "";
         string?[] origin = [$"{MapFigures.Subtitle(findings)}{mixed}.", ControlPlaneShare.Assumption(findings)];
         var sentences = string.Join(' ', answer.Sentences).Split(". ", count: 2);

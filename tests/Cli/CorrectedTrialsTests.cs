@@ -8,6 +8,9 @@ namespace WalSweep.Tests.Cli;
 /// <summary>A folder with trials that were stored before a correction (docs/model.md §24) is not damaged.</summary>
 public sealed class CorrectedTrialsTests : IDisposable
 {
+    /// <summary>The defaults of the releases whose digests these tests have.</summary>
+    private const string _oldDefaults = """ "rebuild_tail": "held", "catchup_rate": { "of": "write_rate", "times": 5 } """;
+
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -21,7 +24,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     public void Without_the_corrections_rows_have_the_bytes_of_Release_7(string digest, string version, string parameters, string weather)
     {
         var config = Configs.Parse($$"""
-            { "name": "old", "count": 200, "protocols": ["{{version}}"], "parameters": { {{parameters}} },
+            { "name": "old", "count": 200, "protocols": ["{{version}}"], "parameters": { {{parameters}}, {{_oldDefaults}} },
               "weather": { "outage": { "uniform": ["1s", "90s"] }{{weather}} } }
             """);
         Assert.Equal(digest, ReceiptOf(new(Run("old", config.Uncorrected()))).Sha256[..16]);
@@ -135,7 +138,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     [Fact]
     public void Rows_in_which_the_first_primary_forgot_its_base_are_intact()
     {
-        var old = new ResultsLayout(Run("old", ResumingEmpty(settings: "").AsInEarlierReleases()[0]));
+        var old = new ResultsLayout(Run("old", ResumingEmpty(_oldDefaults).AsInEarlierReleases()[0]));
         Assert.Equal("0a045ec65927a4ef", ReceiptOf(old).Sha256[..16]);
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "verify", old.Root).Output, "corrects some of its trials");
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "replay", old.Root, "--scenario", "135").Output, "The stored row is intact");
@@ -145,7 +148,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     [Heavy]
     public void The_report_does_not_blame_the_shared_link_for_a_forgotten_base()
     {
-        var config = ResumingEmpty(""", "rebuild_tail": "shared" """);
+        var config = ResumingEmpty(""" "rebuild_tail": "shared" """);
         var old = new ResultsLayout(Run("old", config.AsInEarlierReleases()[0]));
         Assert.NotEqual(ReceiptOf(new(Run("new", config))).Sha256, ReceiptOf(old).Sha256);
         var errors = TestCli.Expect(ExitCode.Done, "report", old.Root, "--no-slides").Errors;
@@ -156,7 +159,7 @@ public sealed class CorrectedTrialsTests : IDisposable
         { "name": "empty", "count": 200, "durability": "best_effort",
           "protocols": [{ "name": "empty", "of": "v2_recommended",
             "rules": { "epoch_on_restart": "even_empty", "promotion": "v1_5", "lagging": "v1", "recoverability": "v1" } }],
-          "parameters": { "replicas": 1, "write_rate": "1k/s", "plan_delay": "5min"{{settings}} },
+          "parameters": { "replicas": 1, "write_rate": "1k/s", "plan_delay": "5min", {{settings}} },
           "weather": { "outage": "5min", "primary_losses": 3, "primary_loss_delay": "290s", "primary_loss_gap": "10s",
             "primary_loss": { "choice": ["1s", "1min"] }, "disk_loss_probability": 0.3 } }
         """);

@@ -59,7 +59,7 @@ public sealed class FailOnTests : IDisposable
     {
         const string Weather = "'weather': { 'outage': '30s', 'primary_losses': 1, 'primary_loss': '10min' }";
         string With(string lease) =>
-            $"'of': '{version}', 'parameters': {{ 'catchup_rate': '2k/s', 'lease_timeout': '{lease}' }}";
+            $"'of': '{version}', 'parameters': {{ 'rebuild_tail': 'held', 'catchup_rate': '2k/s', 'lease_timeout': '{lease}' }}";
         var (printed, _) = Expect(ExitCode.Unequal, [.. DiffOfTwo(Weather, With("10s"), With("3min")), "--fail-on", "longer_pause"]);
         Assert.Matches("(?s)writes stop clearly longer +50 .*not recovered +100 % +100 %", printed);
     }
@@ -150,7 +150,8 @@ public sealed class FailOnTests : IDisposable
     [Fact]
     public void An_example_fits_one_screen_and_names_the_command_for_the_rest()
     {
-        string[] diff = ["diff", Sweep(_outages, "'of': 'v2', 'parameters': { 'catchup_rate': '2.1k/s' }"), "v2", "new", "--scenario", "3"];
+        const string Slow = "'of': 'v2', 'parameters': { 'catchup_rate': '2.1k/s', 'rebuild_tail': 'held' }";
+        string[] diff = ["diff", Sweep(_outages, Slow), "v2", "new", "--scenario", "3"];
         var brief = RunWith(streams => streams with { OutputIsTerminal = true, Width = 80 }, diff).Output;
         MessageAssert.InOrder(brief, "differ from", "V2: completed at", "-> InSync", "new: failed at", "-> NeedsRebuild", "-> Failed");
         var lines = brief.TrimEnd().Split('\n');

@@ -37,8 +37,6 @@ public sealed class InputProtectionTests : IDisposable
     [InlineData("why @d/example-1.json v2 slower --out @d", "example-1.json", Sweep)]
     [InlineData("why @input v2 slower --out @linked", "example-6-v1_5.svg", Sweep)]
     [InlineData("why @log.json v2 slower --out @d", "effects.svg", Outages)]
-    [InlineData("settings @input --svg @d/a.json", "a.json", Sweep)]
-    [InlineData("settings @log.json --csv @d/o.csv", "o.csv", Outages)]
     [InlineData("replay @input --protocol v2 --svg @d/s.json", "s.json", Script)]
     [InlineData("replay @log.json --scenario 0 --protocol v2 --png @d/o.csv", "o.csv", Outages)]
     [InlineData("compare @input --out @d", "compare.csv", Script)]

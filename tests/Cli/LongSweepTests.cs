@@ -8,7 +8,7 @@ public sealed class LongSweepTests
 {
     /// <summary>One outage in 100 needs a copy, and only scenario 0 has rows.</summary>
     private const string _sampled = """
-        { "name": "night", "count": 1000, "rows": { "every": 1000 }, "protocols": ["v2"],
+        { "name": "night", "count": 1000, "rows": { "every": 1000 }, "protocols": ["v2"], "parameters": { "rebuild_tail": "held" },
           "weather": { "outage": { "choice": { "values": ["1s", "1h"], "weights": [99, 1] } } } }
         """;
 

@@ -35,9 +35,9 @@ public sealed class ReviewTests
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
         MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("keeps the WAL that a replica needs"));
         MessageAssert.Names(pages[9], Packed("by construction"), Packed("of its rebuilds"));
-        Assert.Single(pages, page => page.Contains(Packed(FourChoices.Condition), StringComparison.Ordinal));
+        Assert.Single(pages, page => page.Contains(Packed(RecommendedChanges.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
-        MessageAssert.Names(pages[8], Packed(FourChoices.Formula), Packed("Both designs stream"));
+        MessageAssert.Names(pages[8], Packed(RecommendedChanges.Formula), Packed("Both designs stream"));
         var choice = ChoiceRow.Of(report.Findings().LimitEvidence!.Forced!, ProtocolVersion.V2, report.Findings().Config.Protocols)!;
         MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
         Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
@@ -100,7 +100,8 @@ public sealed class ReviewTests
         var report = ReportOf("my-cluster", 300, changes);
         var slide = StorySlides.Answer(report)!;
         MessageAssert.Names(slide.Title, "patient catches up");
-        var tailsS = report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
+        var tailsS =
+            report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);
         MessageAssert.InOrder(PagesOf(Slide.ToPdf("", [slide]))[0], [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
     }
@@ -123,7 +124,8 @@ public sealed class ReviewTests
         {
             // No slide drops a warning on safety, stalled writes or the link, or V1.5's share as built.
             var answer = report.Answer();
-            string?[] warnings = [findings.StoppedWrites, .. answer.Safety, answer.Link, .. findings.CaveatOnV15, findings.Steps?.LossesOfV15?.Caveat];
+            string?[] warnings =
+                [findings.StoppedWrites, .. answer.Safety, answer.Link, .. findings.CaveatOnV15, findings.Steps?.LossesOfV15?.Caveat];
             caption = Regex.Replace(caption, $@"Without {LossesOfV15.Gates}, .*?\.( |$)", "");
             caption = warnings.OfType<string>()
                 .Aggregate(caption, (rest, warning) => Regex.Replace(rest, $@"{Regex.Escape(warning)}\.?", ""));

@@ -47,13 +47,15 @@ public sealed class StorySlideTests
     public void The_first_slide_has_the_headline_and_the_rows_of_the_answer()
     {
         var (report, simulated) = _rounds.Value;
-        var stranded = simulated.Trials.Where(trial => trial.Version == _v15).Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
+        var stranded =
+            simulated.Trials.Where(trial => trial.Version == _v15).Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
         var slide = StorySlides.Answer(report)!;
         Assert.Equal($"V1.5 never recovers in {NumberText.RarePercent(stranded)} of outages, and V2 in none.", slide.Title);
 
         var deciding = report.Findings().Deciding!;
         var advice = DecidingSection.Table(deciding, [deciding.Advice!]);
-        MessageAssert.Names(TextOf(slide), Packed(string.Concat(advice.ShownColumns().Select(column => advice.Rows[0].Cells[column].Text))));
+        MessageAssert.Names(
+            TextOf(slide), Packed(string.Concat(advice.ShownColumns().Select(column => advice.Rows[0].Cells[column].Text))));
         MessageAssert.Names(slide.Caption, "under V2 unless a disk dies");
     }
 
@@ -72,7 +74,8 @@ public sealed class StorySlideTests
         var findings = ReportOf("regions", 3000).Findings();
         var losses = findings.LossesOfV15!;
         var (asBuilt, ours) = (LossesOfV15.ShareText(losses.AsBuilt), LossesOfV15.ShareText(losses.WithoutGates));
-        MessageAssert.InOrder(StorySlides.Loss(findings.Safety.Loss!).Caption, "as SeaweedFS built it", "never resume", LossesOfV15.Gates, ours);
+        MessageAssert.InOrder(
+            StorySlides.Loss(findings.Safety.Loss!).Caption, "as SeaweedFS built it", "never resume", LossesOfV15.Gates, ours);
 
         var steps = StorySlides.Steps(findings.Steps!);
         MessageAssert.InOrder(steps.Caption, "As SeaweedFS built it", asBuilt, "never resume", LossesOfV15.Gates);

@@ -27,14 +27,14 @@ internal static class UnitText
             return Of(seconds, TimeUnits, space);
         }
 
-        var wholeS = Math.Round(seconds);
+        var wholeS = Nearest(seconds);
         if (Math.Abs(wholeS) < MinutesFromS && wholeS % 60 != 0)
         {
             return Of(wholeS, [(1, "s")], space);
         }
 
         var step = Math.Abs(seconds) < 10 * size ? size / 10 : size;
-        return Of(step * Math.Round(seconds / step, MidpointRounding.AwayFromZero), TimeUnits, space);
+        return Of(step * Nearest(seconds / step), TimeUnits, space);
     }
 
     public static string Bytes(double bytes, int extraDigits = 0) => Of(bytes, ByteUnits, " ", extraDigits);
@@ -68,4 +68,6 @@ internal static class UnitText
     /// <summary>The largest unit not above the value. By default, a value that would round up to the next unit gets that one.</summary>
     public static (double Size, string Name) UnitFor(double value, (double Size, string Name)[] units, double leastShare = 0.9995) =>
         units.FirstOrDefault(unit => Math.Abs(value) >= unit.Size * leastShare, units[^1]);
+
+    private static double Nearest(double value) => Math.Floor(value + 0.5);
 }

@@ -23,9 +23,6 @@ internal readonly ref struct SimulatedScenarios(
 
     public ReadOnlySpan<double> VariedOf(int scenario) => _varied.Slice(scenario * _variedCount, _variedCount);
 
-    /// <summary>One row's part of <see cref="OwnValues"/>.</summary>
-    public ReadOnlySpan<double> OwnValuesOf(int row) => OwnValues.Slice(row * OwnCount, OwnCount);
-
     /// <summary>Copies one own parameter's values in all rows.</summary>
     public void CopyOwn(int parameter, Span<double> column)
     {

@@ -16,9 +16,6 @@ internal static class ScenarioFolder
     /// <exception cref="ConfigException">A scenario is missing, unreadable or invalid, or two share a name.</exception>
     public static IReadOnlyList<NamedScenario> Load(IReadOnlyList<string> asked) => Load(asked, Shipped);
 
-    /// <summary>Whether a word is the name of a shipped scenario, and not a path.</summary>
-    public static bool IsShipped(string word) => FieldRules.IsName(word) && !Path.Exists(word) && File.Exists(ShippedPath(Shipped, word));
-
     /// <summary>Lets tests locate the shipped scenarios from another folder.</summary>
     internal static IReadOnlyList<NamedScenario> Load(IReadOnlyList<string> asked, string shippedFolder)
     {

@@ -19,7 +19,8 @@ public sealed class AnswerTests
     [Theory]
     [InlineData("\"30MiB/s\"", "\"4GiB\"", """{ "log_uniform": ["5s", "1h"] }""", ": after 137 s.")]
     [InlineData("""{ "uniform": ["1MiB/s", "90MiB/s"] }""", "\"4GiB\"", "\"100s\"", ": above 41 MiB/s of writes.")]
-    [InlineData("\"30MiB/s\"", """{ "uniform": ["1GiB", "9GiB"] }""", "\"100s\"", ": retention_bytes must exceed the 2.93 GiB that are written.")]
+    [InlineData(
+        "\"30MiB/s\"", """{ "uniform": ["1GiB", "9GiB"] }""", "\"100s\"", ": retention_bytes must exceed the 2.93 GiB that are written.")]
     [InlineData("""{ "uniform": ["1MiB/s", "90MiB/s"] }""", "\"4GiB\"", """{ "log_uniform": ["5s", "1h"] }""", ".")]
     public void The_second_line_solves_the_boundary_for_its_one_varying_input(string writes, string retention, string outage, string end) =>
         Assert.Equal(
@@ -37,7 +38,8 @@ public sealed class AnswerTests
             "weather": { "outage": "30min" }
             """, _v2);
 
-        Assert.Equal("V2 never recovers when the writes fill the link: rebuild_rate must exceed the 40 MB/s that are written.", sweep.Where);
+        Assert.Equal(
+            "V2 never recovers when the writes fill the link: rebuild_rate must exceed the 40 MB/s that are written.", sweep.Where);
         Assert.Matches(@"\nrebuild_rate=[4-8]\dMB/s 0 % none", sweep.Text);
     }
 
@@ -48,7 +50,8 @@ public sealed class AnswerTests
 
     /// <summary>100,000 writes of 4 KiB a second are 391 MiB/s, and the default rebuild_rate is 200 MiB/s.</summary>
     [Theory]
-    [InlineData("100k/s", "\non a shared link 0 % 100 % ! ", "V2 needs a link of 591 MiB/s: 391 MiB/s for the writes, and 200 MiB/s for the copy.")]
+    [InlineData(
+        "100k/s", "\non a shared link 0 % 100 % ! ", "V2 needs a link of 591 MiB/s: 391 MiB/s for the writes, and 200 MiB/s for the copy.")]
     [InlineData("1k/s")]
     public void Only_a_shared_link_that_is_clearly_worse_is_in_the_terminal(string writeRate, params string[] facts)
     {
@@ -63,15 +66,18 @@ public sealed class AnswerTests
     [Theory]
     [InlineData("sync_quorum", "300GiB", _v2, "build V2 recommended, which is safer than V2.")]
     [InlineData("sync_quorum", "1MiB", _v2, "build V2 recommended, which is safer than V2")]
-    [InlineData("sync_quorum", "300GiB", "\"v1_5\", \"v2_recommended\"", "build V2 recommended, which is safer than V1.5, and clearly better")]
+    [InlineData(
+        "sync_quorum", "300GiB", "\"v1_5\", \"v2_recommended\"", "build V2 recommended, which is safer than V1.5, and clearly better")]
     [InlineData("best_effort", "300GiB", _v2, null)]
     public void A_design_is_recommended_only_with_its_reason(string mode, string volume, string versions, string? advice)
     {
-        var answer = DecidedSweep.Of($$""" "durability": "{{mode}}", "parameters": { "volume_bytes": "{{volume}}" }, {{_outages}}""", versions).Answer;
+        var answer = DecidedSweep.Of(
+            $$""" "durability": "{{mode}}", "parameters": { "volume_bytes": "{{volume}}" }, {{_outages}}""", versions).Answer;
 
         MessageAssert.Names(answer, advice ?? "Under best_effort, every version can lose acknowledged writes.");
         Assert.Equal(advice is not null, answer.Contains("To change the design", StringComparison.Ordinal));
-        Assert.Equal(advice is not null, answer.Contains("safe under V2 recommended if at most one disk is lost", StringComparison.Ordinal));
+        Assert.Equal(
+            advice is not null, answer.Contains("safe under V2 recommended if at most one disk is lost", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -79,11 +85,13 @@ public sealed class AnswerTests
     {
         using var sweep = new JudgedSweep("failover", "--count", "3000", "--protocols", "v1_5,v2", "--set", "durability=sync_quorum");
         using var built = new JudgedSweep("failover", "--count", "3000", "--protocols", "v1_5_built", "--set", "durability=sync_quorum");
-        static double LostShare(JudgedSweep one, string version) => one.StoredRowsOf(version).Average(row => row["lost_entries"] == "0" ? 0 : 1);
+        static double LostShare(JudgedSweep one, string version) =>
+            one.StoredRowsOf(version).Average(row => row["lost_entries"] == "0" ? 0 : 1);
 
         var losses = sweep.Findings.LossesOfV15!;
         Assert.Equal((LostShare(built, "v1_5_built"), LostShare(sweep, "v1_5")), (losses.AsBuilt, losses.WithoutGates));
-        Assert.InRange(losses.NeverResumeAsBuilt, 0.001, built.StoredRowsOf("v1_5_built").Average(row => row["ended"] == "completed" ? 0 : 1));
+        var unrecovered = built.StoredRowsOf("v1_5_built").Average(row => row["ended"] == "completed" ? 0 : 1);
+        Assert.InRange(losses.NeverResumeAsBuilt, 0.001, unrecovered);
         MessageAssert.InOrder(
             sweep.Answer, "V1.5 as SeaweedFS built it", "its writes never resume in", "Without its lag limit and lease, it loses writes in",
             "and V2 in");

@@ -56,7 +56,7 @@ public sealed class EqualTermsTests
     [Fact]
     public void A_step_that_includes_streaming_names_it()
     {
-        var plan = new StepPlan(Configs.With("\"seed\": 1").Specs, ProtocolVersion.V2, ProtocolVersion.V2Recommended);
+        var plan = new StepPlan(Configs.With("\"seed\": 1").Specs, ProtocolVersion.V21, ProtocolVersion.V2Recommended);
         MessageAssert.Names(StepWords.For(plan, plan.Steps[0]).Label, "stream during a copy");
     }
 }

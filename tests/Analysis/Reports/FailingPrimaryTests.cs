@@ -25,7 +25,7 @@ public sealed class FailingPrimaryTests
     [Fact]
     public void The_steps_name_the_safety_test_and_show_the_share_whose_writes_never_resume()
     {
-        var config = Load("boundaries", new ConfigChange("--set", "parameters.horizon", "100d"));
+        var config = Load("boundaries", new("--set", "parameters.horizon", "100d"), new("--set", "parameters.rebuild_tail", "held"));
         var chart = ChartOf(config);
         var outcomes = Trials(SafetyTest.ConfigOf(config)).Select(trial => trial.Outcome);
         var stopped = outcomes.Count(outcome => outcome.BlockedS + outcome.UnavailableS > 99 * 86_400);

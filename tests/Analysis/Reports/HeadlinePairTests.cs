@@ -93,8 +93,8 @@ public sealed class HeadlinePairTests
     public void A_choice_that_the_config_has_made_is_not_needed_and_a_price_is_a_cost()
     {
         using var sweep = Sweep(""" "rebuild_target": "beside" """, """ "outage": "1ms" """, """ "v2", "v2_amended" """);
-        Assert.Contains(FourChoices.Establish, sweep.Findings.Choices!.Needed);
-        Assert.DoesNotContain(FourChoices.Beside, sweep.Findings.Choices.Needed);
+        Assert.Contains(RecommendedChanges.Establish, sweep.Findings.Choices!.Needed);
+        Assert.DoesNotContain(RecommendedChanges.Beside, sweep.Findings.Choices.Needed);
         Assert.DoesNotContain(
             ChangeSection.Of(sweep.Findings)!.Tables[0].Rows,
             row => row.Cells[^1].Text.Contains("peak WAL", StringComparison.OrdinalIgnoreCase));
@@ -105,7 +105,7 @@ public sealed class HeadlinePairTests
     public void V2_needs_all_three_choices_and_then_keeps_every_promise_in_400_000_sequences()
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"));
-        Change[] all = [FourChoices.Stream, FourChoices.Beside, FourChoices.Establish];
+        Change[] all = [RecommendedChanges.Stream, RecommendedChanges.Beside, RecommendedChanges.Establish];
         VersionResult Check(IEnumerable<Change> some, long random) => new SafetyJudge(
             CheckPlan.Of(config, [Design.Of(ProtocolVersion.V2).With(some).AsVariant()]) with { Faults = 3, Random = random },
             new() { MaxDegreeOfParallelism = InParallel.Threads }).Run().Versions[0];

@@ -10,8 +10,12 @@ public sealed class NeverRecoversTests
 {
     private const int Scenarios = 3000;
 
+    /// <summary>A V2 that streams would recover from almost everything.</summary>
+    private static readonly ConfigChange _holdCopies = new("--set", "parameters.rebuild_tail", "held");
+
     private static readonly SweepConfig _extremes = ConfigReader.LoadChanged(
-        ShippedConfigs.PathOf("extremes"), [new("--count", ConfigKeys.Count, $"{Scenarios}"), ConfigChange.OfVersions("v1,v1_5,v2")]);
+        ShippedConfigs.PathOf("extremes"),
+        [new("--count", ConfigKeys.Count, $"{Scenarios}"), ConfigChange.OfVersions("v1,v1_5,v2"), _holdCopies]);
 
     private static readonly Lazy<SimulatedFindings> _simulated = new(() => new SimulatedFindings(_extremes, Scenarios));
 
@@ -86,7 +90,8 @@ public sealed class NeverRecoversTests
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["c.json"], """
-            { "name": "x", "count": 200, "parameters": { "catchup_rate": "900/s", "volume_bytes": { "uniform": ["1GiB", "10TiB"] } } }
+            { "name": "x", "count": 200,
+              "parameters": { "rebuild_tail": "held", "catchup_rate": "900/s", "volume_bytes": { "uniform": ["1GiB", "10TiB"] } } }
             """);
         var (exitCode, _, errors) = TestCli.Run(verb, folder["c.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
@@ -99,7 +104,7 @@ public sealed class NeverRecoversTests
     [Fact]
     public void The_warning_on_slow_replay_gives_the_share_of_affected_scenarios()
     {
-        var warnings = UnworkableClusters.Warnings(ConfigReader.Load(Golden.PathOf("configs/extremes.json")));
+        var warnings = UnworkableClusters.Warnings(ConfigReader.LoadChanged(Golden.PathOf("configs/extremes.json"), [_holdCopies]));
         Assert.Collection(
             warnings, first => MessageAssert.Names(first, "wal_capacity_bytes"), second => Assert.Matches("^In about 2[234].%", second));
         Assert.Empty(

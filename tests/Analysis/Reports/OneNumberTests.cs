@@ -35,9 +35,11 @@ public sealed class OneNumberTests : IDisposable
         AssertIn([page], "Does recovery complete?" + Cells(version => 1 - Share(version, "not_recovered")));
         AssertIn([page], "Catch-up instead of a rebuild?" + Cells(version => Share(version, "caught_up")));
         Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Of("deciding", version).Number("not_recovered")));
-        foreach (var row in Table("deciding").Where(row => row["advised"] == "true" || (row["change"] == "" && versions.Contains(row["protocol"]))))
+        foreach (var row in Table("deciding")
+            .Where(row => row["advised"] == "true" || (row["change"] == "" && versions.Contains(row["protocol"]))))
         {
-            var shares = TableMeasure.NoRebuild.Format(row.Number("no_rebuild")) + TableMeasure.NeverRecovers.Format(row.Number("not_recovered"));
+            var shares = TableMeasure.NoRebuild.Format(row.Number("no_rebuild"))
+                + TableMeasure.NeverRecovers.Format(row.Number("not_recovered"));
             AssertIn([terminal, .. pageAndDeck], shares + TableMeasure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
         }
 

@@ -5,7 +5,7 @@ public sealed partial class OpeningTests
 {
     /// <summary>V1.5 keeps 64 MiB. A gain in every scenario is large, and one in a tenth of them is small.</summary>
     [Theory]
-    [InlineData(1_000, 16_384, "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
+    [InlineData(1_000, 16_384, "V2 over V1.5 for recovery_s_median, at the price of wal_peak_bytes_mean")]
     [InlineData(100, 16_384, "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
     [InlineData(100, 512, "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean")]
     [InlineData(100, 70, "V2 over V1.5 for clearly_later")]

@@ -23,8 +23,8 @@ public sealed partial class OpeningTests
 
     /// <summary>The newest version has no bonus, and a difference within 10 % plus 2 s picks no winner.</summary>
     [Theory]
-    [InlineData(30, 5, "V2 over V1.5 for clearly_later")]
-    [InlineData(5, 30, "V1.5 over V2 for clearly_later")]
+    [InlineData(30, 5, "V2 over V1.5 for recovery_s_median")]
+    [InlineData(5, 30, "V1.5 over V2 for recovery_s_median")]
     [InlineData(6, 5, "V2 over V1.5 for no gain")]
     public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string decision) =>
         Assert.Equal(decision, Decision(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
@@ -49,19 +49,20 @@ public sealed partial class OpeningTests
     [InlineData(30, "TradeOff")]
     public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string kind)
     {
-        var findings = MadeUp(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]);
+        var findings =
+            MadeUp(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]);
         Assert.Equal("V1.5 over V2 for not_recovered, at the price of blocked_s_mean", findings.Decision());
         Assert.Equal(kind, $"{VersionVerdict.For(findings)!.Verdict.Kind}");
     }
 
     [Fact]
     public void A_version_that_can_lose_writes_is_not_chosen_even_if_the_sample_has_no_loss() => Assert.Equal(
-        "V2 over V1.5 for safety, at the price of clearly_later",
+        "V2 over V1.5 for safety, at the price of not_recovered and recovery_s_median",
         Decision(["v1_5", "v2"], index => [Taking(5), index < 100 ? _stalled.Outcome : Taking(50)], ("v1_5", Promise.Lost, Kept.No)));
 
     [Fact]
     public void The_winner_is_compared_with_the_best_of_the_others() => Assert.Equal(
-        "V2.3 over V1.5 for clearly_later",
+        "V2.3 over V1.5 for recovery_s_median",
         Decision(["v1_5", "v2", "v2_3"], _ => [Taking(30), Taking(90), Taking(5)]));
 
     /// <summary>The blocked time varies so much between scenarios that the intervals of the two means overlap.</summary>
@@ -96,7 +97,8 @@ public sealed partial class OpeningTests
     {
         var config = Configs.Parse("""
             { "name": "tie", "count": 1000, "protocols": ["v1_5", "v2"],
-              "parameters": { "promotion_hold": "20s", "volume_bytes": { "choice": ["1GiB", "200GiB", "300GiB", "400GiB"] } },
+              "parameters": { "promotion_hold": "20s", "rebuild_tail": "held",
+                "volume_bytes": { "choice": ["1GiB", "200GiB", "300GiB", "400GiB"] } },
               "weather": { "outage": "1min", "restart_probability": 0 } }
             """);
         var answer = Studied.Answer(new SimulatedFindings(config, 1000).Findings);
@@ -123,7 +125,7 @@ public sealed partial class OpeningTests
         Studied.Answer(Findings([other, "v2"], [_caughtUp, _caughtUp])).Notes.Count(remark =>
             remark.Contains("faster control plane", StringComparison.Ordinal)));
 
-    /// <summary>Each share comes with its counts and its interval, and without a bar.</summary>
+    /// <summary>Each share comes with its counts and its interval.</summary>
     [Fact]
     public void The_table_has_the_shares_of_each_version()
     {
@@ -135,7 +137,6 @@ public sealed partial class OpeningTests
         Assert.DoesNotContain(opening.Measures.Columns, column => column.Name == "losses");
         Assert.Equal("none in 10", Cell(opening, "v2", "test_losses").Text);
         var cell = Cell(opening, "v2", "caught_up");
-        Assert.Null(cell.Bar);
         Assert.Equal($"2 of 8, 95 % interval {NumberText.Percents(Proportion.Of(2, 8))}", cell.Detail);
     }
 
@@ -187,8 +188,8 @@ public sealed partial class OpeningTests
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).With(all => [() => all.RunAll()]));
         Assert.Equal(
             [
-                "promises", "cluster", "v2-boundaries", "right-choice", "build", "rare", "recovery-times", "summary", "causes",
-                "safety-test", "others", "reproduce",
+                "deciding", "promises", "cluster", "v2-boundaries", "right-choice", "build", "rare", "recovery-times", "summary",
+                "causes", "safety-test", "others", "reproduce",
             ],
             sections.Select(section => section.Id));
         Assert.Equal(["walsweep run regions"], sections[^2].Commands.Select(command => command.Line));

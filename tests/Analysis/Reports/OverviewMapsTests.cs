@@ -121,7 +121,8 @@ public sealed class OverviewMapsTests
         var config = Configs.Parse("""
             {
               "name": "slow", "count": 300, "protocols": ["v2"], "weather": { "outage": { "uniform": ["10s", "1min"] } },
-              "parameters": { "write_rate": { "uniform": ["1k/s", "2k/s"] }, "catchup_rate": { "of": "write_rate", "times": 0.5 } }
+              "parameters": { "write_rate": { "uniform": ["1k/s", "2k/s"] }, "catchup_rate": { "of": "write_rate", "times": 0.5 },
+                "rebuild_tail": "held" }
             }
             """);
         var findings = new SimulatedFindings(config, 300).Findings.WithMaps();

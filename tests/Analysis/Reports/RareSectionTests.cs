@@ -90,7 +90,7 @@ public sealed class RareSectionTests : IDisposable
 
         RareRetries Retry(ProtocolVersion variant) => ChoiceStudy.RetryRareCases(sweep.Findings, ProtocolVersion.V2, variant, default);
         var unchanged = Retry(ProtocolVersion.V2);
-        Change[] choices = [FourChoices.Stream, FourChoices.Beside, FourChoices.Establish];
+        Change[] choices = [RecommendedChanges.Stream, RecommendedChanges.Beside, RecommendedChanges.Establish];
         var chosen = Retry(Design.Of(ProtocolVersion.V2).With(choices).AsVariant());
         Assert.Equal((unchanged.Tried, 0), (unchanged.Failed, chosen.Failed));
     }

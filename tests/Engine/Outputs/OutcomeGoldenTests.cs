@@ -29,7 +29,9 @@ public class OutcomeGoldenTests
 
     private static string Digest(string config, ProtocolVersion version)
     {
-        var source = ConfigReader.Load(ShippedConfigs.PathOf(config)).CreateSource();
+        // The digests are older than the default "auto".
+        ConfigChange held = new("--set", "parameters.rebuild_tail", "held");
+        var source = ConfigReader.LoadChanged(ShippedConfigs.PathOf(config), [held]).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();

@@ -1,34 +1,8 @@
-using System.IO.Compression;
-
 namespace WalSweep.Tests.Sweep.Parquet;
 
 /// <summary>Checks the encodings against bit-by-bit implementations of their definitions.</summary>
 public sealed class EncodingTests
 {
-    [Fact]
-    public void CRC32_checksums_match_those_of_gzip()
-    {
-        Assert.Equal(0xCBF43926, Crc32.Compute("123456789"u8));
-        var random = new Random(1);
-        for (int length = 0; length < 700; length++)
-        {
-            byte[] bytes = new byte[length + 3];
-            random.NextBytes(bytes);
-            ReadOnlySpan<byte> unaligned = bytes.AsSpan(3);
-            using var packed = new MemoryStream();
-            using (var gzip = new GZipStream(packed, CompressionLevel.NoCompression, leaveOpen: true))
-            {
-                gzip.Write(unaligned);
-            }
-
-            // A gzip file ends with its checksum and length. For empty input, nothing is written.
-            uint expected = length == 0 ? 0 : BitConverter.ToUInt32(packed.GetBuffer(), (int)packed.Length - 8);
-            Assert.Equal(expected, Crc32.Compute(unaligned));
-            int cut = random.Next(length + 1);
-            Assert.Equal(expected, Crc32.Continue(Crc32.Compute(unaligned[..cut]), unaligned[cut..]));
-        }
-    }
-
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -43,27 +43,6 @@ public sealed class SecondReleaseTests
         Assert.Equal(before.Receipt, Part().Receipt);
     }
 
-    /// <summary>Release 2 let programs create counts without a config.</summary>
-    [Fact]
-    public void Counts_created_without_a_config_accept_current_receipts()
-    {
-        using var folder = new TemporaryFolder();
-        var run = TestCli.Run("run", StoredFolder.ConfigOf(Single), "--out", folder.Path, "--no-report");
-        Assert.Equal(ExitCode.Done, run.ExitCode);
-        var layout = new ResultsLayout(folder.Path);
-        var config = ConfigReader.Load(layout.ConfigLockPath);
-        var saved = ReceiptFile.Read(layout, 0, withTally: true)!.Tally;
-        var (maps, pairs) = (new MapPlan(config).Maps, ProtocolPair.Of([.. config.Protocols]));
-        var (own, whole) = (new SweepAccumulator(maps, config.Protocols.Count, pairs), SweepTally.CountsOf(config));
-
-        own.AddSaved(saved);
-        whole.AddSaved(saved);
-
-        Assert.Equal(600, own.TotalsOf(0).TrialCount);
-        Assert.True(own.HasCountsOf(whole));
-        Assert.Throws<InvalidDataException>(() => new SweepAccumulator([], config.Protocols.Count, pairs).AddSaved(saved));
-    }
-
     [Theory]
     [Heavy]
     [InlineData(Single, "700")]

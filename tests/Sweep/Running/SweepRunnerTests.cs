@@ -180,7 +180,9 @@ public sealed class SweepRunnerTests
         var failure = Assert.Throws<TrialFailedException>(
             () => SmallSweep.Run(folder.Path, SmallSweep.Config(Count), 2, change: options => options with
             { CreateTally = () => new FailingTally() }));
-        Assert.Equal((FailingTally.After, "v1"), (failure.Scenario % SmallSweep.ScenariosPerPart, failure.Protocol));
+        var afterFailure = FailingTally.After - (failure.Scenario % SmallSweep.ScenariosPerPart);
+        Assert.InRange(afterFailure, 0, ScenarioBatch.SliceLength - 1);
+        Assert.Equal("v1", failure.Protocol);
         Assert.Equal("small", failure.Origin);
         MessageAssert.Fits($"…scenario {failure.Scenario} … v1 …seed 7…a rule is broken", failure.Message);
         Assert.Empty(TemporaryFolder.StampsOf(folder.Path));

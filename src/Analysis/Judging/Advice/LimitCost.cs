@@ -7,32 +7,9 @@ namespace WalSweep.Analysis.Advice;
 /// <summary>Decides whether one set of limits does worse than another on the same scenarios.</summary>
 internal static class LimitCost
 {
-    /// <summary>No advice may do this much worse than the config as it is.</summary>
-    internal const double ClearHarm = Margins.InAdvice.Margin;
-
     /// <summary>The most important first. WAL is not among them, because the advice already raises no value further than needed.</summary>
     public static List<Measure> Measures { get; } =
         [.. Measure.OfSafety, Measure.NotRecovered, Measure.Stuck, Measure.Blocked, Measure.WithoutWrites, Measure.Mean, Measure.Tail];
-
-    /// <summary>The most important measure in which a sample is worse than allowed; null if it passes.</summary>
-    public static Measure? FindFlaw(ExperimentResult sample, ExperimentResult reference, double allowance) =>
-        Measures.Find(measure => IsWorse(sample, reference, measure, allowance));
-
-    /// <summary>Whether a sample is clearly worse, in any measure, than the config as it is <paramref name="now"/>.</summary>
-    public static bool DoesClearHarm(ExperimentResult sample, ExperimentResult now) => FindFlaw(sample, now, ClearHarm) is not null;
-
-    /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
-    public static bool IsBetter(ExperimentResult sample, ExperimentResult rival)
-    {
-        var gain = FindFlaw(rival, sample, Margins.InAdvice.OtherAllowance);
-        var loss = FindFlaw(sample, rival, Margins.InAdvice.OtherAllowance);
-        if (gain is null)
-        {
-            return false;
-        }
-
-        return loss is null || Measures.IndexOf(gain) < Measures.IndexOf(loss);
-    }
 
     /// <summary>
     /// A measure may exceed the reference by the part <paramref name="allowance"/>, plus a floor. A measure of safety gets neither, and

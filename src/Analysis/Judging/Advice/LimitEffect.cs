@@ -13,16 +13,19 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>From this share on, hopeless copies decide the traffic, and the retention's two sides refuse different ones.</summary>
     private const double _leastHopelessShare = 0.01;
 
+    /// <summary>Stranded replicas come last, because the words for a limit name them beside any other cost.</summary>
+    private static readonly CostKind[] _byImportance =
+        [CostKind.WithoutWritesS, CostKind.RecoveryS, CostKind.PeakWalBytes, CostKind.SentBytes, CostKind.NotRecovered];
+
     /// <summary>The share of V2's own trials that fill the device, and rebuild or fail. Null in the row of any other limit.</summary>
     public double? FullDeviceShare { get; init; }
+
+    /// <summary>The share of the affected scenarios that recover at least a quarter later with the limit.</summary>
+    public double LaterShare { get; init; }
 
     internal PairedCost this[CostKind kind] => Costs[(int)kind];
 
     internal double AffectedShare => (double)Affected / Studied;
-
-    /// <summary>Whether it may have an effect that the sample cannot show. Recovery times are left out too often to count.</summary>
-    internal bool IsInDoubt =>
-        Costs.Exists(cost => cost is { Impact: Impact.Unclear } or { Impact: Impact.NotComparable, Kind: not CostKind.RecoveryS });
 
     internal static LimitEffect Of(V2Limit limit, LimitSums sums)
     {
@@ -41,12 +44,15 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
         }
 
         double? fullDeviceShare = limit == V2Limit.FullDevice ? (double)sums.FullDevices / sums.Studied : null;
-        return new(limit, sums.Studied, sums.Affected, costs) { FullDeviceShare = fullDeviceShare };
+        return new(limit, sums.Studied, sums.Affected, costs)
+        {
+            FullDeviceShare = fullDeviceShare,
+            LaterShare = (double)sums.Later / sums.Affected,
+        };
     }
 
-    /// <summary>The largest saving or cost; null if none is clear. One that can be drawn comes first.</summary>
-    internal PairedCost? Largest(Impact impact) =>
-        Costs.Where(cost => cost.Impact == impact).OrderBy(cost => cost.IsUnsteady).ThenByDescending(cost => cost.Factor).FirstOrDefault();
+    /// <summary>The most important saving or cost; null if none is clear.</summary>
+    internal PairedCost? Main(Impact impact) => _byImportance.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact);
 }
 
 internal enum CostKind
@@ -86,39 +92,20 @@ internal sealed record PairedCost(CostKind Kind, MeanCost With, MeanCost Without
 {
     private const double _leastShareGap = 0.01, _leastTimeGapS = 1, _standardErrors = 2;
 
-    /// <summary>A mean counts as better only if the scenarios that gain outnumber those that lose by this share of all.</summary>
-    private const double _leastLead = 1.0 / 3;
-
-    /// <summary>Whether a few scenarios decide one of the two means. No chart draws such a pair.</summary>
+    /// <summary>Whether a few scenarios decide the larger mean. No chart draws such a pair.</summary>
     public bool IsUnsteady { get; init; }
 
     /// <summary>Shares are drawn from 0 to 100 %. Any other pair has a scale of its own, and gets null.</summary>
     internal double? FullScale => Kind == CostKind.NotRecovered ? 1 : null;
 
-    /// <summary>
-    /// How many times worse the worse side is. For a share, this is the larger of two factors: that of the replicas that fail, and that of
-    /// those that recover.
-    /// </summary>
-    internal double Factor => Kind switch
-    {
-        _ when With.IsEndless || Without.IsEndless => double.PositiveInfinity,
-        CostKind.NotRecovered => Math.Max(
-            FactorOf(With.Mean, Without.Mean, _leastShareGap), FactorOf(1 - With.Mean, 1 - Without.Mean, _leastShareGap)),
-        CostKind.WithoutWritesS or CostKind.RecoveryS => FactorOf(With.Mean, Without.Mean, _leastTimeGapS),
-        _ => FactorOf(With.Mean, Without.Mean, least: 1),
-    };
-
     internal static PairedCost Of(CostKind kind, CostSums sums)
     {
         var with = MeanCost.Of(sums.With, sums.Count);
         var without = MeanCost.Of(sums.Without, sums.Count);
-        var hasSteadyMeans = (with.IsEndless || sums.With.IsSteady) && (without.IsEndless || sums.Without.IsSteady);
-        var isUnsteady = kind != CostKind.NotRecovered && !hasSteadyMeans;
+        var larger = with.IsEndless || without.Mean > with.Mean ? (Mean: without, Sums: sums.Without) : (Mean: with, Sums: sums.With);
+        var isUnsteady = kind != CostKind.NotRecovered && !larger.Mean.IsEndless && !larger.Sums.IsSteady;
         return new(kind, with, without, ImpactOf(kind, with, without, sums)) { IsUnsteady = isUnsteady };
     }
-
-    private static double FactorOf(double one, double other, double least) =>
-        Math.Max(one, other) / Math.Max(least, Math.Min(one, other));
 
     private static Impact ImpactOf(CostKind kind, MeanCost with, MeanCost without, CostSums sums)
     {
@@ -133,8 +120,7 @@ internal sealed record PairedCost(CostKind Kind, MeanCost With, MeanCost Without
             return isEndless ? Impact.NotComparable : Impact.Similar;
         }
 
-        var lead = saving > 0 ? sums.Gains - sums.Losses : sums.Losses - sums.Gains;
-        var isClear = lead > _standardErrors * Math.Sqrt(sums.Gains + sums.Losses) && (isShare || lead >= _leastLead * sums.Count);
+        var isClear = (isEndless ? sums.CertaintyOfEnds : sums.Certainty) > _standardErrors;
         var direction = saving > 0 ? Impact.Better : Impact.Worse;
         return isClear ? direction : Impact.Unclear;
     }

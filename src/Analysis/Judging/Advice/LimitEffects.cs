@@ -12,8 +12,8 @@ internal static class LimitEffects
     /// <summary>A mean of fewer scenarios would say little.</summary>
     private const int _leastAffected = 10;
 
-    /// <summary>A long sweep gets one studied scenario for this many of its own, up to the most.</summary>
-    private const int _sweptPerStudied = 100, _mostScenarios = 2_000_000;
+    /// <summary>A long sweep gets one studied scenario for this many of its own, from the usual number to the most.</summary>
+    private const int _sweptPerStudied = 100, _usualScenarios = 30_000, _mostScenarios = 2_000_000;
 
     private const int _scenariosPerBlock = 10_000;
 
@@ -28,10 +28,10 @@ internal static class LimitEffects
     {
         var scenarios = Math.Max(study.Scenarios, ShareOf(swept));
         var key = new SavedKey(Study.EffectsOfLimits, study.Config, scenarios, study.Version);
-        return study.Findings.Count == 0 ? [] : saved.GetOrSimulate(key, () => Simulate(study, scenarios, stop));
+        return !study.HasLimits ? [] : saved.GetOrSimulate(key, () => Simulate(study, scenarios, stop));
     }
 
-    private static int ShareOf(long swept) => (int)Math.Min(swept / _sweptPerStudied, _mostScenarios);
+    private static int ShareOf(long swept) => (int)Math.Min(swept, Math.Clamp(swept / _sweptPerStudied, _usualScenarios, _mostScenarios));
 
     private static List<LimitEffect> Simulate(LimitStudy study, int scenarios, CancellationToken stop)
     {

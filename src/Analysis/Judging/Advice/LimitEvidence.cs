@@ -5,7 +5,7 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Analysis.Advice;
 
 /// <summary>The further experiments behind the charts of a <see cref="LimitStudy"/>. Without V2, there is only the first.</summary>
-internal sealed record LimitEvidence(BreakEvenStudy BreakEven, ChaseCurves? Chase, ReplayOrCopy? Forced, List<ProposalExample> Examples)
+internal sealed record LimitEvidence(BreakEvenStudy BreakEven, Chase? Chase, ReplayOrCopy? Forced, List<ProposalExample> Examples)
 {
     private const int _leastForced = 10_000;
 
@@ -22,13 +22,13 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, ChaseCurves? Chas
         var (config, version) = (study.Config, study.Version);
         BreakEvenStudy BreakEven() =>
             BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, BreakEvenStudy.LimitsOf(study), saved, stop);
-        if (study.Findings.Count == 0)
+        if (!study.HasLimits)
         {
             return config.Protocols.Contains(ProtocolVersion.V2Recommended) ? new(BreakEven(), Chase: null, Forced: null, []) : null;
         }
 
-        var curves = InParallel.Begin(() => ChaseCurves.Simulate(study, saved, stop));
-        var recommended = FourChoices.MadeBy(version, sweep: []);
+        var chase = InParallel.Begin(() => Chase.Simulate(study, saved, stop));
+        var recommended = RecommendedChanges.MadeBy(version, sweep: []);
         List<ProtocolVersion> judged = [.. study.Replaying.Union([recommended])];
         var forced = ReplayOrCopy.Of(config.EndingAt(ForcedIn(study).Count), Design.Of(version), judged, saved, stop);
         List<ProtocolVersion> generations = [.. config.Shown.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), version];
@@ -37,7 +37,7 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, ChaseCurves? Chas
             : [];
         var own = forced?.Versions[judged.IndexOf(recommended)];
         var ofSweep = forced is null ? null : forced with { Versions = forced.Versions[..study.Replaying.Count] };
-        return new(BreakEven(), curves.GetAwaiter().GetResult(), ofSweep, examples)
+        return new(BreakEven(), chase.GetAwaiter().GetResult(), ofSweep, examples)
         {
             NeedlessShare = own is null ? double.NaN : (double)own.Needless.Sum() / own.Rebuilds.Sum(),
         };

@@ -5,12 +5,11 @@ using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
-using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Advice;
 
-/// <summary>Finds what each of V2's limits does. The values that it should have come from the answer's table.</summary>
+/// <summary>The sample on which V2's limits are studied, the values that the answer advises, and the retention's curve.</summary>
 /// <param name="Scenarios">How many an experiment usually takes.</param>
 internal sealed record LimitStudy(int Scenarios)
 {
@@ -20,7 +19,7 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>A long sweep gets one studied scenario for this many of its own.</summary>
     private const int _sweptPerStudied = 200;
 
-    /// <summary>The charts of ratios pick their scenarios from up to this many times the <see cref="Scenarios"/>.</summary>
+    /// <summary>The chase picks its scenarios from up to this many times the <see cref="Scenarios"/>.</summary>
     private const long _usablePerStudied = 5;
 
     /// <summary>The smaller sample of a curve.</summary>
@@ -32,22 +31,19 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>About how many trials the study and its charts take for each of the <see cref="Scenarios"/>.</summary>
     private const int _trialsPerScenario = 30;
 
-    /// <summary>A number gets a curve if it decides this many scenarios.</summary>
-    internal const int LeastDecided = 5;
-
     /// <summary>The scenarios that it may use: the sweep's first. Like the version, it is not saved.</summary>
     internal SweepConfig Config { get; private init; } = null!;
 
     /// <summary>V2, or the version that the sweep has in its place.</summary>
     internal ProtocolVersion Version { get; private init; } = null!;
 
-    /// <summary>A finding for each limit. Empty unless the version has V2's rules.</summary>
-    public List<LimitFinding> Findings { get; init; } = [];
+    internal bool HasLimits => Version.Base == ProtocolVersion.V2;
+
+    /// <summary>Null if the retention may not vary.</summary>
+    public ValueCurve? Retention { get; init; }
 
     /// <summary>The values of the answer's best row that needs no new hardware. Empty if it has none.</summary>
     public List<SettingChange> SettingChanges { get; init; } = [];
-
-    internal Design Recommended => Design.Of(FourChoices.MadeBy(Version, sweep: []));
 
     /// <summary>The versions on its charts: V1.5, V2 and the last of its successors. V1 never replays.</summary>
     internal List<ProtocolVersion> Replaying =>
@@ -74,16 +70,17 @@ internal sealed record LimitStudy(int Scenarios)
             var eventsPerExperiment = WorkBudget.EventsFor(wanted) / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
             var study = new LimitStudy(affordable).On(sweep, version);
-            return version.Base == ProtocolVersion.V2 ? study.Run(AdvisedValues(sweep, version, saved, stop), saved, stop) : study;
+            return study.HasLimits ? study.Run(AdvisedValues(sweep, version, saved, stop), saved, stop) : study;
         }
 
         var usable = new LimitStudy(wanted).On(sweep, version).Config.Count;
-        return saved.GetOrSimulate(new(Study.Limits, sweep, wanted, version) { Options = [usable, sweep.Count] }, Simulate).On(sweep, version);
+        var key = new SavedKey(Study.Limits, sweep, wanted, version) { Options = [usable, sweep.Count] };
+        return saved.GetOrSimulate(key, Simulate).On(sweep, version);
     }
 
-    /// <summary>The change of a limit's setting, and then the other changes that go with it. Empty if the limit stays.</summary>
-    public List<SettingChange> ChangesOf(LimitFinding finding) =>
-        finding.SettingChange is { } own ? [own, .. SettingChanges.Except([own])] : [];
+    /// <summary>The advised changes of a limit, or of the limits in a group.</summary>
+    public List<SettingChange> ChangesOf(V2Limit limit) =>
+        limit == V2Limit.FullDevice ? [] : SettingChanges.FindAll(change => limit.Lift.Settings.ContainsKey(change.Setting));
 
     private static List<SettingChange> AdvisedValues(SweepConfig sweep, ProtocolVersion version, SavedTrials saved, CancellationToken stop)
     {
@@ -103,35 +100,20 @@ internal sealed record LimitStudy(int Scenarios)
 
     private LimitStudy Run(List<SettingChange> changes, SavedTrials saved, CancellationToken stop)
     {
-        var onWholeSample = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop);
-        var searchedLimits = V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]);
-        List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.ChangedBy!).Where(CanAdvise)];
-        List<SettingChange> lifts = [.. settings.Select(SettingChange.InBestCase).Where(onWholeSample.IsRaise)];
-
-        // A curve may lift all limits at once, which can make trials long. It then takes fewer scenarios.
-        var trials = onWholeSample.AffordableWith(lifts);
         var study = this with { SettingChanges = changes };
-        var forCurves = trials.OnFirst(Math.Max(_leastScenariosForCurves, Scenarios / _studiedPerScenarioOfCurve));
-        var (decided, decidedInCurves) = (new DecidedScenarios(onWholeSample), new DecidedScenarios(forCurves));
-        List<LimitFinding> findings = [];
-        foreach (var limit in V2Limit.All)
+        if (!CanVary(RetentionBytes))
         {
-            saved.NoteProgress(Study.Limits, (double)findings.Count / V2Limit.All.Count);
-            var advised = study.SettingChanges.Find(change => change.Setting == limit.ChangedBy);
-            var finding = decided.Compare(limit) with { SettingChange = advised };
-            if (limit.Setting is not null && settings.Contains(limit.Setting) && study.NeedsCurve(finding, decidedInCurves, lifts))
-            {
-                finding = finding with { Curve = ValueCurve.Simulate(forCurves, limit, study.SettingChanges) };
-            }
-
-            findings.Add(finding);
+            return study;
         }
 
-        return study with { Findings = findings };
+        // The advice may lift limits, which can make trials long. The curve then takes fewer scenarios.
+        var trials = Tuning.Of(Config, Design.Of(Version), Scenarios, saved, stop).AffordableWith(changes);
+        var forCurve = trials.OnFirst(Math.Max(_leastScenariosForCurves, Scenarios / _studiedPerScenarioOfCurve));
+        return study with { Retention = ValueCurve.Simulate(forCurve, changes) };
     }
 
     /// <summary>Whether a setting can get a curve.</summary>
-    private bool CanAdvise(ParameterDefinition setting)
+    private bool CanVary(ParameterDefinition setting)
     {
         // If the config's variants differ in a setting, the verdict on the versions chooses its value.
         var variants = Config.Protocols.OfType<Variant>();
@@ -146,17 +128,5 @@ internal sealed record LimitStudy(int Scenarios)
         var hasNumber = specs[setting] is not AutoSpec && double.IsFinite(least);
         bool Suits(double value) => Design.Of(Version).With(new SettingChange(setting, value).Change).Suits(Config.Specs);
         return !movesDevice && hasNumber && Suits(least) && Suits(most);
-    }
-
-    /// <summary>
-    /// A number gets a curve if it should change, or if it decides enough scenarios. A limit that other limits hide today
-    /// gets one too, so its scenarios are also counted with those out of the way.
-    /// </summary>
-    private bool NeedsCurve(LimitFinding finding, DecidedScenarios decided, List<SettingChange> lifts)
-    {
-        var liftsExceptRetention = lifts.Where(lift => lift.Setting != RetentionBytes);
-        List<SettingChange> uncovering = [.. liftsExceptRetention, .. SettingChanges];
-        var isReached = finding.SettingChange is not null || finding.With.Scenarios >= LeastDecided;
-        return isReached || decided.Count(finding.Limit, uncovering) >= LeastDecided;
     }
 }

@@ -5,6 +5,9 @@ namespace WalSweep.Analysis.Advice;
 /// <summary>What the trials with and without one limit add up to.</summary>
 internal sealed class LimitSums
 {
+    /// <summary>A recovery is later if it takes over a quarter longer.</summary>
+    private const double _laterFactor = 1.25;
+
     /// <summary>How many scenarios were searched.</summary>
     public int Studied { get; set; }
 
@@ -16,6 +19,9 @@ internal sealed class LimitSums
 
     public int Affected { get; private set; }
 
+    /// <summary>How many of the affected scenarios recover clearly later with the limit.</summary>
+    public int Later { get; private set; }
+
     /// <summary>By <see cref="CostKind"/>.</summary>
     public CostSums[] Costs { get; } = Array.ConvertAll(Enum.GetValues<CostKind>(), _ => new CostSums());
 
@@ -23,6 +29,7 @@ internal sealed class LimitSums
     public void Add(int scenario, FinalCosts with, FinalCosts without)
     {
         Affected++;
+        Later += with[CostKind.RecoveryS] > _laterFactor * without[CostKind.RecoveryS] ? 1 : 0;
         for (var kind = 0; kind < Costs.Length; kind++)
         {
             Costs[kind].Add(scenario, with[(CostKind)kind], without[(CostKind)kind]);
@@ -35,6 +42,7 @@ internal sealed class LimitSums
         Met += other.Met;
         FullDevices += other.FullDevices;
         Affected += other.Affected;
+        Later += other.Later;
         for (var kind = 0; kind < Costs.Length; kind++)
         {
             Costs[kind].Merge(other.Costs[kind]);
@@ -47,16 +55,20 @@ internal sealed class LimitSums
 /// <summary>One cost on both sides of a limit.</summary>
 internal sealed class CostSums
 {
+    private double _savings, _squares;
+    private int _endsGained, _endsChanged;
+
     public HalfSums With { get; } = new();
 
     public HalfSums Without { get; } = new();
 
     public int Count { get; private set; }
 
-    /// <summary>The scenarios in which the cost is lower with the limit.</summary>
-    public int Gains { get; private set; }
+    /// <summary>By how many standard errors the saving differs from 0, where both costs have an end. NaN if they are all equal.</summary>
+    public double Certainty => Math.Abs(_savings) / Math.Sqrt(_squares);
 
-    public int Losses { get; private set; }
+    /// <summary>The same for the share of costs without an end.</summary>
+    public double CertaintyOfEnds => Math.Abs(_endsGained) / Math.Sqrt(_endsChanged);
 
     /// <summary>Only a recovery time can be missing. It is compared where both sides have one.</summary>
     public void Add(int scenario, double with, double without)
@@ -69,15 +81,26 @@ internal sealed class CostSums
         Count++;
         With.Add(scenario, with);
         Without.Add(scenario, without);
-        Gains += FinalCosts.Exceeds(without, with) ? 1 : 0;
-        Losses += FinalCosts.Exceeds(with, without) ? 1 : 0;
+        var saving = without - with;
+        if (double.IsFinite(saving))
+        {
+            _savings += saving;
+            _squares += saving * saving;
+        }
+        else if (double.IsInfinity(saving))
+        {
+            _endsGained += Math.Sign(saving);
+            _endsChanged++;
+        }
     }
 
     public void Merge(CostSums other)
     {
         Count += other.Count;
-        Gains += other.Gains;
-        Losses += other.Losses;
+        _savings += other._savings;
+        _squares += other._squares;
+        _endsGained += other._endsGained;
+        _endsChanged += other._endsChanged;
         With.Merge(other.With);
         Without.Merge(other.Without);
     }
@@ -135,7 +158,8 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
     /// <summary>Two costs differ if one exceeds the other by this factor.</summary>
     private const double _leastFactor = 1.15;
 
-    private readonly (bool Recovers, int Rebuilds, int Aborts) _course = DecidedScenarios.CourseOf(in trial.Outcome);
+    private readonly (bool Recovers, int Rebuilds, int Aborts) _course =
+        (trial.Outcome.Ended == Ending.Completed, trial.Outcome.Rebuilds, trial.Outcome.Aborts);
     private readonly double[] _costs =
     [
         trial.WithoutWritesS, trial.Outcome.WalPeakBytes, trial.Outcome.TransferredBytes,
@@ -155,7 +179,15 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
     public bool DiffersFrom(FinalCosts other)
     {
         bool Differs(CostKind kind) => Exceeds(this[kind], other[kind]) || Exceeds(other[kind], this[kind]);
-        return _course != other._course || Differs(CostKind.WithoutWritesS) || Differs(CostKind.SentBytes) || Differs(CostKind.RecoveryS);
+        return _course != other._course || Differs(CostKind.NotRecovered) || Differs(CostKind.WithoutWritesS)
+            || Differs(CostKind.SentBytes) || Differs(CostKind.RecoveryS);
+    }
+
+    /// <summary>Counts the trial as one that never recovers, because it did not in time.</summary>
+    public FinalCosts Stranded()
+    {
+        (_costs[(int)CostKind.RecoveryS], _costs[(int)CostKind.NotRecovered]) = (double.NaN, 1);
+        return this;
     }
 
     /// <summary>A cost is endless if it is higher in a longer run. The device bounds the WAL.</summary>

@@ -9,117 +9,8 @@ namespace WalSweep.Analysis.Advice;
 /// <summary>A <see cref="LimitStudy"/> in words, for the terminal, the page and the slides.</summary>
 internal static class LimitText
 {
-    /// <summary>Bursts of writes get the blame if at least this percentage of the stranded replicas recover without them.</summary>
-    private const int _leastPercentByBursts = 80;
-
     /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
     private const int _tooLongForExactSize = 8;
-
-    /// <summary>The verdict on a limit in one line.</summary>
-    public static string Title(LimitStudy study, LimitFinding finding)
-    {
-        if (finding.Curve is not null)
-        {
-            return CurveTitle(study, finding.Curve, isChange: finding.SettingChange is not null);
-        }
-
-        var subject = Subject(finding.Limit);
-        if (finding.SettingChange is not null && finding.Costs.Count == 0)
-        {
-            return $"{subject} does harm once the other limits are as advised";
-        }
-
-        var setting = finding.Limit.Setting;
-        if (setting is not null && study.Config.Specs.For(study.Version)[setting] is AutoSpec)
-        {
-            return $"{subject} follows from the WAL device";
-        }
-
-        // A number that decides this many scenarios lacks a curve only if the study may not change it.
-        var decided = finding.With.Scenarios;
-        if (setting is not null && decided >= LimitStudy.LeastDecided)
-        {
-            return $"{subject} is left to the config";
-        }
-
-        if (finding.Advice == LimitAdvice.NotReached)
-        {
-            return decided == 0 ? $"{subject} decides no scenario" : $"{subject} decides too few scenarios to judge";
-        }
-
-        return finding switch
-        {
-            { Stalls: not null, Costs: [] } => $"{subject} can block writes for good",
-            { Buys: [], Costs: [] } => $"{subject} makes no clear difference",
-            { Buys: [] } => $"{subject} {Harm(finding)}",
-            { Costs: [] } => Benefit(finding),
-            _ => $"{Benefit(finding)}, but {Harm(finding)}",
-        };
-    }
-
-    public static string Benefit(LimitFinding finding)
-    {
-        var gain = finding.Buys[0];
-        var effect = gain.Topic == Topic.Writes ? "protects writes" : gain.Less;
-        return $"{Subject(finding.Limit)} {effect}";
-    }
-
-    /// <summary>Such as "raise to 512".</summary>
-    public static string Advice(LimitFinding finding)
-    {
-        var curve = finding.Curve;
-        if (finding.SettingChange is { } change)
-        {
-            if (double.IsPositiveInfinity(change.Value))
-            {
-                return "remove";
-            }
-
-            var hasSeveralValues = curve is not null && curve.Own.Min < curve.Own.Max;
-            var verb = hasSeveralValues ? "set" : Spelling.Of(finding.Advice);
-            return $"{verb} to {ValueOf(change)}";
-        }
-
-        if (curve is not null && curve.Own.Min == curve.Own.Max)
-        {
-            return $"keep {ValueOf(new(curve.Setting, curve.Own.Min))}";
-        }
-
-        return finding.Advice switch
-        {
-            LimitAdvice.TradeOff when finding.DoesHarm => "does harm",
-            LimitAdvice.TradeOff => "trade-off",
-            LimitAdvice.Keep => "keep",
-            _ => "not reached",
-        };
-    }
-
-    /// <summary>
-    /// What a rule does in the scenarios that it decides. These trials end at the horizon. So if the chart of all limits has the rule,
-    /// this adds only what that chart lacks: safety.
-    /// </summary>
-    public static string Evidence(LimitFinding finding, bool isCharted)
-    {
-        var text = $"{Decides(finding)}.";
-        var measures = finding.Buys.Concat(finding.Costs).Where(measure => !isCharted || measure.Topic == Topic.Safety);
-        var changes = Changes(finding.With, finding.Without, measures);
-        if (changes.Length > 0)
-        {
-            text += $" Removing it changes their results: {changes}.";
-        }
-
-        if (IsHarmedByBursts(finding))
-        {
-            var pairs = finding.Pairs;
-            text += $" It strands a replica in {pairs.Stranded} of them; {pairs.StrandedByBursts} would recover without bursts.";
-        }
-
-        return text;
-    }
-
-    /// <summary>Such as "It decides 1,200 of 200,000 scenarios".</summary>
-    internal static string Decides(LimitFinding finding) =>
-        $"It decides {NumberText.Count(finding.With.Scenarios)} of {NumberText.Counted(finding.Studied, "scenario")}";
 
     /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
     public static string Instruction(List<SettingChange> settingChanges)
@@ -189,10 +80,10 @@ internal static class LimitText
     }
 
     private static string NameOf(SettingChange change) =>
-        change.Setting == V2Limit.Progress.ChangedBy ? V2Limit.Progress.Label : SettingNames.Of(change.Setting);
+        change.Setting == V2Limit.Progress.Setting ? V2Limit.Progress.Label : SettingNames.Of(change.Setting);
 
     /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
-    private static string CurveTitle(LimitStudy study, ValueCurve curve, bool isChange)
+    public static string CurveTitle(LimitStudy study, ValueCurve curve, bool isChange)
     {
         // If values on both sides do worse, the lower one is shown, unless the config's own mistake is a value that is too high.
         var showsTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
@@ -232,29 +123,5 @@ internal static class LimitText
         _ when measure == Measure.WithoutWrites => "stops writes on average for",
         { Statistic: null } => $"has \"{measure.Heading}\" in",
         _ => $"has a {Noun(measure)} of",
-    };
-
-    private static bool IsHarmedByBursts(LimitFinding finding)
-    {
-        var isMostlyBursts = 100 * finding.Pairs.StrandedByBursts >= _leastPercentByBursts * finding.Pairs.Stranded;
-        return finding.Costs.Contains(Measure.NotRecovered) && isMostlyBursts;
-    }
-
-    private static string Harm(LimitFinding finding)
-    {
-        var cost = finding.Costs[0];
-        if (cost != Measure.NotRecovered)
-        {
-            return cost.More;
-        }
-
-        return IsHarmedByBursts(finding) ? "strands replicas in bursts of writes" : "strands replicas";
-    }
-
-    private static string Subject(V2Limit limit) => limit switch
-    {
-        _ when limit == V2Limit.Grant => "Refusing a copy that cannot fit",
-        _ when limit == V2Limit.FullDevice => "Giving up on a replica when the WAL device is full",
-        _ => $"The {limit.Label}",
     };
 }

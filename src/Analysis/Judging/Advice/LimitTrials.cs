@@ -5,7 +5,7 @@ using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Advice;
 
-/// <summary>Runs V2 against the fairest alternative to a limit, on one block of scenarios. Every trial runs to its end.</summary>
+/// <summary>Runs V2 against the fairest alternative to a limit, on one block of scenarios.</summary>
 internal sealed class LimitTrials(LimitStudy study, int start, int count, CancellationToken stop)
 {
     /// <summary>A trial gets at least this many events, and a limit's search this many for each scenario of the block.</summary>
@@ -22,7 +22,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         Change.Tuning("", (RetentionBytes, new RelativeSpec(CheckpointWindow, new ConstantSpec(1)))) with
         { Rules = [(Rule.Retention, Behaviour.V23)] };
 
-    /// <summary>That rule of retention starts every copy. This grant refuses those that cannot fit, as V2 does.</summary>
+    /// <summary>That rule of retention starts every held copy. This grant refuses those that cannot fit, as V2 does.</summary>
     private static readonly Change _copyMustFit =
         new SettingChange(MinWriteShare, 1).Change with { Rules = [(Rule.RebuildGrant, Behaviour.V23)] };
 
@@ -35,13 +35,21 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         field ??= CanRun([]) ? [.. AffordableScenarios(count).Select(ToTheEnd([], retriesForEver: false))] : [];
 
     /// <summary>The changes to V2 on both sides. Its retention usually ends before its device is full, so that row has none.</summary>
-    public static (Change[] With, Change[] Without) SidesOf(V2Limit limit) => limit switch
+    public static (Change[] With, Change[] Without) SidesOf(V2Limit limit, LimitStudy study)
     {
-        _ when limit == V2Limit.Retention => ([], [_keepWhatIsNeeded, _copyMustFit]),
-        _ when limit == V2Limit.FullDevice => ([_keepWhatIsNeeded], [limit.Setup with { Rules = limit.Lift.Rules }]),
-        _ when limit.Setting == RebuildAttempts => ([], [new SettingChange(RebuildAttempts, _manyAttempts).Change]),
-        _ => ([], [limit.Lift]),
-    };
+        // Whether V2 streams follows from its grant, so a side with another grant must name the tail.
+        var tail = study.Config.Specs.RebuildTailOf(study.Version);
+        var sameTail = new SettingChange(RecoveryParameters.RebuildTail, (double)tail).Change;
+        var streams = study.Config.Specs.Streams(study.Version);
+        return limit switch
+        {
+            _ when limit == V2Limit.Retention => ([], streams ? [_keepWhatIsNeeded] : [_keepWhatIsNeeded, _copyMustFit]),
+            _ when limit == V2Limit.FullDevice => ([_keepWhatIsNeeded], [limit.Lift]),
+            _ when limit == V2Limit.Grant => ([], [limit.Lift, sameTail]),
+            _ when limit.Setting == RebuildAttempts => ([], [new SettingChange(RebuildAttempts, _manyAttempts).Change]),
+            _ => ([], [limit.Lift]),
+        };
+    }
 
     /// <summary>These two change the retention. Lifting any other limit changes only the trials that met it.</summary>
     public static bool ChangesEveryTrial(V2Limit limit) => limit == V2Limit.Retention || limit == V2Limit.FullDevice;
@@ -53,7 +61,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         var setting = limit.Setting;
         var isSet = setting is null || (_specs[setting] is not AutoSpec && double.IsFinite(_specs.Support(setting).Min));
         var hasManyAttempts = setting == RebuildAttempts && _specs.Support(RebuildAttempts).Max >= _manyAttempts;
-        var sides = SidesOf(limit);
+        var sides = SidesOf(limit, study);
         return isSet && !hasManyAttempts && CanRun(sides.With) && CanRun(sides.Without);
     }
 
@@ -71,7 +79,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
             return sums;
         }
 
-        var sides = SidesOf(limit);
+        var sides = SidesOf(limit, study);
         var runWith = sides.With.Length == 0 ? scenario => OfV2[scenario - start] : ToTheEnd(sides.With, retriesForEver: false);
         var runWithout = ToTheEnd(sides.Without, retriesForEver: limit.Setting == RebuildAttempts);
         foreach (var scenario in AffordableScenarios(OfV2.Count))
@@ -107,16 +115,33 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     }
 
     /// <summary>One length is five years. Two are the most that a config allows.</summary>
-    private Design Extended(Change[] changes, int lengths)
+    private Design Extended(Change[] changes, int lengths, long leastEvents = _eventsPerTrial)
     {
-        var events = Math.Clamp(_specs.Support(EventBudget).Max, _eventsPerTrial, EventBudget.Max / 2);
+        var events = Math.Clamp(_specs.Support(EventBudget).Max, leastEvents, EventBudget.Max / 2);
         var design = Design.Of(study.Version).With(changes);
         var horizon = new SettingChange(Horizon, lengths * Horizon.Max / 2);
         var budget = new SettingChange(EventBudget, lengths * events);
         return design.With(horizon.Change, budget.Change);
     }
 
+    /// <summary>
+    /// A replica must recover within the config's horizon, as everywhere in a report. But a write stall or traffic that the horizon cuts
+    /// short runs on to its end.
+    /// </summary>
     private Func<int, FinalCosts> ToTheEnd(Change[] changes, bool retriesForEver)
+    {
+        var trials = new VersionTrials(study.Config, Design.Of(study.Version).With(changes).AsVariant(), stop);
+        var runOn = PastTheHorizon(changes, retriesForEver);
+        return scenario =>
+        {
+            var trial = trials.Finish(scenario);
+            _events += trial.Outcome.Events;
+            var costs = new FinalCosts(trial, trials.Parameters.WalCapacityBytes);
+            return trial.StrandedBy is null ? costs : runOn(scenario).Stranded();
+        };
+    }
+
+    private Func<int, FinalCosts> PastTheHorizon(Change[] changes, bool retriesForEver)
     {
         Change[] longer = retriesForEver ? [new SettingChange(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
         var trials = new VersionTrials(study.Config, Extended(changes, lengths: 1).AsVariant(), stop);

@@ -10,10 +10,6 @@ internal sealed record SettingChange(ParameterDefinition Setting, double Value)
 {
     internal Change Change => Change.Tuning("", (Setting, new ConstantSpec(Value)));
 
-    /// <summary>Endless rebuild attempts would take long and rarely help, so the best case has only the usual number.</summary>
-    public static SettingChange InBestCase(ParameterDefinition setting) =>
-        setting == RebuildAttempts ? new(setting, ((ConstantSpec)setting.Default).Value) : Lifting(setting);
-
     /// <summary>Removes a limit, or raises it to its maximum if it cannot be removed.</summary>
     public static SettingChange Lifting(ParameterDefinition setting) =>
         new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);

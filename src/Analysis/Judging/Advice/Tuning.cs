@@ -20,26 +20,14 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
     public long MostEvents => Math.Max(WorkBudget.Events / 10, _mostEventsPerScenario * Scenarios.Count);
 
     /// <summary>On a config's first scenarios. Best effort promises nothing, so its losses do not rule a change out.</summary>
-    public static Tuning Of(SweepConfig config, Design configured, int scenarios, SavedTrials saved, CancellationToken stop)
-    {
-        var raised = new RaisedLimits(config, configured, saved.Shared, stop);
-        return new(configured, new(config, scenarios) { SkipsBestEffort = true }, new(stop, saved) { Shortcut = raised.First });
-    }
+    public static Tuning Of(SweepConfig config, Design configured, int scenarios, SavedTrials saved, CancellationToken stop) =>
+        new(configured, new(config, scenarios) { SkipsBestEffort = true }, new(stop, saved));
 
     /// <summary>Measures all that a study of limits judges or draws.</summary>
     public static Experiment ExperimentOn(ScenarioSet scenarios, Design design) =>
         new Experiment(design.AsVariant(), scenarios, _measures).Paired();
 
     public Tuning OnFirst(int count) => this with { Scenarios = Scenarios.Take(count) };
-
-    public Tuning HeldOut() => this with { Scenarios = Scenarios.HeldOut() };
-
-    /// <summary>The same scenarios, as if the config had these values.</summary>
-    public Tuning StartingFrom(List<SettingChange> changes) => new(DesignWith(changes), Scenarios, Runner);
-
-    /// <summary>If best effort is the only mode, its losses are a price.</summary>
-    public Tuning ForEffects() =>
-        this with { Scenarios = Scenarios with { SkipsBestEffort = Scenarios.Config.Durability.Modes is not [Durability.BestEffort] } };
 
     /// <summary>Fewer scenarios, if these changes make trials very long. It probes up to a twentieth of the scenarios.</summary>
     public Tuning AffordableWith(List<SettingChange> changes)
@@ -62,20 +50,6 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
     /// <summary>Whether the config is still valid with these changes.</summary>
     public bool Suits(List<SettingChange> changes) => DesignWith(changes).Suits(Scenarios.Config.Specs);
 
-    /// <summary>Whether these changes set a retention that leaves no room on the smallest WAL device.</summary>
-    public bool FillsDevice(List<SettingChange> changes)
-    {
-        var deviceBytes = StartingFrom(changes).Specs.Support(VolumeParameters.WalCapacityBytes).Min;
-        return changes.Exists(change => change.Setting == VolumeParameters.RetentionBytes && change.Value >= deviceBytes);
-    }
-
-    /// <summary>Whether a change is valid, and above the config's lowest value.</summary>
-    public bool IsRaise(SettingChange change) => change.Value > Specs.Support(change.Setting).Min && Suits([change]);
-
-    /// <summary>The valid values to try for a setting, in ascending order.</summary>
-    public List<double> ValuesOf(ParameterDefinition setting) =>
-        V2Limit.ValuesOf(setting, Specs).FindAll(value => Suits([new(setting, value)]));
-
-    /// <summary>Without changes, this is the config as it is.</summary>
-    public ExperimentResult Simulate(List<SettingChange> changes) => Runner.Run(ExperimentOn(Scenarios, DesignWith(changes)));
+    /// <summary>The valid retentions to try, in ascending order.</summary>
+    public List<double> Retentions() => RetentionSteps.Of(Specs).FindAll(value => Suits([new(VolumeParameters.RetentionBytes, value)]));
 }

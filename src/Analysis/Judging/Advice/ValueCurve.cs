@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Advice;
 /// <summary>A config's lowest and highest value of a setting.</summary>
 internal sealed record OwnRange(double Min, double Max);
 
-/// <summary>The same scenarios with several values of one limit, while the other limits are as advised.</summary>
+/// <summary>The same scenarios with several retentions, while the other limits are as advised.</summary>
 /// <param name="Setting">What varies.</param>
 /// <param name="Own">The config's lowest and highest value.</param>
 /// <param name="Value">The advised value, or the config's highest if that stays.</param>
@@ -34,13 +34,13 @@ internal sealed record ValueCurve(
     /// <summary>The config's own value with the most important flaw; null if none has one.</summary>
     internal ExperimentResult? Worst => OwnPoints.Where(HasFlaw).MinBy(point => _judged.IndexOf(FlawOf(point)!));
 
-    public static ValueCurve Simulate(Tuning trials, V2Limit limit, List<SettingChange> advice)
+    public static ValueCurve Simulate(Tuning trials, List<SettingChange> advice)
     {
-        var setting = limit.Setting!;
+        var setting = VolumeParameters.RetentionBytes;
         var configured = trials.Specs.Support(setting);
         var advised = advice.Find(change => change.Setting == setting);
         var advisedValue = advised?.Value ?? configured.Max;
-        List<double> values = [.. trials.ValuesOf(setting).Union([advisedValue]).Order()];
+        List<double> values = [.. trials.Retentions().Union([advisedValue]).Order()];
 
         var designs = values.ConvertAll(value => trials.DesignWith([.. advice, new(setting, value)]));
         var samples = trials.Runner.SimulateAll(designs.ConvertAll(design => Tuning.ExperimentOn(trials.Scenarios, design))).ToList();
@@ -54,7 +54,7 @@ internal sealed record ValueCurve(
     public Measure? FlawOf(ExperimentResult? point) => point is null ? null : Flaws[Points.IndexOf(point)];
 
     private static Measure? FindFlaw(ExperimentResult sample, ExperimentResult advised) =>
-        _judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, Margins.InAdvice.OtherAllowance));
+        _judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, Margins.InAdvice.Allowance));
 
     private bool HasFlaw(ExperimentResult point) => FlawOf(point) is not null;
 

@@ -27,13 +27,17 @@ internal sealed class MapAxis(ParameterRange range, double? entryBytes)
     };
 
     /// <summary>The same for a cluster's parameter, which may be a multiple of another.</summary>
-    internal static string TextOf(ParameterDefinition parameter, SpaceSpecs specs, ParameterDefinition[] varied) => specs[parameter] switch
+    internal static string TextOf(ParameterDefinition parameter, SpaceSpecs specs, ParameterDefinition[] varied)
     {
-        RelativeSpec { Ratio: ConstantSpec times } multiple =>
-            $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}{multiple.LeastText(parameter.Unit)}",
-        AutoSpec => SpecReader.Auto,
-        _ => Text(specs.Support(parameter).Min, parameter.Unit, MapPlan.EntryBytesOf(parameter, specs, varied)),
-    };
+        string Shown(double value) => Text(value, parameter.Unit, MapPlan.EntryBytesOf(parameter, specs, varied));
+        if (specs[parameter] is RelativeSpec { Ratio: ConstantSpec times } multiple)
+        {
+            var least = multiple.Least > 0 ? $" (at least {Shown(multiple.Least)})" : "";
+            return $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}{least}";
+        }
+
+        return specs[parameter] is AutoSpec ? SpecReader.Auto : Shown(specs.Support(parameter).Min);
+    }
 
     internal double ValueAt(double fraction)
     {

@@ -35,7 +35,8 @@ internal sealed class ChangeList
     }
 
     /// <summary>The retention that follows the device, whatever its size.</summary>
-    public static ComparedValue MostOfDevice { get; } = new("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
+    public static ComparedValue MostOfDevice { get; } =
+        new("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
 
     /// <summary>The sweep of this version alone.</summary>
     public SweepConfig Sweep { get; }

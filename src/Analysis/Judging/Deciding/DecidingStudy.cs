@@ -52,7 +52,9 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
     public ScenarioSet Scenarios { get; } =
         new(sweep, WorkBudget.ScenariosOf(sweep, _mostScenarios, stop: stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
 
-    /// <summary>The version that gets the advice: V2, or else its first variant, or else the one that the others are compared with.</summary>
+    /// <summary>
+    /// The version that gets the advice: V2, or else its first variant, or else the one that the others are compared with.
+    /// </summary>
     public static ProtocolVersion AdvisedIn(SweepConfig sweep)
     {
         var likeV2 = sweep.Protocols.Where(version => version.Base == ProtocolVersion.V2);

@@ -159,7 +159,8 @@ internal sealed class RowSearch
         }
 
         // People read the hardware first, because it costs most.
-        return [.. generous.Where(_list.Hardware.Contains).Concat(row).Select(change => row.Find(one => one.Key == change.Key)!).Distinct()];
+        var hardwareFirst = generous.Where(_list.Hardware.Contains).Concat(row);
+        return [.. hardwareFirst.Select(change => row.Find(one => one.Key == change.Key)!).Distinct()];
     }
 
     /// <summary>Whether a smaller value may do. V1.5's timer needs none, because the retention already bounds the same WAL.</summary>

@@ -8,7 +8,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Deciding;
 
 /// <summary>
-/// The finding that the durability mode stops writes in most of a config's outages. Hardly any backlog builds up then, and every
+/// The finding that the durability mode stalls writes in most of a config's outages. Hardly any backlog builds up then, and every
 /// retention looks large enough. So <c>size</c> and <c>run</c> say this before they advise one.
 /// </summary>
 internal sealed class WriteStops
@@ -18,22 +18,16 @@ internal sealed class WriteStops
 
     private const long _mostEvents = WorkBudget.Events / 100;
 
-    /// <summary>An outage stops writes if they wait for this part of it longer than under best_effort.</summary>
+    /// <summary>An outage stalls writes if they wait for this part of it longer than under best_effort.</summary>
     private const double _leastPartOfOutage = 0.5;
 
     /// <summary>The finding applies above this share of the outages. At a half, chance would decide an even mix of modes.</summary>
     private const double _leastStoppedShare = 0.55;
 
-    /// <summary>A change cures it below this share.</summary>
-    private const double _fewShare = 0.25;
-
-    private const int _replicasForQuorum = 2;
-
     private readonly SweepConfig _config;
     private readonly ProtocolVersion _version;
     private readonly SpaceSpecs _specs;
     private readonly CancellationToken _stop;
-    private bool? _quorumHelps;
 
     private WriteStops(SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
@@ -41,26 +35,19 @@ internal sealed class WriteStops
         _version = version;
         _specs = config.Specs.For(version);
         _stop = stop;
-        Share = ShareStopped(_specs, config.Durability);
+        Share = ShareStopped();
     }
 
     /// <summary>The share of the outages in which writes stop.</summary>
     public double Share { get; }
 
-    public string Text => $"{Fact} {Cure()}";
-
     public string Fact => _config.Durability.Modes switch
     {
-        [Durability.SyncQuorum] when MostReplicas == 1 => "With one replica, sync_quorum stops writes for the whole outage.",
-        [Durability.SyncAll] => $"Under sync_all, {_version.Label} stops writes for the whole outage.",
-        [var mode] => $"{Spelling.Of(mode)} stops writes in {NumberText.Percent(Share)} of the outages.",
-        _ => $"The durability mode stops writes in {NumberText.Percent(Share)} of the outages.",
+        [Durability.SyncQuorum] when MostReplicas == 1 => "With one replica, sync_quorum stalls writes for the whole outage.",
+        [Durability.SyncAll] => $"Under sync_all, {_version.Label} stalls writes for the whole outage.",
+        [var mode] => $"{Spelling.Of(mode)} stalls writes in {NumberText.Percent(Share)} of the outages.",
+        _ => $"The durability mode stalls writes in {NumberText.Percent(Share)} of the outages.",
     };
-
-    /// <summary>Whether writes go on with a quorum of two replicas. They do not if both fail together.</summary>
-    private bool QuorumHelps => _quorumHelps ??= ShareStopped(WithEnoughReplicas(_specs), new(Durability.SyncQuorum)) < _fewShare;
-
-    private bool LacksReplica => _specs.Support(VolumeParameters.Replicas).Min < _replicasForQuorum;
 
     private double MostReplicas => _specs.Support(VolumeParameters.Replicas).Max;
 
@@ -77,29 +64,9 @@ internal sealed class WriteStops
         return found.Share > _leastStoppedShare ? found : null;
     }
 
-    private SpaceSpecs WithEnoughReplicas(SpaceSpecs specs) =>
-        LacksReplica ? specs.With(VolumeParameters.Replicas, new ConstantSpec(_replicasForQuorum)) : specs;
-
-    private string Cure()
+    private double ShareStopped()
     {
-        const string BestEffort = "set durability to best_effort, which can lose acknowledged writes";
-        if (!QuorumHelps)
-        {
-            return $"To keep writing, {BestEffort}.";
-        }
-
-        var quorum = (_config.Durability.Modes, LacksReplica) switch
-        {
-            ([Durability.SyncQuorum], _) => "add a replica",
-            (_, true) => "use sync_quorum with two replicas",
-            _ => "use sync_quorum",
-        };
-        return $"To keep writing, {quorum}, or {BestEffort}.";
-    }
-
-    private double ShareStopped(SpaceSpecs specs, DurabilitySpec durability)
-    {
-        var trials = new VersionTrials(new ScenarioSource(specs, durability, _config.Seed), _version, _stop);
+        var trials = new VersionTrials(new ScenarioSource(_specs, _config.Durability, _config.Seed), _version, _stop);
         var outages = 0;
         var stopped = 0;
         var events = 0L;

@@ -24,9 +24,6 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
 
     public SavedTrials Saved { get; } = saved ?? new();
 
-    /// <summary>A faster way to a design's trials on so many first scenarios, if a study knows one.</summary>
-    public Func<int, Design, IEnumerable<FinishedTrial>>? Shortcut { get; init; }
-
     /// <summary>Called after each experiment that had to be simulated.</summary>
     public Action? OnSimulated { get; init; }
 
@@ -99,11 +96,6 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
             var test = SafetyTest.ConfigOf(config.With([version]));
             version = test.Protocols[0];
             config = test.With([.. config.Protocols.Where(listed => listed.IsBuiltIn)]);
-        }
-
-        if (set.Start == 0 && Shortcut is not null && !TrialTally.CanMerge(experiment))
-        {
-            return (_, count) => Shortcut(count, Design.Of(version));
         }
 
         var source = config.With([version]).CreateSource(version);

@@ -23,7 +23,7 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// <summary>Whether either mean leaves out trials that never settle.</summary>
     internal bool OmitsTrials { get; init; }
 
-    /// <summary>The measure's name in JSON.  It says if a mean leaves trials out.</summary>
+    /// <summary>The measure's name in JSON. It says if a mean leaves trials out.</summary>
     internal string Name => OmitsTrials ? $"{Measure.Name}_settled" : Measure.Name;
 
     internal bool IsGain => Value < RivalValue && !IsCatch;

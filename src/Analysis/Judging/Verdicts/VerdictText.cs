@@ -39,13 +39,6 @@ internal static class VerdictText
 
     internal static JsonArray Json(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(ContrastJson)];
 
-    /// <summary>Each difference with its rival, two to a sentence.</summary>
-    internal static string ClausesWithRivals(IEnumerable<Contrast> differences)
-    {
-        var clauses = differences.Select(contrast => Clause(contrast, $" than {contrast.Rival.Label}"));
-        return string.Join(". It also ", clauses.Chunk(2).Select(DisplayText.Listed));
-    }
-
     private static JsonObject ContrastJson(Contrast contrast) => new()
     {
         ["measure"] = contrast.Name,

@@ -61,7 +61,8 @@ internal sealed class HarmBoundary
             return $"{question.Text} when {formula.Text}{survey.ThresholdOf(formula)}.";
         }
 
-        var patterns = new PatternFinder(survey._ofWhy, [.. survey._ofWhy.Select(one => survey._values[one])], survey._isCase, options).Find();
+        var patterns =
+            new PatternFinder(survey._ofWhy, [.. survey._ofWhy.Select(one => survey._values[one])], survey._isCase, options).Find();
         if (patterns is not [{ Coverage: >= _leastCoverage } first, ..])
         {
             return "";
@@ -108,7 +109,8 @@ internal sealed class HarmBoundary
         bool IsBeyond(int scenario) => ProductIn(scenario, formula.Factors) >= _values[formula.Limit][scenario];
         var beyond = Enumerable.Range(0, _isCase.Length).Where(IsBeyond).ToList();
         var explained = beyond.Count(scenario => _isCase[scenario]);
-        return explained > 0 && explained >= _leastCoverage * _isCase.Count(isCase => isCase) && explained >= _leastPrecision * beyond.Count;
+        return explained > 0 && explained >= _leastCoverage * _isCase.Count(isCase => isCase)
+            && explained >= _leastPrecision * beyond.Count;
     }
 
     /// <summary>Solves the formula for the one input that varies. If none does, it takes the outage, or else the limit.</summary>
@@ -127,7 +129,9 @@ internal sealed class HarmBoundary
         }
 
         var threshold = _values[formula.Limit][0] / ProductIn(0, formula.Factors.Except([input]));
-        return input == _outage ? $": after {NumberText.Duration(threshold)}" : $": above {SpecText.Brief(threshold, input.Unit)} of writes";
+        return input == _outage
+            ? $": after {NumberText.Duration(threshold)}"
+            : $": above {SpecText.Brief(threshold, input.Unit)} of writes";
     }
 
     /// <summary>A boundary at which the product of some inputs reaches a limit.</summary>

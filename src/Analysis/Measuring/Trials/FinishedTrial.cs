@@ -42,8 +42,6 @@ internal sealed class FinishedTrial
 
     public bool LosesDisk => Record.LosesDisk;
 
-    public ScenarioBatch? Batch { private get; init; }
-
     /// <summary>Whether a primary fails in the scenario.</summary>
     public bool LosesPrimary => Record.LosesPrimary;
 

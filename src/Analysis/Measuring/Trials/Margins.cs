@@ -83,8 +83,8 @@ internal static class Margins
         /// <summary>A value is about as good as another up to this part more, plus a floor.</summary>
         internal const double Margin = 0.15;
 
-        /// <summary>How much worse a tighter value may do. The retention gets more, because it takes disk space all the time.</summary>
-        internal const double RetentionAllowance = 0.15, OtherAllowance = 0.05;
+        /// <summary>How much worse than the advised retention another may do.</summary>
+        internal const double Allowance = 0.05;
 
         /// <summary>The floors. A smaller difference never justifies changing a limit.</summary>
         internal const double LeastBytes = 1 << 30, LeastShare = 0.001, LeastS = _plusS;

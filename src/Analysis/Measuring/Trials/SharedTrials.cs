@@ -20,11 +20,8 @@ internal sealed class SharedTrials
     private long _keptCount;
 
     /// <summary>Beyond this many trials, each study simulates its own, with the same results.</summary>
-    public long MostKept { get; init; } = RoomIn(_usualBytes);
-
-    /// <summary>How many trials may be kept in so many bytes. It is fewer if memory is short.</summary>
-    public static long RoomIn(long bytes) =>
-        Math.Min(bytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / Unsafe.SizeOf<TrialRecord>();
+    public long MostKept { get; init; } =
+        Math.Min(_usualBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / Unsafe.SizeOf<TrialRecord>();
 
     /// <summary>The trials in the order of their scenarios.</summary>
     public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop) =>

@@ -79,7 +79,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
 
         // The batch only draws and sorts the scenarios, so it needs no room for outcomes.
         var batch = new ScenarioBatch(source, protocolCount: 0, records.Length);
-        var trial = new FinishedTrial { Batch = batch };
+        var trial = new FinishedTrial();
         for (var done = 0L; done < count;)
         {
             var length = (int)Math.Min(count - done, Math.Clamp(done, _shortestBatch, _longestBatch));

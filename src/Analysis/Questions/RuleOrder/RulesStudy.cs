@@ -131,12 +131,15 @@ internal sealed class RulesStudy
         var v2 = Design.Of(ProtocolVersion.V2);
         var study = LimitStudy.For(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
 
-        Effect? EffectOf(LimitFinding found) =>
-            study.ChangesOf(found) is [_, ..] changes
-                ? _reporting.EffectOf(v2.With(changes.Select(settingChange => settingChange.Change)), v2) : null;
-        V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];
-        var limits = study.Findings.Where(found => listed.Contains(found.Limit));
-        return [.. limits.Select(found => (found.Limit.ChangedBy!, study.ChangesOf(found).FirstOrDefault(), EffectOf(found)))];
+        var advised = study.SettingChanges;
+        var effect = advised.Count == 0 ? null : _reporting.EffectOf(v2.With(advised.Select(change => change.Change)), v2);
+        ParameterDefinition[] listed =
+        [
+            VolumeParameters.RetentionBytes, RecoveryParameters.MaxRounds, RecoveryParameters.ReservationTtl,
+            VolumeParameters.WalCapacityBytes,
+        ];
+        var changes = listed.Select(setting => advised.Find(change => change.Setting == setting));
+        return [.. listed.Zip(changes, (setting, change) => (setting, change, change is null ? null : effect))];
     }
 
     private DesignFlaws? FlawsOf(Route route) => route.NeedsAllDisks ? _flawsWithAllDisks : _flaws;

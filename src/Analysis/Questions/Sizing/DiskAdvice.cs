@@ -97,7 +97,8 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit, so {AddFor(standbyBytes.Value)}.",
             _ when standbyBytes is not null => " The size for the new standby fits.",
             SizeAction.Raise when advice.System?.Store == LogStore.Segments && !advice.Trials.Cluster.Settings.ReliesOnSlots =>
-                $" Raising {advice.System.Setting} permanently takes {NumberText.Percent((decision.Bytes - UsedBytes) / freeBytes)} of that space.",
+                $" Raising {advice.System.Setting} permanently takes "
+                + $"{NumberText.Percent((decision.Bytes - UsedBytes) / freeBytes)} of that space.",
             _ when advice.System?.Store == LogStore.Segments => "",
             SizeAction.Keep => " Today's size fits.",
             _ => " The advised size fits.",

@@ -19,15 +19,15 @@ internal static class BoundarySection
 
     private static readonly string[] _guideToLimits =
     [
-        "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
-        "It also affects a scenario if it changes a time or the traffic by over 15 %.",
-        FourChoices.Definition,
+        "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
+        "\"Abort a catch-up\" is five budgets together: the rounds, the progress check, the sessions, and the reservation's size and time.",
+        RecommendedChanges.Definition,
     ];
 
-    internal static ReportSection  Of(SweepFindings findings)
+    internal static ReportSection Of(SweepFindings findings)
     {
         var rows = LimitRows.Of(findings);
-        if (findings.LimitStudy is not { } study || (study.Findings.Count == 0 && rows.Count == 0))
+        if (findings.LimitStudy is not { } study || (!study.HasLimits && rows.Count == 0))
         {
             return new(Id, "Where do V2's limits belong?") { Missing = new MissingData("Where do V2's limits belong?", "boundaries") };
         }
@@ -37,44 +37,26 @@ internal static class BoundarySection
             Figures = rows.ConvertAll(LimitRows.FigureOf),
             Slides = rows.ConvertAll(row => LimitRows.SlideOf(findings, row, row.HasBands ? _shading : null)),
             Tables = ChartPoints.Of(rows) is { Rows.Count: > 0 } points ? [points] : [],
-            Remarks = [.. Remarks(study, rows, findings.LimitEffects), .. findings.Limits.Select(one => one.Stalls?.Text).OfType<string>()],
-            OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
+            Remarks = study.Config.ModelVersion == Simulation.ModelVersion ? [] : ["These experiments ran with today's model."],
             Guide =
             [
-                "An upright line marks a ratio of 1, or the advised value. Shading around a curve is its 95 % interval.",
-                .. study.Findings.Count == 0 ? [] : _guideToLimits,
+                "An upright line marks the advised value. Shading around a curve is its 95 % interval.",
+                .. study.HasLimits ? _guideToLimits : [],
             ],
         };
         if (LimitOverview.Of(findings) is not { } overview)
         {
-            return section;
+            return study.HasLimits
+                ? section with { Paragraphs = ["Too few of these outages reach any limit to say what it does."] }
+                : section;
         }
 
+        var hasRows = overview.Summary.Rows.Count > 0;
         return section with
         {
-            Figures = [overview.Figure(), .. section.Figures],
-            Slides = overview.Summary.Rows.Count == 0 ? section.Slides : [new LimitsContent(overview.Summary), .. section.Slides],
+            Figures = hasRows ? [overview.Figure(), .. section.Figures] : section.Figures,
+            Slides = hasRows ? [overview.Summary.Slide(), .. section.Slides] : section.Slides,
             Tables = [overview.File(), .. section.Tables],
         };
     }
-
-    /// <summary>The evidence for the limits that have no chart, and what the advice rests on.</summary>
-    private static IEnumerable<string> Remarks(LimitStudy study, List<BoundaryRow> rows, List<LimitEffect> charted)
-    {
-        foreach (var found in study.Findings.Where(one => one.Advice != LimitAdvice.NotReached))
-        {
-            if (found.Curve is null || !rows.Exists(row => row.Name == found.Limit.Name))
-            {
-                var isCharted = charted.Exists(effect => effect.Limit == found.Limit);
-                yield return $"{LimitText.Title(study, found)}. {(found.With.Scenarios == 0 ? "" : LimitText.Evidence(found, isCharted))}";
-            }
-        }
-
-        if (study.Config.ModelVersion != Simulation.ModelVersion)
-        {
-            yield return "These experiments ran with today's model.";
-        }
-    }
 }
-
-internal sealed record LimitsContent(LimitSummary Summary) : SlideContent(LimitOverview.Name);

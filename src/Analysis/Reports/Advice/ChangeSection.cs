@@ -65,7 +65,7 @@ internal static class ChangeSection
             Paragraphs = [Subject(choices)],
             Tables = [TableOf(headings, RowsOf(findings).Select(row => row.OnPage))],
             Slides = [SlideOf(findings, choices)],
-            Remarks = [FourChoices.Condition, Outcome(choices), Origin(findings)],
+            Remarks = [RecommendedChanges.Condition, Outcome(choices), Origin(findings)],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
         };
@@ -86,7 +86,7 @@ internal static class ChangeSection
     private static TableContent SlideOf(SweepFindings findings, OpenChoices choices)
     {
         var title = findings.RecommendsChoices ? Advice(choices) : Subject(choices);
-        var caption = choices.IsSound ? FourChoices.Condition : $"{FourChoices.Condition} {Outcome(choices)}";
+        var caption = choices.IsSound ? RecommendedChanges.Condition : $"{RecommendedChanges.Condition} {Outcome(choices)}";
         return new(title, ShortOrigin(findings), ShortTable(findings), caption);
     }
 
@@ -111,7 +111,7 @@ internal static class ChangeSection
     {
         var gain = choices.OfStream is { } effect
             ? Sentence(effect, [Measure.NotRecovered])
-            : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search.");
+            : IfNeeded(choices, RecommendedChanges.Stream, "Completes a rebuild that failed in our search.");
         return new(
             OnPage: ["Stream new writes to the replica during a copy", gain, "Bandwidth for the stream."],
             OnSlide: ["Stream writes during a copy", gain, "Bandwidth."]);
@@ -121,8 +121,10 @@ internal static class ChangeSection
     {
         var gain = choices.Losses is { Tried: > 1 } many
             ? $"Prevents {many.Removed} of {many.Tried} losses of writes after a disk died."
-            : IfNeeded(choices, FourChoices.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds.");
-        var shortGain = choices.Losses is { Tried: > 1 } ? gain : IfNeeded(choices, FourChoices.Beside, "Writes survive a dead disk.");
+            : IfNeeded(choices, RecommendedChanges.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds.");
+        var shortGain = choices.Losses is { Tried: > 1 }
+            ? gain
+            : IfNeeded(choices, RecommendedChanges.Beside, "Writes survive a dead disk.");
         const string Choice = "Keep the replica's old data during a copy (we assumed that V2 overwrites it)";
         return new(
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
@@ -143,13 +145,14 @@ internal static class ChangeSection
             OnPage:
             [
                 "Let a new primary serve only once replicas have recorded its takeover",
-                IfNeeded(choices, FourChoices.Establish, "If the new primary's disk dies at once, another node can still take over."),
+                IfNeeded(
+                    choices, RecommendedChanges.Establish, "If the new primary's disk dies at once, another node can still take over."),
                 double.IsNaN(afterS) ? "Not measured." : price,
             ],
             OnSlide:
             [
                 "Let a new primary wait for its replicas",
-                IfNeeded(choices, FourChoices.Establish, "Failover survives a dead disk."),
+                IfNeeded(choices, RecommendedChanges.Establish, "Failover survives a dead disk."),
                 afterS > beforeS ? $"Reads pause in a failover: {change}." : "Reads wait for the replicas.",
             ]);
     }

@@ -21,7 +21,7 @@ internal static class ChartPoints
         {
             foreach (var chart in row.Plotted)
             {
-                foreach (var curve in  chart.Curves)
+                foreach (var curve in chart.Curves)
                 {
                     var line = curve.Label == curve.Version?.Label ? curve.Version.Name : curve.Label;
                     points.AddRange(curve.Points.Select(point => new Plotted(row, chart.Measure, line, point)));

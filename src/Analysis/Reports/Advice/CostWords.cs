@@ -17,16 +17,20 @@ internal sealed record CostWords(
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
 
+    private const double _leastLaterShare = 0.1;
+
+    private const string _nothingClear = "nothing clear";
+
     /// <summary>By <see cref="CostKind"/>.</summary>
     public static CostWords[] All { get; } =
     [
-        new(CostKind.WithoutWritesS, "without_writes_s_mean", "writes stop", "writes stop", NumberText.CountedDuration, RoughTime)
-        { Less = "shorter write stops", More = "longer write stops" },
-        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "WAL", NumberText.Bytes, NumberText.RoughBytes),
+        new(CostKind.WithoutWritesS, "without_writes_s_mean", "write stall", "write stall", NumberText.CountedDuration, RoughTime)
+        { Less = "shorter write stalls", More = "longer write stalls" },
+        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "peak WAL", NumberText.Bytes, NumberText.RoughBytes),
         new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", "traffic", NumberText.Bytes, NumberText.RoughBytes),
         new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", "recovery", NumberText.CountedDuration, RoughTime)
         { Less = "faster recovery", More = "slower recovery" },
-        new(CostKind.NotRecovered, "not_recovered_share", "not recovered", "not recovered", NumberText.Percent, NumberText.Percent),
+        new(CostKind.NotRecovered, "not_recovered_share", "never recovers", "never recovers", NumberText.Percent, NumberText.Percent),
     ];
 
     /// <summary>The slide's words for a saving that it cannot put a number on.</summary>
@@ -36,8 +40,26 @@ internal sealed record CostWords(
 
     public static CostWords Of(PairedCost cost) => All[(int)cost.Kind];
 
+    /// <summary>Such as "peak WAL from 40 to 3.6 GiB".</summary>
+    public static string SayCut(PairedCost cost)
+    {
+        var (without, with) = RoughValuesOf(cost);
+        return $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} from {without} to {with}";
+    }
+
+    public static string SaySaving(LimitEffect effect) => Say(effect, Impact.Better) ?? _nothingClear;
+
+    /// <summary>A limit that helps on average can still delay many recoveries.</summary>
+    public static string SayCost(LimitEffect effect) => Say(effect, Impact.Worse) ?? SayLater(effect) ?? _nothingClear;
+
+    /// <summary>Null if few recover later, or if the mean already says so.</summary>
+    public static string? SayLater(LimitEffect effect) =>
+        effect.LaterShare >= _leastLaterShare && effect[CostKind.RecoveryS].Impact != Impact.Worse
+        ? $"{NumberText.Percent(effect.LaterShare)} recover at least a quarter later"
+        : null;
+
     /// <summary>The first of two values drops the unit that they share, as in "40 → 15 GiB".</summary>
-    public static string WithoutSharedUnit(string before, string after)
+    private static string WithoutSharedUnit(string before, string after)
     {
         var (own, other) = (before.Split(UnitText.Space), after.Split(UnitText.Space));
         var isShared = own.Length == 2 && other.Length == 2 && own[1] == other[1];
@@ -51,6 +73,36 @@ internal sealed record CostWords(
         { Mean: double.NaN } => new("–"),
         _ => EstimateCell.Of(side.Mean, isRough ? RoughFormat : Format),
     };
+
+    private static string? Say(LimitEffect effect, Impact impact)
+    {
+        if (effect.Main(impact) is not { } main)
+        {
+            return null;
+        }
+
+        var stranded = effect[CostKind.NotRecovered];
+        List<PairedCost> named = stranded.Impact == impact && main != stranded ? [main, stranded] : [main];
+        return string.Join(", ", named.Select(SayChange));
+    }
+
+    private static string SayChange(PairedCost cost)
+    {
+        var words = Of(cost);
+        if (cost.IsUnsteady)
+        {
+            return cost.Impact == Impact.Better ? words.Less : words.More;
+        }
+
+        var (without, with) = RoughValuesOf(cost);
+        return $"{words.Noun} {without}\u00a0→\u00a0{with}";
+    }
+
+    private static (string Without, string With) RoughValuesOf(PairedCost cost)
+    {
+        var with = Of(cost).CellOf(cost.With, isRough: true).Text;
+        return (WithoutSharedUnit(Of(cost).CellOf(cost.Without, isRough: true).Text, with), with);
+    }
 
     /// <summary>Rounding can leave a time that is not quite 0.</summary>
     private static string RoughTime(double seconds) => NumberText.RoughDuration(Math.Round(seconds, digits: 6));

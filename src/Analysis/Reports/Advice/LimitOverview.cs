@@ -7,8 +7,8 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>All of V2's limits in the page's chart: every cost with each limit and without it, and the verdicts.</summary>
-internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdicts, List<LimitEffect> effects)
+/// <summary>V2's limits in the page's chart and its file: every cost with each limit and without it.</summary>
+internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
 {
     internal const string Name = "limits";
 
@@ -18,17 +18,15 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
 
     private const string _notComparable = "not comparable";
 
-    private readonly List<LimitEffect> _effects = [.. effects.OrderByDescending(effect => effect.AffectedShare)];
-
-    /// <summary>The shorter form, for a slide.</summary>
-    internal LimitSummary Summary { get; } = new(study, verdicts, effects);
+    /// <summary>The rows, and their shorter form for a slide.</summary>
+    internal LimitSummary Summary { get; } = new(study, effects);
 
     internal IEnumerable<string> Notes
     {
         get
         {
-            yield return $"{Summary.Sample} Each row shows means over those that its limit affects.";
-            var costs = _effects.SelectMany(effect => effect.Costs).ToList();
+            yield return $"{Summary.Origin} {Summary.Caption}";
+            var costs = Summary.Rows.SelectMany(effect => effect.Costs).ToList();
             if (costs.Exists(cost => cost is { Impact: Impact.Unclear, IsUnsteady: false }))
             {
                 yield return "Two grey bars show no clear effect.";
@@ -48,24 +46,12 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             {
                 yield return caveats;
             }
-
-            if (study.SettingChanges.Exists(
-                settingChange => !_effects.Exists(effect => VerdictOn(effect).SettingChange == settingChange)))
-            {
-                yield return $"The verdicts assume that you {LimitText.Instruction(study.SettingChanges)}.";
-            }
-
-            if (_effects.Max(effect => effect.FullDeviceShare) is { } share)
-            {
-                yield return $"*\u00a0Both bars are without {study.Version.Label}'s retention limit. "
-                    + $"With it, {study.Version.Label} gives up at a full device in {NumberText.RarePercent(share)} of scenarios.";
-            }
         }
     }
 
     /// <summary>Null if the sweep reaches no limit.</summary>
     internal static LimitOverview? Of(SweepFindings findings) =>
-        findings.LimitEffects.Count == 0 ? null : new(findings.LimitStudy!, findings.Limits, findings.LimitEffects);
+        findings.LimitEffects.Count == 0 ? null : new(findings.LimitStudy!, findings.LimitEffects);
 
     internal EstimateTable Table()
     {
@@ -79,8 +65,9 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind]));
         }
 
-        columns.Add("verdict", "verdict", ColumnRole.Remark, effect => new(LineOf(effect).Verdict) { Note = LineOf(effect).Reason });
-        return columns.Of(_effects, _ => study.Version);
+        EstimateCell Advice(LimitEffect effect) => new(Summary.AdviceOn(effect.Limit)) { Note = CostWords.SayLater(effect) };
+        columns.Add("advice", "advice", ColumnRole.Remark, Advice);
+        return columns.Of(Summary.Rows, _ => study.Version);
     }
 
     internal ReportFigure Figure() => ReportFigure.Of(shape =>
@@ -94,7 +81,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
             { "limit", "limit", ColumnRole.Key, effect => EstimateCell.Of(effect.Limit.Name) },
             { "scenarios", "scenarios", effect => EstimateCell.Count(effect.Studied) },
             { "affected", "affected", effect => EstimateCell.Count(effect.Affected) },
-            { "advice", "advice", ColumnRole.Remark, effect => EstimateCell.Of(Spelling.Of(VerdictOn(effect).Advice)) },
+            { "advice", "advice", ColumnRole.Remark, effect => EstimateCell.Of(AdviceInFile(effect)) },
         };
         void AddMeans(CostWords cost)
         {
@@ -113,9 +100,10 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         AddEndlessShares("endless_stop_share", CostKind.WithoutWritesS);
         AddEndlessShares("endless_traffic_share", CostKind.SentBytes);
         columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
-        columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit).With));
-        columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit).Without));
-        return columns.Of(_effects, _ => null).ToReport(Name, "What each limit does") with { IsFileOnly = true };
+        columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).With));
+        columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).Without));
+        columns.Add("later_share", null, effect => new("", effect.LaterShare));
+        return columns.Of(effects, _ => null).ToReport(Name, "What each limit does") with { IsFileOnly = true };
     }
 
     private static string WhyNotComparable(PairedCost cost) => cost switch
@@ -144,9 +132,16 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         };
     }
 
-    private LimitFinding VerdictOn(LimitEffect effect) => verdicts.Find(verdict => verdict.Limit == effect.Limit)!;
+    private string AdviceInFile(LimitEffect effect)
+    {
+        if (effect.Limit.Setting is { } setting && study.ChangesOf(effect.Limit) is [var change])
+        {
+            return change.Value < study.Config.Specs.For(study.Version).Support(setting).Min ? "lower" : "raise";
+        }
 
-    private LimitLine LineOf(LimitEffect effect) => new(study, VerdictOn(effect), effect);
+        var isRule = effect.Limit == V2Limit.Grant || effect.Limit == V2Limit.FullDevice;
+        return isRule && effect.Main(Impact.Worse) is not null ? "trade_off" : "keep";
+    }
 
     /// <summary>A limit with its value, and below it the alternative.</summary>
     private EstimateCell LabelOf(LimitEffect effect)
@@ -154,12 +149,12 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitFinding> verdict
         var alternative = effect.Limit switch
         {
             var limit when limit == V2Limit.Retention => "keep what a replica needs",
-            var limit when limit == V2Limit.FullDevice => "block writes",
-            var limit when limit == V2Limit.Progress => "chase the tail",
+            var limit when limit == V2Limit.FullDevice => "stall writes",
+            var limit when limit == V2Limit.Progress || limit == V2Limit.Abort => "chase the tail",
             var limit when limit == V2Limit.Grant => "start every copy",
             var limit when limit.Setting == RecoveryParameters.RebuildAttempts => "retry for ever",
             _ => "no limit",
         };
-        return new(LineOf(effect).Label(withRange: true)) { Note = $"or {alternative}" };
+        return new(Summary.LabelOf(effect.Limit)) { Note = $"or {alternative}" };
     }
 }

@@ -23,7 +23,7 @@ internal static class LimitRows
         BoundaryRow?[] rows =
         [
             Telling(Retention(study)),
-            evidence.Chase is { } chase ? Telling(new ChaseRow(study, chase).Build()) : null,
+            evidence.Chase is { } chase ? ChaseRow.Of(chase) : null,
             Telling(BreakEven(study, evidence)) ?? Telling(Choice(study, evidence)),
         ];
         return [.. rows.OfType<BoundaryRow>()];
@@ -37,10 +37,12 @@ internal static class LimitRows
 
     private static BoundaryRow? Telling(BoundaryRow? row) => row is { IsBlank: false } ? row : null;
 
-    private static BoundaryRow? Retention(LimitStudy study) =>
-        study.Findings.Find(found => found.Limit == V2Limit.Retention) is { Curve: { } curve } retention
-            ? ValueRow.Of(study, retention, curve)
-            : null;
+    /// <summary>Null if less retention would do as well, and the advice leaves it alone.</summary>
+    private static BoundaryRow? Retention(LimitStudy study)
+    {
+        var matters = study.Retention?.TooLow is not null || study.ChangesOf(V2Limit.Retention).Count > 0;
+        return matters && study.Retention is { } curve ? ValueRow.Of(study, curve) : null;
+    }
 
     private static BoundaryRow? BreakEven(LimitStudy study, LimitEvidence evidence) => new BreakEvenRow(evidence.BreakEven)
     {

@@ -46,7 +46,9 @@ internal static class AnswerTable
             findings.Versions.Exists(version => findings.Keeps(version, promise) is Kept.No or Kept.UnlessDiskDies) ? heading : null;
         Func<ProtocolVersion, ReportCell> Keeps(Promise promise) => version => PromiseCell(findings, version, promise);
         Func<ProtocolVersion, ReportCell> Share(Func<ProtocolTotals, long> countOf) => version =>
-            Headline.IsCalm(findings.TotalsOf(version)) ? new("–", "") : TableCells.Share(countOf(findings.TotalsOf(version)), findings.Scenarios);
+            Headline.IsCalm(findings.TotalsOf(version))
+                ? new("–", "")
+                : TableCells.Share(countOf(findings.TotalsOf(version)), findings.Scenarios);
 
         return new()
         {

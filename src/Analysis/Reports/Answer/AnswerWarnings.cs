@@ -54,8 +54,10 @@ internal static class AnswerWarnings
             yield return losses.Say($"{DecidingSection.NounOf(findings.Config.Specs)}s");
         }
 
-        yield return "The answers on safety come from a search for harmful faults with at most one lost disk. \"Yes\" means that it found none.";
-        foreach (var note in new[] { WarnOfLuck(findings), SayLaterStalls(findings), TableCaveats.For(findings.Config.Specs) }.OfType<string>())
+        yield return "The answers on safety come from a search for harmful faults with at most one lost disk. "
+            + "\"Yes\" means that it found none.";
+        string?[] notes = [WarnOfLuck(findings), SayLaterStalls(findings), TableCaveats.For(findings.Config.Specs)];
+        foreach (var note in notes.OfType<string>())
         {
             yield return note;
         }

@@ -4,7 +4,9 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What a headline can be about. Its shares are those of the answer's table, or of the counts if the report has no table.</summary>
+/// <summary>
+/// What a headline can be about. Its shares are those of the answer's table, or of the counts if the report has no table.
+/// </summary>
 /// <param name="Findings">The sweep.</param>
 /// <param name="Column">Its column in that table.</param>
 /// <param name="Verb">What a version does in the share that the column shows.</param>
@@ -27,7 +29,8 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
     /// <summary>A replica can catch up, and be rebuilt after a later outage. "Catches up" would then have two numbers.</summary>
     internal static Harm Rebuilds(SweepFindings findings)
     {
-        static bool Agrees(ExperimentResult result) => TableMeasure.NoRebuild.TextIn(result) == Measure.CaughtUp.Text(result[Measure.CaughtUp]);
+        static bool Agrees(ExperimentResult result) =>
+            TableMeasure.NoRebuild.TextIn(result) == Measure.CaughtUp.Text(result[Measure.CaughtUp]);
 
         var isCatchUp = findings.Versions.TrueForAll(version => findings.Deciding?.ResultOf(version) is not { } result || Agrees(result));
         return isCatchUp

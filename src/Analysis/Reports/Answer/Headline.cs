@@ -59,7 +59,8 @@ internal static class Headline
         return [.. named.OfType<Harm>().Select((harm, place) => harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0))];
     }
 
-    internal static bool IsCalm(ProtocolTotals totals) => totals.CountOf(OutcomeKind.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0;
+    internal static bool IsCalm(ProtocolTotals totals) =>
+        totals.CountOf(OutcomeKind.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0;
 
     /// <summary>How often it catches up, and its worst other harm.</summary>
     private static string OfOneVersion(SweepFindings findings, ProtocolVersion version, Harm[] harms)

@@ -80,7 +80,8 @@ internal sealed class SweepAnswer
 
     private string? ToSet => Deciding?.Advice is { } row ? $"To tune {row.Version.Label}: set {RowText.Label(row)}." : null;
 
-    private string? NoAdvice => _isTrustworthy && Deciding is { Advice: null } deciding && !Headline.IsCalm(_findings.TotalsOf(deciding.Advised))
+    private string? NoAdvice =>
+        _isTrustworthy && Deciding is { Advice: null } deciding && !Headline.IsCalm(_findings.TotalsOf(deciding.Advised))
         ? $"No change that we tried clearly helps {deciding.Advised.Label} without doing harm."
         : null;
 

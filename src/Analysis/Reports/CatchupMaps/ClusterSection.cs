@@ -26,7 +26,7 @@ internal static class ClusterSection
         "Point at the map for each version's result, and click to keep the command that replays the point.",
     ];
 
-    internal static ReportSection  Of(SweepFindings findings)
+    internal static ReportSection Of(SweepFindings findings)
     {
         var view = findings.ClusterView!;
         var section = new ReportSection(Id, "The map of one cluster") { Display = SectionDisplay.Folded };

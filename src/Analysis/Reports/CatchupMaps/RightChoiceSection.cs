@@ -21,7 +21,7 @@ internal static class RightChoiceSection
         "Point at a map for the times at the centre of the marked cell.",
     ];
 
-    internal static ReportSection?  Of(SweepFindings findings)
+    internal static ReportSection? Of(SweepFindings findings)
     {
         if (findings.RightChoice is not { } map)
         {

@@ -59,7 +59,9 @@ internal static class DecidingSection
     internal static string SayObstacle(SweepFindings findings)
     {
         var external = findings.Config.Protocols.FirstOrDefault(version => version.Record is not null);
-        var reason = external is null ? "an earlier model simulated the sweep" : $"only the program that defines {external.Label} can simulate it";
+        var reason = external is null
+            ? "an earlier model simulated the sweep"
+            : $"only the program that defines {external.Label} can simulate it";
         return $"This report cannot try changes, because {reason}. It keeps an earlier {Id}.csv, if there is one.";
     }
 
@@ -68,7 +70,8 @@ internal static class DecidingSection
     {
         double GainOf(DecidingRow row) => RowRules.Harms.Sum(harm => RowRules.Gain(row.Result, deciding.ResultOf(row.Version)!, harm));
 
-        var changes = deciding.Rows.Where(row => row.Kind is RowRole.Settings or RowRole.Hardware or RowRole.Cause && row != deciding.Advice);
+        var changes =
+            deciding.Rows.Where(row => row.Kind is RowRole.Settings or RowRole.Hardware or RowRole.Cause && row != deciding.Advice);
         var further = changes.OrderBy(row => row.Kind == RowRole.Cause).ThenByDescending(GainOf).Take(furtherChanges);
         List<DecidingRow?> chosen = [deciding.Advice, deciding.WorseOnSharedLink, .. further];
         return deciding.Rows.FindAll(row => row.Kind == RowRole.AsConfigured || chosen.Contains(row));
@@ -137,7 +140,8 @@ internal static class DecidingSection
     {
         var result = row.Result;
         var fallsBehind = result.SumsOf(Measure.Mean).Count > 0 || result[TrialMeasures.NoRebuild] > 0;
-        var isOfRecovery = measure == TableMeasure.NoRebuild || measure == TableMeasure.NeverRecovers || measure == TableMeasure.RecoveryP99;
+        var isOfRecovery = measure == TableMeasure.NoRebuild || measure == TableMeasure.NeverRecovers
+            || measure == TableMeasure.RecoveryP99;
         var value = isOfRecovery && !fallsBehind ? double.NaN : measure.ValueIn(result);
         var isWorse = deciding.WorseIn(row).Contains(measure);
         var text = measure.Format(value);

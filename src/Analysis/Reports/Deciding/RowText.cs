@@ -27,7 +27,8 @@ internal static class RowText
     };
 
     /// <summary>As <c>--set</c> takes it.</summary>
-    internal static string Spelled(ComparedValue change) => $"{change.Key}={(change.Spec is ConstantSpec ? change.Text : change.Canonical)}";
+    internal static string Spelled(ComparedValue change) =>
+        $"{change.Key}={(change.Spec is ConstantSpec ? change.Text : change.Canonical)}";
 
     /// <summary>Sweeps the row's changes on the table's scenarios. Empty if only another program can simulate its version.</summary>
     internal static string[] Command(DecidingRow row, SweepCommands commands, int scenarios)

@@ -15,10 +15,6 @@ internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVe
     /// <summary>How often <c>Second</c> recovers clearly sooner and clearly later; null if the folder's counts lack that.</summary>
     internal (long Sooner, long Later)? Clearly => Changes.AreOfTimes ? (Changes.Gains, Changes.Losses) : null;
 
-    private bool IsAblation => Second == ProtocolVersion.V2 && !ProtocolVersion.Generations.Contains(First) && !First.IsVariant;
-
-    internal static List<ComparedPair> Ablations(SweepFindings findings) => findings.Pairs.FindAll(pair => pair.IsAblation);
-
     internal static List<ComparedPair> All(SweepFindings findings)
     {
         var (versions, timings) = (findings.Config.Protocols, findings.Counts.Find<TimingCounts>());

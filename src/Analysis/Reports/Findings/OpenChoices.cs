@@ -20,7 +20,8 @@ internal sealed record OpenChoices(
     internal bool IsSound { get; init; }
 
     /// <summary>Whether V2 recommended keeps acknowledged writes, in the search and in the scenarios.</summary>
-    internal Kept KeepsWrites => Search.Keeps(Promise.Lost) == Kept.Yes && Results[TrialMeasures.Lost] > 0 ? Kept.No : Search.Keeps(Promise.Lost);
+    internal Kept KeepsWrites =>
+        Search.Keeps(Promise.Lost) == Kept.Yes && Results[TrialMeasures.Lost] > 0 ? Kept.No : Search.Keeps(Promise.Lost);
 
     /// <summary>Null unless rebuilding beside the old data prevents a loss.</summary>
     internal InPlaceLoss? Losses { get; init; }

@@ -61,9 +61,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Null without results, or if another program defines the main version.</summary>
     internal LimitStudy? LimitStudy { get; set; }
 
-    /// <summary>The study's findings, with what the safety test adds to them.</summary>
-    internal List<LimitFinding> Limits { get; set; } = [];
-
     internal List<LimitEffect> LimitEffects { get; set; } = [];
 
     internal LimitEvidence? LimitEvidence { get; set; }

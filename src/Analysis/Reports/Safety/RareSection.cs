@@ -18,7 +18,7 @@ internal static class RareSection
         "An earlier release ran this sweep, so it lacks the counts of rare failures: run it again with another --out.";
 
     /// <summary>If some failure is rare, the first paragraph is the finding, and the remarks are about it.</summary>
-    internal static ReportSection  Of(SweepFindings findings)
+    internal static ReportSection Of(SweepFindings findings)
     {
         var rare = new RareFailures(findings);
         var found = rare.Lines.FindAll(line => line.Cases.Count > 0);

@@ -11,7 +11,7 @@ internal static class SafetySection
     internal const string Id = "safety";
 
     /// <summary>Null if no primary fails in the sweep and nothing is lost. <see cref="SafetyTestSection"/> then takes its place.</summary>
-    internal static ReportSection?  Of(SweepFindings findings)
+    internal static ReportSection? Of(SweepFindings findings)
     {
         if (!findings.Summary.TellsSafety)
         {

@@ -11,7 +11,7 @@ internal static class SafetyTestSection
     internal const string Id = "safety-test";
 
     /// <summary>The section; null if primaries fail in the sweep itself.</summary>
-    internal static ReportSection?  Of(SweepFindings findings)
+    internal static ReportSection? Of(SweepFindings findings)
     {
         if (findings.SafetyTest is not { } test)
         {

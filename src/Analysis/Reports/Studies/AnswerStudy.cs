@@ -15,12 +15,6 @@ internal static class AnswerStudy
     /// <summary>A rarer harm gets no sentence, unless it is lost writes.</summary>
     private const double _leastHarm = 0.01;
 
-    /// <summary>V1.5 with what any version could have, so that V2 gets no credit for it: a safe failover, streaming and no timer.</summary>
-    private static readonly Variant _patched = Design.Of(ProtocolVersion.V15).With(
-            FourChoices.Establish, Change.Of(Rule.EpochOnRestart, Behaviour.V2), Change.Of(Rule.Truncation, Behaviour.V2),
-            Change.Of(Rule.Fencing, Behaviour.V2), SettingChange.Lifting(VolumeParameters.RetentionTime).Change)
-        .AsVariant("v1_5_patched", "V1.5 patched", ProtocolVersion.V15);
-
     /// <summary>The sweep must end where it has got to. Null if this program cannot simulate one of its versions.</summary>
     internal static DecidingFindings? Run(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
     {
@@ -35,7 +29,7 @@ internal static class AnswerStudy
         var isV2 = advised.Base == ProtocolVersion.V2;
         if (isV2 && !versions.Exists(version => version.Origin == ProtocolVersion.V2Recommended))
         {
-            versions.Add(FourChoices.MadeBy(advised, sweep.Protocols));
+            versions.Add(RecommendedChanges.MadeBy(advised, sweep.Protocols));
         }
 
         List<DecidingRow> RowsOf(ProtocolVersion version)
@@ -70,15 +64,8 @@ internal static class AnswerStudy
         return hasOwnLink ? [study.Simulate(version, RowRole.SharedLink, shared)] : [];
     }
 
-    /// <summary>It streams on the same kind of link as V2. Empty if the config has a version of that name, or rules it out.</summary>
-    private static List<DecidingRow> Patched(DecidingStudy study, ProtocolVersion v2)
-    {
-        var sweep = study.Scenarios.Config;
-        var sharesLink = sweep.Specs.RebuildTailOf(v2) == RebuildTail.Shared;
-        var design = Design.Of(_patched).With(sharesLink ? FourChoices.StreamOnSharedLink : FourChoices.Stream);
-        var isNameTaken = sweep.Protocols.Any(version => version.IsCalled(_patched.Name) || version.IsCalled(_patched.Label));
-        return isNameTaken || !design.Suits(sweep.Specs) ? [] : [study.Simulate(_patched.WithSettings(design.Settings), RowRole.Reference)];
-    }
+    private static List<DecidingRow> Patched(DecidingStudy study, ProtocolVersion v2) =>
+        PatchedV15.Beside(v2, study.Scenarios.Config) is { } patched ? [study.Simulate(patched, RowRole.Reference)] : [];
 
     private static string? FindWhere(ScenarioSet scenarios, DecidingRow row, SavedTrials saved, CancellationToken stop)
     {
@@ -89,7 +76,10 @@ internal static class AnswerStudy
         }
 
         var surveyed = scenarios.Take(WorkBudget.Scenarios);
-        var key = new SavedKey(Study.BoundaryOfTheHarm, scenarios.Config, surveyed.Count, row.Version) { Options = [worst.Id, row.Version.Label] };
+        var key = new SavedKey(Study.BoundaryOfTheHarm, scenarios.Config, surveyed.Count, row.Version)
+        {
+            Options = [worst.Id, row.Version.Label],
+        };
         var sentence = saved.GetOrSimulate(key, () => HarmBoundary.Find(surveyed, row.Version, worst, stop));
         return sentence.Length > 0 ? sentence : null;
     }

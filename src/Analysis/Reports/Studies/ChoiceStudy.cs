@@ -15,11 +15,12 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="runner">Runs the experiments.</param>
 internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, ExperimentRunner runner)
 {
-    private readonly ProtocolVersion _version = ofV2.Version, _recommended = FourChoices.MadeBy(ofV2.Version, findings.Config.Protocols);
+    private readonly ProtocolVersion _version = ofV2.Version;
+    private readonly ProtocolVersion _recommended = RecommendedChanges.MadeBy(ofV2.Version, findings.Config.Protocols);
 
     /// <inheritdoc cref="SweepFindings.Choices"/>
     internal static OpenChoices? Run(SweepFindings findings, ExperimentRunner runner) =>
-        findings.LimitStudy is { Findings.Count: > 0 } study && findings.Safety.Check?.ResultOf(study.Version) is { } ofV2
+        findings.LimitStudy is { HasLimits: true } study && findings.Safety.Check?.ResultOf(study.Version) is { } ofV2
             ? new ChoiceStudy(findings, ofV2, runner).Run()
             : null;
 
@@ -29,9 +30,9 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         var ofStream = TryOutStream();
         Change?[] needed =
         [
-            ofStream is not null || FixesCounterexample(FourChoices.Stream, Promise.NotRecovered) ? FourChoices.Stream : null,
-            losses is not null ? FourChoices.Beside : null,
-            FixesCounterexample(FourChoices.Establish, Promise.NoPrimary) ? FourChoices.Establish : null,
+            ofStream is not null || FixesCounterexample(RecommendedChanges.Stream, Promise.NotRecovered) ? RecommendedChanges.Stream : null,
+            losses is not null ? RecommendedChanges.Beside : null,
+            FixesCounterexample(RecommendedChanges.Establish, Promise.NoPrimary) ? RecommendedChanges.Establish : null,
         ];
         if (Array.TrueForAll(needed, choice => choice is null))
         {
@@ -41,7 +42,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         var search = InParallel.Begin(SearchRecommended);
         var results = new BothResults(runner.Run(_recommended, findings.First), runner.Run(_recommended, findings.Failovers));
         var streamsAlready = findings.Config.Specs.Streams(_version);
-        var streaming = streamsAlready ? null : Design.Of(_version).With(FourChoices.Stream)
+        var streaming = streamsAlready ? null : Design.Of(_version).With(RecommendedChanges.Stream)
             .AsVariant("step_streaming", "streaming step", _version);
         var promotionOfV2 = Change.Of(Rule.Promotion, _version.Rules!.Value[Rule.Promotion]);
         var choices = new OpenChoices(_version, _recommended, [.. needed.OfType<Change>()], search.GetAwaiter().GetResult(), results)
@@ -52,7 +53,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
             OfStream = ofStream,
             OfEstablishing = new(Run(findings.Failovers, _recommended, promotionOfV2), results.InFailovers),
             WithWalKept = runner.Run(OpenChoices.KeepingWal(_recommended), findings.First),
-            OfBreakEven = new(Run(findings.First, _version, FourChoices.LiveCopy, FourChoices.Establish), results.AsSwept),
+            OfBreakEven = new(Run(findings.First, _version, RecommendedChanges.LiveCopy, RecommendedChanges.Establish), results.AsSwept),
         };
         return choices with { IsSound = choices.Search.KeepsAll && IsSoundBeyondSearch(choices) };
     }
@@ -99,7 +100,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
             return null;
         }
 
-        var effect = new BeforeAndAfter(Run(findings.First, _version), Run(findings.First, _version, FourChoices.Stream));
+        var effect = new BeforeAndAfter(Run(findings.First, _version), Run(findings.First, _version, RecommendedChanges.Stream));
         return effect.Before.IsWorseThan(effect.After, Measure.NotRecovered) ? effect : null;
     }
 
@@ -126,7 +127,8 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
     private static int BrokenBy(Counterexample example, Design changed)
     {
         var parameters = example.Space.Parameters;
-        foreach (var (setting, spec) in FourChoices.Stream.Settings.Concat(FourChoices.Beside.Settings).Where(changed.Settings.Contains))
+        var ofLiveCopy = RecommendedChanges.Stream.Settings.Concat(RecommendedChanges.Beside.Settings);
+        foreach (var (setting, spec) in ofLiveCopy.Where(changed.Settings.Contains))
         {
             setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
         }

@@ -104,7 +104,6 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     {
         if (findings.LimitStudy is { } study)
         {
-            findings.Limits = RefusedCopies.AddTo(study, findings.SafetyTest, _saved, stop);
             findings.LimitEvidence = LimitEvidence.Simulate(study, _saved, stop);
         }
     }
@@ -128,7 +127,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
         var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
         var inParallel = ofSteps + ofSafetyTest + LimitEffects.TrialsFor(sweep.Count) + DecidingStudy.TrialsFor(sweep.Count);
-        var trials = OtherTrials + LimitStudy.TrialsFor(sweep)  + (inParallel / threads);
+        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + (inParallel / threads);
         return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 

@@ -24,7 +24,7 @@ namespace WalSweep.Analysis.Reports;
         typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
         typeof(ArrayAsBytes<MeanSums>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
         typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>), typeof(ListAsBytes<TypicalScenarios.Entry>),
-        typeof(ArrayAsBytes<ChoicePoint>), typeof(ValueAsBytes<CutOffTrials>), typeof(ValueAsBytes<TrialPairs>),
+        typeof(ArrayAsBytes<ChoicePoint>), typeof(ValueAsBytes<CutOffTrials>),
     ])]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(bool[]))]

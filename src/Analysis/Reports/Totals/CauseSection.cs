@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What decided first recoveries, and whether it was decided explicitly.</summary>
 internal static class CauseSection
 {
-    internal static ReportSection  Of(SweepFindings findings)
+    internal static ReportSection Of(SweepFindings findings)
     {
         var columns = new TableColumns<Cause>
         {

@@ -10,7 +10,7 @@ internal static class RecoverySection
 {
     internal const string Id = "recovery-times";
 
-    internal static ReportSection  Of(SweepFindings findings)
+    internal static ReportSection Of(SweepFindings findings)
     {
         var section = new ReportSection(Id, "How long does recovery take?") { Display = SectionDisplay.Folded };
         RecoveryCurve[] curves = [.. findings.Config.Protocols.Select(version => RecoveryCurve.Of(version, findings.TotalsOf(version)))];

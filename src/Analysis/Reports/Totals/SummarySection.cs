@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The totals of the sweep: outcomes and recovery times under each version.</summary>
 internal static class SummarySection
 {
-    internal static ReportSection  Of(SweepFindings findings) => new("summary", "Totals by version")
+    internal static ReportSection Of(SweepFindings findings) => new("summary", "Totals by version")
     {
         Display = SectionDisplay.Folded,
         Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures)],

@@ -68,7 +68,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
         MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
         Assert.StartsWith("Iftheprimaryfailsduringanoutage,V1.5loseswritesin", slide, StringComparison.Ordinal);
-        Assert.Equal(name == "boundaries", printed.Contains(FourChoices.Condition, StringComparison.Ordinal));
+        Assert.Equal(name == "boundaries", printed.Contains(RecommendedChanges.Condition, StringComparison.Ordinal));
 
         // The slide has the main rows, and no column for V2 amended.
         var amended = Array.FindIndex(rows[0].Split('\t'), heading => heading.Contains("amended", StringComparison.Ordinal));

@@ -84,8 +84,7 @@ public sealed class PageWriterTests
             ["One. Two. Three.", "First line.", "Second line.", "of a synthetic sweep"],
             opening.Named("p").Select(paragraph => paragraph.Value));
         XElement cell = Table("Few").Named("tbody").Single().Named("td").Single();
-        Assert.Equal(("24 %", "24 of 100", "24"),
-            (cell.Value.Trim(), (string?)cell.Attribute("title"), (string?)cell.Named("rect").Single().Attribute("width")));
+        Assert.Equal(("24 %", "24 of 100"), (cell.Value.Trim(), (string?)cell.Attribute("title")));
         Assert.Empty(opening.Named("a"));
     }
 
@@ -98,7 +97,7 @@ public sealed class PageWriterTests
     }
 
     [Fact]
-    public void The_map_comes_before_the_table_and_the_recommendations_follow()
+    public void The_map_and_the_recommendations_come_before_the_measures()
     {
         var maps = SamplePages.Maps(10);
         var page = SamplePages.Page(10) with
@@ -107,7 +106,7 @@ public sealed class PageWriterTests
             Recommendations = [new("Build this.", "walsweep check"), new("Keep that.", "")],
         };
         var body = SamplePages.Parse(PageWriter.Write(page)).Named("body").Single();
-        MessageAssert.InOrder(body.ToString(), "<h1", "<figure", "<table", "Build this.", "walsweep check", "Keep that.");
+        MessageAssert.InOrder(body.ToString(), "<h1", "<figure", "Build this.", "walsweep check", "Keep that.", "<table");
         Assert.Single(body.Named("code"));
     }
 

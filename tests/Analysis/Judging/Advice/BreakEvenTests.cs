@@ -13,7 +13,7 @@ public sealed class BreakEvenTests
     {
         var row = RowOf(StudyOf("\"10000MiB\""));
         MessageAssert.Fits("A retention of 10 GiB ties with the break-even gap…", Plain(row.Title));
-        MessageAssert.InOrder(Plain(row.Text), FourChoices.Formula, ": 10 GiB.");
+        MessageAssert.InOrder(Plain(row.Text), RecommendedChanges.Formula, ": 10 GiB.");
     }
 
     /// <summary>The live writes leave 90 MiB/s for the copy, so it takes 100 s again.</summary>

@@ -26,7 +26,7 @@ public sealed class ChartPointTests
         var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
         Assert.Equal(["retention_bytes", "chase", "break_even"], charts.Select(chart => chart.Key));
         Assert.All(charts["retention_bytes"].GroupBy(one => one["line"]), line => CheckValues([.. line]));
-        CheckRanges([.. charts["chase"]]);
+        CheckChase([.. charts["chase"]]);
         CheckBreakEven([.. charts["break_even"]]);
     }
 
@@ -86,23 +86,22 @@ public sealed class ChartPointTests
         }
     }
 
-    private static void CheckRanges(List<Row> points)
+    private static void CheckChase(List<Row> points)
     {
-        string DesignOf(Row point) => point["line"] switch
+        static string DesignOf(Row point) => point["line"] switch
         {
-            "V2 recommended" => "v2_recommended",
-            "on a shared link" => $"{_choices} rebuild_tail=shared",
+            "v1_5_patched" =>
+                "of=v1_5 promotion=established epoch_on_restart=v2 truncation=v2 fencing=v2 rebuild_tail=streamed retention_time=none",
+            "v2_shared" => "rebuild_tail=shared",
             var version => version,
         };
-        static double RatioOf(Row row) => row.Number("write_rate_per_s") / row.Number("catchup_rate_per_s");
-        var rows = Run(points.Select(DesignOf).Append("v2"));
-        var (ratios, edges) = (rows["v2"].ConvertAll(RatioOf), ChaseCurves.Edges);
+        var rows = Run(points.Select(DesignOf));
+        Assert.Equal(4, points.Count);
         foreach (var point in points)
         {
-            var (from, to) = (edges.Last(edge => edge < point.Number("x")), edges.First(edge => edge > point.Number("x")));
-            var inRange = rows[DesignOf(point)].Where((_, at) => ratios[at] >= from && ratios[at] < to).Take(300).ToList();
-            Assert.Equal(point.Number("scenarios"), inRange.Count);
-            Check(point, inRange.Select(row => ValueOf(point["measure"], row)));
+            var outrun = rows[DesignOf(point)].FindAll(row => row.Number("write_rate_per_s") > row.Number("catchup_rate_per_s"));
+            Assert.Equal(point.Number("scenarios"), outrun.Count);
+            Check(point, outrun.Select(row => ValueOf(point["measure"], row)));
         }
     }
 

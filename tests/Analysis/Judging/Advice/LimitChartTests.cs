@@ -43,9 +43,9 @@ public sealed class LimitChartTests
 
     /// <summary>The writes reach 780 MiB/s. A link of 2 GB/s has room for them and the copy, and one of 600 MB/s has not.</summary>
     [Theory]
-    [InlineData("2GB/s", "")]
-    [InlineData("600MB/s", "with extra bandwidth, ")]
-    public void The_chase_credits_bandwidth_only_if_a_shared_link_strands_replicas(string link, string condition)
+    [InlineData("2GB/s", 0)]
+    [InlineData("600MB/s", 1)]
+    public void The_chase_shows_what_streaming_and_bandwidth_are_worth(string link, double strandedOnSharedLink)
     {
         var config = Configs.With($$"""
             "protocols": ["v1_5", "v2"], "weather": { "outage": { "uniform": ["1s", "20s"] } },
@@ -56,10 +56,10 @@ public sealed class LimitChartTests
             """).EndingAt(2000);
         var rows = LimitRows.Of(new SimulatedFindings(config, 2000).Findings.WithLimits());
         var chase = rows.Single(row => row.Name == ChaseRow.Name);
-        MessageAssert.InOrder(chase.Title, $"V2 leaves 100 % unrecovered; {condition}V2 recommended leaves 0 %");
-        Assert.DoesNotContain("every replay", chase.Text, StringComparison.Ordinal);
-        var examples = rows.Single(row => row.Name == ExampleRow.Name);
-        MessageAssert.Fits("In a tail chase, V2 …, and V2 recommended recovers in …", examples.Title);
+        MessageAssert.InOrder(chase.Title, "V1.5 never recovers in 100 % of outages, and V2 in none");
+        var bars = chase.Plotted[0].Curves.ToDictionary(bar => bar.Label, bar => bar.Points[0].Y);
+        Assert.Equal(["V1.5", "V1.5 patched", "V2", "V2 on a shared link"], bars.Keys);
+        Assert.Equal(strandedOnSharedLink, bars["V2 on a shared link"]);
     }
 
     [Fact]
@@ -70,18 +70,5 @@ public sealed class LimitChartTests
         Assert.Equal(row.Plotted[0].Curves[0].Points.Select(point => point.X), row.Charts[0].Series[0].Points.Select(point => point.X));
     }
 
-    [Fact]
-    public void A_rule_that_blocks_writes_for_good_is_not_simply_kept()
-    {
-        var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).With([ProtocolVersion.V2]).EndingAt(2000);
-        var grant = new SimulatedFindings(config, 2000).Findings.WithLimits().Limits.Single(found => found.Limit == V2Limit.Grant);
-        Assert.All([grant, grant with { Costs = [] }], (LimitFinding one) => Assert.Equal("trade-off", LimitText.Advice(one)));
-        MessageAssert.InOrder(grant.Stalls!.Text, "the copy that commits wait for", "the primary fails during an outage", "of 2,000");
-    }
-
-    private static BoundaryRow RetentionRow()
-    {
-        var found = _twoChanges.Value.Findings.Single(one => one.Limit == V2Limit.Retention);
-        return ValueRow.Of(_twoChanges.Value, found, found.Curve!);
-    }
+    private static BoundaryRow RetentionRow() => ValueRow.Of(_twoChanges.Value, _twoChanges.Value.Retention!);
 }

@@ -5,32 +5,26 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Advice;
 
-/// <summary>The chart of all limits has the rows that a sweep reaches, under a title that agrees with their verdicts.</summary>
+/// <summary>The chart of all limits has the rows that matter in a sweep, under a title with their numbers.</summary>
 [Heavy]
 public sealed class LimitOverviewTests
 {
-    /// <summary>Writes come close to the catch-up rate, so replays need far more than 32 rounds.</summary>
-    private const string _slowReplay = """
-        { "name": "rounds", "count": 3000, "protocols": ["v2"],
-          "parameters": { "replicas": 2, "write_rate": { "uniform": ["20k/s", "200k/s"] }, "entry_bytes": "4KiB", "catchup_rate": "150k/s",
-            "volume_bytes": "100GiB", "rebuild_rate": "2GB/s", "wal_capacity_bytes": "64GiB", "retention_bytes": "8GiB" },
-          "weather": { "outage": { "uniform": ["1s", "120s"] } } }
-        """;
-
     [Theory]
-    [InlineData("boundaries", "Keep V2's limits, but change the retention and round limit")]
-    [InlineData("regions", "Set V2's retention to … GiB")]
-    [InlineData("disks", "Remove V2's progress check, and raise the round limit to …")]
-    public void The_title_names_the_limits_that_the_verdicts_would_change(string sweep, string title) =>
-        MessageAssert.Fits(title, OverviewOf(sweep).Summary.Title.Replace('\u00a0', ' '));
+    [InlineData("boundaries", "V2's limits cut peak WAL from … to … GiB, write stall from … min to … s and recovery from … to … min")]
+    [InlineData("regions", "V2's retention cuts peak WAL from … to …")]
+    public void The_title_gives_what_the_limits_save(string sweep, string title) =>
+        MessageAssert.Fits(title, OverviewOf(sweep, count: 30_000).Summary.Title.Replace('\u00a0', ' '));
 
     [Fact]
-    public void The_title_does_not_blame_a_limit_that_is_kept()
+    public void A_single_budget_is_only_in_the_file_unless_it_matters()
     {
-        var overview = OverviewOf("failover");
-        Assert.Equal("keep", overview.Summary.Rows.Single(row => row.Finding.Limit == V2Limit.Rounds).Verdict);
-        Assert.DoesNotContain("round limit", overview.Summary.Title, StringComparison.Ordinal);
-        MessageAssert.Names(string.Join(' ', overview.Notes), "With new hardware", "leases survive");
+        var overview = OverviewOf("boundaries", count: 30_000);
+        Assert.Equal(V2Limit.Groups, overview.Summary.Rows.Select(row => row.Limit));
+        Assert.Contains(NumbersOf(overview), row => row.StartsWith("max_rounds,", StringComparison.Ordinal));
+
+        var tight = OverviewOf("boundaries", change: new("--set", "parameters.max_rounds", "2")).Summary;
+        Assert.Contains(tight.Rows, row => row.Limit == V2Limit.Rounds);
+        MessageAssert.Fits("set to …", tight.AdviceOn(V2Limit.Rounds));
     }
 
     [Fact]
@@ -38,22 +32,17 @@ public sealed class LimitOverviewTests
     {
         var study = ReviewTests.ReportOf("boundaries", 3000).Findings().LimitStudy!;
         List<LimitEffect> EffectsOn(int threads) =>
-            InParallel.Within(threads, () => LimitEffects.For(study, swept: 2_500_000, new(), default));
+            InParallel.Within(threads, () => LimitEffects.For(study, swept: 3_500_000, new(), default));
         var effects = EffectsOn(threads: 1);
-        Assert.All(effects, effect => Assert.Equal(25_000, effect.Studied));
+        Assert.All(effects, effect => Assert.Equal(35_000, effect.Studied));
         Assert.Equal(effects.SelectMany(effect => effect.Costs), EffectsOn(threads: 3).SelectMany(effect => effect.Costs));
         Assert.Equal(LimitEffects.TrialsFor(swept: 200_000_000), LimitEffects.TrialsFor(swept: 1_000_000_000_000));
-
-        // The reservation time affects about 0.1 %.
-        var summary = new LimitSummary(study, study.Findings, effects);
-        Assert.DoesNotContain(summary.Rows, row => row.Finding.Limit == V2Limit.Expiry);
-        MessageAssert.Has("Rarely reached here: the reservation time", string.Join(' ', summary.Notes));
     }
 
     [Fact]
     public void The_page_tells_costs_that_it_cannot_compare_from_those_without_a_clear_effect()
     {
-        var overview = OverviewOf("boundaries");
+        var overview = OverviewOf("boundaries", change: new("--set", "parameters.rebuild_tail", "held"));
         var traffic = overview.Table().Columns.Index().Single(column => column.Item.Heading == "data sent").Index;
         var ofRetention = overview.Table().Rows[0].Cells[traffic];
         Assert.True(ofRetention is { Text: "not comparable", Baseline: null });
@@ -69,8 +58,6 @@ public sealed class LimitOverviewTests
         Assert.NotEmpty(unsteady);
         var drawn = overview.Table().Rows.SelectMany(row => row.Cells).Where(cell => cell.Baseline is not null).Select(cell => cell.Value);
         Assert.Empty(drawn.Intersect(unsteady.Select(cost => cost.With.Mean)));
-        using var pdf = PdfDocument.Open(Slide.ToPdf("", [LimitsSlide.Of(overview.Summary)]));
-        Assert.Matches("less ?traffic", pdf.GetPage(1).Text);
     }
 
     [Fact]
@@ -85,25 +72,17 @@ public sealed class LimitOverviewTests
         Assert.Matches(@"^retention_bytes .*\sGiB\s+\S+\sGiB", lines[^1]);
     }
 
+    /// <summary>A replica must recover within the horizon. But a write stall is not cut short there.</summary>
     [Fact]
-    public void Neither_rows_nor_numbers_depend_on_the_horizon()
+    public void A_write_stall_does_not_depend_on_the_horizon()
     {
-        static List<string> Numbers(string horizon) => NumbersOf(OverviewOf("boundaries", new("--set", "parameters.horizon", horizon)));
-        var rows = Numbers("35h");
-        Assert.Contains(rows, row => row.StartsWith("no_progress_rounds,", StringComparison.Ordinal));
-        Assert.Equal(rows, Numbers("30d"));
+        static PairedCost Stall(string horizon) => OverviewOf("boundaries", change: new("--set", "parameters.horizon", horizon))
+            .Summary.Rows.Single(row => row.Limit == V2Limit.FullDevice)[CostKind.WithoutWritesS];
+        Assert.Equal(Stall("30d").Without, Stall("35h").Without);
     }
 
-    [Fact]
-    public void The_page_has_no_second_number_for_a_cost_in_the_chart()
-    {
-        var remarks = string.Join(' ', BoundarySection.Of(ReviewTests.ReportOf("boundaries", 5000).Findings()).Remarks);
-        MessageAssert.Names(remarks, "progress check", "It decides");
-        Assert.DoesNotContain("data sent", remarks, StringComparison.Ordinal);
-    }
-
-    private static LimitOverview OverviewOf(string sweep, ConfigChange? change = null) =>
-        LimitOverview.Of(ReviewTests.ReportOf(sweep, 3000, change is null ? [] : [change]).Findings())!;
+    private static LimitOverview OverviewOf(string sweep, int count = 3000, ConfigChange? change = null) =>
+        LimitOverview.Of(ReviewTests.ReportOf(sweep, count, change is null ? [] : [change]).Findings())!;
 
     /// <summary>The rows of limits.csv, without the advice.</summary>
     private static List<string> NumbersOf(LimitOverview overview)

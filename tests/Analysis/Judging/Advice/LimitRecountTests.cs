@@ -11,14 +11,11 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
 {
     private const string _variants = """
         protocols=["v2",
-          { "name": "retention_bytes", "of": "v2", "rules": { "retention": "v2_3", "rebuild_grant": "v2_3" },
-            "parameters": { "retention_bytes": "4MiB", "min_write_share": 1 } },
-          { "name": "needed", "of": "v2", "rules": { "retention": "v2_3" }, "parameters": { "retention_bytes": "4MiB" } },
-          { "name": "full_device", "of": "v2", "rules": { "retention": "v1_5" },
-            "parameters": { "retention_bytes": "64TiB", "retention_time": "none" } },
-          { "name": "rebuild_grant", "of": "v2", "rules": { "rebuild_grant": "v1_5" } },
-          { "name": "rebuild_attempts", "of": "v2", "parameters": { "rebuild_attempts": 100 } },
-          { "name": "twice", "of": "v2", "parameters": { "rebuild_attempts": 200 } },
+          { "name": "retention_bytes", "of": "v2", "rules": { "retention": "v2_3" }, "parameters": { "retention_bytes": "4MiB" } },
+          { "name": "full_device", "of": "v2", "rules": { "retention": "v1_5" }, "parameters":
+            { "retention_bytes": "64TiB", "retention_time": "none", "reservation_ttl": "none", "reservation_bytes": "none" } },
+          { "name": "abort_catchup", "of": "v2", "parameters": { "max_rounds": "none", "no_progress_rounds": "none",
+            "max_sessions": "none", "reservation_ttl": "none", "reservation_bytes": "none" } },
           { "name": "no_progress_rounds", "of": "v2", "parameters": { "no_progress_rounds": "none" } },
           { "name": "max_rounds", "of": "v2", "parameters": { "max_rounds": "none" } },
           { "name": "reservation_ttl", "of": "v2", "parameters": { "reservation_ttl": "none" } },
@@ -27,14 +24,15 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         """;
 
     private const string _recount = """
-        with trials as (
-          select scenario, protocol, rebuilds, aborts, (ended != 'completed')::int as stranded, wal_peak_bytes as wal,
-            blocked_s + unavailable_s as stop, if(stranded = 0, coalesce(nullif(worst_recovery_s, 'nan'), 0), null) as slowest,
-            transferred_bytes as sent, stop > 2999 * 86400 as stuck,
-            wal >= 0.999 * wal_capacity_bytes and rebuilds + stranded > 0 as full_device,
-            max(sent) filter (protocol = 'twice') over (partition by scenario) as sent_in_twice,
-            (ended = 'event_budget' or protocol = 'rebuild_attempts' and ended = 'failed' and sent_in_twice > 1.15 * sent)::int as endless
-          from 'variants/rows/*/*.parquet')
+        with in_time as (
+          select scenario, protocol, (ended != 'completed')::int as stranded,
+            if(stranded = 0, coalesce(nullif(worst_recovery_s, 'nan'), 0), null) as slowest
+          from 'in-time/rows/*/*.parquet'),
+        trials as (
+          select scenario, protocol, rebuilds, aborts, stranded, slowest, ended = 'completed' as ends, wal_peak_bytes as wal,
+            blocked_s + unavailable_s as stop, transferred_bytes as sent, stop > 2999 * 86400 as stuck,
+            wal >= 0.999 * wal_capacity_bytes and (rebuilds > 0 or not ends) as full_device, (ended = 'event_budget')::int as endless
+          from 'to-the-end/rows/*/*.parquet' join in_time using (scenario, protocol))
         select "limit", count(*) as affected,
           avg(a.stop) filter (not a.stuck) as without_writes_s_mean_with, avg(a.stuck::int) as endless_stop_share_with,
           avg(b.stop) filter (not b.stuck) as without_writes_s_mean_without, avg(b.stuck::int) as endless_stop_share_without,
@@ -44,17 +42,16 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as slowest_s_mean_with,
           if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as slowest_s_mean_without,
           avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
-          avg(b.endless) as endless_traffic_share_without,
+          avg(b.endless) as endless_traffic_share_without, avg(coalesce(a.slowest > 1.25 * b.slowest, false)::int) as later_share,
           if("limit" = 'full_device', (select avg(full_device::int) from trials where protocol = 'v2'), null) as full_device_share
         from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios
-        join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'needed', 'v2')
-        where (a.stranded, a.rebuilds, a.aborts) != (b.stranded, b.rebuilds, b.aborts)
+        join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'retention_bytes', 'v2')
+        where (a.ends, a.stranded, a.rebuilds, a.aborts) != (b.ends, b.stranded, b.rebuilds, b.aborts)
           or greatest(a.stop, b.stop) > 1.15 * least(a.stop, b.stop) or greatest(a.sent, b.sent) > 1.15 * least(a.sent, b.sent)
           or greatest(a.slowest, b.slowest) > 1.15 * least(a.slowest, b.slowest)
         group by "limit" order by "limit"
         """;
 
-    /// <summary>The sweep's horizon differs from that of the report, and from that of its experiments.</summary>
     [NodeFact]
     public void A_new_report_has_the_numbers_of_the_rows()
     {
@@ -74,9 +71,10 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
 
     private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)
     {
-        string[] settings = [_variants, "rows=all", "parameters.horizon=3000d", "parameters.event_budget=1M"];
-        var options = settings.SelectMany(setting => new[] { "--set", setting });
-        TestCli.Expect(ExitCode.Done, [.. sweep, .. options, "--no-report", "--out", folder["variants"]]);
+        string[] inTime = [.. sweep, "--set", _variants, "--set", "rows=all", "--no-report"];
+        string[] longer = ["--set", "parameters.horizon=3000d", "--set", "parameters.event_budget=1M"];
+        TestCli.Expect(ExitCode.Done, [.. inTime, "--out", folder["in-time"]]);
+        TestCli.Expect(ExitCode.Done, [.. inTime, .. longer, "--out", folder["to-the-end"]]);
         File.Copy(table, folder["limits.csv"]);
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize<string[]>([_recount, "from 'limits.csv' order by 1"]));
         Node.Install(output);
@@ -87,7 +85,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         var answers = JsonSerializer.Deserialize<string[][][]>(text)!;
         string[] Cells(string[][] rows) =>
             [.. rows[1..].SelectMany(row => answers[0][0].Select(name => $"{Rounded(row[Array.IndexOf(rows[0], name)])} {row[0]} {name}"))];
-        Assert.InRange(answers[1].Length - 1, 5, 9);
+        Assert.InRange(answers[1].Length - 1, 3, 9);
         Assert.Equal(Cells(answers[0]), Cells(answers[1]));
     }
 }

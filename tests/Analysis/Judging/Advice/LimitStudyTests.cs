@@ -6,7 +6,8 @@ namespace WalSweep.Tests.Analysis.Advice;
 
 public sealed class LimitStudyTests
 {
-    public static TheoryData<string> Limits => [.. V2Limit.All.Select(limit => limit.Name)];
+    public static TheoryData<string> Limits =>
+        [.. V2Limit.All.Where(limit => !LimitTrials.ChangesEveryTrial(limit)).Select(limit => limit.Name)];
 
     [Theory]
     [MemberData(nameof(Limits))]
@@ -16,17 +17,18 @@ public sealed class LimitStudyTests
         var limit = V2Limit.All.Single(one => one.Name == name);
         var config = Shipped(
             "boundaries", "parameters.max_catchup_time=8min", "parameters.max_catchup_entries=60000000", "parameters.max_sessions=2",
+            "parameters.rebuild_tail=held",
             $"parameters.rebuild_reservation_ttl={(name == "rebuild_reservation_ttl" ? "1h" : "none")}");
-        var design = Design.Of(ProtocolVersion.V2).With(limit.Setup);
+        var design = Design.Of(ProtocolVersion.V2);
         var with = new VersionTrials(config, design.AsVariant(), default);
         var without = new VersionTrials(config, design.With(limit.Lift).AsVariant(), default);
-        static object Decisions(Outcome trial) => (DecidedScenarios.CourseOf(in trial), trial.Path, trial.Catchups);
+        static object Decisions(Outcome trial) => (trial.Ended, trial.Rebuilds, trial.Aborts, trial.Path, trial.Catchups);
         var met = 0;
         for (var scenario = 0; scenario < 10_000; scenario++)
         {
             ref readonly var limited = ref with.Run(scenario);
             ref readonly var free = ref without.Run(scenario);
-            var isMet = limit.IsAmong((limit == V2Limit.FullDevice ? free : limited).CausesSeen);
+            var isMet = limit.IsAmong(limited.CausesSeen);
             met += isMet ? 1 : 0;
             Assert.True(isMet || Decisions(limited.Result).Equals(Decisions(free.Result)), $"scenario {scenario}");
         }
@@ -34,24 +36,29 @@ public sealed class LimitStudyTests
         Assert.InRange(met, 1, 5_000);
     }
 
+    /// <summary>The figures are from 300,000 scenarios of another seed, with the alternatives as variants.</summary>
     [Fact]
     [Heavy]
-    public void The_retention_saves_space_and_the_rule_for_a_full_device_protects_writes()
+    public void The_three_groups_save_WAL_write_stalls_and_recovery_time()
     {
-        var study = LimitStudy.For(Shipped("boundaries", "count=20000"), new(), default)!;
-        Assert.Equal([Measure.WalKept], Of(study, V2Limit.Retention).Buys);
-        Assert.Equal([Measure.Stuck, Measure.Blocked], Of(study, V2Limit.FullDevice).Buys[..2]);
-        MessageAssert.InOrder(LimitText.Title(study, Of(study, V2Limit.Progress)), "keeps less WAL", "in bursts of writes");
-        Assert.Contains(Measure.Endless, Of(study, V2Limit.Progress).Buys);
-        Assert.All([V2Limit.FullDevice, V2Limit.Progress, V2Limit.Grant], rule => Assert.Equal(LimitAdvice.Keep, Of(study, rule).Advice));
-    }
+        const double GiB = 1 << 30, Minute = 60;
+        var study = LimitStudy.For(Shipped("boundaries", "count=2000", "seed=152"), new(), default)!;
+        var effects = LimitEffects.For(study, swept: 10_000_000, new(), default);
+        void AssertMeans(int group, Impact impact, CostKind kind, double without, double with)
+        {
+            var cost = effects[group].Main(impact)!;
+            Assert.Equal(kind, cost.Kind);
+            Assert.InRange(cost.Without.Mean / without, 0.8, 1.25);
+            Assert.InRange(cost.With.Mean, 0.8 * with - Minute, 1.25 * with + Minute);
+        }
 
-    [Fact]
-    [Heavy]
-    public void No_saving_outweighs_lost_writes()
-    {
-        var found = Of(LimitStudy.For(Shipped("disks", "count=5000"), new(), default)!, V2Limit.Progress);
-        Assert.Equal((Measure.Lost, 0, "remove"), (found.Costs[0], found.Without[Measure.Lost], LimitText.Advice(found)));
+        Assert.Equal(V2Limit.Groups, effects.Take(3).Select(effect => effect.Limit));
+        AssertMeans(0, Impact.Better, CostKind.PeakWalBytes, 40 * GiB, 3.6 * GiB);
+        AssertMeans(0, Impact.Worse, CostKind.RecoveryS, 14 * Minute, 21 * Minute);
+        AssertMeans(1, Impact.Better, CostKind.WithoutWritesS, 49 * Minute, 3);
+        AssertMeans(2, Impact.Better, CostKind.RecoveryS, 41 * Minute, 18 * Minute);
+        Assert.InRange(effects[2][CostKind.NotRecovered].Without.Mean, 0.02, 0.06);
+        Assert.InRange(effects[2].LaterShare, 0.24, 0.33);
     }
 
     /// <summary>Each round leaves nine tenths of the backlog of 6,500 entries, and 64 may remain. That takes 44 rounds.</summary>
@@ -61,7 +68,6 @@ public sealed class LimitStudyTests
     {
         var study = StudyOf(""" "catchup_rate": "1111/s", "max_rounds": 3, "volume_bytes": "300GiB" """, "\"6s\"");
         Assert.InRange(Assert.Single(study.SettingChanges, change => change.Setting.Key == "max_rounds").Value, 43, 45);
-        Assert.Equal(LimitAdvice.Raise, Of(study, V2Limit.Rounds).Advice);
     }
 
     /// <summary>A burst outruns the replay for 20 min. Each of three limits would end that replay, and a copy takes hours.</summary>
@@ -94,9 +100,8 @@ public sealed class LimitStudyTests
     public void A_mean_time_never_stands_alone_where_replicas_do_not_recover()
     {
         const string Rates = """{ "choice": { "values": ["500/s", "100k/s"], "weights": [3, 97] } }""";
-        var study = StudyOf($""" "catchup_rate": {Rates}, "volume_bytes": "300GiB" """, "\"1min\"");
-        var found = Of(study, V2Limit.Retention);
-        var row = ValueRow.Of(study, found, found.Curve!);
+        var study = StudyOf($""" "catchup_rate": {Rates}, "volume_bytes": "300GiB", "rebuild_tail": "held" """, "\"1min\"");
+        var row = ValueRow.Of(study, study.Retention!);
         Assert.Equal("Mean time, if recovered", row.Charts[1].Heading);
         MessageAssert.Fits("Not recovered: …", row.Charts[2].Heading);
         MessageAssert.InOrder(row.Text, "recovery time", "% stranded");
@@ -110,12 +115,10 @@ public sealed class LimitStudyTests
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """);
-        Assert.Equal("raise to 10", LimitText.Advice(Of(LimitStudy.For(config, new(), default)!, V2Limit.Rounds)));
+        Assert.InRange(Assert.Single(LimitStudy.For(config, new(), default)!.ChangesOf(V2Limit.Rounds)).Value, 4, 10);
     }
 
     private static string Advice(LimitStudy study) => string.Join(' ', study.SettingChanges);
-
-    private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Findings.Single(found => found.Limit == limit);
 
     private static SweepConfig Shipped(string name, params string[] changes) => ConfigReader.LoadChanged(
         Golden.PathOf($"configs/{name}.json"), [.. changes.Select(one => new ConfigChange("--set", one.Split('=')[0], one.Split('=')[1]))]);
@@ -123,5 +126,6 @@ public sealed class LimitStudyTests
     private static SweepConfig ConfigOf(string parameters, string outage) =>
         Configs.With($$""" "parameters": { "write_rate": "1k/s", {{parameters}} }, "weather": { "outage": {{outage}} } """);
 
-    private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.For(ConfigOf(parameters, outage), new(), default)!;
+    private static LimitStudy StudyOf(string parameters, string outage) =>
+        LimitStudy.For(ConfigOf(parameters, outage).EndingAt(200), new(), default)!;
 }

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Analysis.Advice;
 
-/// <summary>Which of a limit's costs may be drawn, and which is the largest.</summary>
+/// <summary>Which of a limit's costs may be drawn, and which are clear.</summary>
 public sealed class PairedCostTests
 {
     private const int _scenarios = 100;
@@ -26,18 +26,12 @@ public sealed class PairedCostTests
     }
 
     [Fact]
-    public void The_largest_cost_grows_by_the_largest_factor_and_stranding_the_last_replicas_counts_as_large()
-    {
-        var twiceTheWal = CostOf(CostKind.PeakWalBytes, with: _ => 200, without: _ => 100);
-        var thriceTheTraffic = CostOf(CostKind.SentBytes, with: _ => 30, without: _ => 10);
-        var strandsTheRest = CostOf(CostKind.NotRecovered, with: _ => 1, without: scenario => scenario < 80 ? 1 : 0);
-        var unsteady = CostOf(CostKind.WithoutWritesS, with: scenario => scenario == 0 ? 1e6 : 100, without: _ => 1);
-        PairedCost? Largest(params List<PairedCost> costs) => new LimitEffect(V2Limit.Rounds, 1, 1, costs).Largest(Impact.Worse);
-        Assert.Same(thriceTheTraffic, Largest(twiceTheWal, thriceTheTraffic));
-        Assert.Same(strandsTheRest, Largest(thriceTheTraffic, strandsTheRest));
-        Assert.Same(twiceTheWal, Largest(unsteady, twiceTheWal));
-        Assert.Same(unsteady, Largest(unsteady));
-    }
+    public void A_small_mean_beside_a_steady_large_one_is_drawn() =>
+        Assert.False(CostOf(CostKind.WithoutWritesS, with: scenario => scenario == 0 ? 100 : 0, without: _ => 3000).IsUnsteady);
+
+    [Fact]
+    public void A_saving_that_one_scenario_makes_is_unclear() =>
+        Assert.Equal(Impact.Unclear, CostOf(CostKind.RecoveryS, with: _ => 10, without: scenario => scenario == 0 ? 1e6 : 10).Impact);
 
     private static PairedCost CostOf(CostKind kind, Func<int, double> with, Func<int, double> without)
     {

@@ -51,10 +51,10 @@ public sealed class SetbacksTests
     /// <summary>A counter was used up if the same steps end differently without it.</summary>
     [Theory]
     [InlineData("rebuild_attempts", 10, "held")]
-    [InlineData("max_sessions", 10)]
-    [InlineData("max_rounds", 32)]
-    [InlineData("no_progress_rounds", 2)]
-    public void Some_sequence_uses_up_each_counter_of_V2(string key, int value, string tail = "auto") =>
+    [InlineData("max_sessions", 10, "auto")]
+    [InlineData("max_rounds", 32, "auto")]
+    [InlineData("no_progress_rounds", 2, "auto")]
+    public void Some_sequence_uses_up_each_counter_of_V2(string key, int value, string tail) =>
         Assert.Contains(Drawn(PlanOf($"\"{key}\": {value}, \"rebuild_tail\": \"{tail}\"")), drawn =>
         {
             var (limited, endless) = (drawn.Parameters, drawn.Parameters);

@@ -72,7 +72,8 @@ public sealed class DecidingTableTests
     [Fact]
     public void A_change_that_avoids_rebuilds_but_recovers_more_slowly_is_shown_and_not_advised()
     {
-        var sweep = DecidedSweep.Of(""" "parameters": { "write_rate": "1k/s", "volume_bytes": "1MiB" }, "weather": { "outage": "10min" } """, _v2);
+        var sweep =
+            DecidedSweep.Of(""" "parameters": { "write_rate": "1k/s", "volume_bytes": "1MiB" }, "weather": { "outage": "10min" } """, _v2);
 
         Assert.Equal(["retention_bytes=2.3GiB"], sweep.ChangesOf("v2"));
         Assert.Null(sweep.Advice);
@@ -85,7 +86,8 @@ public sealed class DecidingTableTests
     {
         var sweep = DecidedSweep.Of("""
             "durability": "best_effort", "parameters": { "retention_bytes": "8GiB" },
-            "weather": { "outage": "5min", "correlated_probability": 1, "primary_losses": 1, "primary_loss_delay": "280s", "primary_loss": "25s" }
+            "weather": { "outage": "5min", "correlated_probability": 1, "primary_losses": 1,
+              "primary_loss_delay": "280s", "primary_loss": "25s" }
             """, _v2);
 
         var quorum = sweep.Rows.Single(row => row["change"].Contains("sync_quorum", StringComparison.Ordinal));
@@ -93,7 +95,9 @@ public sealed class DecidingTableTests
         Assert.Contains("no_writes_over_a_minute", quorum["worse"], StringComparison.Ordinal);
     }
 
-    /// <summary>A held copy takes 85 min, in which 19.5 GiB are written. The outage misses more than any device that is tried in its place.</summary>
+    /// <summary>
+    /// A held copy takes 85 min, in which 19.5 GiB are written. The outage misses more than any device that is tried in its place.
+    /// </summary>
     [Fact]
     public void Hardware_that_saves_replicas_is_shown_with_its_smallest_value()
     {

@@ -34,7 +34,8 @@ public sealed class GeneratedDecidingTests
 
         Directory.CreateDirectory(folder["x"]);
         File.WriteAllBytes(folder["x/config.lock.json"], ConfigLock.Write(sweep.Config));
-        foreach (var (row, shown) in sweep.Table.Rows.Zip(sweep.Rows).Where(one => one.First.Changes.Count > 0 || one.First.Kind == RowRole.Reference))
+        foreach (var (row, shown) in sweep.Table.Rows.Zip(sweep.Rows)
+            .Where(one => one.First.Changes.Count > 0 || one.First.Kind == RowRole.Reference))
         {
             var counted = Sweep(RowText.Command(row, new(sweep.Config, folder["x"]), _scenarios), row.Version);
             Assert.Equal(counted.Shown(), counted.Shown().ToDictionary(one => one.Key, one => Number(shown[one.Key], one.Value)));
@@ -132,7 +133,8 @@ public sealed class GeneratedDecidingTests
     private sealed class Counted(List<Dictionary<string, string>> rows)
     {
         /// <summary>The worst first, as shares.</summary>
-        public double[] Harms => [(double)Lost / Promising.Count, .. new[] { Unrecovered, Stopped, Rebuilt }.Select(count => (double)count / rows.Count)];
+        public double[] Harms =>
+            [(double)Lost / Promising.Count, .. new[] { Unrecovered, Stopped, Rebuilt }.Select(count => (double)count / rows.Count)];
 
         /// <summary>Rows have a durability only if it varies, and best effort then promises nothing.</summary>
         private List<Dictionary<string, string>> Promising => rows.FindAll(row => row.GetValueOrDefault("durability") != "best_effort");

@@ -6,23 +6,21 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Deciding;
 
-/// <summary>If the durability mode stops writes, every command says so before it advises a retention.</summary>
+/// <summary>If the durability mode stalls writes, every command says so before it advises a retention.</summary>
 public sealed class WriteStopsTests : IDisposable
 {
-    private const string _fact = "With one replica, sync_quorum stops writes for the whole outage.";
+    private const string _fact = "With one replica, sync_quorum stalls writes for the whole outage.";
 
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("sync_quorum", 1, 0, $"{_fact} To keep writing, add a replica, or set durability to best_effort")]
-    [InlineData("sync_quorum", 1, 1, $"{_fact} To keep writing, set durability")]
-    [InlineData("sync_all", 2, 0, "Under sync_all, V2 stops writes for the whole outage. To keep writing, use sync_quorum, or")]
-    [InlineData("sync_all", 1, 0, "use sync_quorum with two replicas")]
-    [InlineData("sync_quorum", 2, 1, "sync_quorum stops writes in 100\u00a0% of the outages. To keep writing, set durability")]
-    public void The_finding_offers_only_a_cure_that_works(string mode, int replicas, int together, string expected) =>
-        Assert.Contains(expected, Find(mode, replicas, together)!.Text, StringComparison.Ordinal);
+    [InlineData("sync_quorum", 1, 0, _fact)]
+    [InlineData("sync_all", 2, 0, "Under sync_all, V2 stalls writes for the whole outage.")]
+    [InlineData("sync_quorum", 2, 1, "sync_quorum stalls writes in 100\u00a0% of the outages.")]
+    public void The_finding_names_the_mode_that_stalls_writes(string mode, int replicas, int together, string expected) =>
+        Assert.Equal(expected, Find(mode, replicas, together)!.Fact);
 
     [Theory]
     [InlineData("sync_quorum", 2, 0)]

@@ -18,7 +18,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     private static readonly (Promise Promise, string Row, string Words)[] _promises =
     [
         (Promise.Lost, "safe", "lose acknowledged writes"), (Promise.CameBack, "stays_out", "bring discarded writes back"),
-        (Promise.TwoPrimaries, "one_primary", "have two primaries at once"), (Promise.NoPrimary, "finds_primary", "be left without a primary"),
+        (Promise.TwoPrimaries, "one_primary", "have two primaries at once"),
+        (Promise.NoPrimary, "finds_primary", "be left without a primary"),
     ];
 
     private string Answer => (string)file["answer"]!;
@@ -105,7 +106,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         var verbs = sentences.ConvertAll(sentence => sentence.Groups["verb"].Value);
         bool IsOfCatchups(string verb) => Regex.IsMatch(verb, $"{_catchesUp}|{_noRebuild}");
         yield return (verbs.Exists(IsOfCatchups), "the headline lacks the catch-up shares");
-        yield return (!IsOfCatchups(verbs[0]) || !(IsFarWorse(first, second) || IsFarWorse(second, first)), "the headline leaves out a harm");
+        var differInHarm = IsFarWorse(first, second) || IsFarWorse(second, first);
+        yield return (!IsOfCatchups(verbs[0]) || !differInHarm, "the headline leaves out a harm");
         foreach (var (sentence, verb) in sentences.Zip(verbs))
         {
             var named = sentence.Groups["label"].Captures.Select(label => label.Value).ToList() is [_, _] own ? own : labels;
@@ -180,7 +182,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         "finds_primary" => text == recount.AnswerOn(Promise.NoPrimary),
 
         // AsBuiltTests holds that share against a sweep of its own.
-        "test_losses" when text.Contains("as built", StringComparison.Ordinal) => recount.Label == "V1.5" && recount.Measures[name].Value > 0,
+        "test_losses" when text.Contains("as built", StringComparison.Ordinal) =>
+            recount.Label == "V1.5" && recount.Measures[name].Value > 0,
         "test_losses" when text.StartsWith("none in ", StringComparison.Ordinal) =>
             recount.Measures[name].Value == 0 && text == FormattableString.Invariant($"none in {recount.Tested:#,0}"),
         _ when text is "cut off" or "not tested" => !double.IsFinite(recount.Measures[name].Value) || recount.OftenEnds("event_budget"),

@@ -43,8 +43,10 @@ public sealed class RoundEdgesTests
         Assert.All(Enumerable.Range(1, 23), edge =>
         {
             var value = axis.EdgeAt(edge);
-            Assert.InRange(
-                string.Concat(NumberText.Value(value, unit).Where(char.IsDigit)).Trim('0').Length, 1, unit == AxisUnit.Bytes ? 3 : 2);
+
+            // 1.8 min is written as 108 s.
+            var mostDigits = unit == AxisUnit.Bytes || (unit == AxisUnit.Seconds && value is > 100 and < 180) ? 3 : 2;
+            Assert.InRange(string.Concat(NumberText.Value(value, unit).Where(char.IsDigit)).Trim('0').Length, 1, mostDigits);
             Assert.Equal(edge, 24 * axis.DrawnAt(value), 0.2101);
             Assert.Equal((edge - 1, edge), (axis.CellOf(Math.BitDecrement(value)), axis.CellOf(value)));
             Assert.Equal((edge / 24.0, value), (axis.FractionOf(value), axis.ValueAt(edge / 24.0)));

@@ -150,7 +150,7 @@ public sealed class RegionChartTests
     [Fact]
     public void Replicas_that_do_not_recover_show_even_where_most_catch_up()
     {
-        const string Rates = """ "catchup_rate": { "choice": ["100/s", "200k/s", "300k/s"] } """;
+        const string Rates = """ "catchup_rate": { "choice": ["100/s", "200k/s", "300k/s"] }, "rebuild_tail": "held" """;
         var cells = FirstMap.Of(FindingsOf(Rates, "\"v2\"", _outages), sample: null, [ProtocolVersion.V2])!.Panels[0].Cells;
         var squares = new RegionPicture(cells, new(0, 0, 1, 1), OutcomeKind.CaughtUp).Stranded().ConvertAll(Polyline.BoxAround);
         Assert.InRange(squares.Sum(square => square.Width * square.Height), 0.28, 0.38);
@@ -175,7 +175,7 @@ public sealed class RegionChartTests
     [Fact]
     public void No_title_gives_the_formula_if_many_that_fit_do_not_catch_up()
     {
-        var findings = FindingsOf(""" "catchup_rate": "5k/s", "retention_bytes": "256MiB" """, "\"v2\"", _outages);
+        var findings = FindingsOf(""" "catchup_rate": "5k/s", "retention_bytes": "256MiB", "rebuild_tail": "held" """, "\"v2\"", _outages);
         var score = FormulaScore.Of(findings.RegionSample!.Main.Trials);
         Assert.InRange(score.RightShare, 0.9, 1);
         Assert.InRange(score.Fitting.ShareOf(OutcomeKind.CaughtUp), 0.5, 0.9);

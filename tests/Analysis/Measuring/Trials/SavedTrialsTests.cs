@@ -32,9 +32,9 @@ public sealed class SavedTrialsTests : IDisposable
     {
         var findings = ReportTwice("fleet", "--count", "600");
         AssertSaved(
-             Study.CurvesOfRules, Study.RangesOfRatios, Study.ForcedReplaysAndCopies, Study.SafetyTest,
+            Study.EffectsOfLimits, Study.Chase, Study.ForcedReplaysAndCopies, Study.SafetyTest,
             Study.MapOfOneCluster, Study.HoverTexts, Study.MapOfRegions, Study.TypicalScenarios, Study.Designs, Study.MapOfChoices);
-        Assert.Contains(findings.LimitStudy!.Findings, finding => finding.Curve is not null);
+        Assert.NotNull(findings.LimitStudy!.Retention);
         Assert.NotNull(findings.Safety.Loss!.Counts);
 
         var page = File.ReadAllText(_folder["out/report/index.html"]);

@@ -58,7 +58,8 @@ public sealed class ValueComparisonTests
     {
         var comparison = Compare("replicas=1,2", "weather.address_change_probability=1", "parameters.restart_notice=1h");
         Assert.Equal(double.NaN, comparison.Rows[0][TableMeasure.MeanStall]);
-        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.All.Single(one => one.Shown == TableMeasure.MeanStall).TextOf(comparison.Rows[0]));
+        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.All.Single(one => one.Shown == TableMeasure.MeanStall)
+            .TextOf(comparison.Rows[0]));
     }
 
     [Fact]

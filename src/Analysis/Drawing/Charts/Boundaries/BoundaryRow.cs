@@ -13,9 +13,6 @@ namespace WalSweep.Analysis.Charts;
 /// <param name="Charts">What is drawn.</param>
 internal sealed record BoundaryRow(string Name, string Title, string Text, List<BoundaryChart> Plotted, List<Chart> Charts)
 {
-    /// <summary>An audience cannot follow more lines in one chart.</summary>
-    internal const int MostLines = 4;
-
     internal string FigureName => Name == V2Limit.Retention.Name ? "boundary-retention" : $"boundary-{Name.Replace('_', '-')}";
 
     /// <summary>Whether its curves are shaded with their intervals.</summary>

@@ -111,7 +111,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private string Caption()
     {
-        var gap = $"The break-even gap is {FourChoices.Formula}";
+        var gap = $"The break-even gap is {RecommendedChanges.Formula}";
         if (!double.IsFinite(study.GapBytes))
         {
             return $"{gap}. On this shared link, most copies never end.";

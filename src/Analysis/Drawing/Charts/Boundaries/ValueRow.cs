@@ -23,8 +23,9 @@ internal static class ValueRow
     /// <summary>With more charts, only the short heading of a share has room for a value.</summary>
     private const int _mostWideCharts = 3;
 
-    internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
+    internal static BoundaryRow Of(LimitStudy study, ValueCurve curve)
     {
+        var isChange = study.SettingChanges.Exists(change => change.Setting == curve.Setting);
         var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
         { Label = study.Version.Label, Version = study.Version, Emphasis = Series.Main };
         var comparable = curve.Points.FindAll(point => !HasMisleadingMean(curve, point));
@@ -38,11 +39,11 @@ internal static class ValueRow
         {
             var fits = measures.Count <= _mostWideCharts || measure.Statistic is null;
             var value = fits ? $": {measure.Text(curve.Advised[measure])}" : "";
-            return Draw(chart, curve, isKept: found.SettingChange is null) with { Heading = chart.Heading + value };
+            return Draw(chart, curve, isKept: !isChange) with { Heading = chart.Heading + value };
         }
 
         List<Chart> charts = [.. plotted.Zip(measures, DrawWithValue)];
-        return new(found.Limit.Name, LimitText.Title(study, found), string.Join(' ', Reasons(curve)), plotted, charts)
+        return new(curve.Setting.Key, LimitText.CurveTitle(study, curve, isChange), string.Join(' ', Reasons(curve)), plotted, charts)
         {
             HasBands = true,
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"

@@ -108,7 +108,7 @@ internal sealed class RightChoiceFigure : Figure
     {
         if (_map.Panels.Any(panel => panel.BreakEven.Count > 0))
         {
-            yield return new($"break-even: missed WAL = {FourChoices.Formula}", LegendItem.LineWidthPx, DrawLineSample);
+            yield return new($"break-even: missed WAL = {RecommendedChanges.Formula}", LegendItem.LineWidthPx, DrawLineSample);
         }
 
         foreach (var (index, name) in _numbered.Index())

@@ -103,7 +103,7 @@ internal sealed record EstimateColumn(string Name, string? Heading, ColumnRole R
 {
     public IntervalColumns Interval { get; init; }
 
-    public bool IsNumber => Role == ColumnRole.Estimate;
+    public bool IsNumber { get; init; } = Role == ColumnRole.Estimate;
 }
 
 /// <summary>The version gives the bars their colour, and a page hides the row with it.</summary>

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A horizontal bar of a <see cref="Chart"/>. Rows count from the top, and each is one unit of the vertical axis.</summary>
-internal sealed record Bar(int Row, double From, double To, string Style)
+internal sealed record Bar(double Row, double From, double To, string Style)
 {
     private const double _narrowestPx = 1.5;
 

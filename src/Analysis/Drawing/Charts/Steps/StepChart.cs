@@ -29,7 +29,9 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     /// <summary>For a slide: it has only the main measures, the steps that clearly move one, and the numbers of those moves.</summary>
     internal bool IsShort { get; init; }
 
-    /// <summary>Null unless the chart has V1.5's lost writes. A title has no room for its share as built, so it names another gain.</summary>
+    /// <summary>
+    /// Null unless the chart has V1.5's lost writes. A title has no room for its share as built, so it names another gain.
+    /// </summary>
     internal LossesOfV15? LossesOfV15 { get; init; }
 
     internal List<StepColumn> Columns

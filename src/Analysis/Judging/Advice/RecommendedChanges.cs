@@ -4,7 +4,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Advice;
 
 /// <summary>The three changes that make V2 recommended, and streaming for a config in which V2 does not (docs/versions.md).</summary>
-internal static class FourChoices
+internal static class RecommendedChanges
 {
     internal const string Definition =
         "V2 recommended rebuilds at the break-even gap, keeps the old data during a copy, and lets a new primary wait.";
