@@ -43,7 +43,7 @@ internal static class StorySlides
     }
 
     internal static Slide Loss(LossStory loss) =>
-        new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
+        new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "", "")))
         { Caption = loss.Caption };
 
     internal static Slide Table(TableContent content, SweepFindings findings)

@@ -86,7 +86,7 @@ public sealed partial class TerminalTests
 
     /// <summary>The lines of the table as words.</summary>
     private static IEnumerable<string> Words(string output) =>
-        EscapeSequences().Replace(output, "").Split('\n').SkipWhile(line => !line.StartsWith("Under sync_quorum", StringComparison.Ordinal))
+        EscapeSequences().Replace(output, "").Split('\n').SkipWhile(line => !line.Contains("no rebuild", StringComparison.Ordinal))
             .TakeWhile(line => !line.StartsWith("Report: ", StringComparison.Ordinal))
             .Select(line => string.Join(' ', line.Split((char[])[' ', '\r'], StringSplitOptions.RemoveEmptyEntries)));
 

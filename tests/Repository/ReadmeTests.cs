@@ -102,7 +102,7 @@ public sealed class ReadmeTests
         using var folder = new TemporaryFolder();
         string[] arguments = [.. Arguments(_run).Select(word => word == ConfigPath ? Golden.PathOf(word) : word), "--out", folder["out"]];
         Assert.Equal(ExitCode.Done, CommandLine.Run(arguments, Streams(TextWriter.Null)));
-        foreach (string name in (string[])["cluster-map.svg",  "steps.svg", "right-choice.svg"])
+        foreach (string name in (string[])["cluster-map.svg", "steps.svg", "right-choice.svg"])
         {
             Golden.Check($"docs/gallery/{name}", File.ReadAllText(Path.Combine(folder["out"], "report", name)));
         }

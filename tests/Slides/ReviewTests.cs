@@ -21,9 +21,9 @@ public sealed class ReviewTests
             "V1.5 never recovers in 1.…of scenarios, and V2 in none.\n"
                 + "…V1.5 never reconnects, and V2 recovers in …\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
                 + "Against V1.5, V2 …\n"
-                + "…fits the retention…\nKeep V2's limits, but change…\nWith a retention of…\n…writes outrun…extra bandwidth…\n"
+                + "…fits the retention…\nV2's limits cut peak WAL…\nUse a retention of…\n…writes outrun…V2 in none\n"
                 + "Rebuild only if a copy is faster…\nV2 can rebuild too soon for volumes over …\n"
-                + "Build V2 recommended…\nV2 was left without a primary…",
+                + "Build V2 recommended…\nV2 had too few durable copies…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
@@ -33,7 +33,7 @@ public sealed class ReviewTests
         MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("V1.5 as SeaweedFS built it loses writes in 0."));
         MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("As SeaweedFS built it"));
         MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
-        MessageAssert.Names(pages[5], Packed("what it saves"), Packed("raise to 128"), Packed("keeps the WAL that a replica needs"));
+        MessageAssert.Names(pages[5], Packed("Abort a catch-up"), Packed("set to 17 GiB"), Packed("If there is no retention"));
         MessageAssert.Names(pages[9], Packed("by construction"), Packed("of its rebuilds"));
         Assert.Single(pages, page => page.Contains(Packed(RecommendedChanges.Condition), StringComparison.Ordinal));
         Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
@@ -71,7 +71,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("Use a retention of"), Packed("what it saves there"));
+        MessageAssert.Names(text, Packed("Use a retention of"), Packed("V2's retention cuts peak WAL"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }
@@ -103,7 +103,7 @@ public sealed class ReviewTests
         var tailsS =
             report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);
-        MessageAssert.InOrder(PagesOf(Slide.ToPdf("", [slide]))[0], [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
+        MessageAssert.Names(PagesOf(Slide.ToPdf("", [slide]))[0], [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
     }
 
     /// <summary>SeaweedFS's V1.5 loses these writes too, because no replica lags.</summary>

@@ -13,7 +13,7 @@ public sealed class StorySlideTests
 {
     private const int _scenarios = 1000;
 
-    /// <summary>Writes often outrun the replay. V2 gives those replicas up, and V1.5 recovers some of them slowly.</summary>
+    /// <summary>Writes often outrun the replay. V2 rebuilds those replicas, and V1.5 strands many.</summary>
     private static readonly Lazy<Swept> _rounds = new(() => Sweep("""
         "parameters": {
           "write_rate": { "uniform": ["20k/s", "170k/s"] }, "catchup_rate": "150k/s", "volume_bytes": "100GiB", "rebuild_rate": "2GB/s",
@@ -28,7 +28,7 @@ public sealed class StorySlideTests
         "parameters": {
           "replicas": 1, "write_rate": { "log_uniform": ["2k/s", "100k/s"] }, "catchup_rate": "1500MiB/s", "latency": "30us",
           "fsync": "30us", "volume_bytes": { "log_uniform": ["100GiB", "2TiB"] }, "rebuild_rate": "2GiB/s",
-          "wal_capacity_bytes": "64GiB", "retention_bytes": "4GiB"
+          "wal_capacity_bytes": "64GiB", "retention_bytes": "4GiB", "rebuild_tail": "held"
         },
         "weather": { "outage": { "log_uniform": ["200ms", "30min"] }, "restart_probability": 0.7, "address_change_probability": 0.2 }
         """));
@@ -37,7 +37,8 @@ public sealed class StorySlideTests
         "durability": "best_effort", "weather": { "outage": { "log_uniform": ["1s", "6h"] } },
         "parameters": {
           "replicas": 1, "write_rate": { "log_uniform": ["1MiB/s", "40MiB/s"] }, "catchup_rate": "60MiB/s", "latency": "40ms",
-          "volume_bytes": "500GiB", "rebuild_rate": "60MiB/s", "wal_capacity_bytes": "200GiB", "retention_bytes": "8GiB"
+          "volume_bytes": "500GiB", "rebuild_rate": "60MiB/s", "wal_capacity_bytes": "200GiB", "retention_bytes": "8GiB",
+          "rebuild_tail": "held"
         }
         """));
 
@@ -61,7 +62,7 @@ public sealed class StorySlideTests
 
     [Fact]
     public void The_first_slide_says_if_the_mode_stops_writes() =>
-        MessageAssert.Names(StorySlides.Answer(_nvme.Value.Report)!.Caption, "stops writes for the whole outage");
+        MessageAssert.Names(StorySlides.Answer(_nvme.Value.Report)!.Caption, "stalls writes for the whole outage");
 
     [Fact]
     public void The_title_about_a_single_version_has_numbers() => MessageAssert.Fits(
@@ -98,7 +99,7 @@ public sealed class StorySlideTests
         var report = _rounds.Value.Report;
         var onSlide = TextOf(StorySlides.Steps(report.Findings().Steps!));
         var onPage = Packed(StepSection.Of(report.Findings())!.Figures[0].Wide.Description);
-        MessageAssert.Names(onSlide, Packed("major steps only"), Packed("abort slow replays"), Packed("strict failover = V2"));
+        MessageAssert.Names(onSlide, Packed("major steps only"), Packed("stream during a copy"), Packed("strict failover = V2"));
         foreach (var minor in (string[])["faster restarts", "median write pause"])
         {
             Assert.Contains(Packed(minor), onPage, StringComparison.Ordinal);
@@ -112,7 +113,7 @@ public sealed class StorySlideTests
         Assert.Equal("Build V2 recommended: V2 with three changes.", ChangesOf(_rounds.Value.Report).Title);
 
         var unsound = ChangesOf(_wan.Value.Report);
-        Assert.Equal("Three changes that we would make to V2.", unsound.Title);
+        Assert.Equal("Four changes that we would make to V2.", unsound.Title);
         MessageAssert.Names(unsound.Caption, "can still lose acknowledged writes");
     }
 

@@ -24,7 +24,8 @@ internal static partial class SpecText
     {
         const int MostDigits = 3;
         var written = AsWritten(value, unit);
-        return written.Count(char.IsAsciiDigit) <= MostDigits ? written : NumberText.Bytes(value) + (unit == UnitKind.ByteRate ? "/s" : "");
+        var isShort = written.Count(char.IsAsciiDigit) <= MostDigits && !written.StartsWith("0.", StringComparison.Ordinal);
+        return isShort ? written : NumberText.Bytes(value) + (unit == UnitKind.ByteRate ? "/s" : "");
     }
 
     /// <summary>A value as written in a config: 1 GB, not 954 MiB.</summary>

@@ -175,7 +175,12 @@ internal sealed class ConfigArguments(Argument<string> path)
             }
         }
 
-        static string[] WordsOf(ConfigChange change) => change.Origin == _countOption ? [_countOption, change.Value] : change.Arguments;
+        static string[] WordsOf(ConfigChange change) => change.Origin switch
+        {
+            _countOption => [_countOption, change.Value],
+            ConfigChange.ProtocolsOption => change.Arguments,
+            _ => [_setOption, $"{ConfigChange.WithoutSection(change.Path)}={change.Value}"],
+        };
         return [.. words, .. changes.SelectMany(WordsOf)];
     }
 

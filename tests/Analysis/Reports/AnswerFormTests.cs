@@ -86,7 +86,8 @@ public sealed class AnswerFormTests
         SweepConfig ConfigWith(string size) => Configs.Parse($$"""
             { "name": "device", "count": 400, "protocols": ["v2"], "weather": { "outage": "1min"{{weather}} },
               "parameters": { "write_rate": { "log_uniform": ["1MB/s", "50MB/s"] }, "catchup_rate": "900MB/s", "volume_bytes": "250GiB",
-                "rebuild_rate": "250MB/s", {{string.Join(", ", keys.Select(key => $"\"{key}\": \"{size}\""))}} } }
+                "rebuild_tail": "held", "rebuild_rate": "250MB/s",
+                {{string.Join(", ", keys.Select(key => $"\"{key}\": \"{size}\""))}} } }
             """);
         static int CountUnrecovered(SweepConfig config) =>
             new SimulatedFindings(config, 400).Trials.Count(trial => trial.Outcome.Ended != Ending.Completed);

@@ -45,20 +45,20 @@ public sealed class AnswerTests
 
     [Fact]
     public void The_second_line_is_about_the_worst_harm_and_can_be_any_finding_of_why() => Assert.Matches(
-        @"^V2 stalls writes when the first outage is over (5[89]|6[0-3]) s\.$",
+        @"^V2 stalls writes when the first outage is over (5[89] s|1 min|6[1-3] s)\.$",
         DecidedSweep.Of($""" "durability": "sync_all", {_outages}""", _v2).Where);
 
     /// <summary>100,000 writes of 4 KiB a second are 391 MiB/s, and the default rebuild_rate is 200 MiB/s.</summary>
     [Theory]
     [InlineData(
         "100k/s", "\non a shared link 0 % 100 % ! ", "V2 needs a link of 591 MiB/s: 391 MiB/s for the writes, and 200 MiB/s for the copy.")]
-    [InlineData("1k/s")]
+    [InlineData("1k/s", "V2 rebuilds when")]
     public void Only_a_shared_link_that_is_clearly_worse_is_in_the_terminal(string writeRate, params string[] facts)
     {
         var sweep = DecidedSweep.Of($$""" "parameters": { "write_rate": "{{writeRate}}" }, "weather": { "outage": "1min" } """);
 
         MessageAssert.InOrder(sweep.Answer, facts);
-        Assert.Equal(facts.Length > 0, sweep.Answer.Contains("link", StringComparison.Ordinal));
+        Assert.Equal(facts.Length > 1, sweep.Answer.Contains("link", StringComparison.Ordinal));
         MessageAssert.InOrder(sweep.Text, "\nV1.5 patched", "\non a shared link");
         Assert.DoesNotContain("patched", sweep.Answer, StringComparison.Ordinal);
     }
@@ -66,8 +66,8 @@ public sealed class AnswerTests
     [Theory]
     [InlineData("sync_quorum", "300GiB", _v2, "build V2 recommended, which is safer than V2.")]
     [InlineData("sync_quorum", "1MiB", _v2, "build V2 recommended, which is safer than V2")]
-    [InlineData(
-        "sync_quorum", "300GiB", "\"v1_5\", \"v2_recommended\"", "build V2 recommended, which is safer than V1.5, and clearly better")]
+    [InlineData("sync_quorum", "10GiB", _v2, "build V2 recommended, which is safer than V2, and clearly better here.")]
+    [InlineData("sync_quorum", "300GiB", "\"v1_5\", \"v2_recommended\"", "build V2 recommended, which is safer than V1.5.")]
     [InlineData("best_effort", "300GiB", _v2, null)]
     public void A_design_is_recommended_only_with_its_reason(string mode, string volume, string versions, string? advice)
     {
@@ -83,8 +83,9 @@ public sealed class AnswerTests
     [Fact]
     public void The_share_of_V1_5_as_built_comes_first_and_equals_that_of_its_own_sweep()
     {
-        using var sweep = new JudgedSweep("failover", "--count", "3000", "--protocols", "v1_5,v2", "--set", "durability=sync_quorum");
-        using var built = new JudgedSweep("failover", "--count", "3000", "--protocols", "v1_5_built", "--set", "durability=sync_quorum");
+        string[] options = ["--count", "3000", "--set", "durability=sync_quorum", "--set", "disk_loss_probability=0.3"];
+        using var sweep = new JudgedSweep("failover", [.. options, "--protocols", "v1_5,v2"]);
+        using var built = new JudgedSweep("failover", [.. options, "--protocols", "v1_5_built"]);
         static double LostShare(JudgedSweep one, string version) =>
             one.StoredRowsOf(version).Average(row => row["lost_entries"] == "0" ? 0 : 1);
 
@@ -93,7 +94,7 @@ public sealed class AnswerTests
         var unrecovered = built.StoredRowsOf("v1_5_built").Average(row => row["ended"] == "completed" ? 0 : 1);
         Assert.InRange(losses.NeverResumeAsBuilt, 0.001, unrecovered);
         MessageAssert.InOrder(
-            sweep.Answer, "V1.5 as SeaweedFS built it", "its writes never resume in", "Without its lag limit and lease, it loses writes in",
+            sweep.Answer, "V1.5 as SeaweedFS built it", "writes never resume in", "Without its lag limit and lease, it loses writes in",
             "and V2 in");
     }
 
@@ -105,7 +106,9 @@ public sealed class AnswerTests
         using var folder = new TemporaryFolder();
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", name, "--count", "3000", "--out", folder["out"], "--no-slides");
 
-        Assert.InRange((output + errors).Split('\n').Length, 8, 24);
+        // The lines on the sweep's progress come before the answer, and may scroll away.
+        var afterProgress = errors[errors.IndexOf("Drawing the report", StringComparison.Ordinal)..];
+        Assert.InRange((output + afterProgress).Split('\n').Length, 8, 24);
         var verdict = JsonNode.Parse(File.ReadAllText(folder["out/report/verdict.json"]))!;
         var rows = StoredRows.OfCsv(File.ReadAllText(folder["out/report/deciding.csv"]));
         Assert.Equal(rows.Select(row => row["no_rebuild"]), verdict["rows"]!.AsArray().Select(row => $"{row!["no_rebuild"]}"));

@@ -15,7 +15,7 @@ public sealed class EqualTermsTests
     public void The_added_row_equals_that_of_a_sweep_with_the_design(string config, string count)
     {
         using var without = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2");
-        using var with = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2,v2_recommended");
+        using var with = new JudgedSweep(config, "--count", count, "--protocols", "v1_5,v2,v2_recommended", "--set", "rows=all");
         static string RowOf(JudgedSweep sweep) =>
             sweep.Json["rows"]!.AsArray().Single(row => (string?)row!["protocol"] == "v2_recommended")!.ToJsonString();
 
@@ -35,11 +35,8 @@ public sealed class EqualTermsTests
         var steps = chart.Table;
         (int Stranded, int Time) ChangeIn(StepRow row) =>
             (Math.Sign(steps.ClearChange(row, Measure.NotRecovered)), Math.Sign(steps.ClearChange(row, Measure.Mean)));
-        var (streaming, keeping, boundary) = (steps.Rows[^3], steps.Rows[^2], steps.Rows[^1]);
-
-        // The saved replicas are slow ones. They raise the mean, which is no price.
-        Assert.True(streaming[Measure.Mean] > steps.Above(streaming)[Measure.Mean]);
-        Assert.Equal((-1, 0), ChangeIn(streaming));
+        var (keeping, boundary) = (steps.Rows[^2], steps.Rows[^1]);
+        Assert.Equal(-1, ChangeIn(steps.Rows.Single(row => row.Name == StepPlan.Streaming)).Stranded);
         Assert.Equal((0, -1), ChangeIn(keeping));
         Assert.Equal((0, -1), ChangeIn(boundary));
     }

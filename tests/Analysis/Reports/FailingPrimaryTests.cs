@@ -58,10 +58,10 @@ public sealed class FailingPrimaryTests
         var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithChoices();
         var rows = ChangeSection.Of(findings)!.Tables[0].Rows;
         var (readsS, writesS) = (findings.Choices!.Results[TrialMeasures.ReadPause], findings.Choices.Results[TrialMeasures.WritePause]);
-        Assert.EndsWith($"→ {TrialMeasures.ReadPause.Text(readsS)}.", rows[2].Cells[2].Text, StringComparison.Ordinal);
+        Assert.EndsWith($"→ {TrialMeasures.ReadPause.Text(readsS)}.", rows[1].Cells[2].Text, StringComparison.Ordinal);
         Assert.InRange(readsS, 0, writesS);
-        MessageAssert.InOrder(rows[2].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");
-        MessageAssert.Names(rows[3].Cells[1].Text, "untuned");
+        MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");
+        MessageAssert.Names(rows[2].Cells[1].Text, "untuned");
     }
 
     private static SweepConfig Load(string name, params ConfigChange[] changes) =>

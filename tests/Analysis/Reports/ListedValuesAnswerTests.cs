@@ -37,7 +37,7 @@ public sealed class ListedValuesAnswerTests
     [Theory]
     [Heavy]
     [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.")]
-    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""")]
+    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "> retention_bytes=7GiB")]
     public void The_advised_retention_fits_the_smallest_device(string devices, params string[] facts)
     {
         using var sweep = Sweep($$"""

@@ -43,7 +43,8 @@ public sealed class RareSectionTests : IDisposable
     public void The_finding_names_a_rare_failure_and_each_command_replays_one()
     {
         TestCli.Expect(
-            ExitCode.Done, "run", "boundaries", "--count", "3000", "--protocols", "v1_5,v2", "--out", _folder["out"], "--no-slides");
+            ExitCode.Done, "run", "boundaries", "--count", "3000", "--protocols", "v1_5,v2", "--set", "rebuild_tail=held",
+            "--out", _folder["out"], "--no-slides");
         var findings = FindingsIn(_folder["out"]);
         var section = RareSection.Of(findings);
         var finding = section.Paragraphs[0].Replace('\u00a0', ' ');

@@ -49,7 +49,7 @@ public sealed class ReproduceSectionTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 500), "--out", folder["out"], "--no-report");
         var (output, errors) = Expect(ExitCode.Usage, "report", folder["out"], "--figure", "region");
         Assert.Equal("", output);
-        MessageAssert.InOrder(errors, "--figure", "regions,", "regions-narrow,", "\"region\"");
+        MessageAssert.InOrder(errors, "--figure", "regions,", "recovery,", "\"region\"");
         Assert.Contains("not with --figure", Expect(ExitCode.Usage, "report", folder["out"], "--figure", "regions", "--png").Errors,
             StringComparison.Ordinal);
         Expect(ExitCode.Done, "run", ConfigFiles.Calm(folder, 50), "--protocols", "v2_3", "--out", folder["calm"], "--no-report");

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -63,8 +64,8 @@ public sealed class SafetyTestTests : IDisposable
     [Fact]
     public void The_first_table_shows_it_and_each_listed_example_replays_its_loss()
     {
-        var (output, _) = Run($"\"weather\": {{ {_bothFail} }}");
-        Assert.Matches(@"lost if the primary fails too +[\d.]+.% +[\d.]+.%( +none in 2,000){2}\n", output);
+        Run($"\"weather\": {{ {_bothFail} }}");
+        Assert.Matches(@"lost if the primary fails too [\d.]+.% [\d.]+.% as built .* none in 2,000 ", PageText());
 
         var lines = StoredRows.OfCsv(File.ReadAllText(_folder["out/report/safety-test.csv"]));
         var config = _folder["out/report/safety-test.json"];
@@ -87,14 +88,17 @@ public sealed class SafetyTestTests : IDisposable
     public void A_sample_without_a_loss_does_not_outweigh_a_sequence_that_was_found()
     {
         var (output, _) = Run("""  "weather": { "outage": { "log_uniform": ["1s", "1h"] } }""");
-        Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", output);
-        MessageAssert.Names(output, "V1.5 lost no write in this sample");
+        MessageAssert.Names(output, "under V2 unless a disk dies. V1 and V1.5 can lose them.");
+        MessageAssert.Names(PageText(), "Are acknowledged writes safe? no no unless a disk dies", "V1.5 lost no write in this sample");
         Assert.Equal("v2", ChoiceIn("out"));
     }
 
     [Fact]
-    public void A_horizon_before_the_end_of_the_failure_is_lifted_for_the_test() =>
-        Assert.Contains("none in 2,000", Run("""  "parameters": { "horizon": "1min" }""").Output, StringComparison.Ordinal);
+    public void A_horizon_before_the_end_of_the_failure_is_lifted_for_the_test()
+    {
+        Run("""  "parameters": { "horizon": "1min" }""");
+        MessageAssert.Names(PageText(), "none in 2,000");
+    }
 
     [Theory]
     [NightlyData("""  "parameters": { "event_budget": 20 }""")]
@@ -110,12 +114,12 @@ public sealed class SafetyTestTests : IDisposable
     [Fact]
     public void A_design_without_a_lease_is_not_recommended_although_it_is_faster()
     {
-        var (output, _) = Run("""
+        Run("""
             "protocols": ["v2",
               { "name": "fast", "of": "v2", "rules": { "fencing": "v1_5" }, "parameters": { "retention_bytes": "4GiB" } }],
             "weather": { "outage": { "log_uniform": ["20s", "1min"] } }
             """);
-        Assert.Matches(@"Is there only one primary\? +yes +no\b", output);
+        MessageAssert.Names(PageText(), "Is there only one primary? yes no");
         Assert.Equal("v2", ChoiceIn("out"));
     }
 
@@ -137,14 +141,14 @@ public sealed class SafetyTestTests : IDisposable
     {
         Run($"\"weather\": {{ {_bothFail} }}");
         string output = TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"]).Output;
-        MessageAssert.InOrder(output, "V1.5 loses writes in", "and V2 in 0 %", "lost in this sweep", "none in");
+        MessageAssert.InOrder(output, "V1.5 as SeaweedFS built it loses writes in", "and V2 in none", "lost writes");
         Assert.Equal("v2", ChoiceIn("test"));
     }
 
     [Fact]
     public void A_sweep_of_rules_says_which_one_the_test_needs() => MessageAssert.Names(
         Run($"\"protocols\": [\"v2\", \"v2_no_lineage_promotion\"], \"weather\": {{ {_bothFail} }}").Output,
-        "V2 needs promotion by lineage for safety");
+        "under V2 unless a disk dies. V2 no lineage can lose them.");
 
     [Theory]
     [InlineData("in_place", true)]
@@ -160,7 +164,7 @@ public sealed class SafetyTestTests : IDisposable
     {
         var (output, _) = Run("""  "parameters": { "lease_timeout": { "of": "primary_loss", "times": 10 } }""");
         MessageAssert.Names(output, "Safety is not tested", "lease_timeout");
-        Assert.DoesNotContain("none in", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("none in", PageText(), StringComparison.Ordinal);
     }
 
     /// <summary>The expected shares come from separate sweeps for each version's settings, before there were variants.</summary>
@@ -193,4 +197,7 @@ public sealed class SafetyTestTests : IDisposable
 
     private (string Output, string Errors) Run(string keys) =>
         TestCli.Expect(ExitCode.Done, "run", Config(keys), "--out", _folder["out"], "--no-slides");
+
+    /// <summary>The page's words, with one space between them.</summary>
+    private string PageText() => Regex.Replace(File.ReadAllText(_folder["out/report/index.html"]), @"(<[^>]*>|[ \n])+", " ");
 }

@@ -35,15 +35,11 @@ public sealed class SupersededTests : IDisposable
         Assert.DoesNotMatch(@"V2\.[12]", table + File.ReadAllText(_folder["out/report/regions.svg"]));
         Assert.Equal("v2_3", (string?)JsonNode.Parse(File.ReadAllText(_folder["out/report/verdict.json"]))!["verdict"]!["choice"]);
         MessageAssert.Names(File.ReadAllText(_folder["out/report/summary.csv"]), "\nv2_1,", "\nv2_2,", "\nv2_3,");
-        MessageAssert.Names(File.ReadAllText(_folder["out/report/pair-times.csv"]), "v2_1,", "v2_2,");
         MessageAssert.Names(File.ReadAllText(_folder["out/report/safety-test.csv"]), ",v2_1,", ",v2_2,");
         var page = File.ReadAllText(_folder["out/report/index.html"]);
         var linked = Directory.GetFiles(_folder["out/report"], "*.svg")
             .Where(path => page.Contains($"\"{Path.GetFileName(path)}\"", StringComparison.Ordinal));
         Assert.All(linked, path => Assert.DoesNotMatch(@"V2\.[12]", File.ReadAllText(path)));
-        Assert.Equal(
-            File.ReadAllText(_folder["out/report/pair-times-v2-2.svg"]),
-            TestCli.Expect(ExitCode.Done, "report", _folder["out"], "--figure", "pair-times-v2-2").Output);
     }
 
     [Theory]

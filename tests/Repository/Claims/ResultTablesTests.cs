@@ -25,7 +25,7 @@ public sealed class ResultTablesTests
         {
             var version = ProtocolVersion.Find(name, sweep.Protocols)!;
             var trials = new VersionTrials(sweep, version, default).FinishRange(0, WorkBudget.Scenarios)
-                .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd > 0)).ToList();
+                .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd == 1)).ToList();
             var label = version == ProtocolVersion.V15 ? "V1.5 without its lag limit and lease" : version.Label;
             return [label, Percent(trials.Select(trial => trial.Loses)), Percent(trials.Select(trial => trial.Stops))];
         }

@@ -1,3 +1,4 @@
+using Microsoft.VisualBasic.FileIO;
 namespace WalSweep.Tests.Sweep.Rows;
 
 /// <summary>All rows of a results folder, each as its values by column name.</summary>
@@ -25,8 +26,14 @@ internal static class StoredRows
     /// <summary>The lines of a CSV file of the report that has no quoted field.</summary>
     public static List<Dictionary<string, string>> OfCsv(string text)
     {
-        string[][] lines = [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(','))];
+        string[][] lines = [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Fields)];
         return [.. lines.Skip(1).Select(line => lines[0].Zip(line).ToDictionary(field => field.First, field => field.Second))];
+    }
+
+    private static string[] Fields(string line)
+    {
+        using var parser = new TextFieldParser(new StringReader(line)) { Delimiters = [","], TrimWhiteSpace = false };
+        return parser.ReadFields()!;
     }
 
     public static double Number(this Dictionary<string, string> row, string column) =>

@@ -32,11 +32,11 @@ internal sealed class LossFigure : Figure
     public LossFigure(LossStory story, FigureShape shape)
         : this(
             story, shape == FigureShape.Wide ? (FileName, 740) : ($"{FileName}-narrow", 420), story.Title,
-            $"{story.Setting} {story.Caption}")
+            $"{story.Caption} {story.Remedy}", story.Setting)
     {
     }
 
-    public LossFigure(LossStory story, (string Name, double WidthPx) file, string title, string subtitle)
+    public LossFigure(LossStory story, (string Name, double WidthPx) file, string title, string subtitle, string note)
         : base(file.Name, title, subtitle, file.WidthPx, mostTitleLines: 6, mostSubtitleLines: 9)
     {
         _phases = story.Phases();
@@ -57,7 +57,7 @@ internal sealed class LossFigure : Figure
         var steps = string.Join(' ', _phases.Where(phase => phase.Step > 0).Select(phase => $"{phase.Step}: {phase.Heading}."));
         var roles = Enumerable.Range(0, _roles.Length).Where(role => isShown[role]);
         LegendItem[] legend = [.. roles.Select(role => LegendItem.OfArea(_roles[role].Word, StyleOf((NodeRole)role)))];
-        Show(parts, y + 6, _columnPx < _wordyColumnPx ? [legend] : [], isBrief ? steps : "");
+        Show(parts, y + 6, _columnPx < _wordyColumnPx ? [legend] : [], isBrief ? $"{steps} {note}".TrimEnd() : note);
     }
 
     public override string Description { get; }

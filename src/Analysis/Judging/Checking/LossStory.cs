@@ -21,10 +21,13 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     /// <summary>Whether the loser is V1.5, and the real one's limit on lag would prevent this loss.</summary>
     private bool LacksLagLimit { get; init; }
 
-    /// <summary>How often the version loses writes, and what avoids that.</summary>
+    /// <summary>How often the version loses writes.</summary>
     public string Caption => Counts is { } counts
-        ? $"{SayShares(counts)} {SayRemedy(counts)}".TrimEnd()
+        ? SayShares(counts)
         : "These faults come from a search for losses, not from the sweep's scenarios.";
+
+    /// <summary>What avoids the losses. Empty without a rival or counts.</summary>
+    public string Remedy => Counts is { } counts ? SayRemedy(counts) : "";
 
     public IEnumerable<SequenceStory> Stories => Rival is null ? [Loser] : [Loser, Rival];
 

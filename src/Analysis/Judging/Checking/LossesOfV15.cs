@@ -40,7 +40,7 @@ internal sealed record LossesOfV15(double AsBuilt, double NeverResumeAsBuilt, do
         var lost = AsBuilt == 0 ? "loses no writes" : $"loses writes in {ShareText(AsBuilt)} of {scenarios}";
         var cost = NeverResumeAsBuilt == 0
             ? ""
-            : $", {(AsBuilt == 0 ? "but" : "and")} its writes never resume in {ShareText(NeverResumeAsBuilt)}";
+            : $"{(AsBuilt == 0 ? ", but its" : ". Its")} writes never resume in {ShareText(NeverResumeAsBuilt)}";
         var ofRival = rival is null ? "" : $", and {rival}";
         return $"{condition}V1.5 as SeaweedFS built it {lost}{cost}. "
             + $"Without {Gates}, it loses writes in {ShareText(WithoutGates)}{ofRival}.";

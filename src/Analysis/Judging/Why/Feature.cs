@@ -17,6 +17,9 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
     /// <summary>Whether it is the product or the quotient of two parameters.</summary>
     public bool IsPair { get; init; }
 
+    /// <summary>Whether it grows with the writes that a replica has missed.</summary>
+    public bool IsOfBacklog { get; private init; }
+
     /// <summary>For a ratio, the name of its denominator.</summary>
     public string? Whole { get; init; }
 
@@ -40,14 +43,16 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
             WeatherExtent.Of(mixer.Scenario.Timeline, mixer.Scenario.Parameters.WriteRatePerS).PeakFactor;
         return
         [
-            Ratio("the backlog", "the retention", (mixer, trial) => Ratios(mixer, trial).Retention),
+            Ratio("the backlog", "the retention", (mixer, trial) => Ratios(mixer, trial).Retention) with { IsOfBacklog = true },
             Ratio("the write rate", "the catch-up rate", (mixer, _) => Load(mixer)),
-            Ratio("the replay time", "the reservation time", (mixer, trial) => Ratios(mixer, trial).ReservationTime),
+            Ratio("the replay time", "the reservation time", (mixer, trial) => Ratios(mixer, trial).ReservationTime) with
+            { IsOfBacklog = true },
             Ratio("WAL written during a copy", "the device", (mixer, trial) => Ratios(mixer, trial).WalDevice),
             Ratio("the peak write rate", "the catch-up rate", (mixer, _) => Peak(mixer) * Load(mixer)),
             Ratio("the write rate", "a replica's share of the catch-up rate", (mixer, _) => Sharing(mixer) * Load(mixer)),
             Ratio("the replay time", "the time of a copy", (mixer, trial) => Ratios(mixer, trial).ReservationTime
-                * mixer.Scenario.Parameters.ReservationTtlS / CopyS(mixer)),
+                * mixer.Scenario.Parameters.ReservationTtlS / CopyS(mixer)) with
+            { IsOfBacklog = true },
             Flag("all replicas fail", "only one replica fails", weather => weather.Correlated),
             Flag("there is a burst", "there is no burst", weather => weather.Burst),
             Flag("the replica restarts", "only its link fails", weather => weather.Restarted),
@@ -69,7 +74,7 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
             {
                 Key = WeatherParameters.PrimaryLosses.Key,
             },
-            new("the backlog in entries", UnitKind.Count, (_, trial) => trial.Outcome.BacklogEntries),
+            new("the backlog in entries", UnitKind.Count, (_, trial) => trial.Outcome.BacklogEntries) { IsOfBacklog = true },
             .. config.Specs.For(version).Varied.Select((parameter, index) =>
                 new Feature(parameter.Key, parameter.Unit, (mixer, _) => mixer.Varied[index]) { Key = parameter.Key }),
         ];

@@ -18,6 +18,8 @@ internal sealed class HarmBoundary
     /// <summary>Below this, the harm is not the rule beyond the boundary.</summary>
     private const double _leastPrecision = 0.9;
 
+    private static readonly BadEvent _stall = new("write_stall", "stalls writes", trial => FinishedTrial.StopsLong(trial.Outcome) ? 1 : 0);
+
     private static readonly Feature _outage = new("outage", UnitKind.Duration, (mixer, _) => mixer.Weather.FirstOutageS);
 
     private static readonly Feature _writes = OfCluster("write_rate", UnitKind.ByteRate, (in p) => p.WriteRatePerS * p.EntryBytes);
@@ -33,7 +35,8 @@ internal sealed class HarmBoundary
 
     private HarmBoundary(SweepConfig config, Question question, int scenarios, ParallelOptions options)
     {
-        _ofWhy = Feature.AllOf(config, question.Version);
+        // A write stall keeps the backlog small, so the backlog is its effect and not its cause.
+        _ofWhy = Feature.AllOf(config, question.Version).FindAll(feature => question.Event != _stall || !feature.IsOfBacklog);
         _values = _ofWhy.Concat([_outage, _writes, _replay, _link, _retention]).ToDictionary(one => one, _ => new double[scenarios]);
         _isCase = new bool[scenarios];
         ScenarioMixer.For(scenarios, config, options, (mixer, scenario) =>
@@ -79,7 +82,7 @@ internal sealed class HarmBoundary
         _ when harm == TrialMeasures.Lost => BadEvent.Find("loses_data")! with { Verb = "loses writes" },
         _ when harm == Measure.NotRecovered => BadEvent.Find("not_recovered")! with { Verb = "never recovers" },
         _ when harm == TrialMeasures.NoRebuild => BadEvent.Find("rebuilt")!,
-        _ => new("write_stall", "stalls writes", trial => FinishedTrial.StopsLong(trial.Outcome) ? 1 : 0),
+        _ => _stall,
     };
 
     /// <summary>Only the boundaries that this version has, and that can cause this harm.</summary>

@@ -40,12 +40,9 @@ internal sealed record CostWords(
 
     public static CostWords Of(PairedCost cost) => All[(int)cost.Kind];
 
-    /// <summary>Such as "peak WAL from 40 to 3.6 GiB".</summary>
-    public static string SayCut(PairedCost cost)
-    {
-        var (without, with) = RoughValuesOf(cost);
-        return $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} from {without} to {with}";
-    }
+    /// <summary>Such as "peak WAL (40 → 3.6 GiB)".</summary>
+    public static string SayCut(PairedCost cost) =>
+        $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} ({FromTo(cost)})";
 
     public static string SaySaving(LimitEffect effect) => Say(effect, Impact.Better) ?? _nothingClear;
 
@@ -94,14 +91,14 @@ internal sealed record CostWords(
             return cost.Impact == Impact.Better ? words.Less : words.More;
         }
 
-        var (without, with) = RoughValuesOf(cost);
-        return $"{words.Noun} {without}\u00a0→\u00a0{with}";
+        return $"{words.Noun} {FromTo(cost)}";
     }
 
-    private static (string Without, string With) RoughValuesOf(PairedCost cost)
+    private static string FromTo(PairedCost cost)
     {
         var with = Of(cost).CellOf(cost.With, isRough: true).Text;
-        return (WithoutSharedUnit(Of(cost).CellOf(cost.Without, isRough: true).Text, with), with);
+        var without = Of(cost).CellOf(cost.Without, isRough: true).Text;
+        return $"{WithoutSharedUnit(without, with)}\u00a0→\u00a0{with}";
     }
 
     /// <summary>Rounding can leave a time that is not quite 0.</summary>

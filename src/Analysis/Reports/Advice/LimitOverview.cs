@@ -26,6 +26,11 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
         get
         {
             yield return $"{Summary.Origin} {Summary.Caption}";
+            foreach (var effect in Summary.Rows.Where(effect => CostWords.SayLater(effect) is not null))
+            {
+                yield return $"{Summary.LabelOf(effect.Limit)}: {CostWords.SayLater(effect)}.";
+            }
+
             var costs = Summary.Rows.SelectMany(effect => effect.Costs).ToList();
             if (costs.Exists(cost => cost is { Impact: Impact.Unclear, IsUnsteady: false }))
             {
@@ -65,8 +70,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
             columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind]));
         }
 
-        EstimateCell Advice(LimitEffect effect) => new(Summary.AdviceOn(effect.Limit)) { Note = CostWords.SayLater(effect) };
-        columns.Add("advice", "advice", ColumnRole.Remark, Advice);
+        columns.Add("advice", "advice", ColumnRole.Remark, effect => new(Summary.AdviceOn(effect.Limit)));
         return columns.Of(Summary.Rows, _ => study.Version);
     }
 

@@ -70,7 +70,7 @@ internal sealed class LimitSummary
         static ReportColumn Words(string heading) => new(heading, heading, IsNumber: false);
         var columns = new TableColumns<LimitEffect>
         {
-            { Words("limit"), effect => ReportCell.Of(LabelOf(effect.Limit)) },
+            { Words($"{_study.Version.Label}'s limit"), effect => ReportCell.Of(LabelOf(effect.Limit)) },
             { Words("affects"), effect => ReportCell.Of(NumberText.RarePercent(effect.AffectedShare)) },
             { Words("saves"), effect => ReportCell.Of(CostWords.SaySaving(effect)) },
             { Words("costs"), effect => ReportCell.Of(CostWords.SayCost(effect)) },

@@ -20,6 +20,7 @@ internal static class AnswerWarnings
         string?[] warnings =
         [
             findings.StoppedWrites,
+            findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
             WarnOfCutOffInSweep(FindCutOffInSweep(findings)),
             cutInTest.Count == 0 ? null : $"With a failing primary, {DescribeCutOff(cutInTest).Fact}.",
             MixedChoices.Find(findings.Config, findings.Versions)?.Notice,
@@ -67,10 +68,6 @@ internal static class AnswerWarnings
         {
             var scenarios = NumberText.Counted(test.Config.Count, "scenario");
             yield return $"To count lost writes, {scenarios} ran again with a primary that fails during the outage.";
-        }
-        else if (test is not null)
-        {
-            yield return $"Safety is not tested: {test.Obstacle}.";
         }
 
         foreach (var version in findings.Versions.Where(version => version.Record is not null))

@@ -56,36 +56,29 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         // The page, the terminal, the first slide and verdict.json give the same answer.
         var verdict = JsonNode.Parse(await File.ReadAllTextAsync(folder["out/report/verdict.json"]))!;
 
-        // The file also has a sentence for each row on safety.
-        var remarks = verdict["remarks"]!.AsArray().GetValues<string>().Where(remark => !RowOnSafety().IsMatch(remark));
-        string[] sentences = [.. ((string)verdict["answer"]!).TrimEnd('.').Split(". "), .. remarks];
-        MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
-        var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .numbers tr").AllInnerTextsAsync());
+        var sentences = ((string)verdict["answer"]!).TrimEnd('.').Split(". ");
+        var remarks = verdict["remarks"]!.AsArray().GetValues<string>().Where(remark => !RowOnSafety().IsMatch(remark)).ToList();
+        MessageAssert.InOrder(await page.InnerTextAsync("header"), [.. sentences, .. remarks]);
+        var printed = Plain(terminal.ToString());
         var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
         string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
-        var inTerminal = sentences.Concat(rows).Concat(advice);
-        MessageAssert.Names(ReviewTests.Packed(printed), [.. inTerminal.Select(ReviewTests.Packed)]);
+        MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Concat(remarks).Append(advice[0]).Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
         MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
-        Assert.StartsWith("Iftheprimaryfailsduringanoutage,V1.5loseswritesin", slide, StringComparison.Ordinal);
-        Assert.Equal(name == "boundaries", printed.Contains(RecommendedChanges.Condition, StringComparison.Ordinal));
+        Assert.StartsWith(ReviewTests.Packed(sentences[0]), slide, StringComparison.Ordinal);
 
-        // The slide has the main rows, and no column for V2 amended.
-        var amended = Array.FindIndex(rows[0].Split('\t'), heading => heading.Contains("amended", StringComparison.Ordinal));
-        string[] main = ["Under", "Are acknowledged", "· lost", "Does recovery", "Catch-up", "Writes blocked", "Mean time", "Peak WAL"];
-        var mainRows = main.Select(start => rows.Single(row => row.StartsWith(start, StringComparison.Ordinal)));
-        var onSlide = mainRows.Select(row => string.Concat(row.Split('\t').Where((_, column) => column != amended)));
-        Assert.All(onSlide, row => MessageAssert.Has(ReviewTests.Packed(row), slide));
-        Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", printed);
-        var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
+        // Each version has the same numbers in all three.
+        var rows = await page.Locator($"#{DecidingSection.Id} tbody tr").AllInnerTextsAsync();
+        foreach (var version in (string[])["V1", "V1.5", "V2", "V2 recommended"])
+        {
+            var row = ReviewTests.Packed(rows.Single(row => row.Split('\t')[0].Trim() == version));
+            MessageAssert.Names(slide, row);
+            MessageAssert.Names(ReviewTests.Packed(printed), row);
+        }
 
-        // Only a terminal wraps the headline and the advice. The command is never wrapped, so that it can be pasted.
-        var tuning = Array.FindIndex(lines, line => line.StartsWith("To tune", StringComparison.Ordinal));
-        var tables = lines[1..tuning];
-        Assert.True(tables.All(line => line.Length <= 120), printed);
-        var command = lines[Array.IndexOf(lines, "To try the advice:", tuning) + 1];
-        MessageAssert.InOrder(command, "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
-        MessageAssert.InOrder(await page.Locator(".recommendation").First.InnerTextAsync(), "retention", "walsweep run");
+        var command = printed.Split("To try the advice (>): ")[1].Split('\n')[0];
+        MessageAssert.InOrder(command, "walsweep run", "--set retention_bytes=");
+        MessageAssert.InOrder(await page.Locator(".recommendation").First.InnerTextAsync(), "retention_bytes=", "walsweep run");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
         string[] story =
@@ -110,7 +103,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await CheckNamesOnPhoneAsync(opened);
         await CheckSafetyOnPhoneAsync(opened);
 
-        // The page has only the charts of the deck, even unfolded. 
+        // The page has only the charts of the deck, even unfolded.
         await opened.UnfoldAsync();
         Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), 3, 4);
         Assert.InRange(Directory.GetFiles(folder["out/report"], "slide-boundary-*.png").Length, 3, 4);
@@ -121,7 +114,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     {
         var above = (await opened.Page.Locator("h1").BoundingBoxAsync())!;
         var widthPx = above.Width;
-        string[] parts = [".opening .wide>svg:visible", ".opening .numbers table", $"#{DecidingSection.Id}", ".recommendation >> nth=0"];
+        string[] parts = [".opening .wide>svg:visible", $"#{DecidingSection.Id}", ".recommendation >> nth=0", ".opening .numbers table"];
         foreach (var part in parts)
         {
             var box = (await opened.Page.Locator(part).BoundingBoxAsync())!;

@@ -27,12 +27,11 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
         Assert.All(commands, words => Assert.StartsWith(moved, words[1], StringComparison.Ordinal));
 
-        // RareSectionTests runs the only other kind, which replays a trial of the safety test.
         var kinds = commands.DistinctBy(KindOf).ToList();
         Assert.Equal(
             [
                 "analyze", "check config.lock.json --out", "check v2-choices.json --protocols", "replay --at", "replay --scenario",
-                "report --across", "report --png", "rules config.lock.json --out", "run boundary-charts.json --out",
+                "replay safety-test.json --scenario", "report --across", "report --png", "rules config.lock.json --out",
                 "run config.lock.json --out", "run config.lock.json --protocols", "run config.lock.json --set", "run steps.json --out",
             ],
             kinds.Select(KindOf).Order(StringComparer.Ordinal));
@@ -122,7 +121,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
         Assert.Equal(ExitCode.Usage, refused.WaitForExit());
         MessageAssert.InOrder(
-            refused.Errors, "gone does not exist", "run results/moved/config.lock.json --sweep-id", "--out results/moved-advised-");
+            refused.Errors, "gone does not exist", "run results/moved/config.lock.json --sweep-id", "--out results/moved-changed-");
     }
 
     [PosixFact]
@@ -197,7 +196,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
     private static string PageOf(string root) => Path.Combine(root, "report", "index.html");
 
-    private static string AdviceIn(string answer) => answer.Split("To try the advice:\n    ")[1].Split('\n')[0];
+    private static string AdviceIn(string answer) => answer.Split("To try the advice (>): ")[1].Split('\n')[0];
 
     /// <summary>The verb, the file if it names one, and the first option after the id.</summary>
     private static string KindOf(string[] words)

@@ -80,7 +80,7 @@ public sealed class BreakEvenTests
         var config = Configs.With("""
             "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB" },
             "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
-            """).EndingAt(40);
+            """).EndingAt(100);
         static double Ratio(BreakEvenStudy study) => study.Retentions.Min(one => one.SlowestS.Value) / study.AtBreakEven.SlowestS.Value;
         var plain = BreakEvenStudy.For(config, ProtocolVersion.V2, [], new(), default);
         var advised = LimitEvidence.Simulate(LimitStudy.For(config, new(), default)!, new(), default)!.BreakEven;

@@ -11,7 +11,7 @@ public sealed class LimitChartTests
         Configs.With("""
             "parameters": { "write_rate": "1k/s", "catchup_rate": "4k/s", "wal_capacity_bytes": "100GiB", "volume_bytes": "4TiB" },
             "weather": { "outage": "31min" }
-            """),
+            """).EndingAt(200),
         new(), default)!);
 
     [Fact]

@@ -10,8 +10,8 @@ namespace WalSweep.Tests.Analysis.Advice;
 public sealed class LimitOverviewTests
 {
     [Theory]
-    [InlineData("boundaries", "V2's limits cut peak WAL from … to … GiB, write stall from … min to … s and recovery from … to … min")]
-    [InlineData("regions", "V2's retention cuts peak WAL from … to …")]
+    [InlineData("boundaries", "V2's limits cut peak WAL (… → … GiB), write stall (… min → … s) and recovery (… → … min)")]
+    [InlineData("regions", "V2's retention cuts peak WAL (… → …)")]
     public void The_title_gives_what_the_limits_save(string sweep, string title) =>
         MessageAssert.Fits(title, OverviewOf(sweep, count: 30_000).Summary.Title.Replace('\u00a0', ' '));
 

@@ -114,7 +114,7 @@ public sealed class LimitStudyTests
         var config = Configs.With("""
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
-            """);
+            """).EndingAt(200);
         Assert.InRange(Assert.Single(LimitStudy.For(config, new(), default)!.ChangesOf(V2Limit.Rounds)).Value, 4, 10);
     }
 

@@ -138,7 +138,7 @@ public sealed class DecidingTableTests
     /// <summary>Every replica catches up, but V2 must wait for the control plane to register a restart.</summary>
     [Fact]
     public void If_no_share_can_improve_the_time_decides() => Assert.Contains(
-        "control_outage_probability=0",
+        "restart_probability=0",
         DecidedSweep.Of("""
             "parameters": { "write_rate": "10/s" },
             "weather": { "outage": "5s", "restart_probability": 1, "control_outage_probability": 0.5, "control_outage": "10min" }

@@ -45,12 +45,11 @@ public sealed class WriteStopsTests : IDisposable
     [InlineData("\"v2\"")]
     [InlineData("\"v1_5\", \"v2\"")]
     [Heavy]
-    public void Run_says_it_before_any_word_on_retention(string versions)
+    public void Run_says_it_below_the_table(string versions)
     {
         var (output, _) = TestCli.Expect(ExitCode.Done, "run", Pair(versions), "--no-slides", "--out", _folder["results"]);
 
-        var beforeRetention = output.Split("retention")[0];
-        Assert.Contains(_fact, beforeRetention, StringComparison.Ordinal);
+        MessageAssert.InOrder(output, "writes for over a minute in 100 %", "> replicas=2", _fact);
     }
 
     [Fact]
@@ -60,8 +59,8 @@ public sealed class WriteStopsTests : IDisposable
         var (output, _) = TestCli.Expect(
             ExitCode.Done, "run", Pair("\"v1_5\", \"v2\""), "--no-slides", "--out", _folder["results"]);
 
-        MessageAssert.InOrder(output, _fact, "Does failover find a primary?", "V1.5 lost no write in this sample");
-        Assert.Contains($"class=\"cautions\">{_fact}", File.ReadAllText(_folder["results/report/index.html"]), StringComparison.Ordinal);
+        MessageAssert.InOrder(output, _fact, "Acknowledged writes");
+        MessageAssert.InOrder(File.ReadAllText(_folder["results/report/index.html"]), "class=\"cautions\"", _fact, "</header>");
     }
 
     private static WriteStops? Find(string mode, int replicas, double together) => WriteStops.Find(

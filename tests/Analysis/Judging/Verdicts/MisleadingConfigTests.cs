@@ -9,14 +9,14 @@ public sealed class MisleadingConfigTests
 {
     [Theory]
     [NightlyData("small_volume", "V2 over V1.5 for safety", "retention_bytes=")]
-    [InlineData("retention", "V2.2 over V2.1 for clearly_later", "V2.2 can overwrite the last replica")]
+    [InlineData("retention", "V2.2 over V2.1 for recovery_s_median", "V2.2 can overwrite the last replica")]
     [NightlyData("bigvol_rare", "V2.2 over V2.1 for not_recovered", "V1.5 recovers", "and V2 in 12 %")]
     [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "p99 recovery")]
     [NightlyData("rare_burst", "V2.2 over V2.1", "at the price of blocked_s_mean")]
     [Sampled]
     public void The_decision_and_the_answer_agree_with_the_rows(string name, params string[] facts)
     {
-        using var sweep = new JudgedSweep(MisleadingConfigs.Of(name));
+        using var sweep = new JudgedSweep(MisleadingConfigs.Of(name), "--set", "rebuild_tail=held");
         MessageAssert.InOrder($"{sweep.Decision}\n{sweep.Text}", facts);
         Assert.Empty(sweep.Faults());
     }
@@ -134,6 +134,7 @@ public sealed class MisleadingConfigTests
     public void No_title_asks_where_V1_should_stop_catching_up()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("two"));
-        Assert.Equal("Where do the versions stop recovering?", BoundarySection.Of(sweep.Findings).Heading);
+        Assert.Equal("Where do V2's limits belong?", BoundarySection.Of(sweep.Findings).Heading);
+        Assert.Empty(BoundarySection.Of(sweep.Findings).Figures);
     }
 }

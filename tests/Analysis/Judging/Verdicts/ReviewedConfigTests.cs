@@ -49,7 +49,7 @@ public sealed class ReviewedConfigTests
     {
         using var sweep = new JudgedSweep($$"""
             { "name": "slow", "count": 100, "protocols": ["v1_5", "v2"], "weather": { "outage": "1min" },
-              "parameters": { "write_rate": "2k/s", "catchup_rate": "1k/s", "volume_bytes": "{{volume}}" } }
+              "parameters": { "write_rate": "2k/s", "catchup_rate": "1k/s", "volume_bytes": "{{volume}}", "rebuild_tail": "held" } }
             """);
         Assert.Equal(("stalls", ending), (sweep.Cell("v1_5", "otherwise"), sweep.Cell("v2", "otherwise")));
         Assert.Empty(sweep.Faults());

@@ -19,7 +19,7 @@ internal sealed class StepFigure : Figure
     internal StepFigure(StepChart chart, FigureFrame frame)
         : base(
             frame.Name, frame.HeightPx is null ? chart.Title : "", frame.HeightPx is null ? chart.Caption : "", frame.WidthPx,
-            mostTitleLines: 8)
+            mostTitleLines: 8, mostSubtitleLines: 12)
     {
         _chart = chart;
         _rows = chart.Rows;
