@@ -26,6 +26,10 @@ internal static class OutageAnswer
         var kept = today is null ? null : share == 1 ? advice.Lasts(today, bytes) : Covers(advice, outages, today, "start times");
         if (double.IsPositiveInfinity(bytes))
         {
+            // Today's size is not to blame if no other covers more.
+            var isAmple = today is not null && share == 1
+                && advice.LongestWith(advice.Kept(today)) >= advice.LongestWith(LeastRetention.MostBytes);
+            kept = isAmple ? null : kept;
             var whyNot = advice.Obstacles.WhyNot(outages.LongestUncovered!.Value);
             return new([.. whyNot, .. PartialCover(advice, outages)], null, share) { Today = kept, Uncovered = outages.LongestUncovered };
         }

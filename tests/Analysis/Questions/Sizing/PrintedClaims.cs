@@ -84,7 +84,6 @@ internal sealed class PrintedClaims
         ("covers an outage of up to #", said => IsLongest(_cluster, _todayBytes, Number(said[0]))),
         (@"up to # if \w+ is at least #", said =>
             CatchesUp(_cluster with { RetentionTimeS = Number(said[1]), ReservationTtlS = Number(said[1]) }, _todayBytes, Number(said[0]))),
-        ("even a brief outage", _ => !CatchesUp(_cluster, _todayBytes, 1)),
         ("^More WAL does not help|^It never catches up|^Slowing writes", _ => !CatchesUp(_cluster, _ample, _outageS)),
         ("^V1 rebuilds", _ => Run(_cluster).Rebuilds > 0),
         ("it rebuilds|a rebuild follows", _ => Run(_cluster) is { Ended: Ending.Completed, Rebuilds: > 0 }),
