@@ -129,15 +129,15 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         return deciding;
     }
 
-    /// <summary>Budgets rarely decide, so each is tried only in the rows that state it as their reason, or often fail.</summary>
+    /// <summary>Budgets rarely decide, so each is tried only in the rows that it may have ended, or that often fail.</summary>
     private IEnumerable<DefaultNotice> OnBudgets(List<ComparedRow> asGiven)
     {
         foreach (var budget in Allowance.Budgets.Where(IsSetByDefault))
         {
-            var (reason, lift) = (budget.Reason, Lift.Of(budget));
-
-            // If the copy after an aborted replay fails, the row states the copy's reason. And a timer can hide a budget.
-            var suspects = asGiven.FindAll(row => row.Result.CommonestReason == reason || row.Result[Measure.NotRecovered] >= _clearShare);
+            // A timer can hide a budget. And if the copy after an aborted replay fails, the row states the copy's reason.
+            bool IsSuspect(ComparedRow row) => row.Result[Measure.NotRecovered] >= _clearShare
+                || row.Result.CommonestReason == budget.Reason || row.Result.CommonestReason == Cause.ReservationExpired;
+            var (suspects, lift) = (asGiven.FindAll(IsSuspect), Lift.Of(budget));
             List<Lift> timers = [.. _timers.Where(timer => CanTry(timer, suspects))];
             if (CanTry(lift, suspects) && FirstChanged(Simulate(suspects, timers), [.. timers, lift]) is { } version)
             {

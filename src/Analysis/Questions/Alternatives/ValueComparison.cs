@@ -52,6 +52,7 @@ internal sealed record ValueComparison(
     /// <inheritdoc cref="ComparisonNotes.Warnings"/>
     public List<string> Warnings { get; } = ComparisonNotes.Warnings(Sweep, Question);
 
+    /// <summary>What the rows assume, and a reader must know first.</summary>
     public IReadOnlyList<DefaultNotice> Defaults { get; private init; } = [];
 
     /// <summary>How many scenarios each row gets, once <paramref name="swept"/> of the sweep's are done.</summary>
@@ -82,7 +83,9 @@ internal sealed record ValueComparison(
 
         var rows = InParallel.Map(planned, Finish, stop);
         var safety = search.GetAwaiter().GetResult().ConvertAll(finding => finding.WithLossesIn(rows));
-        return new(sweep, question, rows, safety) { Defaults = defaults };
+        var losing = planned.Where((row, index) => row.Own.Version == ProtocolVersion.V15 && rows[index][TableMeasure.LostWrites] > 0);
+        var asBuilt = ComparedAsBuilt.Notices(losing.Select(row => row.WithFailingPrimary!.Scenarios), stop);
+        return new(sweep, question, rows, safety) { Defaults = [.. defaults, .. asBuilt] };
     }
 
     /// <summary>Roughly how long <see cref="Run"/> takes for a finished sweep.</summary>

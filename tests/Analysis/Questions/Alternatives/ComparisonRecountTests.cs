@@ -35,7 +35,7 @@ public sealed class ComparisonRecountTests(ITestOutputHelper output)
         string[] sample =
         [
             $"seed={TestSample.Seed}", $"count={TestSample.Size(small: 301, full: 20_000)}",
-            "protocols=['v1_5', 'v2', {'name': 'own', 'of': 'v2', 'parameters': {'reservation_ttl': '2s'}}]",
+            "protocols=['v1_5', 'v2', {'name': 'own', 'of': 'v2', 'parameters': {'reservation_ttl': '2s', 'rebuild_tail': 'held'}}]",
         ];
         foreach (var question in _questions)
         {

@@ -20,14 +20,14 @@ public sealed class UnseenDefaultsTests
             "Two defaults decide this table: V1.5 drops WAL after 5\u00a0min, and V2 ends a replay after 5\u00a0min.",
             "To lift them, add --set parameters.retention_time=none --set parameters.reservation_ttl=none",
         ],
-        Compare("retention_bytes=8GiB,64GiB", _longOutage).Defaults.SelectMany(notice => notice.Lines));
+        OnSettings(Compare("retention_bytes=8GiB,64GiB", _longOutage)).SelectMany(notice => notice.Lines));
 
     [Fact]
     public void Only_defaults_that_matter_are_named()
     {
         var ofV2 = Compare("retention_bytes=8GiB,64GiB", [.. _longOutage, "parameters.wal_capacity_bytes=1TiB", "protocols=['v2']"]);
         Assert.Equal(["--set", "parameters.reservation_ttl=none"], Assert.Single(ofV2.Defaults).Options);
-        Assert.Empty(Compare("catchup_rate=5k/s,9k/s", "weather.outage=3s").Defaults);
+        Assert.Empty(OnSettings(Compare("catchup_rate=5k/s,9k/s", "weather.outage=3s")));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class UnseenDefaultsTests
                 "A default decides this table: V1.5 drops WAL after 5\u00a0min.",
                 "To lift both versions' timers, add --set parameters.retention_time=none --set parameters.reservation_ttl=none",
             ],
-            Assert.Single(comparison.Defaults).Lines);
+            Assert.Single(OnSettings(comparison)).Lines);
         MessageAssert.Names(ComparisonPage.Write(comparison, slideSvg: null), "run the sweep with --set parameters.retention_time=none");
     }
 
@@ -58,12 +58,15 @@ public sealed class UnseenDefaultsTests
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_sessions=none"]);
     }
 
-    /// <summary>The replay needs over 32 rounds, and the row states only why the copy after it was refused.</summary>
-    [Fact]
-    public void A_budget_behind_a_failed_copy_is_named()
+    /// <summary>The replay needs over 32 rounds. The row states only that a timer ended it, or why the held copy was refused.</summary>
+    [Theory]
+    [InlineData("auto")]
+    [InlineData("held")]
+    public void A_budget_behind_a_timer_or_a_failed_copy_is_named(string tail)
     {
         string[] cluster = ["parameters.catchup_rate=1.2k/s", "parameters.volume_bytes=4TiB", "parameters.retention_bytes=8GiB"];
-        var comparison = Compare("replicas=2,3", [.. cluster, "weather.outage=4min", "protocols=['v2']"]);
+        var comparison = Compare(
+            "replicas=2,3", [.. cluster, "weather.outage=4min", "protocols=['v2']", $"parameters.rebuild_tail={tail}"]);
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_rounds=none"]);
     }
 
@@ -125,7 +128,7 @@ public sealed class UnseenDefaultsTests
     [InlineData("{'choice': ['1s', '1h']}", "not all recover")]
     public void A_missing_mean_says_whether_any_replica_recovers(string outage, string text)
     {
-        string[] settings = [$"weather.outage={outage}", "weather.correlated_probability=0", "protocols=['v2']"];
+        string[] settings = [$"weather.outage={outage}", "weather.correlated_probability=0", "protocols=['v2']", Held];
         var mean = ComparedMeasure.All.Single(measure => measure.Name == "slowest_s_mean");
         Assert.Equal(text, mean.CellOf(Compare("wal_capacity_bytes=99MiB,1GiB", settings).Rows[0]).EndlessText);
     }
@@ -134,9 +137,9 @@ public sealed class UnseenDefaultsTests
     public void A_version_that_cannot_copy_is_offered_streaming_and_is_not_called_safe()
     {
         string[] cluster = ["parameters.wal_capacity_bytes=1GiB", "parameters.volume_bytes=1TiB", "parameters.write_rate=9k/s"];
-        var comparison = Compare("rebuild_rate=10MB/s,20MB/s", [.. cluster, "protocols=['v2']"]);
+        var comparison = Compare("rebuild_rate=10MB/s,20MB/s", [.. cluster, "protocols=['v2_1']"]);
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.rebuild_tail=streamed"]);
-        MessageAssert.Names(NotesOf(comparison), "safe? V2: yes, unless a disk dies");
+        MessageAssert.Names(NotesOf(comparison), "safe? V2.1: yes, unless a disk dies");
     }
 
     [Fact]
@@ -238,6 +241,9 @@ public sealed class UnseenDefaultsTests
         string InFolder(string word) => word.StartsWith("results", StringComparison.Ordinal) ? folder[word] : word;
         Assert.All(commands, words => TestCli.Expect(ExitCode.Done, [.. words.Select(InFolder)]));
     }
+
+    private static IEnumerable<DefaultNotice> OnSettings(ValueComparison comparison) =>
+        comparison.Defaults.Where(notice => !IsAboutV15AsBuilt(notice));
 
     private static List<string[]> CommandsIn(string text) =>
     [

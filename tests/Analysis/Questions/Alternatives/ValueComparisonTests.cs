@@ -13,6 +13,24 @@ public sealed class ValueComparisonTests
           "weather": { "outage": { "log_uniform": ["100ms", "10min"] }, "restart_probability": 0.5, "correlated_probability": 0.2 } }
         """;
 
+    internal const string Held = "parameters.rebuild_tail=held";
+
+    [Fact]
+    public void The_losses_of_V1_5_as_built_precede_the_table_and_equal_those_of_its_own_rows()
+    {
+        const string Keys = "durability=sync_quorum,best_effort";
+        string[] cluster = ["weather.correlated_probability=1", "parameters.latency=9ms"];
+        var comparison = Compare(Keys, cluster);
+        var shares = Compare(Keys, [.. cluster, "protocols=['v1_5_built']"]).Rows.Select(row => row[TableMeasure.LostWrites]).Order();
+
+        Assert.All(shares, share => Assert.InRange(share, 0.001, 1));
+        MessageAssert.InOrder(
+            ComparisonPage.Write(comparison, slideSvg: null),
+            $"As SeaweedFS built it, V1.5 loses writes in {string.Join(" to ", shares.Select(TableMeasure.LostWrites.Format))}, and",
+            "never resume", "without its lag limit and lease", "<table");
+        Assert.DoesNotContain(Compare(Keys, [.. cluster, "protocols=['v2']"]).Defaults, IsAboutV15AsBuilt);
+    }
+
     [Fact]
     [Heavy]
     public void A_version_that_can_lose_the_volume_is_never_called_safe() =>
@@ -26,7 +44,7 @@ public sealed class ValueComparisonTests
         Assert.DoesNotContain("recovered", string.Concat(comparison.Table.Lines(100)), StringComparison.Ordinal);
         MessageAssert.InOrder(
             NotesOf(comparison), "In every row, ", "all replicas recover", "writes never stall", "the primary fails too",
-            "safe? V1.5: no.", "catchup_rate moves with write_rate, because its default is 5 × write_rate.");
+            "safe? V1.5: no.", "catchup_rate moves with write_rate, because its default is 5 × write_rate (at least 5k/s).");
     }
 
     [Fact]
@@ -35,8 +53,8 @@ public sealed class ValueComparisonTests
         var comparison = Compare("durability", "protocols=['v2_recommended']", "weather.primary_losses=1", "weather.outages=0");
         MessageAssert.InOrder(
             NotesOf(comparison),
-            "No scenario loses a write", "best_effort? V2 recommended: no.", "sync_quorum or sync_all? V2 recommended: yes.",
-            "latency of a commit");
+            "No scenario loses a write", "best_effort? V2 recommended: no.",
+            "sync_quorum or sync_all? V2 recommended: yes, if at most one disk is lost.", "latency of a commit");
     }
 
     [Fact]
@@ -44,8 +62,8 @@ public sealed class ValueComparisonTests
     {
         const string Keys = "wal_capacity_bytes=128MiB,1GiB durability=sync_quorum,best_effort";
         string[] failovers = ["weather.primary_losses=1", "weather.primary_loss_delay=1min", "weather.disk_loss_probability=0.2"];
-        var soon = Compare(Keys, [.. failovers, "parameters.horizon=2d"]);
-        var late = Compare(Keys, [.. failovers, "parameters.horizon=60d"]);
+        var soon = Compare(Keys, [.. failovers, Held, "parameters.horizon=2d"]);
+        var late = Compare(Keys, [.. failovers, Held, "parameters.horizon=60d"]);
 
         var stranding = soon.Rows.First(row => row.Version == ProtocolVersion.V2);
         MessageAssert.Names(string.Join('|', ComparedMeasure.All.Select(measure => measure.TextOf(stranding))), "|–|never|–|");
@@ -120,7 +138,8 @@ public sealed class ValueComparisonTests
     public void A_refused_copy_blames_the_device_only_if_that_is_too_small()
     {
         var comparison = Compare(
-            "wal_capacity_bytes=128MiB,8GiB", "protocols=['v2']", "weather.outage=10min", "parameters.rebuild_reservation_bytes=100MiB");
+            "wal_capacity_bytes=128MiB,8GiB", "protocols=['v2']", "weather.outage=10min", "parameters.rebuild_reservation_bytes=100MiB",
+            Held);
 
         Assert.Equal(["the copy's WAL does not fit the device", "too much WAL to reserve"], comparison.Rows.Select(row => row.Reason));
         Assert.Equal(2, CsvOf(comparison).Split('\n').Count(line => line.Contains(",reservation_refused", StringComparison.Ordinal)));
@@ -157,6 +176,8 @@ public sealed class ValueComparisonTests
         var sweep = Changed(settings);
         return ValueComparison.Run(sweep, ComparisonReader.Read(sweep, words.Split(' '))!, sweep.Count, new(default), default);
     }
+
+    internal static bool IsAboutV15AsBuilt(DefaultNotice notice) => notice.Text.Contains("SeaweedFS built", StringComparison.Ordinal);
 
     internal static string CsvOf(ValueComparison comparison) =>
         Encoding.UTF8.GetString(OutputFile.BytesOf(comparison.ForFile.WriteCsv));
