@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Pages;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Rows;
@@ -90,12 +91,10 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     [Nightly]
-    public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() =>
-        ReproduceAsync("failover", "No writes for over a minute");
+    public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() => ReproduceAsync("failover");
 
     [BrowserFact]
-    public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() =>
-        ReproduceAsync("bursty", "Writes blocked over a minute");
+    public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() => ReproduceAsync("bursty");
 
     [BrowserFact]
     [Nightly]
@@ -194,8 +193,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         await SettleAsync(page);
     }
 
-    private Task ReproduceAsync(string config, string withoutWritesRow) =>
-        UseAsync([config, "--set", "count=3000", "--set", "seed=7"], async (page, server) =>
+    private Task ReproduceAsync(string config) => UseAsync([config, "--set", "count=3000", "--set", "seed=7"], async (page, server) =>
     {
         using var folder = new TemporaryFolder();
         await TypeAsync(page, "retention_bytes", "256MiB");
@@ -211,16 +209,24 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(ExitCode.Done, TestCli.Run([.. await CommandAsync("run"), "--no-slides"]).ExitCode);
 
         // The report's table of versions has a row for each number, and a column for each version.
-        string table = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)class=\"numbers\".*?</table>").Value;
+        string report = File.ReadAllText(folder["out/report/index.html"]);
+        string table = Regex.Match(report, "(?s)class=\"numbers\".*?</table>").Value;
         var rows = Regex.Matches(table, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
             .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
-        string[] names = ["Catch-up", "rebuilt", "not recovered", "Recovery time, median", withoutWritesRow, "· lost"];
+        string[] names = ["Catch-up", "rebuilt", "not recovered", "Recovery time, median", "write stall", "· lost"];
         var versions = (await page.Locator(".map h2").AllTextContentsAsync()).Select(label => Array.IndexOf(rows[0], label)).ToList();
         var (keys, summary) = (Regex.Matches(table, "(?<=data-versions=\")[^\"]+"), File.ReadAllText(folder["out/report/summary.csv"]));
         double Count(int version, string column) =>
             StoredRows.OfCsv(summary).Single(line => line["protocol"] == keys[version - 1].Value).Number(column);
 
-        // That table has no times over all scenarios, so these come from the stored counts.
+        // The answer's table has the write stalls.
+        var answer = StoredRows.OfCsv(File.ReadAllText(folder["out/report/deciding.csv"])).FindAll(line => line["change"] == "");
+        double Share(int version, string column) => answer.Single(line => line["protocol"] == keys[version - 1].Value).Number(column);
+        string asBuilt = Regex.Match(WebUtility.HtmlDecode(report), @"built it(?:, V1\.5)? loses writes in ([\d.]+\s%)").Groups[1].Value;
+        MessageAssert.InOrder(
+            await page.InnerTextAsync("#lost"), "As SeaweedFS built it", "never resumes", "Without its lag limit and lease");
+
+        // Neither table has times over all scenarios, so these come from the stored counts.
         var (sweep, counted) =
             StoredSweep.Count(new(folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
         var findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted.WithSafety();
@@ -231,6 +237,9 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
                 findings.Versions[version - 1]).Text,
             "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),
             "not recovered" => NumberText.Percent(Count(version, "not_recovered") / 3000),
+            "write stall" => NumberText.Percent(Share(version, "no_writes_over_a_minute")),
+            "· lost" when keys[version - 1].Value == "v1_5" => $"{asBuilt} as built",
+            "· lost" when config == "failover" => VersionMeasure.Cell(findings, Measure.Lost, findings.Versions[version - 1]).Text,
             _ => rows.First(row => row[0].StartsWith(name, StringComparison.OrdinalIgnoreCase))[version],
         };
         Assert.Equal(versions.SelectMany(version => names.Select(name => Cell(name, version))), await NumbersAsync(page));
