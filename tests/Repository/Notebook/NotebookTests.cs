@@ -81,9 +81,12 @@ public sealed partial class NotebookTests(ITestOutputHelper output, NotebookSwee
         }
 
         Check("catchup_by_write_rate", trial => trial.CatchupRatePerS / trial.WriteRatePerS);
+        Check("outage_s", trial => trial.OutageS);
         Check("burst", trial => trial.Burst);
         Check("burst_factor", trial => trial.BurstFactor);
-        Assert.Equal(["write_rate_per_s", "catchup_by_write_rate"], Answer("slow-query").Take(2).Select(row => row[0]));
+        Assert.Equal(
+            ["burst_delay_s", "outage_s", "outage_total_s", "restarted", "write_rate_per_s"],
+            Answer("slow-query").Take(5).Select(row => row[0]));
     }
 
     private static double TimesTheRule(Recovery trial)
