@@ -14,7 +14,8 @@ public sealed class AnalyzeVerbTests
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 3000), "--out", folder["out"], "--no-report");
         var text = Expect(ExitCode.Done, "analyze", folder["out"]).Output;
-        Assert.StartsWith("Outcomes and recovery times by version\n", text, StringComparison.Ordinal);
+        Assert.StartsWith("Each version and change, on the same scenarios", text, StringComparison.Ordinal);
+        Assert.Contains("\nOutcomes and recovery times by version\n", text, StringComparison.Ordinal);
 
         // The report saves its simulations, so the commands below need not repeat them.
         Expect(ExitCode.Done, "report", folder["out"], "--no-slides");

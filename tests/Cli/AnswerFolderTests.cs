@@ -42,7 +42,7 @@ public sealed class AnswerFolderTests : IDisposable
     {
         var (command, name) = Assert.Contains(verb, _examples);
         File.WriteAllText(_folder[name], "mine");
-        var errors = TestCli.Expect(ExitCode.Done, [.. command.Split(' '), "--out", _folder.Path]).Errors;
+        var errors = TestCli.Expect(ExitCodeOf(command), [.. command.Split(' '), "--out", _folder.Path]).Errors;
         MessageAssert.Names(errors, $"{name}.kept-1");
         Assert.DoesNotContain("earlier answer", errors, StringComparison.Ordinal);
         Assert.Equal("mine", File.ReadAllText(_folder[$"{name}.kept-1"]));
@@ -59,7 +59,7 @@ public sealed class AnswerFolderTests : IDisposable
     public void A_users_file_or_edit_is_kept_and_an_earlier_answer_is_replaced(string command, string name)
     {
         string Run(string lease) => TestCli.Expect(
-            ExitCode.Done, [.. command.Split(' '), "--set", $"parameters.lease_timeout={lease}", "--out", _folder.Path]).Errors;
+            ExitCodeOf(command), [.. command.Split(' '), "--set", $"parameters.lease_timeout={lease}", "--out", _folder.Path]).Errors;
         File.WriteAllText(_folder[name], "mine");
         MessageAssert.Names(Run("11s"), $"{name}.kept-1");
 
@@ -84,4 +84,7 @@ public sealed class AnswerFolderTests : IDisposable
             Assert.True(run.WaitForExit() == ExitCode.Incomplete, run.Errors);
         }
     }
+
+    /// <summary>V2 loses writes if a disk dies, so its check fails.</summary>
+    private static int ExitCodeOf(string command) => command == _check ? ExitCode.Unequal : ExitCode.Done;
 }

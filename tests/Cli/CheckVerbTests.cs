@@ -93,7 +93,9 @@ public sealed class CheckVerbTests
         var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []), [ProtocolVersion.Find(version)!]);
         using var stop = new CancellationTokenSource();
         var options = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
-        var result = new SafetyJudge(plan, options) { Announce = _ => stop.Cancel() }.Run();
+
+        // The estimate comes only if a length is still to be tried.
+        var result = new SafetyJudge(plan with { Faults = plan.Faults + 1 }, options) { Announce = _ => stop.Cancel() }.Run();
 
         Assert.True(result.IsInterrupted);
         Assert.Equal(

@@ -69,7 +69,7 @@ public sealed class CommandLineTests
         string config = ConfigFiles.Stormy(folder, 3000);
         var first = Run("run", "--no-slides", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, first.ExitCode);
-        Assert.Matches(@" +V1 +V1\.5 +V2 +V2 recommended\n(.+\n)+Catch-up instead of a rebuild\?( +\S+ %){4}\n", first.Output);
+        Assert.Matches(@" no rebuild .*\nV1 +\S+ % .*\nV1\.5 +\S+ % (.+\n)+V2 +\S+ % (.+\n)+V2 recommended +\S+ % ", first.Output);
         Assert.Contains("Simulated 3,000 scenarios in ", first.Errors, StringComparison.Ordinal);
         Assert.Contains("<svg", File.ReadAllText(Path.Combine(folder["out"], "report", "regions.svg")), StringComparison.Ordinal);
         Assert.Single(Directory.GetFiles(Path.Combine(folder["out"], "runs"), "*.json"));
@@ -180,7 +180,7 @@ public sealed class CommandLineTests
         using var full = new FullWriter();
         var streams = new Streams(output, full, false, false, 120, true);
         Assert.Equal(ExitCode.Done, CommandLine.Run(["run", ConfigFiles.Stormy(folder, 100), "--out", folder["out"]], streams));
-        Assert.Contains("Catch-up instead of a rebuild?", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("no rebuild", output.ToString(), StringComparison.Ordinal);
         Assert.Equal(ExitCode.Usage, CommandLine.Run(["rum"], streams));
     }
 

@@ -78,7 +78,8 @@ public sealed class CompareOptionTests : IDisposable
     public void A_shard_passes_the_question_on_to_merge_which_warns_for_each_value()
     {
         const string Question = "catchup_rate=500/s,9k/s";
-        var (_, hint) = TestCli.Expect(ExitCode.Done, [.. Run, "--compare", "rebuild_tail", "--shard", "0/1"]);
+        var (_, hint) = TestCli.Expect(ExitCode.Done,
+            [.. Run, "--set", "rebuild_tail=held", "--compare", "rebuild_tail", "--shard", "0/1"]);
         var (_, warnings) = TestCli.Expect(ExitCode.Done, "merge", _folder["out"], "--compare", Question);
 
         const string Warning = "catchup_rate 500/s: In all of the scenarios, replay is no faster than writes";

@@ -112,7 +112,8 @@ public sealed class CorrectedTrialsTests : IDisposable
     {
         var config = Configs.Parse("""
             { "name": "far", "count": 8, "protocols": ["v2"], "weather": { "outage": { "uniform": ["1s", "9s"] } },
-              "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB", "rebuild_tail": "shared" } }
+              "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB", "rebuild_tail": "shared",
+                              "catchup_rate": { "of": "write_rate", "times": 5 } } }
             """);
         var current = new ResultsLayout(Run("new", config));
         List<string> digests = [ReceiptOf(current).Sha256];

@@ -42,18 +42,19 @@ public sealed class PngPicturesTests : IDisposable
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
 
         // A figure's PNG is kept until the figure changes.
+        string[] unchanged = [.. all.Except([.. slides, "recovery.png", "regions.png", "steps.png"])];
         Expect(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
-        Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png", .. slides], Pictures);
+        Assert.Equal([.. unchanged, .. slides], Pictures);
 
         // So are the slides, until the results change.
         Expect(ExitCode.Done, "report", "--no-slides", _folder["out"]);
-        Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png", .. slides], Pictures);
+        Assert.Equal([.. unchanged, .. slides], Pictures);
         Assert.True(File.Exists(Deck));
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 301), "--no-slides", "--out", _folder["out"]);
         Assert.False(File.Exists(Deck));
-        Assert.Equal(["cluster-map.png", "limits.png", "lost-writes.png", "right-choice.png"], Pictures);
+        Assert.Equal(unchanged, Pictures);
     }
 
     [PosixFact]

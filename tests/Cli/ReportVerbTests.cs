@@ -30,7 +30,7 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.Matches("^Drawing the report\nV.* catches up (.*\n)+Are acknowledged writes safe(.*\n)+Slides: .*\nReport: ", errors);
+        Assert.Matches("^Drawing the report\nV.* catch up (.*\n)+Acknowledged writes are safe(.*\n)+Slides: .*\nReport: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.HashesOf(ReportOf(folder["a"]));
@@ -119,12 +119,12 @@ public sealed class ReportVerbTests
         MessageAssert.Names(errors, folder["out"], "not finished", "134,464 of 200,000");
         string page = PageOf(folder["out"]);
         MessageAssert.Names(page, "not finished", "134,464 of 200,000");
-        Assert.Contains("No replica falls behind.", page, StringComparison.Ordinal);
+        Assert.Contains("No replica falls behind under V2.", page, StringComparison.Ordinal);
 
         // One version needs no switch. Without outages there is no map, so the page suggests a sweep that has one.
         Assert.DoesNotContain("name=\"version\"", page, StringComparison.Ordinal);
         Assert.Equal(["lost-writes.svg"], Regex.Matches(page, "(?<=href=\")[^\"]+\\.svg").Select(link => link.Value));
-        Assert.Contains("walsweep run configs/regions.json", page, StringComparison.Ordinal);
+        Assert.Contains("walsweep run regions", page, StringComparison.Ordinal);
         Assert.Contains("nothing recovers here", page, StringComparison.Ordinal);
     }
 

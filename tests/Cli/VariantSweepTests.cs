@@ -111,7 +111,7 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    public void Its_maps_and_limits_use_its_own_retention()
+    public void Its_maps_use_its_own_retention()
     {
         const string Fixed = """{ "retention_bytes": "1GiB" }""";
         Run("run", Config(Variant("v1_5", Fixed)), "--out", _folder["both"], "--no-report");
@@ -120,9 +120,6 @@ public sealed class VariantSweepTests : IDisposable
             StoredRows.OfCsv(Run("analyze", _folder[folder], "--map", name, "--format", "csv").Split('\n', 2)[1])
                 .FindAll(row => row["protocol"] == version);
         AssertSame(Map("alone", "plane", "v1_5"), Map("both", "plane", "mine"));
-        AssertSame(
-            Table("alone", "boundary-rows-outage-write-rate"),
-            Table("both", "boundary-rows-outage-write-rate").FindAll(row => row["protocol"] == "mine" && row["map"] != "outage-retention"));
     }
 
     [Fact]

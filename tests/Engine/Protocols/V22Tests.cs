@@ -28,7 +28,9 @@ public class V22Tests(ITestOutputHelper output)
     [Heavy]
     public void In_the_fleet_sweep_V22_nearly_always_recovers_blocks_less_than_V15_and_is_rarely_slower()
     {
-        var scenarios = Totals.Draw("slow-fleet", 60_000);
+        // V2.2 holds its copies, so the earlier versions must too: streaming saves time under any of them.
+        TestScenario[] scenarios = [.. Totals.Draw("slow-fleet", 60_000).Select(
+            one => new TestScenario(one.Parameters with { RebuildTail = RebuildTail.Held }, one.Timeline))];
         var (v22, earlier) = (Totals.Of(ProtocolVersion.V22, scenarios), _earlier.Select(one => Totals.Of(one, scenarios)).ToArray());
         var behind = v22.ShareBehind(earlier);
         output.WriteLine($"seed {Totals.Seed}: {v22.NotRecovered:P2} not recovered, {v22.BlockedS:0} s blocked, {behind:P2} behind");

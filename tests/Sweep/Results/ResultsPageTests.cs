@@ -56,9 +56,11 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, NotebookS
     public void The_documented_outcome_query_gives_the_counts_of_the_report_for_every_version()
     {
         // Unlike regions, this sweep has all four outcomes.
+        var results = Path.Combine(sweep.Root, "results/outcomes");
+        TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", "2000", "--set", "rows=all", "--out", results, "--no-report");
         var query = Examples().Match(Golden.Read(RowDocumentationTests.Page)).Groups["query"].Value
-            .Replace("results/regions", "results/notebook", StringComparison.Ordinal);
-        var summary = TestCli.Run("analyze", sweep.Results, "--table", "summary", "--format", "csv").Output;
+            .Replace("results/regions", "results/outcomes", StringComparison.Ordinal);
+        var summary = TestCli.Run("analyze", results, "--table", "summary", "--format", "csv").Output;
         string[][] lines = [.. summary.TrimEnd().Split('\n').Select(line => line.Split(','))];
         var versions = lines[1..];
         var answers = Ask(versions.Select(version => query.Replace("'v1_5'", $"'{version[0]}'", StringComparison.Ordinal)));

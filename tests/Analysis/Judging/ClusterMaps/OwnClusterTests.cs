@@ -52,11 +52,14 @@ public sealed class OwnClusterTests
 
     [Fact]
     [Heavy]
-    public void If_nothing_differs_the_title_says_so()
+    public void If_nothing_differs_the_title_says_so_and_the_page_has_a_sentence_instead_of_a_map()
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
-        var figure = ClusterSection.Of(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster])).Figures[0];
-        MessageAssert.InOrder(figure.Wide.Title, "V1.5 and V2 agree", "always catches up");
+        var findings = new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster]);
+        var section = ClusterSection.Of(findings);
+        MessageAssert.InOrder(ClusterRow.Of(findings.ClusterView!)!.Title, "V1.5 and V2 agree", "always catches up");
+        Assert.Empty(section.Figures);
+        MessageAssert.InOrder(section.Paragraphs[0], "V1.5 and V2: always caught up.", "The map would have no edges.");
     }
 
     [Fact]
@@ -87,7 +90,7 @@ public sealed class OwnClusterTests
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "24GiB" """, "40min"));
         var map = ClusterRow.Of(ClusterView.Simulate(config, new(), default))!;
-        MessageAssert.Names(new MapRowFigure(map, FigureShape.Wide).Description, "caps the retention at 16 GiB");
+        MessageAssert.Names(new MapRowFigure(map, FigureShape.Wide).Description, "caps the retention at 16\u00a0GiB");
     }
 
     [Theory]

@@ -63,7 +63,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
             var config = Configs.Parse(GeneratedCluster.Config(seed, scenarios: 1)).With([ProtocolVersion.V15, ProtocolVersion.V2]);
 
             // Only with held copies does a replica never recover.
-            var tail = new ConstantSpec((double)(seed % 2 == 0 ? RebuildTail.Held : RebuildTail.Auto));
+            var tail = new ConstantSpec((double)(seed % 2 == 0 ? RebuildTail.Auto : RebuildTail.Held));
             config = config.With(config.Specs.With(RecoveryParameters.RebuildTail, tail), config.Durability);
             var map = MapOf(config, advisedGiB: random.Next(1, 15));
             Assert.Equal(6, map.Panels.Count());

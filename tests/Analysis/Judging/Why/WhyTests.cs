@@ -170,7 +170,7 @@ public sealed class WhyTests
     [Fact]
     [Heavy]
     public void Why_finds_that_brief_outages_of_two_replicas_block_writes() => Assert.Matches(
-        @"Replica 1 [a-z ]+ for \d.s[;,][^;(]*replica 2 [a-z ]+ for \d.s \([^)]*\)\. "
+        @"Replica 1 [a-z ]+ for \d.s[;,][^;(]*replica 2 [a-z ]+ for (\d.s|\d+.ms) \([^)]*\)\. "
             + @"V2 blocks writes for [\d.]+.(min|h|d): (writes come as|the rounds)",
         TestCli.Run("why", "extremes", "v2", "blocks_writes", "--than", "v1_5").Output);
 

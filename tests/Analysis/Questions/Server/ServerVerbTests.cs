@@ -95,8 +95,8 @@ public sealed class ServerVerbTests
 
         Assert.Equal("Assumed: 2 volumes on a link of 1GB/s, recovering all at once; entry_bytes 4KiB.", lines[0]);
         Assert.Matches(
-            "^Defaults.*: outage 2s, write_rate 1k/s, retention_bytes 64MiB, catchup_rate 5 × write_rate, rebuild_rate 200MiB/s, "
-                + "rebuild_tail held, .*--set weather.outage=",
+            "^Defaults.*: outage 2s, write_rate 1k/s, retention_bytes 64MiB, "
+                + @"catchup_rate 5 × write_rate \(at least 5k/s\), rebuild_rate 200MiB/s, rebuild_tail auto, .*--set weather.outage=",
             lines[1]);
     }
 
@@ -115,13 +115,11 @@ public sealed class ServerVerbTests
         Assert.Contains(expected, File.ReadAllText(folder["server-volumes.svg"]), StringComparison.Ordinal);
     }
 
-    /// <summary>A checkpoint is 1,024 entries behind. At 0.1 writes a second, the default replay gains 0.4 a second: 2,560 s.</summary>
+    /// <summary>A checkpoint is 1,024 entries behind. At 0.1 writes a second, a replay of 0.5 gains 0.4 a second: 2,560 s.</summary>
     [Theory]
-    [InlineData("entry_bytes=4KiB", true)]
-    [InlineData("write_rate=1k/s", false)]
-    [InlineData("catchup_rate=0.5/s", false)]
-    [InlineData("rebuild_tail=streamed", false)]
-    public void It_says_when_the_default_replay_rate_holds_a_quiet_volume_up(string setting, bool isHeldUp)
+    [InlineData("entry_bytes=4KiB", false)]
+    [InlineData("catchup_rate=0.5/s", true)]
+    public void The_default_replay_rate_does_not_hold_a_quiet_volume_up(string setting, bool isHeldUp)
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["x.json"], """
@@ -129,10 +127,9 @@ public sealed class ServerVerbTests
               "weather": { "disk_loss_probability": 1, "outage": { "exponential": { "mean": "10s" } } } }
             """);
 
-        var output = TestCli.Run("server", folder["x.json"], "--set", $"parameters.{setting}").Output;
+        var output = TestCli.Run("server", folder["x.json"], "--set", $"parameters.{setting}", "--set", "protocols=[\"v1_5\"]").Output;
 
-        Assert.Equal(isHeldUp, output.Contains("Set parameters.catchup_rate", StringComparison.Ordinal));
-        Assert.Equal(isHeldUp, output.Contains("about 43", StringComparison.Ordinal));
+        Assert.Matches(isHeldUp ? @"whole after 4\d.min" : @"whole after [\d.]+.(s|min)\b(?<!\d\d.min)", output);
         Assert.Contains("outage around 6.9s", output, StringComparison.Ordinal);
     }
 
@@ -178,7 +175,7 @@ public sealed class ServerVerbTests
 
         Assert.Matches(@"v.csv: 2 volumes, 116.GiB and 70.3.MiB/s in all\. .* Line 4 is left out", errors);
         Assert.Contains("warning: clients write", errors, StringComparison.Ordinal);
-        Assert.Matches(@"V2 at 125MB/s: the server is whole after 17.min.\nV2 at 250MB/s: the server is whole after 8.3", output);
+        Assert.Matches(@"V2 at 125MB/s: the server is whole after 17.min.\nV2 at 250MB/s: the server is whole after 8\.4.min", output);
         Assert.NotEqual(ExitCode.Done, TestCli.Run([.. call, "--csv", folder["v.csv"]]).ExitCode);
         Assert.StartsWith("name,", File.ReadAllText(folder["v.csv"]), StringComparison.Ordinal);
     }
@@ -213,9 +210,9 @@ public sealed class ServerVerbTests
     {
         var volumes = ServerScenario.SourceOf(Read(text))(0).Volumes;
 
-        // The default catch-up rate is five times the write rate, and an idle volume has the least rate that there is.
+        // The default catch-up rate is five times the write rate, and at least 5k/s. An idle volume has the least rate that there is.
         Assert.Equal(
-            [(1.5e9, 2000, 10_000), (20.0 * (1 << 30), 0.001, 0.005)],
+            [(1.5e9, 2000, 10_000), (20.0 * (1 << 30), 0.001, 5000)],
             volumes.Select(volume => (volume.VolumeBytes, volume.WriteRatePerS, volume.CatchupRatePerS)));
     }
 
