@@ -2,6 +2,7 @@ using BenchmarkDotNet.Attributes;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Benchmarks.Analysis;

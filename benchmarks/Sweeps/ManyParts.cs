@@ -3,8 +3,8 @@ using System.Globalization;
 using WalSweep.Analysis.Counting;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Benchmarks.Sweeps;
 

@@ -1,9 +1,4 @@
-using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Slides;
 

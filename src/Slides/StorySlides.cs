@@ -1,5 +1,4 @@
 using SkiaSharp;
-using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;

@@ -1,4 +1,3 @@
-using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;

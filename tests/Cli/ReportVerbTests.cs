@@ -138,7 +138,7 @@ public sealed class ReportVerbTests
         Assert.Equal(ExitCode.Incomplete, exitCode);
         MessageAssert.Names(errors, " 0 of 100 ");
         Assert.Contains("No results yet", PageOf(folder["out"]), StringComparison.Ordinal);
-        Assert.Equal([OwnFiles.ListName, "index.html",  "verdict.json"],
+        Assert.Equal([OwnFiles.ListName, "index.html", "verdict.json"],
             TemporaryFolder.HashesOf(ReportOf(folder["out"])).Keys);
     }
 
@@ -153,7 +153,7 @@ public sealed class ReportVerbTests
         File.WriteAllText(Path.Combine(ReportOf(folder["out"]), "regions.png"), "mine");
         File.Delete(RowsOf(folder["out"], 0));
         Assert.Equal(ExitCode.Incomplete, Run("report", folder["out"]).ExitCode);
-        Assert.Equal([OwnFiles.ListName, "index.html", "regions-retention.svg", "regions.png",  "verdict.json"],
+        Assert.Equal([OwnFiles.ListName, "index.html", "regions-retention.svg", "regions.png", "verdict.json"],
             TemporaryFolder.HashesOf(ReportOf(folder["out"])).Keys);
     }
 

@@ -1,6 +1,3 @@
-using System.Text;
-using WalSweep.Cli;
-using WalSweep.Sweep.Config;
 using WalSweep.Tests.Readers.Generated;
 using static WalSweep.Tests.Readers.SizeFiles;
 

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Reports;
 
 namespace WalSweep.Tests.Slides;

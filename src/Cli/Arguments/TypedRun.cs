@@ -1,5 +1,4 @@
 using System.CommandLine;
-using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;

@@ -118,7 +118,7 @@ internal sealed class AnalyzeVerb : Verb
             return sweep.CheckFinished("the tables cover", Streams);
         }
 
-        private (StoredSweep Sweep, ReportTable[] Tables, bool IsEqual) Tables( string? wanted, CancellationToken stop)
+        private (StoredSweep Sweep, ReportTable[] Tables, bool IsEqual) Tables(string? wanted, CancellationToken stop)
         {
             var (sweep, stored) = StoredSweep.Count(Layout, Streams, stop);
             var (config, audit) = (sweep.Config, sweep.Audit);

@@ -2,7 +2,6 @@ using System.Numerics;
 using System.Runtime.ExceptionServices;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
-using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Running;

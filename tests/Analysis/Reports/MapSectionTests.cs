@@ -1,5 +1,3 @@
-using System.Xml.Linq;
-using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Counting;
 using WalSweep.Tests.Sweep.Config;
 

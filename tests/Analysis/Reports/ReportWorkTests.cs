@@ -1,4 +1,3 @@
-using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 

@@ -19,7 +19,7 @@ public sealed class ReproduceSectionTests
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
         Assert.Equal(10, figures.Length);
         Assert.All(
-            TestSample.Cases(figures, figure => figure is "regions" ),
+            TestSample.Cases(figures, figure => figure is "regions"),
             figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
 
         // It prints the figure and writes no files.

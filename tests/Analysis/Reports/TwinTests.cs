@@ -45,7 +45,7 @@ public sealed class TwinTests
         Assert.Equal(original.Outcomes, twin.Outcomes);
         Assert.Equal(FirstTable(original), FirstTable(twin));
         Assert.Equal(PromisesOf(original), PromisesOf(twin));
-        
+
         // Only V1.5 and V2 themselves get the rows for comparison.
         static IEnumerable<Dictionary<string, string>> OwnRows(DecidedSweep sweep) =>
             sweep.Rows.Where(row => row["protocol"] == sweep.Config.Protocols[0].Name);

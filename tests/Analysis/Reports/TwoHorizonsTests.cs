@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Running;
 

@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Why;
-using WalSweep.Tests.Sweep.Config;
-using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;

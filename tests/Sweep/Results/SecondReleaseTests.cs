@@ -1,4 +1,3 @@
-using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;

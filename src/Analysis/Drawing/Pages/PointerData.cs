@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.ClusterMaps;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 

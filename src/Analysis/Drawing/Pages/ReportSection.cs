@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Pages;
 

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using WalSweep.Analysis.Charts;
 
 namespace WalSweep.Analysis.Pages;
 

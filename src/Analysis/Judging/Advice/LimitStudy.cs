@@ -1,8 +1,5 @@
 using WalSweep.Analysis.Deciding;
-using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
-using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.Units;
 
 namespace WalSweep.Analysis.Advice;

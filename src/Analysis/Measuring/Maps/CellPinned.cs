@@ -1,7 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Maps;
 

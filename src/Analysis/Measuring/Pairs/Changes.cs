@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Pairs;

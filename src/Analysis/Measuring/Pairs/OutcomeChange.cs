@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 

@@ -1,4 +1,3 @@
-using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;

@@ -54,7 +54,7 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
     public ReportCell CellOf(RouteRow row) => TableCells.Number(Of(row.Sample), Text(Of(row.Sample)));
 
     private static RouteColumn For(Measure measure, string brief) =>
-        new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text) ;
+        new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text);
 
     private static double RebuiltShare(BothResults results) =>
         results.AsSwept.Trials!.Outcomes.Average(kind => kind is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident ? 1 : 0);

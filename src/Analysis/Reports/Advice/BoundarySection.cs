@@ -1,12 +1,5 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Pairs;
-using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 

@@ -1,11 +1,5 @@
-using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Reports;
 

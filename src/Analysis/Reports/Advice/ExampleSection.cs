@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Reports;

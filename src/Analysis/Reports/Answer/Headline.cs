@@ -12,7 +12,7 @@ internal static class Headline
 {
     private const double _leastSharedHarm = 0.05;
 
-    
+
     /// <summary>Null unless the sweep is too small, or its trials too short, to advise anything.</summary>
     internal static string? IfUntrustworthy(SweepFindings findings)
     {

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 

@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
@@ -42,13 +41,13 @@ internal static class OverviewMaps
         var left = cells.Within(0, columns, 0, rows);
         var right = cells.Within(x.CellCount - columns, x.CellCount, 0, rows);
         static string Share(OutcomeCounts counts) => NumberText.Percent(counts.ShareOf(OutcomeKind.CaughtUp));
-        if ( left.Total == 0 || right.Total == 0 || Share(left) == Share(right))
+        if (left.Total == 0 || right.Total == 0 || Share(left) == Share(right))
         {
             return $"{version.Label} catches up in {Share(cells.All)} of scenarios";
         }
 
-        var low =  $"if the {x.Label} is up to {x.Text(x.RangeOf(columns - 1).To)}";
-        var high =  $"if it is {x.Text(x.EdgeAt(x.CellCount - columns))} or more";
+        var low = $"if the {x.Label} is up to {x.Text(x.RangeOf(columns - 1).To)}";
+        var high = $"if it is {x.Text(x.EdgeAt(x.CellCount - columns))} or more";
         return $"{version.Label} catches up in {Share(left)} {low}, and in {Share(right)} {high}";
     }
 }

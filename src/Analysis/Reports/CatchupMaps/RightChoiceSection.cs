@@ -1,9 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Pages;
-using static WalSweep.Sweep.Space.RecoveryParameters;
-using static WalSweep.Sweep.Space.VolumeParameters;
-using static WalSweep.Sweep.Space.WeatherParameters;
 
 namespace WalSweep.Analysis.Reports;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
-using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Regions;
 using WalSweep.Tests.Analysis.Counting;
 

@@ -17,7 +17,7 @@ internal static partial class SamplePages
         Numbers =
             new ReportTable("few", "Few", [new("version", "version"), new("caught_up", "caught up") { OutcomeKind = OutcomeKind.CaughtUp }],
             [new([new("V1", "v1"), new("24 %", "") { Detail = "24 of 100" }], "v1")])
-        { IsTurned = true, IsOfPageOnly = true },
+            { IsTurned = true, IsOfPageOnly = true },
     };
 
     public static ReportSection Maps(int scenarios)

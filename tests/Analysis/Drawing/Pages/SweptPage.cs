@@ -1,5 +1,3 @@
-using System.Xml.Linq;
-using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 

@@ -1,7 +1,4 @@
-using UglyToad.PdfPig;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Slides;
-using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Advice;
 

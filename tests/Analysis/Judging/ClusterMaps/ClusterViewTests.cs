@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Analysis.Charts;

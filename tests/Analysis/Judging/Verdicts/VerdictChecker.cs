@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using WalSweep.Tests.Sweep.Rows;
-using Row = System.Collections.Generic.Dictionary<string, string>;
 
 namespace WalSweep.Tests.Analysis.Verdicts;
 

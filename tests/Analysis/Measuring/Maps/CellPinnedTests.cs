@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Analysis.Maps;
 
 /// <summary>Sums are integers, so they are compared exactly.</summary>

@@ -1,4 +1,3 @@
-using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Maps;

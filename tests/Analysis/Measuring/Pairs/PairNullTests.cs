@@ -91,7 +91,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
         foreach (var time in PairedTimes.All)
         {
             var differences = counts.DifferencesOf(time);
-            Assert.Equal((0, new Interval(0, 0)), (differences.MeanS,  differences.MeanIntervalS()));
+            Assert.Equal((0, new Interval(0, 0)), (differences.MeanS, differences.MeanIntervalS()));
             Assert.Equal(differences.Count, differences.Equal);
             Assert.InRange(differences.Count, 1_000, 5_000);
         }

@@ -1,7 +1,4 @@
-using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Cli;
-using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Trials;

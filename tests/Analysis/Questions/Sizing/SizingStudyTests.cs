@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Running;
-
 namespace WalSweep.Tests.Analysis.Sizing;
 
 /// <summary>The least retention, against plain sweeps and against arithmetic.</summary>

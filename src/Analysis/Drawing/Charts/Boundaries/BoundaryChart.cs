@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;

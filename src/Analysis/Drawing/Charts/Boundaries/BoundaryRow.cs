@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.ClusterMaps;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Charts;
 

@@ -103,7 +103,7 @@ internal sealed class MapLayout
     private static void DrawHeading(ICanvas canvas, HeadedMap map, BoxPx box)
     {
         var lines = HeadingOf(map.HeadingParts, box.Width);
-        var y = box.Y  - 6 - ((lines.Count - 1) * _headingPx);
+        var y = box.Y - 6 - ((lines.Count - 1) * _headingPx);
         Figure.DrawLines(canvas, lines, "headline", box.X, _headingPx, ref y);
     }
 

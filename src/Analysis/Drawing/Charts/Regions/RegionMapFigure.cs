@@ -128,7 +128,7 @@ internal sealed class RegionMapFigure : Figure
         canvas.Text(new(box.Right, box.Y - 6), share, "note", Anchor.End);
     }
 
-    private MapPicture PictureIn(PlotArea area, RegionPanel panel)
+    private static MapPicture PictureIn(PlotArea area, RegionPanel panel)
     {
         var picture = new RegionPicture(panel.Cells, area.Box, OutcomeKind.CaughtUp);
         var timers = TimerLine(area, panel);

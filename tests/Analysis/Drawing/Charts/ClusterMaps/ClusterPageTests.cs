@@ -1,5 +1,4 @@
 using WalSweep.Tests.Analysis.Pages;
-using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Browser = WalSweep.Tests.Analysis.Pages.Browser;
 

@@ -1,7 +1,6 @@
 using Microsoft.Playwright;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Analysis.Pages;
-using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Browser = WalSweep.Tests.Analysis.Pages.Browser;
 
