@@ -70,7 +70,7 @@ public sealed class ConfigArgumentsTests
     {
         var (_, call) = Parse(["c.json", "--set", "replicas=1"]);
         var words = ConfigArguments.WordsWith(call, new ConfigChange("--set", "parameters.replicas", "3"));
-        Assert.Equal(["c.json", "--set", "parameters.replicas=3"], words);
+        Assert.Equal(["c.json", "--set", "replicas=3"], words);
     }
 
     [Theory]

@@ -30,7 +30,7 @@ public sealed class SweepDiffTests
         Assert.StartsWith("Not paired: ", apart, StringComparison.Ordinal);
         Assert.Contains("\n  seed was 1 and is now 2\n", apart, StringComparison.Ordinal);
         Assert.DoesNotContain("same scenario", apart, StringComparison.Ordinal);
-        Assert.Matches(@"\nrecovery, median .*\(−[^–]+ – \+[^–]+\)\n", apart);
+        Assert.Matches(@"\nmedian first recovery .*\(−[^–]+ – \+[^–]+\)\n", apart);
 
         Refuse($"Did you mean {folder["a"]}?", folder["aa"], folder["b"]);
         Refuse($"Did you mean {folder["a"]}?", folder["b"], folder["aa"]);

@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Cli;
 /// <summary>The terminal's commands repeat what the user typed, if that runs the same scenarios into a new folder.</summary>
 public sealed class TypedRunTests : IDisposable
 {
-    private const string _advice = "--set parameters.retention_bytes=7GiB";
+    private const string _advice = "--set retention_bytes=7GiB";
 
     private const string _config = """
         { "name": "typed", "count": 200, "protocols": ["v2"], "weather": { "outage": "30min" },

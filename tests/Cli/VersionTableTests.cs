@@ -26,9 +26,9 @@ public sealed class VersionTableTests
         not recovered                               5.0 %     5.0 %       0 %
         every step by a rule                         10 %      75 %     100 %
         rebuilt needlessly (gap fits retention)      45 %     0.2 %       0 %
-        recovery, median                          6.9 min    412 ms         –
-        recovery, p99                                 1 h      90 s         –
-        recovery, longest                           1.9 h     1.9 h         –
+        median first recovery                     6.9 min    412 ms         –
+        p99 first recovery                            1 h      90 s         –
+        longest first recovery                      1.9 h     1.9 h         –
 
         """.ReplaceLineEndings("\n"),
         Write(isTerminal: false, noColour: false));
@@ -52,7 +52,7 @@ public sealed class VersionTableTests
             entries lost                              3,456,789         0         0
             discarded writes come back                       17         0         0
             entries that come back                           18         0         0
-            recovery, median                            6.9 min    412 ms         –
+            median first recovery                       6.9 min    412 ms         –
             """.ReplaceLineEndings("\n"),
             Write(isTerminal: false, noColour: false, summary: withLosses),
             StringComparison.Ordinal);

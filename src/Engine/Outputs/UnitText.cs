@@ -69,5 +69,5 @@ internal static class UnitText
     public static (double Size, string Name) UnitFor(double value, (double Size, string Name)[] units, double leastShare = 0.9995) =>
         units.FirstOrDefault(unit => Math.Abs(value) >= unit.Size * leastShare, units[^1]);
 
-    private static double Nearest(double value) => Math.Floor(value + 0.5);
+    private static double Nearest(double value) => Math.CopySign(Math.Floor(Math.Abs(value) + 0.5), value);
 }

@@ -3,9 +3,6 @@ namespace WalSweep.Sweep.Space;
 /// <summary>Every parameter a sweep can vary.</summary>
 internal static class ParameterSpace
 {
-    /// <summary>Unused; kept for compatibility.</summary>
-    public const int LastSlot = 79;
-
     /// <summary>One more than the highest possible slot. Slot 0 and those of <see cref="DrawPurposes"/> belong to no parameter.</summary>
     internal const int Slots = 100;
 

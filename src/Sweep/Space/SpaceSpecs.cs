@@ -79,6 +79,8 @@ public sealed class SpaceSpecs
     internal bool Streams(ProtocolVersion version) =>
         version.CopiesLive || RebuildTailOf(version) is RebuildTail.Streamed or RebuildTail.Shared;
 
+    internal bool StreamsOnOwnLink(ProtocolVersion version) => Streams(version) && RebuildTailOf(version) != RebuildTail.Shared;
+
     /// <summary>The parameters in dependency order.</summary>
     /// <param name="circular">Those left out because they are in a reference cycle or depend on one.</param>
     internal List<ParameterDefinition> EvaluationOrder(out List<ParameterDefinition> circular)

@@ -40,7 +40,7 @@ public sealed class NeverRecoversTests
         Assert.Equal(1, medianS / sorted[(Scenarios / 2) - 1], tolerance: LogHistogram.RelativeError);
 
         string[] expected = [NumberText.Duration(medianS), "never"];
-        Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary, [Durability.SyncQuorum]), "recovery, median")[1..]);
+        Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary, [Durability.SyncQuorum]), "median first recovery")[1..]);
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
     }
 

@@ -42,7 +42,7 @@ internal sealed record Chase(int Scenarios, ChasedVersion Old, ChasedVersion? Pa
         }
 
         var patched = PatchedV15.Beside(v2, config);
-        var hasOwnLink = config.Specs.RebuildTailOf(v2) == RebuildTail.Streamed;
+        var hasOwnLink = config.Specs.StreamsOnOwnLink(v2);
         var shared =
             Design.Of(v2).With(RecommendedChanges.StreamOnSharedLink).AsVariant($"{v2.Name}_shared", $"{v2.Label} on a shared link", v2);
         var ofPatched = patched is null ? null : Under(patched);

@@ -38,6 +38,8 @@ internal sealed class ChangeList
     public static ComparedValue MostOfDevice { get; } =
         new("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
 
+    public static ComparedValue SharedLink { get; } = To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
+
     /// <summary>The sweep of this version alone.</summary>
     public SweepConfig Sweep { get; }
 
@@ -126,7 +128,7 @@ internal sealed class ChangeList
 
     private IEnumerable<ComparedValue?> ListOtherSettings()
     {
-        yield return Sweep.Specs.Streams(Version) ? null : To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
+        yield return Sweep.Specs.Streams(Version) ? null : SharedLink;
         yield return LongerTimeout();
         yield return IfOther(RestartNotice, 0);
     }

@@ -48,7 +48,7 @@ internal sealed class RowSearch
         var addsToLifts = rows.TrueForAll(lift => AddsAPoint(Simulate(settings), Simulate(lift)));
         if (addsToLifts && CutsHarm(Simulate(settings), _asConfigured))
         {
-            rows.Add(settings);
+            rows.AddRange([.. WithLessRetention(settings), settings]);
         }
 
         rows.AddRange(FindHardware(alone, Simulate(settings)));
@@ -61,6 +61,31 @@ internal sealed class RowSearch
         }
 
         return [.. InParallel.Map(rows, Tighten, _runner.Stop), .. causes];
+    }
+
+    /// <summary>
+    /// A large retention can replay what a copy does faster. Then the largest one that does no such harm gets a row too, if it helps.
+    /// </summary>
+    private List<List<ComparedValue>> WithLessRetention(List<ComparedValue> generous)
+    {
+        var others = generous.FindAll(change => change.Parameter != RetentionBytes);
+        if (others.Count == generous.Count || !DoesHarm(Simulate(generous), _asConfigured))
+        {
+            return [];
+        }
+
+        var most = _list.With(generous).Specs.Support(RetentionBytes).Min;
+        var search = new SettingSearch(_list.Sweep, _list.Version, RetentionBytes, most);
+        var own = _list.Specs.Support(RetentionBytes).Max;
+        bool Harms(ComparedValue value) => value.Number > own && DoesHarm(Simulate([.. others, value]), _asConfigured);
+        var harmful = search.Smallest(Harms);
+        if (search.Values.FindLast(value => value.Number > own && value.Number < harmful?.Number) is not { } harmless)
+        {
+            return [];
+        }
+
+        var row = TakeBack([.. others, harmless], GainsAnything);
+        return CutsHarm(Simulate(row), _asConfigured) && !DoesHarm(Simulate(row), _asConfigured) ? [row] : [];
     }
 
     /// <summary>The hardware that adds to the settings, and any that alone saves replicas: tuning often only works around it.</summary>

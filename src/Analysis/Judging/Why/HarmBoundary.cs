@@ -100,7 +100,9 @@ internal sealed class HarmBoundary
 
         if (harm == TrialMeasures.NoRebuild && VersionRegions.UsesSweptRetention(version))
         {
-            yield return new("outage × write rate exceeds the retention", [_outage, _writes], _retention);
+            var specs = config.Specs.For(version);
+            var isCapped = specs.Support(VolumeParameters.WalCapacityBytes).Max < specs.Support(VolumeParameters.RetentionBytes).Min;
+            yield return new($"outage × write rate exceeds the {(isCapped ? "WAL device" : "retention")}", [_outage, _writes], _retention);
         }
     }
 

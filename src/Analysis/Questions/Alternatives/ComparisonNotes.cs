@@ -162,8 +162,7 @@ internal static class ComparisonNotes
     {
         var keys = comparison.Question.Keys.Select(key => key.Name).ToList();
         var ofRows = comparison.Rows.Select(row => SpecsOf(comparison, row)).ToList();
-        bool HasFreeStream(ComparedRow row) =>
-            SpecsOf(comparison, row).Streams(row.Version) && SpecsOf(comparison, row).RebuildTailOf(row.Version) != RebuildTail.Shared;
+        bool HasFreeStream(ComparedRow row) => SpecsOf(comparison, row).StreamsOnOwnLink(row.Version);
         if (keys.Intersect(_keysOfCommitLatency).Any())
         {
             yield return "The table leaves out the latency of a commit. A commit that waits for a replica takes 2 × latency + fsync.";

@@ -47,8 +47,8 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
             yield return Share("writes lost, or back", totals => totals.UnsafeCount, TrialMarks.IsUnsafe);
         }
 
-        yield return Quantile("recovery, median", _median);
-        yield return Quantile("recovery, p99", _p99);
+        yield return Quantile("median first recovery", _median);
+        yield return Quantile("p99 first recovery", _p99);
         if (pairs?.Recovery is { Count: > 1 } recovery)
         {
             yield return

@@ -96,7 +96,8 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
         }
 
         var allOrNone = Measure.IsMoreBetter ? "every scenario" : "no scenario";
-        return $"{Measure.Heading} in {(AllowedShare == 0 ? allOrNone : $"{bound} of scenarios")}";
+        var length = Measure == TableMeasure.WriteStall ? " of over a minute" : "";
+        return $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of scenarios")}";
     }
 
     private static UnitKind KindOf(AxisUnit unit) => unit == AxisUnit.Seconds ? UnitKind.Duration : UnitKind.Size;

@@ -34,7 +34,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             + $"That needs --count {Units.Format(NumberText.TwoDigits(Question.NeededScenarios), UnitKind.Count)}",
     ];
 
-    public List<string> Notes => [.. OnMisses(), .. OnStranding(), .. OnLostWrites(), .. OnKey()];
+    public List<string> Notes => [.. OnMisses(), .. OnAny(), .. OnStranding(), .. OnLostWrites(), .. OnKey()];
 
     public List<string> AllNotes => [.. Notes, ComparedCluster.Describe(Sweep, Question)];
 
@@ -55,7 +55,8 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
             foreach (var measure in TableMeasure.OfAnswer.Where(measure => Rows.Exists(row => IsCost(row, measure))))
             {
-                string TextOf(GoalRow row) => measure.Format(WorstIn(row, measure)) + (IsCost(row, measure) ? "\u00a0!" : "");
+                string TextOf(GoalRow row) =>
+                    row.IsAny ? "–" : measure.Format(WorstIn(row, measure)) + (IsCost(row, measure) ? "\u00a0!" : "");
                 columns.Add(measure.Key, $"{measure.Heading} there", row => new(TextOf(row)));
             }
 
@@ -141,6 +142,19 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         if (TableMeasure.OfAnswer.Any(measure => Rows.Exists(row => IsCost(row, measure))))
         {
             yield return "! worse than as configured";
+        }
+    }
+
+    /// <summary>"Any" meets the goals, and reads as if nothing else changed. Rebuilds are the usual cost.</summary>
+    private IEnumerable<string> OnAny()
+    {
+        var measure = TableMeasure.NoRebuild;
+        bool RebuildsMore(GoalTrials trials) => trials.Tried.Exists(tried => trials.AsConfigured[measure] - tried[measure] >= _clearCost);
+        var costly = Rows.FindAll(row => row is { IsAny: true, Kind: GoalRowKind.Version } && RebuildsMore(row.Search.Trials));
+        if (costly.Count > 0 && Question.Goals.TrueForAll(goal => goal.Measure != measure && goal.Measure != TableMeasure.RecoveryP99))
+        {
+            yield return $"\"Any\" is only about the goal: some values make {DisplayText.Listed(costly.Select(row => row.Name))} rebuild "
+                + $"more often. To rule those out, add {Goal.Option} \"{measure.Key}>90%\".";
         }
     }
 

@@ -26,12 +26,12 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     /// <summary>The list of changes takes these to their extremes, so a row narrows them.</summary>
     private static readonly ParameterDefinition[] _sizes = [VolumeParameters.RetentionBytes, VolumeParameters.WalCapacityBytes];
 
-    private static readonly ComparedValue _sharedLink =
-        new(Spelling.Of(RebuildTail.Shared), RecoveryParameters.RebuildTail, new ConstantSpec((double)RebuildTail.Shared));
-
     public ProtocolVersion Version => Search.Trials.Version;
 
     public bool IsMet => Search.Ranges.Count > 0;
+
+    /// <summary>Whether every valid value meets the goals.</summary>
+    public bool IsAny => IsMet && Search.Edges.Count == 0;
 
     /// <summary>If no value meets the goals, the one that comes closest. Null if all come equally close.</summary>
     public ComparedValue? BestValue => IsMet || Search.Best.Count == Search.Grid.Count() ? null : Search.Shown[0].Values[0];
@@ -66,15 +66,21 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
             return WithChange(search) is { } changed ? [own, changed] : [own];
         }
 
-        if (!sweep.Specs.Streams(own.Version) || sweep.Specs.RebuildTailOf(own.Version) == RebuildTail.Shared)
+        if (!sweep.Specs.StreamsOnOwnLink(own.Version))
         {
             return [own];
         }
 
-        var shared = new GoalRow(GoalRowKind.SharedLink, SearchIn(new ChangeList(sweep, own.Version).With([_sharedLink])), _sharedLink);
-        var differs = !shared.Search.Scan(GoalTrials.Scan).SequenceEqual(scanned)
-            && !shared.Search.Run().Ranges.SequenceEqual(search.Ranges);
-        return differs ? [own, shared] : [own];
+        var onSharedLink = SearchIn(new ChangeList(sweep, own.Version).With([ChangeList.SharedLink]));
+        bool IsKept(IndexRange range) => onSharedLink.Ranges.Exists(other => other.First <= range.First && other.Last >= range.Last);
+        var differs = !onSharedLink.Scan(GoalTrials.Scan).SequenceEqual(scanned);
+        if (!differs)
+        {
+            return [own];
+        }
+
+        onSharedLink.Run();
+        return search.Ranges.TrueForAll(IsKept) ? [own] : [own, new(GoalRowKind.SharedLink, onSharedLink, ChangeList.SharedLink)];
     }
 
     /// <summary>Takes the first change of the report's list that seems to do it, with the key as configured or at its best.</summary>

@@ -27,7 +27,7 @@ internal sealed class SizePlanner
 {
     private const int _searchedScenarios = 4_000;
     private const int _replicasForQuorum = 2;
-    private const double _leastShare = 0.001, _farSlowerTimes = 10;
+    private const double _leastShare = 0.001;
 
     /// <summary>The device comes last, because longer time limits keep more WAL on it.</summary>
     private static readonly ParameterDefinition[] _limits =
@@ -147,13 +147,12 @@ internal sealed class SizePlanner
         return new(curve, share, mode, settings, result, HarmOf(result));
     }
 
-    /// <summary>A slower recovery is the usual cost of a catch-up. It is a harm only if it is far slower, and nothing else gains.</summary>
+    /// <summary>As in the advice of <c>run</c>, a slower recovery is a fair cost only for a severe harm.</summary>
     private TableMeasure? HarmOf(ExperimentResult result)
     {
-        var (recoveryS, todayS) = (result[TrialMeasures.SlowestTail], Today[TrialMeasures.SlowestTail]);
-        var gains = StallsWrites || Array.Exists(_harms, harm => Today[harm.Counted] - result[harm.Counted] > _leastShare);
-        var isFarSlower = recoveryS > _farSlowerTimes * todayS && IsWorseThanToday(result, TableMeasure.RecoveryP99);
-        return Array.Find(_harms, harm => IsWorseThanToday(result, harm)) ?? (isFarSlower && !gains ? TableMeasure.RecoveryP99 : null);
+        var gains = StallsWrites || RowRules.CutsSevereHarm(result, Today);
+        var isOnlySlower = RowRules.IsWorse(result, Today, RowRules.Time) && !gains;
+        return Array.Find(_harms, harm => IsWorseThanToday(result, harm)) ?? (isOnlySlower ? TableMeasure.RecoveryP99 : null);
     }
 
     /// <summary>

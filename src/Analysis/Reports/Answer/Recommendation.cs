@@ -60,6 +60,15 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
             : $"{version.Label} needs a link that carries {upTo}{Rate(mostWrites)} of writes on top of rebuild_rate.";
     }
 
+    /// <summary>Null unless the advice gives up sync_all. No column shows that cost, because the model does not know sites.</summary>
+    internal static string? NameWeakerPromise(DecidingFindings deciding)
+    {
+        var changesMode = deciding.Advice?.Changes.Exists(change => change.Parameter is null) == true;
+        return changesMode && deciding.Scenarios.Config.Durability.Modes.Contains(Durability.SyncAll)
+            ? "Under sync_quorum, a replica may lack acknowledged writes. So one at another site no longer covers the loss of this site."
+            : null;
+    }
+
     /// <summary>A setting is cheaper than a new design, so "better" means better than the advice.</summary>
     private static Recommendation? Compare(SweepFindings findings, ProtocolVersion design, ProtocolVersion today)
     {

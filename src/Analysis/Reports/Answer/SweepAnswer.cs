@@ -36,7 +36,7 @@ internal sealed class SweepAnswer
         Verdict = _isTrustworthy ? verdict : null;
         ToBuild = _isTrustworthy ? Recommendation.ToBuild(findings, verdict, pair) : null;
         Warnings = AnswerWarnings.For(findings);
-        Safety = VersionFlaws.SaySafety(findings);
+        Safety = [.. VersionFlaws.SaySafety(findings), .. Present(Deciding is null ? null : Recommendation.NameWeakerPromise(Deciding))];
         Link = Deciding is null ? null : Recommendation.NameLink(Deciding);
         Measures = AnswerTable.Build(findings);
         Notes = [.. AnswerWarnings.Assumptions(findings)];

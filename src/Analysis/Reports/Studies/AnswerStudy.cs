@@ -56,13 +56,8 @@ internal static class AnswerStudy
     }
 
     /// <summary>Empty unless the version streams on a link of its own.</summary>
-    private static List<DecidingRow> OnSharedLink(DecidingStudy study, ProtocolVersion version)
-    {
-        var specs = study.Scenarios.Config.Specs;
-        var shared = ChangeList.To(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared);
-        var hasOwnLink = specs.Streams(version) && specs.RebuildTailOf(version) != RebuildTail.Shared;
-        return hasOwnLink ? [study.Simulate(version, RowRole.SharedLink, shared)] : [];
-    }
+    private static List<DecidingRow> OnSharedLink(DecidingStudy study, ProtocolVersion version) =>
+        study.Scenarios.Config.Specs.StreamsOnOwnLink(version) ? [study.Simulate(version, RowRole.SharedLink, ChangeList.SharedLink)] : [];
 
     private static List<DecidingRow> Patched(DecidingStudy study, ProtocolVersion v2) =>
         PatchedV15.Beside(v2, study.Scenarios.Config) is { } patched ? [study.Simulate(patched, RowRole.Reference)] : [];

@@ -42,11 +42,11 @@ internal static class SummarySection
             { "recovery_s_p99", null, line => TableCells.Time(line.RecoveryP99S) },
             { "recovery_s_max", null, line => TableCells.Time(line.RecoveryMaxS) },
             {
-                new ReportColumn("recovery_or_never_s_median", "recovery, median", BeginsGroup: true),
+                new ReportColumn("recovery_or_never_s_median", "median first recovery", BeginsGroup: true),
                 line => TableCells.TimeOrNever(line.OfAll.MedianS)
             },
-            { "recovery_or_never_s_p99", "recovery, p99", line => TableCells.TimeOrNever(line.OfAll.P99S) },
-            { "recovery_or_never_s_max", "recovery, longest", line => TableCells.TimeOrNever(line.OfAll.MaxS) },
+            { "recovery_or_never_s_p99", "p99 first recovery", line => TableCells.TimeOrNever(line.OfAll.P99S) },
+            { "recovery_or_never_s_max", "longest first recovery", line => TableCells.TimeOrNever(line.OfAll.MaxS) },
             FailureColumns.Of(summary, failures),
         }.Of("summary", "Outcomes and recovery times by version", summary.Protocols, line => line.Protocol.Name) with
         { IsTurned = true };

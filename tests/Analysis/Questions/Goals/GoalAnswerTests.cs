@@ -79,6 +79,17 @@ public sealed class GoalAnswerTests
     public void A_cost_that_no_goal_limits_is_marked() =>
         Assert.Matches(@"no rebuild there \| V2 at most 990 MiB .* [23]\d % !", TextOf(Ask("retention_bytes v2", "peak_wal<1000MiB")));
 
+    /// <summary>V2 never stalls writes on a full device: it drops the replica instead.</summary>
+    [Fact]
+    public void Any_value_comes_with_its_cost_in_rebuilds()
+    {
+        var answer = Ask("wal_capacity_bytes v2", "write_stall=0");
+
+        Assert.Contains("write stall of over a minute", answer.Title, StringComparison.Ordinal);
+        Assert.Contains("V2 any", TextOf(answer), StringComparison.Ordinal);
+        MessageAssert.Names(string.Concat(answer.Notes), "some values make V2 rebuild more often");
+    }
+
     [Fact]
     public void Lost_writes_are_counted_with_a_failing_primary()
     {
