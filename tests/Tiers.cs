@@ -4,7 +4,7 @@ using Xunit.Sdk;
 
 namespace WalSweep.Tests;
 
-/// <summary>Too slow for <c>dotnet test</c>, so <c>.ci/run</c> runs it. See docs/testing.md for the tiers.</summary>
+/// <summary>Too slow for <c>dotnet test</c>, so <c>.ci/run</c> runs it. See tests/README.md for the tiers.</summary>
 public sealed class HeavyAttribute() : TierAttribute("heavy");
 
 /// <summary>Slow, and cannot shrink, so only <c>.ci/nightly</c> runs it.</summary>

@@ -13,7 +13,7 @@ public sealed partial class LinkTests
         string[] pages =
         [
             .. ((string[])["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "results/README.md"]).Select(Golden.PathOf),
-            .. ((string[])["docs", "tests", "benchmarks", "configs"]).SelectMany(PagesIn),
+            .. ((string[])["docs", "src", "spec", "tests", "benchmarks", "cluster", "configs"]).SelectMany(PagesIn),
         ];
         var links = pages.SelectMany(page => Link().Matches(Code().Replace(File.ReadAllText(page), ""))
             .Select(link => (Page: page, File: link.Groups["file"].Value, Heading: link.Groups["heading"].Value))).ToArray();

@@ -71,7 +71,7 @@ public sealed class ReadmeTests
             Assert.True(name == "results/regions" || ShippedConfigs.Find(name) is not null, name));
 
         string[] switches =
-            [.. Regex.Matches(Golden.Read("docs/testing.md"), $"`(\\w+)=1 {TestCommand}").Select(match => match.Groups[1].Value)];
+            [.. Regex.Matches(Golden.Read("tests/README.md"), $"`(\\w+)=1 {TestCommand}").Select(match => match.Groups[1].Value)];
         Assert.NotEmpty(switches);
         string sources = Golden.Read("tests/TestSample.cs") + Golden.Read("tests/Golden.cs");
         Assert.All(switches, name => Assert.Contains($"\"{name}\"", sources, StringComparison.Ordinal));
