@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>docs/protocol.md agrees with the specification, and what it says about the simulator is true.</summary>
+/// <summary>docs/protocol.md agrees with the specification, and what spec/README.md says about the simulator is true.</summary>
 public sealed class ProtocolPageTests
 {
-    private const string _page = "docs/protocol.md";
+    private const string _page = "docs/protocol.md", _checks = "spec/README.md";
     private const int _scenarios = 200_000;
     private const double _longStopS = 60;
 
@@ -13,7 +13,7 @@ public sealed class ProtocolPageTests
     public void Each_checked_rule_has_a_switch_and_a_search_that_must_fail_without_it()
     {
         var checkedRules = Numbers(Golden.Read(_page).Split("### Sessions, copies and payloads")[0], @"(?m)^(\d+)\. ");
-        Assert.Contains($"has rules 1 to {checkedRules.Length} ", Golden.Read(_page), StringComparison.Ordinal);
+        Assert.Contains($"has rules 1 to {checkedRules.Length} ", Golden.Read(_checks), StringComparison.Ordinal);
         Assert.Equal(checkedRules, Numbers(Golden.Read("spec/protocol.pml"), @"RULE\((\d+)\)").Distinct().Order());
         Assert.Equal(checkedRules, Numbers(Golden.Read("spec/check"), @"\[(\d+)\]='"));
     }
@@ -48,7 +48,7 @@ public sealed class ProtocolPageTests
     public void A_primary_keeps_its_epoch_after_reports_as_often_as_the_page_says()
     {
         var share = Share("failover", "v2_recommended", ["durability=sync_quorum"], (_, watch) => watch.Happened);
-        Assert.Contains($"{Percent(share)} of `failover`'s quorum scenarios", Golden.Read(_page), StringComparison.Ordinal);
+        Assert.Contains($"{Percent(share)} of `failover`'s quorum scenarios", Golden.Read(_checks), StringComparison.Ordinal);
     }
 
     [Fact]
