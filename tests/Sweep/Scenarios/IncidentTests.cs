@@ -8,7 +8,7 @@ public sealed partial class IncidentTests
 {
     private const string Folder = "configs/incidents";
     private const string Avoided = "_avoided";
-    private const string Page = "docs/scenarios.md";
+    private const string Page = $"{Folder}/README.md";
 
     private static readonly Lazy<Dictionary<string, ScenarioComparison>> _incidents =
         new(() => ScenarioFolder.Load([Golden.PathOf(Folder)]).Select(ScenarioComparison.Run)
@@ -45,7 +45,7 @@ public sealed partial class IncidentTests
             .Select(name => $"{name}: {Result(_incidents.Value[name])}\n")));
 
     [Fact]
-    public void The_manual_links_the_source_of_every_incident() => Assert.All(Names, name => Assert.Contains(
+    public void The_README_links_the_source_of_every_incident() => Assert.All(Names, name => Assert.Contains(
         $"]({Source().Match(_incidents.Value[name].Scenario.Note).Groups["url"].Value})", Golden.Read(Page), StringComparison.Ordinal));
 
     /// <summary>The result of the version that the file is about: the only one with expectations.</summary>
