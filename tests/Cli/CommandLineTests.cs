@@ -12,8 +12,9 @@ public sealed class CommandLineTests
         var (output, errors) = TestCli.Expect(ExitCode.Done, "--version");
         Assert.Equal($"{HostFacts.ProgramVersion}\n", output);
         MessageAssert.Names(errors, $"newer than Release {ProgramVersion.LastRelease}.");
-        Assert.Contains($"| Release {ProgramVersion.LastRelease} |", Golden.Read("docs/results.md"), StringComparison.Ordinal);
-        Assert.DoesNotContain($"| Release {ProgramVersion.LastRelease + 1} |", Golden.Read("docs/results.md"), StringComparison.Ordinal);
+        string releases = Golden.Read("src/Sweep/Results/README.md");
+        Assert.Contains($"| Release {ProgramVersion.LastRelease} |", releases, StringComparison.Ordinal);
+        Assert.DoesNotContain($"| Release {ProgramVersion.LastRelease + 1} |", releases, StringComparison.Ordinal);
     }
 
     [Fact]
