@@ -10,8 +10,8 @@ public sealed partial class SnippetTests
 {
     private static readonly string[] _pages =
     [
-        "README.md", "docs/engine.md", "docs/plot.md", "src/Engine/README.md", "src/Sweep/README.md",
-        "src/Analysis/README.md",
+        "README.md", "docs/engine.md", "src/Engine/README.md", "src/Sweep/README.md", "src/Analysis/README.md",
+        "src/Slides/README.md",
     ];
 
     /// <summary>A type from each package that the programs use.</summary>
