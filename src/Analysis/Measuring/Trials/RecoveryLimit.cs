@@ -15,6 +15,10 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
     private const double _roundingEntries = 1e-6;
 
     /// <summary>A trial's time, to compare with <see cref="LagS"/>; +∞ if the replica did not recover.</summary>
+    /// <remarks>
+    /// <c>walsweep why</c> measures the same time, unless the replica is back before it leaves InSync. There, a registration or
+    /// stopped writes can move its start.
+    /// </remarks>
     internal double LagOf(OutcomeKind kind, double recoveryWithoutHoldS) =>
         kind == OutcomeKind.NotRecovered ? double.PositiveInfinity : Math.Max(0, recoveryWithoutHoldS - UnnoticedS);
 
