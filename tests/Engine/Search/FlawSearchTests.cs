@@ -9,7 +9,7 @@ public sealed class FlawSearchTests(ITestOutputHelper output)
     // V2.3 was mended on lower seeds.
     private const int _firstSeed = 200_000_000;
 
-    /// <summary>These are published as weak spots in docs/other-versions.md.</summary>
+    /// <summary>These are published as weak spots in configs/weak-spots/README.md.</summary>
     private static readonly Flaw[] _published = [Flaw.NeverPromotes, Flaw.LosesWritesWithAllTheirDisks];
 
     /// <summary>So are these, but they show in fewer than two scenarios in a million.</summary>
