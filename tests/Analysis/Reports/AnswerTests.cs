@@ -66,8 +66,9 @@ public sealed class AnswerTests
     [Theory]
     [InlineData("sync_quorum", "300GiB", _v2, "build V2 recommended, which is safer than V2.")]
     [InlineData("sync_quorum", "1MiB", _v2, "build V2 recommended, which is safer than V2")]
-    [InlineData("sync_quorum", "10GiB", _v2, "build V2 recommended, which is safer than V2, and clearly better here.")]
+    [InlineData("sync_quorum", "10GiB", _v2, "build V2 recommended, which is safer than V2.")]
     [InlineData("sync_quorum", "300GiB", "\"v1_5\", \"v2_recommended\"", "build V2 recommended, which is safer than V1.5.")]
+    [InlineData("sync_quorum", "10GiB", "\"v1\", \"v2_recommended\"", "which is safer than V1, and clearly better here.")]
     [InlineData("best_effort", "300GiB", _v2, null)]
     public void A_design_is_recommended_only_with_its_reason(string mode, string volume, string versions, string? advice)
     {

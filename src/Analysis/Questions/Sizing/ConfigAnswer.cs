@@ -69,7 +69,7 @@ internal sealed class ConfigAnswer(
         : $" with {Spelling.Of(mode)}";
 
     private static string WordsFor(TableMeasure harm) =>
-        harm == TableMeasure.RecoveryP99 ? "today's rebuilds are much faster" : $"\"{harm.Heading}\" gets worse";
+        harm == TableMeasure.RecoveryP99 ? "today's rebuilds are faster" : $"\"{harm.Heading}\" gets worse";
 
     private static ReportRow RowOf(string label, IEnumerable<string> cells) => new([.. cells.Prepend(label).Select(ReportCell.Of)]);
 

@@ -7,9 +7,10 @@ public sealed class ConfigAdviceTests
 {
     private const int _scenarios = 2_000;
 
-    /// <summary>Ten minutes of 5,000 entries of 4 KiB a second are 11.5 GiB.</summary>
+    /// <summary>Ten minutes of 5,000 entries of 4 KiB a second are 11.5 GiB. Replaying them is faster than a copy.</summary>
     private const string _smallDevice = """
-        "parameters": { "write_rate": "5k/s", "catchup_rate": "20k/s", "wal_capacity_bytes": "10GiB" }, "weather": { "outage": "10min" }
+        "parameters": { "write_rate": "5k/s", "catchup_rate": "20k/s", "wal_capacity_bytes": "10GiB", "volume_bytes": "50GiB" },
+        "weather": { "outage": "10min" }
         """;
 
     /// <summary>A copy of this volume misses 48.8 GiB, which a held copy cannot keep on this device.</summary>
@@ -56,7 +57,7 @@ public sealed class ConfigAdviceTests
     [Fact]
     public void The_answer_names_every_setting_and_shows_its_row() => Assert.Matches(
         @"^V1\.5 needs 11\.5 GiB of WAL for all outages\. Set retention_bytes=11\.5GiB retention_time=11min wal_capacity_bytes=12GiB\n"
-            + @"(.*\n)*V1\.5 today +0 % +none +none .*\n> resized +100 % +none +none +3\.3\d? min ! +11\.5 GiB\n",
+            + @"(.*\n)*V1\.5 today +0 % +none +none .*\n> resized +100 % +none +none +3\.3\d? min +11\.5 GiB\n",
         Text("v1_5", _smallDevice));
 
     [Fact]
@@ -79,13 +80,14 @@ public sealed class ConfigAdviceTests
     public void Settings_that_are_enough_are_not_lowered() => MessageAssert.Names(
         Text("v2", """ "parameters": { "retention_bytes": "8GiB" }, "weather": { "outage": "10s" } """), "Today's settings are enough.");
 
+    /// <summary>A copy of 10 GiB takes under a minute, and the catch-up over three.</summary>
     [Fact]
-    public void A_catch_up_that_is_far_slower_than_a_rebuild_is_not_advised()
+    public void A_catch_up_that_is_slower_than_a_rebuild_is_not_advised_but_gets_its_settings()
     {
-        const string Tiny = """ "parameters": { "volume_bytes": "1GiB" }, "weather": { "outage": "1h" } """;
+        var small = _smallDevice.Replace("50GiB", "10GiB", StringComparison.Ordinal);
 
-        MessageAssert.InOrder(Text("v2", Tiny), "not advised, because today's rebuilds are much faster", "\n  resized");
-        Assert.Empty(Answer("v2", Tiny).Json(todayBytes: null)["versions"]![0]!["advice"]!.AsArray());
+        MessageAssert.InOrder(Text("v2", small), "because today's rebuilds are faster", "wal_capacity_bytes=12GiB", "\n  resized");
+        Assert.Empty(Answer("v2", small).Json(todayBytes: null)["versions"]![0]!["advice"]!.AsArray());
     }
 
     /// <summary>Both replicas fail together, so a quorum does not help.</summary>
