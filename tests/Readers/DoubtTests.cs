@@ -22,6 +22,25 @@ public sealed class DoubtTests : IDisposable
         _log, $"start,end\n2026-03-01 10:00:00,2026-03-01 10:00:30\n{row}\n2026-03-03 10:00:00,2026-03-03 10:00:30\n",
         $":3: this outage {doubt}", "368MB", size);
 
+    [Theory]
+    [InlineData("start,end\n2026-03-01 10:00:00,2026-03-01 10:00:30\n2026-03-02 10:00:00,\n", ":3:")]
+    [InlineData("time,state\n2026-03-01 10:00:00,down\n2026-03-01 10:00:30,up\n2026-03-02 10:00:00,down\n", ":4:")]
+    public void An_outage_that_begins_where_the_log_ends_has_no_known_length(string log, string line)
+    {
+        AssertAsks(_log, log, $"{line} this outage has no end", "368MB");
+        var kept = Run($"--ongoing keep {_log}", log);
+        Assert.Equal((ExitCode.Usage, ""), (kept.ExitCode, kept.Output));
+        MessageAssert.Names(kept.Errors, line, "Add its end to the file");
+    }
+
+    [Fact]
+    public void Checks_that_end_in_an_outage_ask_only_if_it_decides_the_size()
+    {
+        static string Checks(int downFrom) => Table("time,up", 40, row => $"{At(60 * row)},{(row == 5 || row >= downFrom ? 0 : 1)}");
+        AssertAsks(_log, Checks(downFrom: 30), ":32: this outage has no end", "6352MB", "688MB");
+        AssertSize("688MB", Run(_log, Checks(downFrom: 39)));
+    }
+
     [Fact]
     public void A_gap_in_the_checks_is_uptime_or_downtime()
     {

@@ -138,7 +138,7 @@ public sealed class OutageLogTests
     {
         var read =
             Read("id,start,end,duration\n1,2026-01-05 10:00:00,2026-01-05 10:00:31,31.4\n2,2026-01-05 13:00:00,,\n"
-                + "3,2026-01-05 12:00:00,2026-01-05 12:01:02,62\nTotal,,,93.4\n");
+                + "3,2026-01-05 12:00:00,2026-01-05 12:01:02,62\nTotal,,,93.4\n", "ongoing=skip");
         Assert.Equal([31.4, 62], read.Values);
         Assert.Equal(("duration", "s"), (read.Column, read.Choice.Unit));
         Assert.Equal([new ObservedValue("\"31.4\"", 31.4), new ObservedValue("\"62\"", 62)], read.First);
@@ -209,7 +209,7 @@ public sealed class OutageLogTests
             choice.FirstOrDefault(option => option.StartsWith(name + "=", StringComparison.Ordinal))?[(name.Length + 1)..];
         var where = choice.Where(option => option.StartsWith("where ", StringComparison.Ordinal)).Select(option => option[6..].Split('='))
             .Select(pair => new RowFilter(pair[0], "=", pair[1]));
-        return SizedLog.Read(folder["log.csv"],
-            new() { Column = Option("column"), Unit = Option("unit"), Start = Option("start"), End = Option("end"), Where = [.. where] });
+        var columns = new ColumnChoice { Column = Option("column"), Unit = Option("unit"), Start = Option("start"), End = Option("end") };
+        return SizedLog.Read(folder["log.csv"], columns with { Ongoing = Option("ongoing"), Where = [.. where] });
     }
 }

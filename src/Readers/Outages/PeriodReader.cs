@@ -118,8 +118,7 @@ internal sealed class PeriodReader
 
         _remarks.ThrowIfRefused();
         _repairs.RemoveTotals(_periods);
-        EndOngoing();
-        return null;
+        return _ongoing.Count == 0 ? null : EndOngoing();
     }
 
     private bool IsLeftOut(LogRows row)
@@ -215,21 +214,12 @@ internal sealed class PeriodReader
         return period with { Host = host, Source = source, Lines = (row.LineNumber, row.LineNumber) };
     }
 
-    private void EndOngoing()
+    private Doubt? EndOngoing()
     {
-        if (_ongoing.Count == 0)
-        {
-            return;
-        }
-
         var last = Math.Max(_ongoing.Max(period => period.StartTicks), _periods.Select(period => period.EndTicks).DefaultIfEmpty().Max());
         foreach (var period in _ongoing)
         {
-            if (period.StartTicks == last)
-            {
-                _remarks.LeaveOut(period.Lines.First, WhyIncomplete);
-            }
-            else if (_table.Choice.Ongoing == ColumnChoice.Keep)
+            if (_table.Choice.Ongoing == ColumnChoice.Keep && period.StartTicks < last)
             {
                 var order = _periods.Count == 0 ? 0 : _periods[^1].Order + 1;
                 _periods.Add(period with { LengthS = Period.SecondsOf(last - period.StartTicks), EndTicks = last, Order = order });
@@ -239,6 +229,9 @@ internal sealed class PeriodReader
                 _repairs.LeaveOutOngoing(period.Lines.First, WhyIncomplete);
             }
         }
+
+        var atEnd = _ongoing.FindAll(period => period.StartTicks == last);
+        return atEnd is [] ? null : RowRepairs.AskForLastEnd(atEnd[0].Lines.First, _table.Choice.Ongoing, atEnd.Count < _ongoing.Count);
     }
 
     private OrDoubt<List<Period>> Join()

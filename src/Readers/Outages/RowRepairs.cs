@@ -37,11 +37,20 @@ internal sealed class RowRepairs
 
     public IEnumerable<Doubt> Doubts => _doubts.Values;
 
-    public static Doubt AskForEnd(int line, params string[] keepAndSkip) => Doubt.Ask(
-        line, "this outage has no end",
-        from word in keepAndSkip
-        let meaning = word == ColumnChoice.Keep ? "with such outages lasting to the end of the log" : "without such outages"
-        select new Alternative(meaning, choice => choice with { Ongoing = word }));
+    public static Doubt AskForEnd(int line, params string[] words) => Doubt.Ask(line, "this outage has no end", words.Select(Ongoing));
+
+    /// <summary>An open outage that begins at the log's last time may have any length, so it is left out only with consent.</summary>
+    public static Doubt? AskForLastEnd(int line, string? ongoing, bool hasEarlierOpen)
+    {
+        const string Message = "this outage has no end, and the log has no later time. Add its end to the file, or leave it out";
+        string[] words = hasEarlierOpen ? [ColumnChoice.Skip, ColumnChoice.Keep] : [ColumnChoice.Skip];
+        return ongoing is null ? Doubt.Confirm(line, Message, words.Select(Ongoing))
+            : words.Contains(ongoing) ? null : Doubt.Refuse(line, Message, "");
+    }
+
+    private static Alternative Ongoing(string word) => new(
+        word == ColumnChoice.Keep ? "with such outages lasting to the end of the log" : "without such outages",
+        choice => choice with { Ongoing = word });
 
     public void LeaveOutOngoing(int line, string reason)
     {

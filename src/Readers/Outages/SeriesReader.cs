@@ -75,7 +75,7 @@ internal sealed class SeriesReader
     public OrDoubt<ObservedValues> Outages(string? gaps, string? checkEvery)
     {
         var tracks = _tracks.OfType<StateTrack>().ToList();
-        var found = new TrackFindings(tracks.Select(track => track.LastTicks).DefaultIfEmpty().Max(), _table.Choice.Ongoing);
+        var found = new TrackFindings(tracks.Max(track => (long?)track.LastTicks) ?? 0, _table.Choice.Ongoing, HasOnlyFailures);
         var given = ColumnChoice.ParseInterval(checkEvery);
         var log = given > 0 ? new LogStep(given, given, IsGiven: true) : StateTrack.StepOfLog(tracks, HasOnlyFailures);
 
@@ -91,9 +91,9 @@ internal sealed class SeriesReader
         }
 
         tracks.ForEach(track => track.FindOutages(found, gaps, log));
-        if (found.MixedAt is { } mixed)
+        if ((found.MixedAt is { } mixed ? AskForHosts(mixed) : found.AskForLastEnd()) is { } doubt)
         {
-            return AskForHosts(mixed);
+            return doubt;
         }
 
         var outages = Period.Join(found.Outages, outage => outage.Host).OrderBy(outage => outage.StartTicks).ToList();

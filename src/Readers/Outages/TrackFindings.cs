@@ -1,10 +1,10 @@
 namespace WalSweep.Readers;
 
 /// <summary>The outages of all hosts, and what the user should know about them.</summary>
-internal sealed class TrackFindings(long lastTicks, string? ongoing)
+internal sealed class TrackFindings(long lastTicks, string? ongoing, bool hasOnlyFailures)
 {
     private int _unfinished, _withoutLength, _gaps;
-    private int? _lineWithoutEnd;
+    private int? _lineWithoutEnd, _lineAtEnd;
     private (long From, long To, int Line) _longestGap;
     private bool _hasGapsWhileUp, _hasGapsWhileDown;
 
@@ -30,18 +30,22 @@ internal sealed class TrackFindings(long lastTicks, string? ongoing)
     /// <remarks>It has ended if the log goes on beyond <paramref name="upAfter"/>.</remarks>
     public void AddUnfinished(int host, (long Ticks, int Line) start, long? endOfChecks, int lastLine, long upAfter)
     {
-        var isSkipped = endOfChecks is null && ongoing == ColumnChoice.Skip;
-        if ((endOfChecks ?? lastTicks) > start.Ticks && !isSkipped)
+        var (end, isOpen) = (endOfChecks ?? lastTicks, lastTicks <= upAfter);
+        if (end == start.Ticks || (isOpen && ongoing == ColumnChoice.Skip))
         {
-            _lineWithoutEnd ??= endOfChecks is null ? start.Line : null;
-            Add(host, start, (endOfChecks ?? lastTicks, lastLine));
-            _unfinished += lastTicks > upAfter ? 0 : 1;
-        }
-        else
-        {
+            _lineAtEnd ??= end == start.Ticks ? start.Line : null;
             _withoutLength++;
+            return;
         }
+
+        // A list of failed checks always ends with a failure, so that is no sign of an open outage.
+        _lineWithoutEnd ??= isOpen && !hasOnlyFailures ? start.Line : null;
+        _unfinished += isOpen ? 1 : 0;
+        Add(host, start, (end, lastLine));
     }
+
+    public Doubt? AskForLastEnd() =>
+        Outages.Count > 0 && _lineAtEnd is { } line ? RowRepairs.AskForLastEnd(line, ongoing, _unfinished > 0) : null;
 
     public void AddGap(long from, long to, int line, bool wasDown)
     {
