@@ -130,6 +130,9 @@ public sealed class SizeVerbTests
                 .Output,
             "room for 16.3 TiB",
             "Without the 3 longest outages, 22096MB is enough.",
+            "Extrapolating from this log, you need 28749904MB to 49716160MB for 99 % of future outages.");
+        MessageAssert.Names(
+            TestCli.Run("size", "--system", "postgres", "--write-rate", "30MB/s", "--outages", folder["log.csv"]).Output,
             "Extrapolating from this log, no size covers 99 % of future outages.");
     }
 

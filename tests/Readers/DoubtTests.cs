@@ -68,10 +68,10 @@ public sealed class DoubtTests : IDisposable
         const string Json = """[{ "status": "down", "duration_s": 600 }, { "status": "degraded", "duration_s": 172800 }]""";
         AssertAsks(Slower, Json, Doubt, "640MB", "181280MB");
 
-        // The month of degraded service joins the longest outage, and so hides it.
+        // The month of degraded service joins the longest outage.
         var bridge = $"service,status,start,end\nb,down,{At(0)},{At(900)}\nb,down,{At(9000)},{At(9300)}\n"
             + $"a,down,{At(90_000)},{At(176_400)}\na,degraded,{At(170_000)},{At(2_900_000)}\n";
-        AssertAsks(Slower, bridge, Doubt, "90656MB", "960MB");
+        AssertAsks(Slower, bridge, Doubt, "90656MB", "2947824MB");
     }
 
     [Fact]

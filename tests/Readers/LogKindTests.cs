@@ -219,13 +219,13 @@ public sealed class LogKindTests
 
     /// <summary>90 % of these 20 outages last at most 3 d: 259.2 GB at 1 MB/s.</summary>
     [Fact]
-    public void No_size_covers_an_outage_of_45_days()
+    public void No_size_covers_an_outage_of_450_days()
     {
-        using var log = new SizedLog($"duration_days\n{string.Join('\n', Enumerable.Repeat("0.5", 17))}\n3\n4\n45");
+        using var log = new SizedLog($"duration_days\n{string.Join('\n', Enumerable.Repeat("0.5", 17))}\n3\n4\n450");
         var (exitCode, output, _) = log.Size("--target 90%");
         Assert.Equal(ExitCode.Done, exitCode);
         MessageAssert.InOrder(output, "Keep 242 GiB of WAL", "18 of", "log.csv");
-        Assert.Contains("One outage of 45 d counts as a rebuild", output, StringComparison.Ordinal);
+        Assert.Contains("One outage of 450 d counts as a rebuild", output, StringComparison.Ordinal);
         Assert.EndsWith(" 259200 345600", log.Outages(), StringComparison.Ordinal);
         Assert.Contains(log.Warnings, warning => warning.Contains("the sweep leaves out 1 of 20 outages", StringComparison.Ordinal));
         Assert.Contains("If the unit is wrong", log.Size("--unit w --where 'duration_days>4'").Errors, StringComparison.Ordinal);

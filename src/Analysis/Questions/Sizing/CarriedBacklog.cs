@@ -1,5 +1,4 @@
 using WalSweep.Readers;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
@@ -94,7 +93,7 @@ internal sealed class CarriedBacklog
             }
 
             // The longest outages end in a copy, which leaves no backlog.
-            if (last != _none && SteadyLengthS(last) <= WeatherParameters.Outage.Max)
+            if (last != _none && SteadyLengthS(last) <= SizedOutage.LongestS)
             {
                 _links[next] = After(last, next);
             }

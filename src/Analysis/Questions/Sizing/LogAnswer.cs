@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Readers;
 using WalSweep.Sweep.Sampling;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
@@ -68,8 +67,8 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
 
     private IEnumerable<string> TooLong()
     {
-        var (limit, longest) = (SizeText.Duration(WeatherParameters.Outage.Max), SizeText.Duration(outagesS.Max()));
-        if (outagesS.Count(outageS => outageS > WeatherParameters.Outage.Max) is > 0 and var count)
+        var (limit, longest) = (SizeText.Duration(SizedOutage.LongestS), SizeText.Duration(outagesS.Max()));
+        if (outagesS.Count(outageS => outageS > SizedOutage.LongestS) is > 0 and var count)
         {
             var which = count == 1 ? $"One outage of {longest} counts" : $"{NumberText.Count(count)} outages of up to {longest} each count";
             yield return $"{which} as a rebuild, because the limit for sizing is {limit}.";

@@ -87,7 +87,8 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         var isFaster = _trials.ReplayBytesPerS > _trials.WriteBytesPerS || (_trials.SizesDevice && isByChoice);
         var when = !isFaster ? null
             : _trials.Cluster.History is { } history ? $"of {SizeText.Duration(outage.LengthS)} from {history.TimeAt(outage.StartS)}"
-            : advice.LongestWith(LeastRetention.MostBytes) is > 0 and var longestS ? $"of more than {SizeText.Duration(longestS)}"
+            : advice.LongestWith(LeastRetention.MostBytes) is > 0 and var longestS
+                ? longestS < advice.LongestS ? $"of more than {SizeText.Duration(longestS)}" : $"of {SizeText.Duration(outage.LengthS)}"
             : null;
         var outcome = _trials.Run(outage);
         var recovers = outcome.Ended == Ending.Completed;

@@ -6,6 +6,9 @@ namespace WalSweep.Analysis.Sizing;
 /// <summary>An outage, with its start time if there is a write history.</summary>
 internal readonly record struct SizedOutage(double LengthS, double StartS = 0)
 {
+    /// <summary>The time limits that an outage needs, with their margin, must fit a config's year.</summary>
+    public const double LongestS = 360 * TimeSpan.SecondsPerDay;
+
     /// <summary>With a write history and a log: its place in the log, and the backlog that earlier outages have left.</summary>
     public (int Index, double CarriedBytes)? Logged { get; init; }
 
@@ -21,7 +24,7 @@ internal readonly record struct SizedOutage(double LengthS, double StartS = 0)
     /// <summary>Why no retention helps.</summary>
     public Cause Obstacle { get; init; }
 
-    public bool IsTooLong => LengthS > WeatherParameters.Outage.Max;
+    public bool IsTooLong => LengthS > LongestS;
 }
 
 /// <summary>Simulates single outages of a cluster that was described by options.</summary>

@@ -48,6 +48,6 @@ internal static class OutageLog
         return 2 * log.Values.Count(outageS => outageS > longest) <= log.Values.Count
             ? null
             : $"most outages last more than {Units.Format(longest, UnitKind.Duration)}, "
-                + "the longest that can be simulated. If the unit is wrong, give it with --unit.";
+                + "the longest that a sweep can simulate. If the unit is wrong, give it with --unit.";
     }
 }

@@ -66,11 +66,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         return new(log.Log, writes.History, [.. log.Notes, .. writes.Notes]);
     }
 
-    public static string CountOf(ObservedValues log) => NumberText.Counted(log.Values.Count, "outage")
-        + (TooLongIn(log) > 0 ? $" ({NumberText.Count(TooLongIn(log))} too long to cover)" : "");
-
-    /// <summary>No size covers such outages, so they would not show in it.</summary>
-    private static int TooLongIn(ObservedValues log) => log.Values.Count(lengthS => lengthS > WeatherParameters.Outage.Max);
+    public static string CountOf(ObservedValues log) => NumberText.Counted(log.Values.Count, "outage");
 
     private static SizeInputs ReadLog(SizeRequest request)
     {
@@ -163,7 +159,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
     {
         var sorted = log.Values.Order().ToList();
         var share = request.WritesPath is null && sorted.Count < LogAnswer.OutagesFor(request.Target) ? 1 : request.Target;
-        return sorted.Take((int)Math.Ceiling(share * sorted.Count)).LastOrDefault(lengthS => lengthS <= WeatherParameters.Outage.Max);
+        return sorted.Take((int)Math.Ceiling(share * sorted.Count)).LastOrDefault(lengthS => lengthS <= SizedOutage.LongestS);
     }
 
     private static Answer AnswerOf(SizeRequest request, ObservedValues log)
@@ -171,12 +167,12 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         var outageS = DecidingS(request, log);
         if (request.Cluster.WriteRate is null)
         {
-            return new($"{CountOf(log)}, to be covered up to {SizeText.Duration(outageS)}", outageS, TooLongIn(log));
+            return new($"{CountOf(log)}, to be covered up to {SizeText.Duration(outageS)}", outageS);
         }
 
         var trials = new OutageTrials(request.Cluster);
         var answer = About(trials, trials.Size(new(outageS)).Bytes, trials.WriteBytesPerS * outageS);
-        return new($"{answer.Text} for {CountOf(log)}", answer.Numbers[0], TooLongIn(log));
+        return answer with { Text = $"{answer.Text} for {CountOf(log)}" };
     }
 
     /// <summary>Null if the history is too short, or its rates are out of range.</summary>
