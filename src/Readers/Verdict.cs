@@ -27,8 +27,8 @@ internal sealed record FileQuestion(LogProblem Problem, IReadOnlyList<Offer> Off
     public const int MostOffers = 4;
 }
 
-/// <summary>A reading that was worked out, and the choice that gives it without a question.</summary>
-internal sealed record Offer(string Meaning, ColumnChoice Choice, Answer Answer);
+/// <summary>A reading, and the choice that gives it without a question. It needs consent if no offer need be right.</summary>
+internal sealed record Offer(string Meaning, ColumnChoice Choice, Answer Answer, bool NeedsConsent = false);
 
 /// <summary>What a reading leads to, in words and in numbers. The first number says which answer is the largest.</summary>
 internal sealed record Answer(string Text, params double[] Numbers)

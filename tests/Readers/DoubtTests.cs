@@ -74,6 +74,21 @@ public sealed class DoubtTests : IDisposable
         AssertAsks(Slower, bridge, Doubt, "90656MB", "2947824MB");
     }
 
+    /// <summary>No size covers two years. And at this rate, 30 s and 40 s both fit the least size that PostgreSQL is advised.</summary>
+    [Fact]
+    public void Readings_with_the_same_size_are_no_question()
+    {
+        AssertSize("368MB", Run(_log, "host,start,end\na,2024-03-01 10:00:00,\nb,2026-03-03 10:00:00,2026-03-03 10:00:30\n"));
+        AssertSize("128MB", Run("--system postgres --write-rate 1MB/s --outages", "status,duration_s\ndown,30\ndegraded,40\n"));
+    }
+
+    [Fact]
+    public void Data_that_seem_wrong_get_no_command_that_is_said_to_fit()
+    {
+        MessageAssert.Names(Run(_log, "host,mean_duration_s\na,30\nb,40\n").Errors, "Run a command only if its reading is right:");
+        MessageAssert.Names(Run(_log, ChecksWithGap).Errors, "Run the command that fits:");
+    }
+
     [Fact]
     public void Small_rates_without_a_unit_may_be_kilobytes() => AssertAsks(
         _history, Table("time,write_rate", 30, row => $"{At(10 * row)},17900"), "\"write_rate\" has numbers without", "128MB", "3856MB");

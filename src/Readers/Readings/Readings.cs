@@ -58,6 +58,7 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
         // If there are too many offers, those that repeat the answer of an earlier one are dropped first.
         var (all, distinct) = (_offers.ConvertAll(one => one.Offer), DistinctOffers());
         List<Offer> shown = [.. distinct.Union(all).Take(FileQuestion.MostOffers).OrderBy(all.IndexOf).Select(WithColumn)];
+        shown = shown.ConvertAll(offer => offer with { NeedsConsent = !areAllKnown });
         return new() { Question = new(TextFile.Explain(asked, path), shown, HasMore: distinct.Count > FileQuestion.MostOffers) };
     }
 

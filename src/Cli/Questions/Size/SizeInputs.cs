@@ -8,7 +8,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Cli;
 
 /// <summary>One way to read the files of <c>size</c>: what it means, its answer, and the request that chooses it.</summary>
-internal sealed record SizeOffer(string Meaning, Answer Answer, SizeRequest Request);
+internal sealed record SizeOffer(string Meaning, Answer Answer, SizeRequest Request, bool NeedsConsent = false);
 
 /// <summary>The files of <c>size</c> have several readings with different answers.</summary>
 internal sealed class SizeQuestion(string doubt, IReadOnlyList<SizeOffer> offers, bool hasMore)
@@ -16,10 +16,14 @@ internal sealed class SizeQuestion(string doubt, IReadOnlyList<SizeOffer> offers
 {
     public IReadOnlyList<SizeOffer> Offers => offers;
 
+    /// <summary>The offer with the largest answer, if there is nothing to ask because all agree with it; otherwise null.</summary>
+    public SizeOffer? Agreed => !hasMore && offers.MaxBy(offer => offer.Answer.Numbers[0]) is { } largest
+        && offers.All(offer => !offer.NeedsConsent && offer.Answer.AgreesWith(largest.Answer)) ? largest : null;
+
     public SizeQuestion With(IEnumerable<SizeOffer> others) => new(doubt, [.. others], hasMore);
 
     private static string Text(string doubt, IReadOnlyList<SizeOffer> offers, bool hasMore) =>
-        $"{doubt}. Run the command that fits:"
+        $"{doubt}. Run {(offers.Any(offer => offer.NeedsConsent) ? "a command only if its reading is right" : "the command that fits")}:"
         + string.Concat(offers.Select(offer =>
             $"\n\n  Read {offer.Meaning}: {offer.Answer.Text}\n    {CommandText.Of(offer.Request.Words)}"))
         + (hasMore ? $"\n\nThere are more readings. To choose one, see {CommandText.Of("help", "size")}" : "");
@@ -75,7 +79,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
             return new(null, null, []);
         }
 
-        SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { Columns = offer.Choice });
+        SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { Columns = offer.Choice }, offer.NeedsConsent);
         var verdict = OutageLog.Decide(path, request.Columns, read => AnswerOf(request, read));
         if (verdict.IsDecided)
         {
@@ -96,7 +100,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
             return new(null, null, []);
         }
 
-        SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { WritesChoice = offer.Choice });
+        SizeOffer ToCommand(Offer one) => new(one.Meaning, one.Answer, request with { WritesChoice = one.Choice }, one.NeedsConsent);
         var choice = request.WritesChoice with { Spell = (option, value) => OutageLog.OnCommandLine($"writes-{option}", value) };
         choice = choice with { SegmentBytes = request.Cluster.System?.SegmentBytes ?? choice.SegmentBytes };
         var verdict = OutageLog.Guard(path, () => FileReader.ReadWrites(path, choice, one => AnswerOf(request, one, outageS)));
@@ -121,7 +125,8 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         }
         catch (SizeQuestion next)
         {
-            return next.Offers.Select(both => both with { Meaning = $"{offer.Meaning}, and the writes {both.Meaning}" });
+            return next.Offers.Select(both => new SizeOffer(
+                $"{offer.Meaning}, and the writes {both.Meaning}", both.Answer, both.Request, offer.NeedsConsent || both.NeedsConsent));
         }
     }
 

@@ -81,7 +81,7 @@ internal sealed class SizeVerb : Verb
             throw new UsageException("Add the rate at which the log grows. For example: --write-rate 20MB/s");
         }
 
-        var inputs = ReadOrAsk(request);
+        (var inputs, request) = ReadOrAsk(request);
         (var log, request) = (inputs.Log, request with { Cluster = request.Cluster with { History = inputs.History } });
         Explain(inputs, request, streams);
         var trials = new OutageTrials(request.Cluster);
@@ -139,16 +139,17 @@ internal sealed class SizeVerb : Verb
         return (outagesS, outages, forLog, answer);
     }
 
-    /// <summary>Readings are compared by quick estimates, but each offer shows the size that its command gives.</summary>
-    private static SizeInputs ReadOrAsk(SizeRequest request)
+    /// <summary>Readings are compared by quick estimates, and if those differ, by the sizes that their commands give.</summary>
+    private static (SizeInputs Inputs, SizeRequest Request) ReadOrAsk(SizeRequest request)
     {
         try
         {
-            return SizeInputs.Read(request);
+            return (SizeInputs.Read(request), request);
         }
         catch (SizeQuestion question) when ((request.Log ?? request.OutageText) is not null)
         {
-            throw question.With(question.Offers.Select(WithExactSize));
+            var exact = question.With(question.Offers.Select(WithExactSize));
+            return exact.Agreed is { } agreed ? (SizeInputs.Read(agreed.Request), agreed.Request) : throw exact;
         }
     }
 
@@ -158,15 +159,17 @@ internal sealed class SizeVerb : Verb
         var trials = new OutageTrials(offer.Request.Cluster with { History = inputs.History });
         var (today, unit, isDecimal) = ClusterOptions.ReadRetention(offer.Request.Retention, trials);
         var advice = new ClusterAdvice(trials, unit, isDecimal, today);
-        var answer = Solve(offer.Request, inputs.Log, advice, today).Answer;
+        var (_, outages, _, answer) = Solve(offer.Request, inputs.Log, advice, today);
         if (answer.Deciding is not { Bytes: var bytes })
         {
-            return offer;
+            return offer with { Answer = new(offer.Answer.Text, double.NaN) };
         }
 
         var decision = new ClusterAnswer(advice, answer.Lines, today, answer).Decision;
-        var size = unit.Text(decision?.Action == SizeAction.Raise ? decision.Bytes : bytes);
-        return offer with { Answer = offer.Answer with { Text = inputs.Log is { } log ? $"{size} for {SizeInputs.CountOf(log)}" : size } };
+        bytes = decision?.Action == SizeAction.Raise ? decision.Bytes : bytes;
+        var uncovered = outages.Curve.MostShare < 1 ? ", but no size covers them all" : "";
+        var text = unit.Text(bytes) + (inputs.Log is { } log ? $" for {SizeInputs.CountOf(log)}{uncovered}" : "");
+        return offer with { Answer = new(text, unit.RoundUp(bytes)) };
     }
 
     /// <summary>Reports how long a retention or a disk lasts, or how much WAL a rebuild needs.</summary>
