@@ -135,6 +135,22 @@ public sealed class CompareOptionTests : IDisposable
         Assert.Equal("mine", File.ReadAllText(_folder["out/comparison/comparison.csv.kept-1"]));
     }
 
+    /// <summary>A folder in the place of the page's temporary file fails the last write, as a full disk would.</summary>
+    [Fact]
+    [Heavy]
+    public void A_comparison_that_cannot_be_written_leaves_the_earlier_one_whole()
+    {
+        TestCli.Expect(ExitCode.Done, [.. Run, "--compare", "outage"]);
+        string[] Files() => [.. Directory.GetFiles(_folder["out/comparison"]).Where(path => Path.GetFileName(path) != AnswerFolder.ListName)
+            .Order(StringComparer.Ordinal).Select(SharedFile.Sha256Of)];
+        var before = Files();
+        Directory.CreateDirectory(_folder["out/comparison/.index.html.tmp"]);
+
+        TestCli.Expect(ExitCode.Usage, "report", _folder["out"], "--compare", _rates);
+        Assert.Equal(4, before.Length);
+        Assert.Equal(before, Files());
+    }
+
     [Fact]
     [Heavy]
     public void Plan_includes_the_time_of_the_comparison() => Assert.Matches(

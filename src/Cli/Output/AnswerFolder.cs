@@ -43,20 +43,34 @@ internal sealed class AnswerFolder(string folder, Streams streams)
     }
 
     /// <exception cref="StorageException">It cannot be written.</exception>
-    public void Write(string name, byte[] content)
-    {
-        var (path, line) = (Path.Combine(folder, name), LineOf(Convert.ToHexStringLower(SHA256.HashData(content)), name));
-        string? found = LineOfFile(name);
-        bool isForeign = found is not null && found != line && !Lines.Contains(found);
+    public void Write(string name, byte[] content) => Write([(name, content)], stale: []);
 
-        // Both the old and the new content are listed, so the file is recognised whenever a kill comes.
-        Lines.RemoveAll(other => other == line || (other != found && other.EndsWith(LineOf("", name), StringComparison.Ordinal)));
-        Lines.Add(line);
-        Create(folder);
-        AtomicFile.Write(ListPath, Encoding.UTF8.GetBytes(string.Concat(Lines.Select(one => $"{one}\n"))));
-        if (!isForeign || SkippedFiles.Try(() => SetAside(path)))
+    /// <summary>Puts all files on the disk before it removes the stale ones or replaces any, so a full disk loses nothing.</summary>
+    /// <exception cref="StorageException">One cannot be written.</exception>
+    public void Write(IEnumerable<(string Name, byte[] Content)> files, IEnumerable<string> stale)
+    {
+        List<(string Name, string Path, AtomicFile File)> staged = [];
+        try
         {
-            OutputFile.Write(path, content, streams, ListsFiles);
+            foreach (var (name, content) in files)
+            {
+                var path = Path.Combine(folder, name);
+                AddToList(name, content);
+                staged.Add((name, path, OutputFile.Begin(path)));
+                staged[^1].File.Append(content);
+                staged[^1].File.Flush();
+            }
+
+            stale.ToList().ForEach(RemoveIfOurs);
+            foreach (var (name, path, file) in staged)
+            {
+                var isFree = !File.Exists(path) || IsOurs(name) || SkippedFiles.Try(() => SetAside(path));
+                streams.Say(isFree && SkippedFiles.Try(file.Publish) && ListsFiles ? [$"wrote {path}"] : []);
+            }
+        }
+        finally
+        {
+            staged.ForEach(one => one.File.Dispose());
         }
     }
 
@@ -74,6 +88,16 @@ internal sealed class AnswerFolder(string folder, Streams streams)
     }
 
     private static void Create(string folder) => StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
+
+    /// <summary>Both the old and the new content are listed, so the file is recognised whenever a kill comes.</summary>
+    private void AddToList(string name, byte[] content)
+    {
+        var (found, line) = (LineOfFile(name), LineOf(Convert.ToHexStringLower(SHA256.HashData(content)), name));
+        Lines.RemoveAll(other => other == line || (other != found && other.EndsWith(LineOf("", name), StringComparison.Ordinal)));
+        Lines.Add(line);
+        Create(folder);
+        AtomicFile.Write(ListPath, Encoding.UTF8.GetBytes(string.Concat(Lines.Select(one => $"{one}\n"))));
+    }
 
     private string? LineOfFile(string name)
     {

@@ -42,21 +42,17 @@ internal static class OutputFile
 
     /// <summary>Writes a file, creating its folder if needed, and prints its path.</summary>
     /// <exception cref="StorageException">It cannot be written.</exception>
-    public static void Write(string path, byte[] content, Streams streams, bool isListed = true)
+    public static void Write(string path, byte[] content, Streams streams) => WriteInPieces(path, append =>
     {
-        Prepare(path);
-        if (SkippedFiles.Try(() => AtomicFile.Write(path, content)) && isListed)
-        {
-            streams.Say($"wrote {path}");
-        }
-    }
+        append(content);
+        return content.Length;
+    }, streams);
 
     /// <summary>Writes a file that may be too large for memory, and returns the result of the work that fills it.</summary>
     /// <inheritdoc cref="Write"/>
     public static TResult WriteInPieces<TResult>(string path, Func<Action<ReadOnlySpan<byte>>, TResult> fill, Streams streams)
     {
-        Prepare(path);
-        using var file = AtomicFile.Create(path);
+        using var file = Begin(path);
         var result = fill(file.Append);
         file.Flush();
         if (SkippedFiles.Try(file.Publish))
@@ -76,10 +72,12 @@ internal static class OutputFile
         return Encoding.UTF8.GetBytes(text.ToString());
     }
 
-    private static void Prepare(string path)
+    /// <summary>Starts a file under its temporary name, creating its folder if needed.</summary>
+    public static AtomicFile Begin(string path)
     {
         CommandFiles.Current.Writes(path);
         var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         StorageException.Guard(folder, () => FolderFlush.Create(folder));
+        return AtomicFile.Create(path);
     }
 }

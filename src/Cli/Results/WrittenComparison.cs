@@ -133,21 +133,13 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         var pictures = request.Slides ? Draw(comparison) : [];
         using var taken = ReportLock.Take(layout, () => streams.Say($"Waiting for another process that writes in {layout.Root}"), stop);
         var folder = new AnswerFolder(layout.ComparisonFolder, streams) { ListsFiles = request.Verbose };
+        var page = Encoding.UTF8.GetBytes(ComparisonPage.Write(comparison, pictures.GetValueOrDefault(ComparisonPage.SvgName)));
+        var csv = OutputFile.BytesOf(comparison.ForFile.WriteCsv);
 
-        // After a kill or a full disk, no picture of an earlier question may lie beside the new table.
-        foreach (var name in _pictureNames.Append(ComparisonPage.FileName))
-        {
-            folder.RemoveIfOurs(name);
-        }
-
-        folder.Write(_csvName, OutputFile.BytesOf(comparison.ForFile.WriteCsv));
-        foreach (var (name, content) in pictures)
-        {
-            folder.Write(name, content);
-        }
-
-        var page = ComparisonPage.Write(comparison, pictures.GetValueOrDefault(ComparisonPage.SvgName));
-        folder.Write(ComparisonPage.FileName, Encoding.UTF8.GetBytes(page));
+        // After a kill, no picture of an earlier question may lie beside the new table.
+        folder.Write(
+            [(_csvName, csv), .. pictures.Select(picture => (picture.Key, picture.Value)), (ComparisonPage.FileName, page)],
+            stale: [.. _pictureNames, ComparisonPage.FileName]);
     }
 
     private Dictionary<string, byte[]> Draw(IComparison comparison)
