@@ -27,6 +27,7 @@ public sealed class GoalOptionTests : IDisposable
     [InlineData("outage", "no_rebuild=90%", "no_rebuild takes > or >=")]
     [InlineData("outage", "lost_writes<0%", "Did you mean \"lost_writes=0%\"?")]
     [InlineData("outage", "rebuilt<5% no_rebuild>90%", "no rebuild has two goals")]
+    [InlineData("outage", "write_stall<0.00001%", "Allow a larger share, or run with --count 30M")]
     [InlineData("", "rebuilt<5%", "name the key to search")]
     [InlineData("protocol", "rebuilt<5%", "name the key to search")]
     [InlineData("outage replicas", "rebuilt<5%", "one key at a time")]

@@ -19,7 +19,7 @@ internal interface IComparison
     /// <summary>What follows the table, a line each.</summary>
     List<string> Notes { get; }
 
-    List<string> Warnings { get; }
+    List<string> Warnings => [];
 
     IReadOnlyList<DefaultNotice> Defaults => [];
 

@@ -28,12 +28,6 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
     public bool IsMet => Rows.Exists(row => row is { Kind: GoalRowKind.Version, IsMet: true });
 
-    public List<string> Warnings => Scenarios >= Question.NeededScenarios ? [] :
-    [
-        $"{NumberText.Counted(Scenarios, "scenario")} cannot confirm a share of {NumberText.ExactPercent(Question.RarestShare)}. "
-            + $"That needs --count {Units.Format(NumberText.TwoDigits(Question.NeededScenarios), UnitKind.Count)}",
-    ];
-
     public List<string> Notes => [.. OnMisses(), .. OnAny(), .. OnStranding(), .. OnLostWrites(), .. OnKey()];
 
     public List<string> AllNotes => [.. Notes, ComparedCluster.Describe(Sweep, Question)];

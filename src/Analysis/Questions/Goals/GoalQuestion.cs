@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -27,8 +28,6 @@ internal sealed record GoalQuestion : ComparisonQuestion
     /// <summary>The smallest share that a goal allows, other than 0. It is 1 if there is none.</summary>
     public double RarestShare => Goals.Select(goal => goal.AllowedShare).Where(share => share > 0).Append(1).Min();
 
-    public double NeededScenarios => Math.Ceiling(_leastCases / RarestShare);
-
     public double WantedScenarios => Math.Round(_wantedCases / RarestShare);
 
     /// <summary>What <c>--compare</c> and <c>--goal</c> ask. Without goals, that is a plain comparison or nothing.</summary>
@@ -54,16 +53,25 @@ internal sealed record GoalQuestion : ComparisonQuestion
                 $"{twice.Heading} has two goals. Keep the stricter one",
             _ => null,
         };
-        return problem is null ? new GoalQuestion(question!, goals) : throw Goal.Refusal(problem);
+        var search = problem is null ? new GoalQuestion(question!, goals) : throw Goal.Refusal(problem);
+        return search.WhyTooRare(sweep) is { } tooRare ? throw Goal.Refusal(tooRare) : search;
     }
 
     /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a small config or a rare share.</summary>
-    public int SizeFor(SweepConfig sweep, long swept)
-    {
-        var most = Math.Clamp(sweep.Count, _mostAddedScenarios, _mostScenarios);
-        return (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, most));
-    }
+    public int SizeFor(SweepConfig sweep, long swept) =>
+        (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, MostFor(sweep)));
 
     /// <summary>How many of these the safety test takes, whose trials are slower.</summary>
     public int TestSizeFor(int scenarios) => (int)Math.Min(scenarios, Math.Max(WorkBudget.Scenarios, WantedScenarios));
+
+    private static long MostFor(SweepConfig sweep) => Math.Clamp(sweep.Count, _mostAddedScenarios, _mostScenarios);
+
+    private string? WhyTooRare(SweepConfig sweep)
+    {
+        var needed = Math.Round(_leastCases / RarestShare);
+        var count = Units.Format(needed, UnitKind.Count);
+        return needed <= MostFor(sweep) ? null
+            : $"{NumberText.Counted(MostFor(sweep), "scenario")} cannot confirm a share of {NumberText.ExactPercent(RarestShare)}. "
+                + $"Allow a larger share{(needed <= _mostScenarios ? $", or run with --count {count}" : "")}";
+    }
 }
