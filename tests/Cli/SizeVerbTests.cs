@@ -56,7 +56,7 @@ public sealed class SizeVerbTests
         Assert.StartsWith(
             """
             Raise the retention from 100 MB to 602 MB to avoid a rebuild after any of the 4 outages in log.csv.
-            The log has 4 outages: the median lasts 40 s, and the longest 10 min.
+            The log has 4 outages: the median lasts 35 s, and the longest 10 min.
             The catch-up takes up to 2.52 min.
             Without the longest outage, 41.1 MB of WAL is enough.
             With 95 % confidence, this size covers at least 47 % of future outages. A reliable size for 99 % needs a log of 299 outages.

@@ -90,6 +90,10 @@ public sealed class DoubtTests : IDisposable
     }
 
     [Fact]
+    public void The_median_of_two_outages_lies_between_them() =>
+        Assert.Matches(@"the median lasts 40\ss, and the longest 50\ss", Run(_log, "duration_s\n30\n50\n").Output);
+
+    [Fact]
     public void Small_rates_without_a_unit_may_be_kilobytes() => AssertAsks(
         _history, Table("time,write_rate", 30, row => $"{At(10 * row)},17900"), "\"write_rate\" has numbers without", "128MB", "3856MB");
 

@@ -48,7 +48,7 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
 
             if (Log is { Values: [_, ..] lengthsS })
             {
-                var median = SizeText.Duration(lengthsS.Order().ElementAt(lengthsS.Count / 2));
+                var median = SizeText.Duration(lengthsS.Order().Skip((lengthsS.Count - 1) / 2).Take(2 - (lengthsS.Count % 2)).Average());
                 var longest = SizeText.Duration(lengthsS.Max());
                 parts.Add(lengthsS.Count == 1
                     ? $"The log has one outage, of {longest}."
