@@ -29,7 +29,7 @@ public sealed class GoalOptionTests : IDisposable
     [InlineData("outage", "rebuilt<5% no_rebuild>90%", "no rebuild has two goals")]
     [InlineData("outage", "write_stall<0.00001%", "Allow a larger share, or run with --count 30M")]
     [InlineData("", "rebuilt<5%", "name the key to search")]
-    [InlineData("protocol", "rebuilt<5%", "name the key to search")]
+    [InlineData("protocol", "rebuilt<5%", "answers for each version anyway")]
     [InlineData("outage replicas", "rebuilt<5%", "one key at a time")]
     [InlineData("durability", "rebuilt<5%", "durability takes words")]
     [InlineData("rebuild_tail", "rebuilt<5%", "rebuild_tail takes words")]

@@ -97,7 +97,8 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
 
         var allOrNone = Measure.IsMoreBetter ? "every scenario" : "no scenario";
         var length = Measure == TableMeasure.WriteStall ? " of over a minute" : "";
-        return $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of scenarios")}";
+        return Measure == TableMeasure.NeverRecovers && AllowedShare == 0 ? "every replica recovers"
+            : $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of scenarios")}";
     }
 
     private static UnitKind KindOf(AxisUnit unit) => unit == AxisUnit.Seconds ? UnitKind.Duration : UnitKind.Size;

@@ -44,7 +44,8 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             };
             foreach (var goal in Question.Goals)
             {
-                columns.Add(goal.Measure.Key, $"{goal.Measure.Heading} there", row => new(goal.Format(WorstIn(row, goal.Measure))));
+                string TextOf(GoalRow row) => IsIdle(row, goal) ? "–" : goal.Format(WorstIn(row, goal.Measure));
+                columns.Add(goal.Measure.Key, $"{goal.Measure.Heading} there", row => new(TextOf(row)));
             }
 
             foreach (var measure in TableMeasure.OfAnswer.Where(measure => Rows.Exists(row => IsCost(row, measure))))
@@ -105,6 +106,10 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     public static double WorstIn(GoalRow row, TableMeasure measure) =>
         row.Search.Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
 
+    /// <summary>Whether a goal is about recoveries, and there are none.</summary>
+    private static bool IsIdle(GoalRow row, Goal goal) =>
+        !goal.IgnoresStranding && row.Search.Shown.TrueForAll(shown => shown[TableMeasure.MeanRecovery] == 0);
+
     private bool IsCost(GoalRow row, TableMeasure measure)
     {
         if (!measure.IsShare || !row.IsMet || Question.Goals.Exists(goal => goal.Measure == measure))
@@ -121,7 +126,9 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     private IEnumerable<string> OnMisses()
     {
         var key = Question.Setting.Key;
-        var missed = Rows.Where(row => !row.IsMet).ToLookup(row => row.BestValue is { } best ? SpecText.Spaced(best) : "", row => row.Name);
+        static string PlaceOf(GoalRow row) => row.BestValue is not { } best ? "" : best == row.Search.Values[0] ? "its lowest value"
+            : SpecText.Spaced(best) + (row.Search.Best.Contains(row.Search.Values[0]) ? " or less" : "");
+        var missed = Rows.Where(row => !row.IsMet).ToLookup(PlaceOf, row => row.Name);
         var places = missed.Where(same => same.Key.Length > 0).Select(same => $"at {same.Key} under {DisplayText.Listed(same)}").ToList();
         if (places.Count > 0)
         {
@@ -131,6 +138,11 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         if (missed.Contains(""))
         {
             yield return $"{key} makes no clear difference under {DisplayText.Listed(missed[""])}.";
+        }
+
+        if (Rows.Exists(row => Question.Goals.Exists(goal => IsIdle(row, goal))))
+        {
+            yield return "– no replica falls behind, so the goal is not put to the test";
         }
 
         if (TableMeasure.OfAnswer.Any(measure => Rows.Exists(row => IsCost(row, measure))))

@@ -43,7 +43,8 @@ internal sealed record GoalQuestion : ComparisonQuestion
 
         var problem = question?.Keys switch
         {
-            null or [] => $"name the key to search, as in {CompareTerm.Option} retention_bytes",
+            [] => $"it searches a number, and answers for each version anyway. Name one, as in {CompareTerm.Option} retention_bytes",
+            null => $"name the key to search, as in {CompareTerm.Option} retention_bytes",
             [_, _, ..] => "it searches one key at a time. Give the other a value with --set",
             [var key] when key.Parameter is null || Units.Words(key.Parameter.Unit).Length > 0 =>
                 $"it searches numbers, and {key.Name} takes words. Leave out {Goal.Option} to compare them",

@@ -128,6 +128,20 @@ public sealed class GoalAnswerTests
     }
 
     [Fact]
+    public void Without_outages_a_goal_on_recoveries_gets_a_dash()
+    {
+        var answer = Ask("retention_bytes v2 outages=0", "no_rebuild>90%", "not_recovered=0");
+
+        Assert.EndsWith("and every replica recovers.", answer.Title, StringComparison.Ordinal);
+        MessageAssert.Names(TextOf(answer), "V2 any – –");
+        MessageAssert.Names(string.Concat(answer.Notes), "no replica falls behind");
+    }
+
+    [Fact]
+    public void A_best_value_at_the_low_end_is_not_given_as_an_optimum() =>
+        MessageAssert.Names(string.Concat(Ask("write_rate v2", "recovery_p99<1us").Notes), "KiB/s or less under V2");
+
+    [Fact]
     public void A_key_that_other_settings_pin_is_refused()
     {
         const string Pinned = "checkpoint_window v2 snapshot_lag=123MiB checkpoint_window=123MiB wal_capacity_bytes=123MiB";
