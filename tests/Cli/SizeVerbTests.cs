@@ -27,8 +27,8 @@ public sealed class SizeVerbTests
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         $"""
         More WAL does not help V2. The replica replays 22 MB/s while 20 MB/s is written. {Rebuilds}
-        Raise max_rounds from 32 to 85. {Then} The catch-up takes 6.84 min. Also set reservation_ttl to 6.92min (default 5min).
-        With max_rounds at 32, replay has to reach 25.8 MB/s. {Then} The catch-up takes 2.37 min.
+        Raise max_rounds from 32 to 85. {Then} The catch-up takes 410 s. Also set reservation_ttl to 6.92min (default 5min).
+        With max_rounds at 32, replay has to reach 25.8 MB/s. {Then} The catch-up takes 142 s.
 
         Assumed: steady writes of 20 MB/s (4.88k entries of 4 KiB a second). Replay runs at 22 MB/s. {Margin}
         This is for WalSweep's V2. {Link} For a real server, add --system postgres, redis, valkey or galera.
@@ -57,7 +57,7 @@ public sealed class SizeVerbTests
             """
             Raise the retention from 100 MB to 602 MB to avoid a rebuild after any of the 4 outages in log.csv.
             The log has 4 outages: the median lasts 35 s, and the longest 10 min.
-            The catch-up takes up to 2.52 min.
+            The catch-up takes up to 151 s.
             Without the longest outage, 41.1 MB of WAL is enough.
             With 95 % confidence, this size covers at least 47 % of future outages. A reliable size for 99 % needs a log of 299 outages.
             At 8 outages a month, expect up to 4.24 rebuilds a month.
@@ -102,7 +102,7 @@ public sealed class SizeVerbTests
             Keep 244 MiB of WAL to avoid a rebuild after 2 of the 3 outages in log.csv.
             The log has 3 outages: the median lasts 50 s, and the longest 1.66 h.
             The catch-up takes up to 13.7 s.
-            More WAL does not help V2.1. After an outage of more than 4.34 min it rebuilds, because it expects that to be faster.
+            More WAL does not help V2.1. After an outage of more than 260 s it rebuilds, because it expects that to be faster.
             At 3 outages a month, expect 1 rebuild a month.
             """,
             output.ReplaceLineEndings("\n"), StringComparison.Ordinal);

@@ -67,8 +67,10 @@ internal static class SizeText
     /// <summary>Whether a size from the user is round in powers of ten.</summary>
     public static bool IsDecimal(double bytes) => IsDecimal(InConfig(bytes));
 
-    /// <summary>A time for people, rounded down.</summary>
-    public static string Duration(double seconds) => UnitText.TimeRoundedDown(seconds);
+    /// <summary>A time for people, rounded down. Under ten minutes, they say 200 s and not 3.33 min.</summary>
+    public static string Duration(double seconds) => Math.Floor(seconds + _rounding) is >= 60 and < 600 and var whole
+        ? UnitText.Of(whole, [whole % 60 == 0 ? (60, "min") : (1, "s")], UnitText.Space)
+        : UnitText.TimeRoundedDown(seconds);
 
     private static (string Number, string Unit) Round(double bytes, bool isDecimal)
     {

@@ -17,7 +17,7 @@ public sealed class DeviceSizeTests
     {
         var lines = Lines($"{Cluster} --outage 40s --retention 256MB");
         Assert.Matches("^Raise the WAL device's size from 256 Mi?B to 821 MB to avoid a rebuild after an outage of 40 s", lines[0]);
-        Assert.StartsWith("After an outage of more than 4.33 min, V2.2 may rebuild", lines[2], StringComparison.Ordinal);
+        Assert.StartsWith("After an outage of more than 260 s, V2.2 may rebuild", lines[2], StringComparison.Ordinal);
         Assert.StartsWith("Today's WAL device of 256 MB covers an outage of up to 11.7 s", lines[3], StringComparison.Ordinal);
 
         var json = Json($"{Cluster} --outage 40s");
@@ -30,15 +30,15 @@ public sealed class DeviceSizeTests
     [Fact]
     public void No_device_helps_where_a_copy_is_faster() => Assert.Equal(
         [
-            "More WAL does not help V2.2. After an outage of more than 4.33 min it rebuilds, because it expects that to be faster.",
-            "For outages of up to 4.33 min, a WAL device of 4.87 GiB is enough.",
+            "More WAL does not help V2.2. After an outage of more than 260 s it rebuilds, because it expects that to be faster.",
+            "For outages of up to 260 s, a WAL device of 4.87 GiB is enough.",
         ],
         Lines($"{Cluster} --outage 10h")[..2]);
 
     /// <summary>Writes are paced to 7.5 MB/s. So 820 MB take 109 s, in which 62.5 % of the writes are held back.</summary>
     [Fact]
     public void The_answer_says_how_much_pacing_slows_writes() => Assert.EndsWith(
-        "as much as a write stall of 1.13 min.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
+        "as much as a write stall of 68 s.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
 
     /// <summary>A quarter of the writes is 5 MB/s, which may be 90 % of the catch-up rate.</summary>
     [Fact]

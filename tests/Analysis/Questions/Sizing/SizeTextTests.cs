@@ -35,6 +35,8 @@ public sealed class SizeTextTests
     [InlineData(1.299, "1.29 s")]
     [InlineData(59.99, "59.9 s")]
     [InlineData(60, "1 min")]
+    [InlineData(120.9, "2 min")]
+    [InlineData(200.9, "200 s")]
     [InlineData(4066, "1.12 h")]
     [InlineData(86_399, "23.9 h")]
     [InlineData(1e12, "11574074 d")]

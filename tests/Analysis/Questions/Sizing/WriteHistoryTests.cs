@@ -67,7 +67,7 @@ public sealed class WriteHistoryTests : IDisposable
         Assert.Equal("Raise the retention from 10 GB to 72.1 GB to avoid a rebuild after an outage of 1 h, whenever it starts.", lines[0]);
         Assert.EndsWith("The worst start is 2026-03-03 06:00:00.", lines[2], StringComparison.Ordinal);
         Assert.Equal("The history has writes of 907 kB/s on average, and 20 MB/s at the peak.", lines[1]);
-        Assert.StartsWith("Today's 10 GB covers an outage of up to 8.31 min", lines[3], StringComparison.Ordinal);
+        Assert.StartsWith("Today's 10 GB covers an outage of up to 498 s", lines[3], StringComparison.Ordinal);
         Assert.StartsWith(
             "Read \"wal (B/s)\" as rates: 2 d from 2026-03-02 00:00:00, with its peak for 1 h from 2026-03-03 06:00:00.",
             lines[5],
