@@ -47,17 +47,18 @@ internal readonly record struct Period(double LengthS, int Order)
     public static bool SpansClockChange(double lengthS, long start, long end) =>
         Math.Abs(Math.Abs(lengthS - SecondsOf(end - start)) - TimeSpan.SecondsPerHour) <= 60 && LocalTimes.Changing(start, end) is not null;
 
-    /// <summary>Joins the periods of each host that touch or overlap. The result is in the order of the log.</summary>
-    public static List<Period> Join(IEnumerable<Period> periods, Func<Period, int> hostOf)
+    /// <summary>Joins the periods of each host that touch or overlap, in place. The result is in the order of the log.</summary>
+    public static List<Period> Join(List<Period> periods, Func<Period, int> hostOf)
     {
-        var joined = new List<Period>();
-        foreach (var next in periods.OrderBy(hostOf).ThenBy(period => period.StartTicks))
+        periods.Sort((one, other) => (hostOf(one), one.StartTicks, one.Order).CompareTo((hostOf(other), other.StartTicks, other.Order)));
+        var count = 0;
+        foreach (var next in CollectionsMarshal.AsSpan(periods))
         {
-            if (joined is [.., var last] && next.Host >= 0 && hostOf(next) == hostOf(last) && last.Reaches(next))
+            if (count > 0 && periods[count - 1] is var last && next.Host >= 0 && hostOf(next) == hostOf(last) && last.Reaches(next))
             {
                 var end = Math.Max(last.EndTicks, next.EndTicks);
                 var lengthS = Math.Max(SecondsOf(end - last.StartTicks), Math.Max(last.LengthS, next.LengthS));
-                joined[^1] = last with
+                periods[count - 1] = last with
                 {
                     EndTicks = end,
                     LengthS = lengthS,
@@ -68,12 +69,13 @@ internal readonly record struct Period(double LengthS, int Order)
             }
             else
             {
-                joined.Add(next);
+                periods[count++] = next;
             }
         }
 
-        joined.Sort((one, other) => one.Order.CompareTo(other.Order));
-        return joined;
+        CollectionsMarshal.SetCount(periods, count);
+        periods.Sort((one, other) => one.Order.CompareTo(other.Order));
+        return periods;
     }
 
     /// <summary>

@@ -241,13 +241,14 @@ internal sealed class PeriodReader
             return _periods;
         }
 
+        var ofSources = _hosts.IsUnclear ? Period.Join([.. _periods], period => period.Source).Count : 0;
         var joined = Period.Join(_periods, period => period.Host);
         if (_columns.AreUptimes)
         {
             return Gaps(joined);
         }
 
-        if (_hosts.IsUnclear && Period.Join(_periods, period => period.Source).Count != joined.Count)
+        if (_hosts.IsUnclear && ofSources != joined.Count)
         {
             return _hosts.Question();
         }
@@ -273,7 +274,7 @@ internal sealed class PeriodReader
             : choice with { Column = _table.KeyOf(_columns.Length), Start = null, End = null };
         string[] notes =
         [
-            .. _columns.Notes, .. NotesOnColumns(), .. _cells.Notes, .. _remarks.AccountFor(_request, _periods.Count),
+            .. _columns.Notes, .. NotesOnColumns(), .. _cells.Notes, .. _remarks.AccountFor(_request, _periods.Sum(one => one.Pieces)),
             .. Period.DescribeJoined(outages, "rows", _hosts?.Names ?? ""), .. _remarks.Notes,
         ];
         var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(SourceOf(outage), outage.LengthS));

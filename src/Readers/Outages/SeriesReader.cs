@@ -105,7 +105,7 @@ internal sealed class SeriesReader
         var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(_times.Spell(outage.StartTicks), outage.LengthS));
         var choice = _table.Choice with { Time = _table.KeyOf(_time.Column), Gaps = gaps, CheckEvery = checkEvery };
         var changes = choice.Zone is null && _times.AreLocal ? Period.ClockChanges(outages) : [];
-        var sources = outages.Count < found.Outages.Count ? _hosts.DoubtsOnServices() : [];
+        var sources = outages.Exists(outage => outage.Pieces > 1) ? _hosts.DoubtsOnServices() : [];
         return new ObservedValues(outages.ConvertAll(outage => outage.LengthS), Name, choice, notes, [.. first])
         {
             Doubts = [.. changes, .. found.Doubts(_times, choice), .. _doubts, .. sources],

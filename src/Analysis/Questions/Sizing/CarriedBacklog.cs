@@ -20,7 +20,7 @@ internal sealed class CarriedBacklog
     public CarriedBacklog(OutageTrials trials, ObservedValues log)
     {
         (_trials, _log) = (trials, log);
-        _links = [.. Enumerable.Range(0, log.Values.Count).Select(Alone)];
+        _links = Array.ConvertAll([.. Enumerable.Range(0, log.Values.Count)], Alone);
         if (trials.ReplayBytesPerS <= trials.WriteBytesPerS)
         {
             // Not even one outage ends by replay alone.

@@ -24,7 +24,7 @@ internal sealed class SizedOutages
         _all = all;
         var obstacles = Uncovered.CountBy(outage => outage.Obstacle);
         var tooLong = all.Count(outage => outage.IsTooLong);
-        Curve = new(version, [.. all.Select(outage => outage.Bytes)], obstacles.ToDictionary()) { TooLong = tooLong };
+        Curve = new(version, Array.ConvertAll(all, outage => outage.Bytes), obstacles.ToDictionary()) { TooLong = tooLong };
     }
 
     public RetentionCurve Curve { get; }
@@ -40,7 +40,7 @@ internal sealed class SizedOutages
     {
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
         var outages = trials.Cluster.History is null
-            ? [.. outagesS.Select(lengthS => new SizedOutage(lengthS))]
+            ? Array.ConvertAll([.. outagesS], lengthS => new SizedOutage(lengthS))
             : Starts(trials, outagesS, carried, options);
         var tolerance = outages.Length > _coarseAboveOutages ? 1.0 / 512 : trials.Cluster.History is null ? 0 : 1e-5;
         if (outages is [var only])
@@ -69,11 +69,11 @@ internal sealed class SizedOutages
     /// <summary>The covered outage that needs the most WAL, combined with the longest covered catch-up.</summary>
     public SizedOutage Deciding(double retentionBytes)
     {
-        var covered = _all.Where(outage => outage.Bytes <= retentionBytes).ToList();
+        var covered = _all.Where(outage => outage.Bytes <= retentionBytes);
 
         // Among equal starts, the exact one from LikelyWorstStarts comes last.
         var most = covered.Max(outage => outage.Bytes);
-        var deciding = covered.FindLast(outage => outage.Bytes >= most * (1 - 1e-4));
+        var deciding = covered.Last(outage => outage.Bytes >= most * (1 - 1e-4));
         return deciding with
         {
             Bytes = most,
