@@ -11,7 +11,7 @@ internal static class MessageAssert
         Assert.NotEmpty(facts);
         foreach (string fact in facts)
         {
-            Assert.True(message.Contains(fact, StringComparison.Ordinal), $"expected \"{fact}\" in:\n{message}");
+            Assert.True(Regex.IsMatch(message, Literal(fact)), $"expected \"{fact}\" in:\n{message}");
         }
     }
 
@@ -42,5 +42,8 @@ internal static class MessageAssert
         }
     }
 
-    private static string ExpressionFor(string pattern) => string.Join(".*", pattern.Split('…').Select(Regex.Escape));
+    private static string ExpressionFor(string pattern) => string.Join(".*", pattern.Split('…').Select(Literal));
+
+    /// <summary>A space also matches a no-break space.</summary>
+    private static string Literal(string text) => string.Join("[ \u00a0]", text.Split(' ').Select(Regex.Escape));
 }

@@ -1,58 +1,50 @@
+using SkiaSharp;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Slides;
 
-/// <summary>A report's deck: the answer, and then the slides of its sections. It is one PDF, and a PNG file for each picture.</summary>
+/// <summary>A report's deck: the slides of its sections, as one PDF and as a PNG file each.</summary>
 internal static class ReportSlides
 {
     internal const string ReviewFile = SlideLinks.Deck;
 
-    /// <summary>The slides in order, each with the name of its PNG file. A table has none.</summary>
-    internal static List<(string? File, Slide Slide)> Of(SweepReport report)
+    /// <summary>Pixels of a slide for each pixel of the page.</summary>
+    private const float _scale = 3;
+
+    /// <summary>Above and below the picture.</summary>
+    private const float _gapPx = 18;
+
+    internal static List<DeckSlide> DeckOf(SweepReport report) =>
+        [.. report.Sections().Select(section => section.Slide).OfType<DeckSlide>()];
+
+    /// <summary>A long title or line takes room from the picture, because no text may get smaller.</summary>
+    internal static Slide Of(DeckSlide slide)
     {
-        // Wait for the sections here, so that no pool thread has to.
-        List<SlideContent> contents = [.. report.Sections().SelectMany(section => section.Slides)];
-        var slides = InParallel.Map(contents, content => SlideOf(content, report.Findings()));
-        List<(string? File, Slide Slide)> deck = [.. contents.Select(FileOf).Zip(slides)];
-        return StorySlides.Answer(report) is { } answer ? [(null, answer), .. deck] : deck;
+        void DrawPicture(SKCanvas canvas, SKRect box)
+        {
+            box.Inflate(0, -_gapPx);
+            DiagramPlot.Draw(new PictureFigure(slide, box.Width / _scale, box.Height / _scale), canvas, box.Location, _scale);
+        }
+
+        return new(slide.Title, Origin: "", DrawPicture) { Caption = slide.Line, TitleLines = 3, CaptionLines = 3 };
     }
 
     /// <summary>The files, each with its name.</summary>
     internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report)
     {
-        var deck = Of(report);
-        List<SlideFile> files = [];
+        // Wait for the sections here, so that no pool thread has to.
+        var deck = DeckOf(report);
+        List<SlideFile> files = [.. deck.Select(slide => new SlideFile($"slide-{slide.Name}.png", Of(slide).ToPng))];
         if (deck.Count > 0)
         {
-            files.Add(new(ReviewFile, () => Slide.ToPdf(report.Findings().Config.Title, deck.ConvertAll(one => one.Slide))));
-        }
-
-        foreach (var (name, slide) in deck)
-        {
-            if (name is not null)
-            {
-                files.Add(new(name, slide.ToPng));
-            }
+            files.Insert(0, new(ReviewFile, () => Slide.ToPdf(report.Findings().Config.Title, deck.Select(Of))));
         }
 
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
-
-    private static string? FileOf(SlideContent content) => content.Name is null ? null : $"slide-{content.Name}.png";
-
-    private static Slide SlideOf(SlideContent content, SweepFindings findings) => content switch
-    {
-        TableContent table => StorySlides.Table(table, findings),
-        ChartsContent charts => BoundarySlide.Of(charts.Row, charts.Origin),
-        LossContent loss => StorySlides.Loss(loss.Story),
-        StepsContent steps => StorySlides.Steps(steps.Chart),
-        RegionContent region => MapSlide.Of(region.Chart),
-        ClusterContent cluster => MapSlide.Of(cluster.Row),
-        RightChoiceContent choice => MapSlide.Of(choice.Map),
-        _ => throw new ArgumentException($"No slide can draw a {content.GetType().Name}.", nameof(content)),
-    };
 
     private sealed record SlideFile(string Name, Func<byte[]> Draw);
 }

@@ -97,7 +97,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
         }
 
         var (lines, linePx) = (text.Length == 0 ? [] : font.Wrap(text, WidthPx - (2 * MarginPx), CaptionLines), 1.35f * font.SizePx);
-        var top = Size.Height - MarginPx - (lines.Count * linePx);
+        var top = Size.Height - (Origin.Length == 0 ? MarginPx / 2 : MarginPx) - (lines.Count * linePx);
         foreach (var (index, line) in lines.Index())
         {
             font.Draw(canvas, line, MarginPx, top + (index * linePx) + font.SizePx);
@@ -117,8 +117,8 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 /// <summary>Sizes and colours of all slides. Text stays legible at a third of the size.</summary>
 internal static class SlideTheme
 {
-    internal const float TitleSizePx = 58;
-    internal const float TextSizePx = 34;
+    internal const float TitleSizePx = 60;
+    internal const float TextSizePx = 36;
     internal const float OriginSizePx = 24;
 
     internal static SKColor Ink { get; } = SKColor.Parse(Palette.Ink(isDark: false));

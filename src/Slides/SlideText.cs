@@ -222,8 +222,8 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
 /// <summary>The embedded Inter, with system fonts for the characters that it lacks.</summary>
 internal static class SlideFonts
 {
-    private static readonly SKTypeface _regular = Load("Inter-Regular.otf");
-    private static readonly SKTypeface _bold = Load("Inter-Bold.otf");
+    private static readonly SKTypeface _regular = Load("Inter-Regular.ttf");
+    private static readonly SKTypeface _bold = Load("Inter-Bold.ttf");
     private static readonly ConcurrentDictionary<int, SKTypeface> _others = [];
 
     internal static SKTypeface Of(bool isBold) => isBold ? _bold : _regular;

@@ -48,7 +48,7 @@ public sealed class CompletionTests
     [Theory]
     [InlineData("zsh", "    replay) _arguments ")]
     [InlineData("fish", "complete -c walsweep -n '__fish_seen_subcommand_from replay' -l svg -r -F -d ")]
-    [InlineData("powershell", "    'replay -' = '--scenario --at --protocol ")]
+    [InlineData("powershell", "    'replay -' = '--scenario --at ")]
     public void Completion_scripts_for_other_shells_list_the_commands(string shell, string line)
     {
         string script = TestCli.Run("completion", shell).Output;

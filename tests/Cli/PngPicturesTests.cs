@@ -27,22 +27,23 @@ public sealed class PngPicturesTests : IDisposable
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         string[] slides =
         [
-            "slide-boundary-break-even.png", "slide-boundary-examples.png", "slide-boundary-retention.png", "slide-limits.png",
-            "slide-lost-writes.png", "slide-regions.png", "slide-right-choice.png", "slide-steps.png",
+            "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png",
+            "slide-lost-writes.png", "slide-outcomes.png", "slide-regions.png", "slide-setup.png",
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 10 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 12 PNG");
         string[] all =
         [
             "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limits.png",
-            "lost-writes.png", "recovery.png", "regions.png", "right-choice.png", .. slides, "steps.png",
+            "losses.png", "lost-writes.png", "outcomes.png", "recovery.png", "regions.png", "right-choice.png", .. slides, "steps.png",
         ];
         Assert.Equal(all, Pictures);
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
 
         // A figure's PNG is kept until the figure changes.
-        string[] unchanged = [.. all.Except([.. slides, "recovery.png", "regions.png", "steps.png"])];
+        string[] changed = ["boundary-retention.png", "losses.png", "outcomes.png", "recovery.png", "regions.png", "steps.png"];
+        string[] unchanged = [.. all.Except([.. slides, .. changed])];
         Expect(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
@@ -79,7 +80,7 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 9 of 10 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 11 of 12 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
                 "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limits.png",

@@ -9,7 +9,7 @@ namespace WalSweep.Tests.Repository;
 public partial class EngineSourceTests
 {
     /// <summary>The functions that IEEE 754 defines exactly, besides + − × ÷ and comparisons.</summary>
-    private static readonly string[] _math = ["Abs", "BigMul", "BitIncrement", "Ceiling", "Floor", "Max", "Min", "Sqrt"];
+    private static readonly string[] _math = ["Abs", "BigMul", "BitIncrement", "Ceiling", "CopySign", "Floor", "Max", "Min", "Sqrt"];
 
     private static readonly string[] _double =
         ["Epsilon", "IsFinite", "IsNaN", "MaxValue", "MinValue", "NaN", "NegativeInfinity", "PositiveInfinity"];

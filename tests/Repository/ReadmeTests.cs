@@ -94,24 +94,23 @@ public sealed class ReadmeTests
         }
     }
 
-    /// <summary>Runs the README's first command into a temporary folder. The README quotes the heading of its report.</summary>
+    /// <summary>Runs the README's first command into a temporary folder. The README quotes its answer.</summary>
     [Fact]
     [Heavy]
-    public void The_gallery_and_the_quoted_heading_match_the_output_of_the_first_README_command()
+    public void The_gallery_and_the_quoted_answer_match_the_output_of_the_first_README_command()
     {
         using var folder = new TemporaryFolder();
         string[] arguments = [.. Arguments(_run).Select(word => word == ConfigPath ? Golden.PathOf(word) : word), "--out", folder["out"]];
-        Assert.Equal(ExitCode.Done, CommandLine.Run(arguments, Streams(TextWriter.Null)));
+        using var output = new StringWriter { NewLine = "\n" };
+        Assert.Equal(ExitCode.Done, CommandLine.Run(arguments, Streams(output) with { Width = 120 }));
         foreach (string name in (string[])["cluster-map.svg", "steps.svg", "right-choice.svg"])
         {
             Golden.Check($"docs/gallery/{name}", File.ReadAllText(Path.Combine(folder["out"], "report", name)));
         }
 
-        string page = File.ReadAllText(Path.Combine(folder["out"], "report", "index.html"));
-        string heading = WebUtility.HtmlDecode(Regex.Match(page, "<h1[^>]*>(.*?)</h1>").Groups[1].Value).Replace('\u00a0', ' ');
-        string[] quoted =
-            [.. Golden.Read(Readme).Split('\n').Where(line => line.StartsWith("> ", StringComparison.Ordinal)).Select(line => line[2..])];
-        Assert.Equal(heading, string.Join(' ', quoted));
+        var quoted = Golden.Read(Readme).Split("```text\n")[1].Split("```")[0];
+        Assert.InRange(quoted.Split('\n').Length, 10, 25);
+        Assert.Contains(quoted, output.ToString().Replace('\u00a0', ' '), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using System.Xml.Linq;
 using SkiaSharp;
+using WalSweep.Analysis.Explore;
+using WalSweep.Analysis.Regions;
 
 namespace WalSweep.Tests.Slides;
 
@@ -68,12 +70,11 @@ public sealed class ChartPlotTests
     [Fact]
     public void In_a_PDF_every_border_between_cells_lies_inside_a_filled_shape()
     {
-        var cells = new OutcomeGrid(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => new(x + 2, y + 2, 0, 0));
-        var map = new RegionMap([new(ProtocolVersion.V2, cells)], panel => PanelText.HoverTexts(panel, ""));
-        var figure = new RegionMapFigure(map, RegionText.None, new("map", 900, 500));
+        var map = new OutcomeMap(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => (OutcomeRegion)((x + y) % 2));
+        var figure = new PictureFigure(new("map", "Title", map, ""), 900, 500);
         var pdf = Slide.ToPdf("", new(900, 500), [canvas => DiagramPlot.Draw(figure, canvas, default, 1)]);
         using var document = UglyToad.PdfPig.PdfDocument.Open(pdf);
-        var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is ( > 0.2 and < 0.9, _, _))
+        var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is (_, > 0.3 and < 0.9, _))
             .Select(path => path.GetBoundingRectangle()!.Value).ToList();
         Assert.Equal(9, shapes.Count);
         var inner = shapes.FindAll(shape => shape.Left > shapes[0].Left && shape.Bottom > shapes[0].Bottom);

@@ -21,18 +21,18 @@ public sealed class LabelTests
     {
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}")]);
         var report = new SweepReport(config, count, new SimulatedFindings(config, count).Findings.Counts);
-        var slides = ReportSlides.Of(report);
+        var slides = ReviewTests.SlidesOf(report);
         if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } folder)
         {
-            File.WriteAllBytes(Path.Combine(folder, $"{name}.pdf"), Slide.ToPdf(name, slides.Select(one => one.Slide)));
+            File.WriteAllBytes(Path.Combine(folder, $"{name}.pdf"), Slide.ToPdf(name, slides));
         }
 
-        var figures = report.Page().Sections.SelectMany(section => section.Figures).SelectMany(figure => figure.Shapes).ToList();
+        var figures = report.Page().Sections.SelectMany(section => section.AllFigures).SelectMany(figure => figure.Shapes).ToList();
         Assert.InRange(slides.Count, 2, 100);
         Assert.InRange(figures.Count, 6, 1000);
         string[] faults =
         [
-            .. slides.SelectMany(one => FaultsOf(one.Slide, config).Select(fault => $"{one.Slide.Title}: {fault}")),
+            .. slides.SelectMany(slide => FaultsOf(slide, config).Select(fault => $"{slide.Title}: {fault}")),
             .. figures.SelectMany(figure => FaultsOf(figure, config).Select(fault => $"{figure.Name}: {fault}")),
         ];
         Assert.True(faults.Length == 0, string.Join('\n', faults));
@@ -87,11 +87,9 @@ public sealed class LabelTests
     public void The_labels_of_two_dots_on_a_flat_curve_stay_apart(double first, double second)
     {
         var axis = new ChartAxis(new("share", "share", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
-        ChartPoint[] dots = [new(0.05, first) { Tooltip = "64 MiB" }, new(0.5, second) { Tooltip = "16 GiB" }];
-        var chart = new Chart(axis, axis, [new("V2", 0, dots)]);
-        chart = chart with { Labels = DotLabels.Of(chart, advised: 0.7) };
-        var labels = DrawnLabel.Of(new Slide("Title", "", new SlideCharts(chart, chart, chart).Draw));
-        Assert.Equal(3, labels.Count(label => label.Text == "16 GiB"));
+        var curve = new CurvePicture(axis, axis, [(0.05, first), (0.1, second)], [new(0.05, first, "64 MiB"), new(0.1, second, "16 GiB")]);
+        var labels = DrawnLabel.Of(ReportSlides.Of(new("curve", "Title", curve, "")));
+        Assert.Equal(2, labels.Count(label => label.Text.EndsWith("iB", StringComparison.Ordinal)));
         Assert.Empty(DrawnLabel.Faults(labels, Slide.WidthPx, Slide.HeightPx));
     }
 
@@ -156,7 +154,10 @@ public sealed class LabelTests
 
         // In a table, a name may take two lines.
         var shown = texts.Concat(texts.Zip(texts.Skip(1), (line, next) => $"{line} {next}"));
-        return VersionsIn(title).Except(shown.SelectMany(VersionsIn)).Select(version => $"{version} is only in the title")
+
+        // A picture of a single version needs no label for it.
+        var compared = VersionsIn(title).Distinct().Count() > 1 ? VersionsIn(title) : [];
+        return compared.Except(shown.SelectMany(VersionsIn)).Select(version => $"{version} is only in the title")
             .Concat(texts.Append(title).SelectMany(VersionsIn).Intersect(hidden).Select(version => $"{version} is hidden, but drawn"));
     }
 }

@@ -10,7 +10,7 @@ public sealed class PictureTests
     [Heavy]
     public void A_figure_is_rendered_with_the_light_theme_colours()
     {
-        using var picture = SKBitmap.Decode(FigurePicture.Of(SvgWriter.ToBytes(new Swatches())));
+        using var picture = SKBitmap.Decode(FigurePicture.Of(new Swatches()));
         Assert.Equal(1600, picture.Width);
         Assert.Equal(SKColor.Parse(Theme.ColourOf(0, 3, isDark: false)), picture.GetPixel(400, 400));
         Assert.Equal(SKColors.White, picture.GetPixel(1200, 400));

@@ -11,37 +11,25 @@ public sealed class ReviewTests
 {
     [Fact]
     [Heavy]
-    public void The_twelve_slides_follow_the_proposal_and_have_short_titles()
+    public void The_nine_slides_tell_the_story_in_order()
     {
         var report = ReportOf("boundaries", 20_000);
-        var (pdf, slides) = (ReviewOf(report), SlidesOf(report));
+        var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "V1.5 never recovers in 1.…of scenarios, and V2 in none.\n"
-                + "…V1.5 never reconnects, and V2 recovers in …\nV1.5 promotes…V2 avoids all of V1.5's losses\n"
-                + "Against V1.5, V2 …\n"
-                + "…fits the retention…\nV2's limits cut peak WAL…\nUse a retention of…\n…writes outrun…V2 in none\n"
-                + "Rebuild only if a copy is faster…\nV2 can rebuild too soon for volumes over …\n"
-                + "Build V2 recommended…\nV2 had too few durable copies…",
-            string.Join('\n', slides.Select(slide => slide.Title)));
-        Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
-        Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
-        Assert.All(pages.Skip(1), page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(pages[0], Packed("V2 on a shared link"), Packed("if at most one disk is lost"));
-        MessageAssert.Names(pages[1], Packed("miss the new address, which never happens in the sweep"));
-        MessageAssert.Names(pages[2], Packed("no limit on lag"), Packed("V1.5 as SeaweedFS built it loses writes in 0."));
-        MessageAssert.Names(pages[3], Packed("later outages"), Packed("leases survive"), Packed("As SeaweedFS built it"));
-        MessageAssert.Has(Packed("keep the missed WAL…copy if that is faster"), pages[3]);
-        MessageAssert.Names(pages[5], Packed("Abort a catch-up"), Packed("set to 17 GiB"), Packed("If there is no retention"));
-        MessageAssert.Names(pages[9], Packed("by construction"), Packed("of its rebuilds"));
-        Assert.Single(pages, page => page.Contains(Packed(RecommendedChanges.Condition), StringComparison.Ordinal));
-        Assert.DoesNotContain("amended", pages[0] + pages[^1], StringComparison.Ordinal);
-        MessageAssert.Names(pages[8], Packed(RecommendedChanges.Formula), Packed("Both designs stream"));
-        var choice = ChoiceRow.Of(report.Findings().LimitEvidence!.Forced!, ProtocolVersion.V2, report.Findings().Config.Protocols)!;
-        MessageAssert.Names(choice.Text, "had no WAL left to replay, so the remedy is retention");
-        Assert.True(choice.Charts[0] is { Series: [{ IsArea: true }, ..], VerticalLines: [] });
-        Assert.All(pages, page => Assert.DoesNotContain(Packed("the listed"), page, StringComparison.Ordinal));
+            "Build V2 with three changes: evidence from 20,000 simulated…\nV1.5 as built loses writes in 0.…\n"
+                + "V2 recovers every replica, and catches up in 6…\n"
+                + "V2 catches up while outage × write rate fits the 1 GiB…\n"
+                + "V2's three limits cap…\nWith … of retention, V2 catches up in …\n"
+                + "When writes outrun catch-up, V1.5 never recovers; V2…\nNo fixed retention recovers as fast as…\n"
+                + "Build V2 with three changes",
+            string.Join('\n', deck.Select(slide => slide.Title)));
+        Assert.Equal(9, pages.Count);
+        Assert.All(deck.Zip(pages), one => MessageAssert.Names(one.Second, Packed(one.First.Title), Packed(one.First.Line)));
+        Assert.Equal(pages[0], Assert.Single(pages, page => page.Contains("seed", StringComparison.Ordinal)));
+        Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
         Assert.Equal(pdf, ReviewOf(report));
+        Assert.DoesNotContain("/Type3", Encoding.Latin1.GetString(pdf), StringComparison.Ordinal);
         CheckBrevity(report);
     }
 
@@ -70,7 +58,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("Use a retention of"), Packed("V2's retention cuts peak WAL"));
+        MessageAssert.Names(text, Packed("of retention, V2 catches up"), Packed("V2's retention cuts peak WAL"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }
@@ -81,7 +69,7 @@ public sealed class ReviewTests
     public void A_map_in_one_colour_gets_no_slide()
     {
         var report = ReportOf("regions", 2000, new ConfigChange("--set", "durability", "sync_all"));
-        Assert.DoesNotContain(ReportSlides.Of(report), one => one.File == "slide-regions.png");
+        Assert.DoesNotContain(ReportSlides.DeckOf(report), slide => slide.Name == RegionSection.Id);
     }
 
     /// <summary>The version that catches up more often here takes a day longer.</summary>
@@ -97,12 +85,13 @@ public sealed class ReviewTests
         ];
         var changes = Array.ConvertAll(hungReplay, one => new ConfigChange("--set", one.Key, one.Value));
         var report = ReportOf("my-cluster", 300, changes);
-        var slide = StorySlides.Answer(report)!;
-        MessageAssert.Names(slide.Title, "patient catches up");
+        MessageAssert.Names(report.Answer().Sentences[0], "patient catches up");
         var tailsS =
             report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);
-        MessageAssert.Names(PagesOf(Slide.ToPdf("", [slide]))[0], [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
+        MessageAssert.Names(
+            Packed(string.Concat(report.Answer().Lines(300, isTerminal: false))),
+            [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
     }
 
     /// <summary>SeaweedFS's V1.5 loses these writes too, because no replica lags.</summary>
@@ -111,29 +100,19 @@ public sealed class ReviewTests
     public void A_loss_that_a_limit_on_lag_would_not_prevent_has_no_note_on_it() =>
         Assert.DoesNotContain("limit on lag", ReportOf("my-cluster", 2000).Findings().Safety.Loss!.Setting, StringComparison.Ordinal);
 
-    /// <summary>At most twelve slides, four lines or rows of bars in a chart, and two short sentences below it.</summary>
+    /// <summary>Counts the words and measures the text as they are in the PDF. Numbers and their units are no words.</summary>
     private static void CheckBrevity(SweepReport report)
     {
-        const int MostWords = 25;
-        var (findings, review) = (report.Findings(), SlidesOf(report));
-        Assert.InRange(review.Count, 1, 12);
-        var charts = report.Sections().SelectMany(section => section.Slides).OfType<ChartsContent>().SelectMany(one => one.Row.Charts);
-        Assert.All(charts, chart => Assert.InRange(chart.Series.Count + chart.Bars.DistinctBy(bar => bar.Row).Count(), 0, 4));
-        bool IsTooLong(string caption)
+        const int MostWords = 70, SmallestTextPx = 36;
+        var review = SlidesOf(report);
+        Assert.InRange(review.Count, 1, 9);
+        foreach (var labels in review.Select(DrawnLabel.Of))
         {
-            // No slide drops a warning on safety, stalled writes or the link, or V1.5's share as built.
-            var answer = report.Answer();
-            string?[] warnings =
-                [findings.StoppedWrites, .. answer.Safety, answer.Link, .. findings.CaveatOnV15, findings.Steps?.LossesOfV15?.Caveat];
-            caption = Regex.Replace(caption, $@"Without {LossesOfV15.Gates}, .*?\.( |$)", "");
-            caption = warnings.OfType<string>()
-                .Aggregate(caption, (rest, warning) => Regex.Replace(rest, $@"{Regex.Escape(warning)}\.?", ""));
-            var sentences = Regex.Split(caption.Trim(), @"(?<=[.?]) ");
-            return sentences.Length > 2 || sentences.Any(sentence => sentence.Split(' ').Length > MostWords);
+            var text = string.Join(' ', labels.Select(label => label.Text));
+            var words = Regex.Replace(text, @"\d\s([KMGT]iB(/s)?|B(/s)?|ms|s|min|h|d)\b", "0").Split(' ', '\u00a0');
+            Assert.True(words.Count(word => word.Any(char.IsLetter)) <= MostWords, text);
+            Assert.All(labels, label => Assert.True(Math.Round(label.SizePx) >= SmallestTextPx, label.Text));
         }
-
-        var tooLong = review.Select(slide => slide.Caption).Distinct().Where(IsTooLong).ToList();
-        Assert.True(tooLong.Count == 0, string.Join('\n', tooLong));
     }
 
     internal static SweepReport ReportOf(string name, int count, params ConfigChange[] changes)
@@ -142,7 +121,7 @@ public sealed class ReviewTests
         return new(config, count, new SimulatedFindings(config, count).Findings.Counts);
     }
 
-    internal static List<Slide> SlidesOf(SweepReport report) => ReportSlides.Of(report).ConvertAll(one => one.Slide);
+    internal static List<Slide> SlidesOf(SweepReport report) => ReportSlides.DeckOf(report).ConvertAll(ReportSlides.Of);
 
     private static byte[] ReviewOf(SweepReport report) =>
         ReportSlides.Draw(report).Single(file => file.Name == ReportSlides.ReviewFile).Content;

@@ -1,5 +1,8 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Analysis;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
 using static WalSweep.Tests.Slides.ReviewTests;
@@ -44,42 +47,45 @@ public sealed class StorySlideTests
     private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
     [Fact]
-    public void The_first_slide_has_the_headline_and_the_rows_of_the_answer()
+    public void The_bars_of_the_outcomes_are_the_shares_of_the_trials()
     {
         var (report, simulated) = _rounds.Value;
-        var stranded =
-            simulated.Trials.Where(trial => trial.Version == _v15).Average(trial => trial.Outcome.Ended == Ending.Completed ? 0 : 1);
-        var slide = StorySlides.Answer(report)!;
-        Assert.Equal($"V1.5 never recovers in {NumberText.RarePercent(stranded)} of outages, and V2 in none.", slide.Title);
+        var bars = ((OutcomeBars)OutcomeSection.Of(report.Findings())!.Slide!.Picture).Bars.ToDictionary(bar => bar.Label);
+        foreach (var version in new[] { _v15, _v2 })
+        {
+            var kinds = simulated.Trials.Where(trial => trial.Version == version)
+                .Select(trial => OutcomeKinds.Of(trial.Outcome.Ended, trial.Outcome.Path, trial.Outcome.Explicit)).ToList();
+            double ShareOf(OutcomeKind kind) => (double)kinds.Count(one => one == kind) / _scenarios;
+            Assert.Equal(ShareOf(OutcomeKind.CaughtUp), bars[version.Label].CaughtUp, tolerance: 1e-9);
+            Assert.Equal(ShareOf(OutcomeKind.NotRecovered), bars[version.Label].Harms[0], tolerance: 1e-9);
+        }
 
-        var deciding = report.Findings().Deciding!;
-        var advice = DecidingSection.Table(deciding, [deciding.Advice!]);
-        MessageAssert.Names(
-            TextOf(slide), Packed(string.Concat(advice.ShownColumns().Select(column => advice.Rows[0].Cells[column].Text))));
-        MessageAssert.Names(slide.Caption, "under V2 unless a disk dies");
+        Assert.InRange(bars["V1.5"].Harms[0], 0.05, 0.3);
     }
 
     [Fact]
-    public void The_first_slide_says_if_the_mode_stops_writes() =>
-        MessageAssert.Names(StorySlides.Answer(_nvme.Value.Report)!.Caption, "stalls writes for the whole outage");
+    public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
+    {
+        static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
+        MessageAssert.Fits("V2 recovers every replica, and catches up in … of outages", TitleOf(_rounds));
+        MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
+
+        var held = ReportOf("boundaries", 2000, new ConfigChange("--set", "parameters.rebuild_tail", "held")).Findings();
+        var stranded = NumberText.RarePercent(held.Summary.Protocols[held.IndexOf(_v2)].ShareOf(OutcomeKind.NotRecovered));
+        MessageAssert.Has($"V2 never recovers in {stranded} of", OutcomeSection.Of(held)!.Heading);
+    }
 
     [Fact]
-    public void The_title_about_a_single_version_has_numbers() => MessageAssert.Fits(
-        "V2 catches up in … of outages, and stalls writes for over a minute in …%.",
-        StorySlides.Answer(ReportOf("regions", 500, new ConfigChange("--set", "protocols", $"[\"{_v2.Name}\"]")))!.Title);
-
-    [Fact]
-    public void The_slides_with_V1_5s_lost_writes_have_its_share_as_built()
+    public void V1_5s_lost_writes_come_with_its_share_as_built()
     {
         var findings = ReportOf("regions", 3000).Findings();
         var losses = findings.LossesOfV15!;
-        var (asBuilt, ours) = (LossesOfV15.ShareText(losses.AsBuilt), LossesOfV15.ShareText(losses.WithoutGates));
-        MessageAssert.InOrder(
-            StorySlides.Loss(findings.Safety.Loss!).Caption, "as SeaweedFS built it", "never resume", LossesOfV15.Gates, ours);
-
-        var steps = StorySlides.Steps(findings.Steps!);
-        MessageAssert.InOrder(steps.Caption, "As SeaweedFS built it", asBuilt, "never resume", LossesOfV15.Gates);
-        Assert.DoesNotContain("lost writes", steps.Title, StringComparison.Ordinal);
+        var slide = LossSection.Of(findings)!.Slide!;
+        var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label);
+        Assert.Equal((losses.AsBuilt, losses.WithoutGates), (bars["V1.5 as built"].Share, bars["V1.5, no lag limit"].Share));
+        MessageAssert.Names(bars["V1.5 as built"].Text, "never resume");
+        MessageAssert.Fits($"V1.5 as built loses writes in {LossesOfV15.ShareText(losses.AsBuilt)} of failovers; V2 waits…", slide.Title);
+        MessageAssert.Names(slide.Line, "V2 can still lose writes if a disk dies");
     }
 
     [Fact]
@@ -89,36 +95,53 @@ public sealed class StorySlideTests
         var ofV2 = chart.Table.PlannedRows[^1][TrialMeasures.NeverResumes];
         Assert.True(chart.Table.PlannedRows.Max(row => row[TrialMeasures.NeverResumes]) > 2 * ofV2);
         MessageAssert.Names(chart.Title, $"Against V1.5, V2 raises permanent write stops* from none to {NumberText.Percent(ofV2)}");
-        MessageAssert.Names(TextOf(StorySlides.Steps(chart)), Packed("writes never resume"));
-    }
-
-    [Fact]
-    public void The_slide_of_the_steps_leaves_minor_steps_and_measures_to_the_page()
-    {
-        var report = _rounds.Value.Report;
-        var onSlide = TextOf(StorySlides.Steps(report.Findings().Steps!));
-        var onPage = Packed(StepSection.Of(report.Findings())!.Figures[0].Wide.Description);
-        MessageAssert.Names(onSlide, Packed("major steps only"), Packed("stream during a copy"), Packed("strict failover = V2"));
-        foreach (var minor in (string[])["faster restarts", "median write pause"])
-        {
-            Assert.Contains(Packed(minor), onPage, StringComparison.Ordinal);
-            Assert.DoesNotContain(Packed(minor), onSlide, StringComparison.Ordinal);
-        }
     }
 
     [Fact]
     public void The_choices_say_what_to_build_only_if_the_answer_recommends_it()
     {
-        Assert.Equal("Build V2 recommended: V2 with three changes.", ChangesOf(_rounds.Value.Report).Title);
-
+        MessageAssert.Fits("Build V2 with three changes", ChangesOf(_rounds.Value.Report).Title);
         var unsound = ChangesOf(_wan.Value.Report);
-        Assert.Equal("Four changes that we would make to V2.", unsound.Title);
-        MessageAssert.Names(unsound.Caption, "can still lose acknowledged writes");
+        Assert.Equal("Four changes to V2 that we do not advise here", unsound.Title);
+        MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
+        Assert.DoesNotContain("Build", SetupSection.Of(_wan.Value.Report.Findings()).Heading, StringComparison.Ordinal);
     }
 
-    private static TableContent ChangesOf(SweepReport report) => (TableContent)ChangeSection.Of(report.Findings())!.Slides[0];
+    [Fact]
+    public void The_advised_retention_is_green_and_has_the_share_of_its_row()
+    {
+        var findings = _wan.Value.Report.Findings();
+        var slide = RetentionSection.Of(findings)!.Slide!;
+        var dots = ((CurvePicture)slide.Picture).Dots;
+        var advised = Assert.Single(dots, dot => dot.IsGood);
+        var row = findings.Deciding!.Rows.Single(one => one.Version == _v2 && one.Kind == RowRole.Settings);
+        Assert.Contains(row.Changes, change => change.Parameter == VolumeParameters.RetentionBytes && change.Number == advised.X);
+        Assert.Equal(1 - row.Result[Measure.CaughtUp], advised.Y);
+        MessageAssert.Names(slide.Title, advised.Label.Split(": "));
+        MessageAssert.Fits("8 GiB: today", dots.Single(dot => dot.X == 8L << 30).Label);
+    }
 
-    private static string TextOf(Slide slide) => PagesOf(Slide.ToPdf("", [slide]))[0];
+    /// <summary>The writes reach 780 MiB/s. A link of 2 GB/s has room for them and the copy, and one of 600 MB/s has not.</summary>
+    [Theory]
+    [InlineData("2GB/s", 0)]
+    [InlineData("600MB/s", 1)]
+    public void The_chase_shows_what_streaming_and_bandwidth_are_worth(string link, double strandedOnSharedLink)
+    {
+        var config = Configs.With($$"""
+            "protocols": ["v1_5", "v2"], "weather": { "outage": { "uniform": ["1s", "20s"] } },
+            "parameters": {
+              "write_rate": { "uniform": ["20k/s", "200k/s"] }, "catchup_rate": "150k/s", "rebuild_rate": "{{link}}",
+              "wal_capacity_bytes": "64GiB", "retention_bytes": "32GiB"
+            }
+            """).EndingAt(2000);
+        var slide = ChaseSection.Of(new SimulatedFindings(config, 2000).Findings.WithLimits())!.Slide!;
+        Assert.Equal("When writes outrun catch-up, V1.5 never recovers; V2 aborts and rebuilds", slide.Title);
+        var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
+        Assert.Equal(["V1.5", "V1.5 patched", "V2", "V2 on a shared link"], bars.Keys);
+        Assert.Equal(strandedOnSharedLink, bars["V2 on a shared link"]);
+    }
+
+    private static DeckSlide ChangesOf(SweepReport report) => ChangeSection.Of(report.Findings())!.Slide!;
 
     private static Swept Sweep(string members)
     {

@@ -12,8 +12,8 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The files of a report.</summary>
 /// <param name="Folder">Their folder.</param>
 /// <param name="Paths">Their paths.</param>
-/// <param name="Pictures">The figures among them.</param>
-internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<ReportPicture> Pictures)
+/// <param name="Figures">The figures among them.</param>
+internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<IFigure> Figures)
 {
     private const string _pageFile = "index.html", _verdictFile = "verdict.json";
 
@@ -40,8 +40,8 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         string folder, ReportPage page, Func<OwnFiles, List<string>> writeSlides, CancellationToken stop)
     {
         ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
-        ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.Figures)];
-        IFigure[] shapes = [.. figures.Select(figure => figure.Wide)];
+        ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.AllFigures)];
+        IFigure[] shapes = [.. figures.Select(figure => figure.File)];
         ReportConfig[] configs = [.. page.Sections.SelectMany(section => section.Configs)];
         string[] names =
         [
@@ -90,8 +90,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
 
         files.RemoveOthers();
         files.Write(_pageFile, Encoding.UTF8.GetBytes(SlideLinks.AddTo(text, linked)));
-        return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)],
-            [.. figures.Select(figure => new ReportPicture(files.PathOf(figure.FileName)))]);
+        return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)], shapes);
     }
 
     /// <summary>Keeps the earlier slides if the page is unchanged. Returns those that it linked to and that still exist.</summary>
@@ -125,7 +124,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
     /// <summary>Writes a figure. If it has changed, its PNG is removed first, so that no stale picture remains.</summary>
     private static void WriteFigure(OwnFiles files, string name, byte[] content)
     {
-        string png = ReportPicture.PngNameOf(name);
+        string png = Path.ChangeExtension(name, ".png");
         if (files.Holds(name, content))
         {
             files.Keep(png);
@@ -140,14 +139,4 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
 
         files.Write(name, content);
     }
-}
-
-/// <summary>A figure of a report as a file.</summary>
-/// <param name="SvgPath">The file.</param>
-internal readonly record struct ReportPicture(string SvgPath)
-{
-    /// <summary>The name of the same picture as PNG, beside it.</summary>
-    public string PngName => PngNameOf(Path.GetFileName(SvgPath));
-
-    internal static string PngNameOf(string svgName) => Path.ChangeExtension(svgName, ".png");
 }

@@ -10,20 +10,27 @@ internal static class ReportSections
     private static readonly Entry[] _all =
     [
         new(DecidingSection.Of),
+        new(SetupSection.Of),
+        new(LossSection.Of),
+        new(OutcomeSection.Of),
+        new(RegionSection.Of),
+        new(LimitSection.Of),
+        new(RetentionSection.Of),
+        new(ChaseSection.Of),
+        new(BreakEvenSection.Of),
+        new(ChangeSection.Of),
         new(ExampleSection.Of),
         new(PromiseSection.Of),
         new(StepSection.Of),
-        new(RegionSection.Of),
         new(ClusterSection.Of),
-        new(BoundarySection.Of),
         new(RightChoiceSection.Of),
-        new(ChangeSection.Of),
         new(RareSection.Of),
         new(RecoverySection.Of),
         new(SummarySection.Of, NeedsOnlyCounts: true),
         new(CauseSection.Of, NeedsOnlyCounts: true),
         new(SafetySection.Of, NeedsOnlyCounts: true),
         new(SafetyTestSection.Of),
+        new(ChartNumbers.FileSection),
     ];
 
     /// <summary>
@@ -52,7 +59,6 @@ internal static class ReportSections
 
     private static ReportSection Others(List<MissingData> missing) => new("others", "What other sweeps answer")
     {
-        Display = SectionDisplay.Folded,
         Commands =
         [
             .. missing.GroupBy(data => data.Config)

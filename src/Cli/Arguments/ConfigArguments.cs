@@ -143,7 +143,7 @@ internal sealed class ConfigArguments(Argument<string> path)
     }
 
     /// <summary>A short key gets its section here, so that both spellings give the same sweep and results folder.</summary>
-    private static ConfigChange SettingOf(string assignment)
+    public static ConfigChange SettingOf(string assignment)
     {
         var sides = assignment.Split('=', 2);
         return new(_setOption, ConfigChange.WithSection(sides[0]), sides[1]);

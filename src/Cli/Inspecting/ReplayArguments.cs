@@ -29,13 +29,18 @@ internal static class ReplayArguments
     /// <summary>Finds a scenario in a results folder, a config or a script.</summary>
     /// <exception cref="UsageException">The index does not fit the source.</exception>
     /// <exception cref="ConfigException">The source cannot be read.</exception>
-    public static ReplaySubject Find(string word, string? index, params ConfigChange[] point)
+    public static ReplaySubject Find(string word, string? index, ConfigChange[]? point = null, params ConfigChange[] changes)
     {
         string path = ShippedConfigs.PathOf(word);
-        if (point.Length > 0)
+        if (changes.Length > 0 && (Directory.Exists(path) || (File.Exists(path) && ScenarioReader.IsScenario(path))))
+        {
+            throw new UsageException($"--set: changes a sweep's config, and {word} is none");
+        }
+
+        if (point is [_, ..])
         {
             return index is null && !(File.Exists(path) && ScenarioReader.IsScenario(path))
-                ? OnMap(word, path, point)
+                ? OnMap(word, path, [.. changes, .. point])
                 : throw new UsageException($"--at: names a point on a sweep's map, so it takes neither a script nor {_scenarioOption}");
         }
 
@@ -48,7 +53,7 @@ internal static class ReplayArguments
         }
 
         var layout = Directory.Exists(path) ? new ResultsLayout(path) : null;
-        var config = layout is null ? ConfigReader.Load(path) : StoredSweep.ConfigOf(layout);
+        var config = layout is null ? ConfigReader.LoadChanged(path, changes) : StoredSweep.ConfigOf(layout);
         return new(SweepReplay.Draw(config, IndexOf(index, word, config), word), layout, layout is null ? config.Warnings : []);
     }
 

@@ -32,11 +32,13 @@ internal sealed class ReplayVerb : Verb
         var svg = OutputOption("--svg", "Also draws the timeline of one version into this file.");
         var png = OutputOption("--png", "Draws the timeline as a slide, without the list of events.");
         var map = new MapOptions("Replays a point of a sweep's map of one cluster");
+        var set = ConfigArguments.AssignmentOption("--set", "Changes a config first", "retention_bytes=1GiB");
         const string Purpose = "Replays a scenario event by event. Explains each decision. Exits with 4 if the stored row differs.";
-        var command = new Command(Name, Purpose) { source, scenario, map.At, protocol, json, svg, png };
+        var command = new Command(Name, Purpose) { source, scenario, map.At, set, protocol, json, svg, png };
         command.SetAction(result =>
         {
-            var subject = ReplayArguments.Find(result.GetRequiredValue(source), result.GetValue(scenario), map.ChangesIn(result));
+            var changes = Array.ConvertAll(result.GetValue(set) ?? [], ConfigArguments.SettingOf);
+            var subject = ReplayArguments.Find(result.GetRequiredValue(source), result.GetValue(scenario), map.ChangesIn(result), changes);
             streams.Warn(subject.Warnings);
             Option<string?>[] pictures = [svg, png];
             Array.ForEach(pictures, picture => RequirePicture(picture.Name, result.GetValue(picture), result.GetValue(protocol), subject));
@@ -104,7 +106,7 @@ internal sealed class ReplayVerb : Verb
 
         if (pngPath is not null)
         {
-            OutputFile.Write(pngPath, PngPictures.Draw(pngPath, () => TrialSlide.Draw(source, trace, row)), streams);
+            OutputFile.Write(pngPath, PngPictures.Draw(pngPath, () => FigurePicture.Of(TimelineSlide.Of(source, trace, row))), streams);
         }
     }
 

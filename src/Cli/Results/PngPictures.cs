@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
@@ -41,18 +42,18 @@ internal static class PngPictures
         return written;
     }
 
-    /// <summary>Converts each figure of the page to PNG, and prints a one-line summary.</summary>
+    /// <summary>Draws each figure of the page as PNG, and prints a one-line summary.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static void WriteFigures(ReportFiles files, Streams streams, CancellationToken stop)
     {
-        (string PngName, string? Problem) Write(ReportPicture picture) => (picture.PngName,
-            ProblemOf(() => files.Folder.Write(picture.PngName, FigurePicture.Of(SharedFile.ReadAllBytes(picture.SvgPath)))));
-        var problems = InParallel.Within(threads: 8, () => InParallel.Map(files.Pictures, Write, stop))
+        (string PngName, string? Problem) Write(IFigure figure) =>
+            ($"{figure.Name}.png", ProblemOf(() => files.Folder.Write($"{figure.Name}.png", FigurePicture.Of(figure))));
+        var problems = InParallel.Within(threads: 8, () => InParallel.Map(files.Figures, Write, stop))
             .Where(picture => picture.Problem is not null).ToList();
         streams.Say(problems.Count == 0
-            ? $"Wrote {NumberText.Counted(files.Pictures.Count, "PNG file")} beside the SVG files"
+            ? $"Wrote {NumberText.Counted(files.Figures.Count, "PNG file")} beside the SVG files"
             : $"Not written: {problems[0].PngName} ({problems[0].Problem}); "
-                + $"{files.Pictures.Count - problems.Count} of {NumberText.Counted(files.Pictures.Count, "PNG file")} written");
+                + $"{files.Figures.Count - problems.Count} of {NumberText.Counted(files.Figures.Count, "PNG file")} written");
     }
 
     /// <summary>Draws a picture, blaming failures on its file.</summary>

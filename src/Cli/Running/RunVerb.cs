@@ -136,7 +136,7 @@ internal sealed class RunVerb : Verb
             Origin = origin,
             Threads = request.Threads,
             Check = request.Check,
-            CreateTally = () => headStart?.TallyOf(config) ?? new SweepTally(config),
+            CreateTally = () => new SweepTally(config),
             Duration = request.Duration,
 
             // Its final count is not known yet, and a small sweep has no bundles.

@@ -36,7 +36,12 @@ internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
     {
         // With smoothed edges, areas that touch would show seams.
         var polygon = plot.Add.Polygon(CoordinatesOf(points));
-        (polygon.FillColor, polygon.FillStyle.AntiAlias, polygon.LineStyle) = (styles.Fill(style), false, LineStyle.None);
+        (polygon.FillColor, polygon.FillStyle.AntiAlias, polygon.LineStyle) = (styles.Fill(style), false, styles.Line(style));
+        if (style == Theme.NoDataStyle)
+        {
+            (polygon.FillColor, polygon.FillStyle.HatchColor) = (Colors.White, styles.Line("hatch").Color);
+            polygon.FillStyle.Hatch = new ScottPlot.Hatches.Striped(ScottPlot.Hatches.StripeDirection.DiagonalUp);
+        }
     }
 
     public void Text(PointPx at, string text, string style, Anchor anchor = Anchor.Start, bool turned = false) =>

@@ -2,6 +2,7 @@ using ScottPlot;
 using ScottPlot.Plottables;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Explore;
 using WalSweep.Analysis.Plotting;
 
 namespace WalSweep.Slides;
@@ -48,7 +49,8 @@ internal sealed class HeatPanels
     private bool NamesRegions => _plan is { Measure.IsOfRegions: true, Baseline: null };
 
     private Swatch Square => new(
-        PlotColours.NotRecovered, StrandedSquare.Label + (_plan.Baseline is null ? "" : ", under the plotted version"), Size: 0.6f);
+        PlotColours.NotRecovered,
+        StrandedSquare.LabelOf(hasSpecks: false) + (_plan.Baseline is null ? "" : ", under the plotted version"), Size: 0.6f);
 
     internal static PlotPanels Of(PlotCounts counts, float textPx) => new HeatPanels(counts, textPx)._panels;
 

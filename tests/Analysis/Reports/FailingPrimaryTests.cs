@@ -37,7 +37,7 @@ public sealed class FailingPrimaryTests
     }
 
     [Fact]
-    public void Too_few_copies_leave_out_dead_disks_except_in_the_file()
+    public void Too_few_copies_beside_dead_disks_are_only_in_the_file()
     {
         var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithSafetyTest();
         var trials = Trials(findings.SafetyTest!.Config);
@@ -47,7 +47,7 @@ public sealed class FailingPrimaryTests
                 .Select(line => (line.Cases.Count, line.Scenarios)).Single();
 
         var rare = new RareFailures(findings);
-        Assert.Equal(Counted(trials.FindAll(trial => !trial.LosesDisk)), Listed(rare.Lines));
+        Assert.DoesNotContain(rare.Lines, line => line is { IsInTest: true, Failure: RareFailure.TooFewCopies });
         Assert.Equal(Counted(trials), Listed(rare.LinesOf(findings.Versions, findings.Config.Durability.Modes)));
     }
 

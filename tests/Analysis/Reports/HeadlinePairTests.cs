@@ -102,10 +102,10 @@ public sealed class HeadlinePairTests
 
     [Fact]
     [Nightly]
-    public void V2_needs_all_three_choices_and_then_keeps_every_promise_in_400_000_sequences()
+    public void V2_needs_both_choices_for_safety_and_then_keeps_every_promise_in_400_000_sequences()
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"));
-        Change[] all = [RecommendedChanges.Stream, RecommendedChanges.Beside, RecommendedChanges.Establish];
+        Change[] all = [RecommendedChanges.Beside, RecommendedChanges.Establish];
         VersionResult Check(IEnumerable<Change> some, long random) => new SafetyJudge(
             CheckPlan.Of(config, [Design.Of(ProtocolVersion.V2).With(some).AsVariant()]) with { Faults = 3, Random = random },
             new() { MaxDegreeOfParallelism = InParallel.Threads }).Run().Versions[0];

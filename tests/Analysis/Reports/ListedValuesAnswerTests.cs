@@ -68,7 +68,8 @@ public sealed class ListedValuesAnswerTests
                 "durability": "sync_all", "parameters": { "lease_timeout": "{{lease}}" },
                 "weather": { "outages": 0, "primary_losses": 1, "primary_loss": "{{loss}}" }
                 """);
-            return new ExperimentRunner(default).Run(Tuning.ExperimentOn(new(config, Scenarios), Design.Of(ProtocolVersion.V2)));
+            Measure[] measures = [.. Measure.OfTrials, Measure.HeldBack];
+            return new ExperimentRunner(default).Run(new Experiment(ProtocolVersion.V2, new(config, Scenarios), measures).Paired());
         }
 
         var (early, late) = (Simulate("5s", "5min"), Simulate("4min", "5min"));

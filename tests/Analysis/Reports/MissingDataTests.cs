@@ -32,15 +32,10 @@ public sealed partial class MissingDataTests
     public void The_suggested_config_has_the_data_that_the_section_lacks(string section, string config)
     {
         var sweep = ConfigReader.Load(ShippedConfigs.PathOf(config));
-        var findings = section == "BoundarySection"
-            ? new SimulatedFindings(sweep, 2000).Findings.WithLimits()
+        var findings = section == nameof(LimitSection)
+            ? new SimulatedFindings(sweep, 2000).Findings.WithLimits().With(all => [all.EffectsOfLimits])
             : new SimulatedFindings(sweep, 400).Findings.WithMaps();
-        var built = section switch
-        {
-            nameof(BoundarySection) => BoundarySection.Of(findings),
-            nameof(RegionSection) => RegionSection.Of(findings),
-            _ => RecoverySection.Of(findings),
-        };
+        var built = section == nameof(LimitSection) ? LimitSection.Of(findings) : RecoverySection.Of(findings);
         Assert.Null(built.Missing);
         Assert.True(built.Tables.Count + built.Figures.Count > 0, $"{section} of {config} has neither tables nor figures");
     }
@@ -52,7 +47,7 @@ public sealed partial class MissingDataTests
         var all = string.Concat(_sources.Select(File.ReadAllText));
         Assert.Equal(MadeMissing().Count(all), Missing().Count(all));
         string[] classes = [.. Named.Select(row => (string)row[0])];
-        Assert.Equal(["BoundarySection", "RecoverySection", "RegionSection"], classes.Distinct().Order(StringComparer.Ordinal));
+        Assert.Equal(["LimitSection", "RecoverySection"], classes.Distinct().Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
@@ -26,7 +27,7 @@ public sealed class OneNumberTests : IDisposable
     {
         var terminal = Run("boundaries", "--count", $"{count}", "--protocols", "v1_5,v2,v2_recommended");
         var page = Packed(WebUtility.HtmlDecode(Regex.Replace(File.ReadAllText(_folder["out/report/index.html"]), "<[^>]*>", "")));
-        string[] pageAndDeck = [page, string.Concat(PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"])))];
+        var slides = PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"]));
         string[] versions = ["v1_5", "v2", "v2_recommended"];
 
         // The five measures and the rows of the table agree with the totals.
@@ -40,17 +41,23 @@ public sealed class OneNumberTests : IDisposable
         {
             var shares = TableMeasure.NoRebuild.Format(row.Number("no_rebuild"))
                 + TableMeasure.NeverRecovers.Format(row.Number("not_recovered"));
-            AssertIn([terminal, .. pageAndDeck], shares + TableMeasure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
+            AssertIn([terminal, page], shares + TableMeasure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
         }
+
+        // The slide of outcomes has the same shares.
+        var stranded = NumberText.RarePercent(Share("v1_5", "not_recovered"));
+        AssertIn([slides[2]], stranded);
+        Assert.All(versions, version => AssertIn([slides[2]], NumberText.Percent(Share(version, "caught_up"))));
 
         // The safety test.
         var lost = Of("safety-test", "v1_5").Number("loss_share");
         Assert.Equal(lost, Step("v1_5", "test_losses"));
-        AssertIn(pageAndDeck, $"Without its lag limit and lease, it loses writes in {Measure.Lost.Text(lost)}");
+        AssertIn([slides[1]], LossesOfV15.ShareText(lost));
+        AssertIn([page], $"Without its lag limit and lease, it loses writes in {Measure.Lost.Text(lost)}");
 
         // The first scenarios: the table of changes repeats the steps.
-        AssertIn(pageAndDeck, $"The first {first} scenarios. We assume");
-        AssertIn(pageAndDeck, $"→ {Measure.Mean.Text(Step("v2_recommended", "recovery_s_mean"))}");
+        AssertIn([page], $"The first {first} scenarios. We assume");
+        AssertIn([page], $"→ {Measure.Mean.Text(Step("v2_recommended", "recovery_s_mean"))}");
     }
 
     /// <summary>The advised retention is none of the listed ones.</summary>
@@ -63,7 +70,7 @@ public sealed class OneNumberTests : IDisposable
 
         Assert.Equal("raise", Table("limits").Single(limit => limit["limit"] == "retention_bytes")["advice"]);
         AssertIn([terminal, Page()], $"retention_bytes={retention}");
-        AssertIn([Page()], $"a retention of {retention}");
+        AssertIn([Page()], $"With {retention} of retention");
     }
 
     private List<string> Advised() =>

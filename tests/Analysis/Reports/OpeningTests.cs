@@ -188,11 +188,10 @@ public sealed partial class OpeningTests
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).With(all => [() => all.RunAll()]));
         Assert.Equal(
             [
-                "deciding", "promises", "cluster", "v2-boundaries", "right-choice", "build", "rare", "recovery-times", "summary",
-                "causes", "safety-test", "others", "reproduce",
+                "deciding", "setup", "outcomes", "regions", "v2-boundaries", "boundary-retention", "build", "promises", "cluster",
+                "right-choice", "rare", "recovery-times", "summary", "causes", "safety-test", "v2-chart-points", "reproduce",
             ],
             sections.Select(section => section.Id));
-        Assert.Equal(["walsweep run regions"], sections[^2].Commands.Select(command => command.Line));
     }
 
     private static Outcome Taking(double recoveryS) => (_caughtUp with { RecoveryS = recoveryS }).Outcome;

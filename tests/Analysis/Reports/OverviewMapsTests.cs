@@ -68,8 +68,7 @@ public sealed class OverviewMapsTests
         }
 
         var findings = SimulatedFindings.In(counts, _findings.Config, (long)Count << Doublings, hasFailover: false).WithMaps();
-        var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels;
-        Assert.Equal(findings.Scenarios, panels.Sum(panel => panel.Cells.All.Total));
+        Assert.Equal(FirstMap.Of(_findings)!.Panel.Cells.All.Total << Doublings, FirstMap.Of(findings)!.Panel.Cells.All.Total);
     }
 
     [Fact]
@@ -77,64 +76,37 @@ public sealed class OverviewMapsTests
     {
         _findings.With(all => [all.MapOfCluster]);
         var figures = new[] { RegionSection.Of(_findings), ClusterSection.Of(_findings) }
-            .SelectMany(section => section!.Figures).Select(figure => figure.Wide)
+            .SelectMany(section => section!.AllFigures).Select(figure => figure.Wide)
             .Where(figure => figure.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
         string[] expected = ["regions", "cluster-map"];
         Assert.Empty(expected.Except(figures.Select(figure => figure.Name)));
-        Assert.All(figures, figure => Assert.Contains(">16\u00a0MiB/s<", Drawn.Alone(figure), StringComparison.Ordinal));
+        Assert.All(figures, figure => Assert.Matches(@">\d+\u00a0MiB/s<", Drawn.Alone(figure)));
         Assert.All(figures, figure => Assert.DoesNotMatch(@"\dk?/s\b", Drawn.Alone(figure)));
     }
 
     [Fact]
-    public void Catch_ups_end_where_the_missed_WAL_reaches_each_retention()
+    public void Catch_ups_end_where_the_missed_WAL_reaches_the_middle_retention()
     {
-        var panels = FirstMap.Of(_findings, sample: null, [ProtocolVersion.V2])!.Panels;
-        Assert.Equal([64 << 20, 256 << 20, 1 << 30], panels.Select(panel => panel.Retention!.FromBytes));
-        foreach (var (_, cells, retention) in panels)
-        {
-            var (x, y) = (cells.X.CellOf(retention!.FromBytes / 4096 / 1000), cells.Y.CellOf(1000));
-            Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(OutcomeKind.CaughtUp), cells[x + 2, y].ShareOf(OutcomeKind.CaughtUp)));
-        }
+        var (_, cells, retention) = FirstMap.Of(_findings)!.Panel;
+        Assert.Equal(new(256 << 20, 256 << 20), retention);
+        var (x, y) = (cells.X.CellOf(retention!.FromBytes / 4096 / 1000), cells.Y.CellOf(1000));
+        Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(OutcomeKind.CaughtUp), cells[x + 2, y].ShareOf(OutcomeKind.CaughtUp)));
     }
 
     [Fact]
-    public void A_range_of_retentions_is_shown_as_five_narrow_ranges()
+    public void Of_a_range_of_retentions_the_map_shows_a_narrow_one_in_the_middle()
     {
         var findings = new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings.WithMaps();
-        var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels.FindAll(panel => panel.Retention is not null);
-        MessageAssert.InOrder(
-            string.Join(' ', panels.Select(panel => PanelText.Heading(panel))), "8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB",
-                "2–4 GiB");
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "With a retention of 128 MiB to 256 MiB.");
     }
 
     [Fact]
     public void Counts_that_mix_the_retentions_give_way_to_a_sample_and_the_map_says_so()
     {
         var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings.WithMaps();
-        MessageAssert.Names(RegionCharts.Of(findings).ForPage!.Text.Footer, "a sample, the first 600 scenarios");
-        MessageAssert.InOrder(RegionSection.Of(findings).Figures[0].Wide.Description, "V2, retention 256 MiB");
-    }
-
-    [Fact]
-    public void A_cell_in_which_most_never_recover_has_no_median()
-    {
-        var config = Configs.Parse("""
-            {
-              "name": "slow", "count": 300, "protocols": ["v2"], "weather": { "outage": { "uniform": ["10s", "1min"] } },
-              "parameters": { "write_rate": { "uniform": ["1k/s", "2k/s"] }, "catchup_rate": { "of": "write_rate", "times": 0.5 },
-                "rebuild_tail": "held" }
-            }
-            """);
-        var findings = new SimulatedFindings(config, 300).Findings.WithMaps();
-        Assert.Equal(300, findings.Summary.Protocols[0].Outcomes.NotRecovered);
-
-        // The section itself draws nothing, because every scenario has the same outcome.
-        Assert.Empty(RegionSection.Of(findings).Figures);
-        var grid = MapFigures.HoverTexts(findings, FirstMap.Candidates(findings).First(), ProtocolVersion.V2);
-        var median = grid.Fields.ToList().FindIndex(field => field.Label == "median recovery");
-        Assert.Equal(
-            ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>()
-                .Distinct());
+        var section = RegionSection.Of(findings)!;
+        MessageAssert.Names(section.Remarks[0], "of a sample");
+        MessageAssert.Names(section.Slide!.Line, "a retention of 256 MiB");
     }
 
     private static SweepConfig ConfigOf(string retention) => Configs.Parse($$"""

@@ -50,7 +50,6 @@ public sealed class RareSectionTests : IDisposable
         var finding = section.Paragraphs[0].Replace('\u00a0', ' ');
         Assert.Equal("V2 was left without a primary in 1 of every 3,000 scenarios where the primary failed too.", finding);
         Assert.Contains(section.Tables[0].Rows, row => row.Cells[^1].Text == "1\u00a0in\u00a03,000");
-        MessageAssert.InOrder(section.Remarks[0], "Too few durable copies", "fewer disks than promised");
         var rates = section.Tables[0].Rows.SelectMany(row => row.Cells.Skip(1));
         Assert.All(rates, cell => Assert.Equal(cell.Text != "none", cell.IsBroken));
         Assert.InRange(section.Commands.Count, 5, 20);

@@ -17,7 +17,7 @@ public sealed class ReproduceSectionTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures =
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
-        Assert.Equal(10, figures.Length);
+        Assert.Equal(12, figures.Length);
         Assert.All(
             TestSample.Cases(figures, figure => figure is "regions"),
             figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
@@ -63,8 +63,8 @@ public sealed class ReproduceSectionTests
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 66_000), "--out", folder["out"], "--no-report");
         File.Delete(new ResultsLayout(folder["out"]).RowsPath(0));
-        var (output, errors) = Expect(ExitCode.Incomplete, "report", folder["out"], "--figure", "regions");
-        Assert.Contains("464 of 66,000 scenarios", output, StringComparison.Ordinal);
+        var (output, errors) = Expect(ExitCode.Incomplete, "report", folder["out"], "--figure", "recovery");
+        Assert.Contains("464 scenarios", output, StringComparison.Ordinal);
         MessageAssert.InOrder(errors, "figure", "464 of 66,000");
     }
 

@@ -9,7 +9,6 @@ public sealed class TwinWordsTests
     private const int _scenarios = 2000;
 
     private static readonly ProtocolVersion _twinOfV1 = ProtocolVersion.Create<ProtocolV1>("twin", "Twin");
-    private static readonly ProtocolVersion _twinOfV2 = ProtocolVersion.Create<ProtocolV2>("other", "Other");
 
     private static readonly SweepConfig _outages = Configs.Parse($$"""
         { "name": "outages", "count": {{_scenarios}},
@@ -18,25 +17,10 @@ public sealed class TwinWordsTests
         """);
 
     [Fact]
-    public void The_map_of_regions_has_the_same_words_for_a_twin_of_V1()
-    {
-        static string WordsWith(ProtocolVersion version)
-        {
-            // A single protocol of another program would be the subject of the title, so V2's twin is there too.
-            var config = _outages.With(version.IsBuiltIn ? [version, ProtocolVersion.V2] : [version, _twinOfV2, ProtocolVersion.V2]);
-            var text = RegionCharts.Of(new SimulatedFindings(config, _scenarios).Findings.WithMaps()).ForPage!.Text;
-            return $"{text.Title}\n{text.Summary}";
-        }
-
-        MessageAssert.InOrder(WordsWith(ProtocolVersion.V1), "fits the retention", "V1 always rebuilds.");
-        MessageAssert.InOrder(WordsWith(_twinOfV1), "fits the retention", "Twin always rebuilds.");
-    }
-
-    [Fact]
     public void No_title_asks_where_a_twin_of_V1_should_stop_catching_up()
     {
         var findings = new SimulatedFindings(_outages.With([_twinOfV1]), 100).Findings;
-        Assert.NotNull(BoundarySection.Of(findings.WithLimits()).Missing);
+        Assert.NotNull(LimitSection.Of(findings.WithLimits()).Missing);
     }
 
     [Fact]

@@ -22,12 +22,12 @@ public sealed class TwoHorizonsTests : IDisposable
     public void Each_mean_leaves_out_the_trials_that_grow_with_the_horizon(int primaryLosses)
     {
         List<Measure> partial = [];
+        Measure[] measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack];
         foreach (var version in ProtocolVersion.Generations)
         {
             ExperimentResult Run(string horizon) => new ExperimentRunner(default)
-                .Run(Tuning.ExperimentOn(new(ConfigReader.Load(Write(horizon, primaryLosses)), _scenarios), Design.Of(version)));
+                .Run(new Experiment(version, new(ConfigReader.Load(Write(horizon, primaryLosses)), _scenarios), measures).Paired());
             var (first, second) = (Run(_short), Run(_long));
-            Measure[] measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack];
             Assert.All(measures, measure => Assert.Equal(first.Estimate(measure), second.Estimate(measure)));
             partial.AddRange(measures.Where(second.Omits));
         }
@@ -62,12 +62,12 @@ public sealed class TwoHorizonsTests : IDisposable
         var verdict = report.Answer().Json();
         List<string> texts = [.. report.Answer().Lines(300, isTerminal: false), verdict.ToJsonString()];
         string[] story =
-            [ExampleSection.Id, RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, RareSection.Id];
+            [ExampleSection.Id, RegionSection.Id, StepSection.Id, PromiseSection.Id, LimitSection.Id, ChangeSection.Id, RareSection.Id];
         foreach (var section in report.Page().Sections.Where(section => story.Contains(section.Id)))
         {
             var figures = section.Figures;
             var rows = section.Tables.Where(table => table.IsOfPageOnly).SelectMany(table => table.Rows);
-            texts.AddRange([.. section.Paragraphs, .. section.Remarks, .. figures.Select(figure => figure.Caption)]);
+            texts.AddRange([.. section.Paragraphs, .. section.Remarks]);
             texts.AddRange(figures.Select(figure => $"{figure.Wide.Title} {figure.Wide.Description}"));
             texts.AddRange(rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
         }

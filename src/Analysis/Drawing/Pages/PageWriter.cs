@@ -24,7 +24,7 @@ internal static class PageWriter
     public static string Write(ReportPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        List<IFigure> shapes = [.. page.Sections.SelectMany(section => section.Figures).SelectMany(figure => figure.Shapes)];
+        List<IFigure> shapes = [.. page.Sections.SelectMany(section => section.AllFigures).SelectMany(figure => figure.Shapes)];
         RequireDistinct("sections", page.Sections.Select(section => section.Id));
         RequireDistinct("figures", shapes.Select(figure => figure.Name));
         RequireDistinct("tables", page.Sections.SelectMany(section => section.Tables).Select(table => table.Name));
@@ -75,38 +75,30 @@ internal static class PageWriter
             Html.Own("style", dark, ("id", "dark"), ("media", "screen and (prefers-color-scheme:dark)")));
     }
 
+    /// <summary>The answer, the deck, and then the rest.</summary>
     private static XElement Content(ReportPage page)
     {
-        var sections = page.Sections.ToLookup(section => section.Display);
-        List<ReportSection> open = [.. sections[SectionDisplay.Open]];
+        var written = page.Sections.Zip(InParallel.Map(page.Sections, SectionWriter.Write))
+            .ToLookup(one => one.First.Display, one => one.Second);
+        var notes = page.Note.Split('\n').Where(line => line.Trim().Length > 0);
+        var opening = Html.Of(
+            "div", ("class", "opening"),
+            written[SectionDisplay.AsAnswer],
+            page.Recommendations.Select(Recommendation),
+            page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
+            notes.Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))));
         return Html.Of(
-            "main", ("id", "main"), Opening(page), Contents(open), Controls(page.Versions),
-            InParallel.Map(open, SectionWriter.Write), sections[SectionDisplay.Folded].Select(SectionWriter.Write));
+            "main", ("id", "main"), opening, written[SectionDisplay.InDeck], Html.Of("h2", "More evidence", ("id", "more")),
+            Controls(page.Versions), Measures(page), written[SectionDisplay.Folded], Html.Of("p", page.Origin, ("class", "origin")));
     }
 
-    /// <summary>What follows the headline: the map, the table, the recommendations, and then the small print.</summary>
-    private static XElement Opening(ReportPage page)
-    {
-        List<string> remarks = [.. page.Opening.Except(page.Cautions)];
-        var notes = page.Note.Split('\n').Where(line => line.Trim().Length > 0);
-        return Html.Of(
-            "div", ("class", "opening"),
-            page.Sections.Where(section => section.Display == SectionDisplay.BelowHeadline).Select(SectionWriter.Write),
-            page.Sections.Where(section => section.Display == SectionDisplay.AsAnswer).Select(SectionWriter.Write),
-            page.Recommendations.Select(Recommendation),
-            page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
-            page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
-            remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
-            notes.Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
-            Html.Of("p", page.Origin, ("class", "origin")));
-    }
+    /// <summary>The key numbers, and what all tables assume.</summary>
+    private static XElement? Measures(ReportPage page) => page.Numbers is { } numbers
+        ? SectionWriter.Write(new("measures", numbers.Caption) { Tables = [numbers], Remarks = [.. page.Opening.Except(page.Cautions)] })
+        : null;
 
     private static XElement Recommendation(ReportCommand advice) => Html.Of(
         "div", ("class", "recommendation"), Html.Of("p", advice.Purpose), advice.Line.Length == 0 ? null : Html.Of("code", advice.Line));
-
-    private static XElement? Contents(List<ReportSection> sections) => sections.Count < 2 ? null : Html.Of(
-        "nav", ("aria-label", "Contents"),
-        Html.Of("ol", sections.Select(section => Html.Of("li", Html.Of("a", section.Heading, ("href", $"#{section.Id}"))))));
 
     /// <summary>The switches. They need the script, so they stay hidden until it runs.</summary>
     private static XElement Controls(IReadOnlyList<ProtocolVersion> versions) => Html.Of(

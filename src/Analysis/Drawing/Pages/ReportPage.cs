@@ -29,7 +29,7 @@ internal sealed record ReportPage(
     /// <summary>Warnings about the config, shown below the numbers.</summary>
     internal IReadOnlyList<string> Advice { get; init; } = [];
 
-    /// <summary>The key numbers; null if none. They follow the first figure. This table has no file.</summary>
+    /// <summary>The key numbers; null if none. This table has no file.</summary>
     public ReportTable? Numbers { get; init; }
 
     /// <summary>What to do, shown below the numbers: a text, and its command unless that is empty.</summary>

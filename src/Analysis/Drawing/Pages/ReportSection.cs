@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 
@@ -29,11 +30,16 @@ internal sealed record ReportSection(string Id, string Heading)
     /// <summary>What the pictures and tables leave out or assume, shown below them.</summary>
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
-    /// <summary>How many of the remarks are in sight. The others are folded under "Evidence".</summary>
-    internal int OpenRemarkCount { get; init; } = int.MaxValue;
+    /// <summary>Null unless it is part of the deck. The page then shows the slide, and folds the rest of the section below it.</summary>
+    internal DeckSlide? Slide { get; private init; }
 
-    /// <summary>What the deck shows of it.</summary>
-    internal IReadOnlyList<SlideContent> Slides { get; init; } = [];
+    /// <summary>The slide's picture on the page. Null if that is a table.</summary>
+    internal ReportFigure? Picture { get; private init; }
+
+    /// <summary>What the reader can do with the picture; empty for nothing.</summary>
+    internal string Hint { get; init; } = "";
+
+    internal IEnumerable<ReportFigure> AllFigures => Picture is null ? Figures : Figures.Prepend(Picture);
 
     /// <summary>The configs that its commands name. They are written beside the page.</summary>
     internal IReadOnlyList<ReportConfig> Configs { get; init; } = [];
@@ -45,21 +51,28 @@ internal sealed record ReportSection(string Id, string Heading)
 
     /// <summary>Commands to type.</summary>
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];
+
+    internal static ReportSection Of(string id, DeckSlide slide) => new(id, slide.Title)
+    {
+        Display = SectionDisplay.InDeck,
+        Slide = slide,
+        Picture = slide.Picture is WordTable
+            ? null
+            : ReportFigure.Of(shape => PictureFigure.OnPage(slide, shape)) with { File = PictureFigure.AsFile(slide) },
+    };
 }
 
 /// <summary>Where the page shows a section.</summary>
 internal enum SectionDisplay
 {
-    Open,
+    /// <summary>At the end, and only its heading until the reader opens it.</summary>
+    Folded,
 
-    /// <summary>All of it but its heading, between the headline and the first table.</summary>
-    BelowHeadline,
-
-    /// <summary>All of it, between the first map and the recommendations.</summary>
+    /// <summary>All of it, right below the headline.</summary>
     AsAnswer,
 
-    /// <summary>Only its heading, until the reader opens it.</summary>
-    Folded,
+    /// <summary>Its slide, after the answer.</summary>
+    InDeck,
 }
 
 /// <summary>What a sweep lacks for a section.</summary>

@@ -102,9 +102,6 @@ internal readonly record struct ReportCell(string Text, string Value)
     /// <summary>Whether it says that a promise is broken, so that it stands out.</summary>
     internal bool IsBroken { get; init; }
 
-    /// <summary>Whether it is clearly better than a rival's value. A slide shows it in green.</summary>
-    internal bool IsGain { get; init; }
-
     /// <summary>What a page shows in place of the text: lines that are indented by 0, 2 or 4 spaces. Null for none.</summary>
     internal IReadOnlyList<string>? Lines { get; init; }
 

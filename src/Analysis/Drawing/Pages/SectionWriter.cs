@@ -8,53 +8,58 @@ internal static class SectionWriter
 {
     internal static XElement Write(ReportSection section)
     {
-        var drawn = Draw(section.Figures);
-        var style = section.Display == SectionDisplay.BelowHeadline ? "unseen" : null;
-        var heading = Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading"), ("class", style));
-        var isFolded = section.Display == SectionDisplay.Folded;
-        XElement[] remarks = [.. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks")))];
-        XElement?[] content =
+        var drawn = Draw([.. section.AllFigures]);
+        var heading = Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading"));
+        XElement?[] shown =
         [
             .. section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
             .. section.Figures.Select(figure => FigureOf(figure, drawn)),
             .. section.Tables.Where(table => !table.IsFileOnly).Select(TableWriter.Write),
-            .. remarks.Take(section.OpenRemarkCount),
-            section.Guide.Count == 0 ? null : Fold("How to read this", [Html.Of("ul", section.Guide.Select(line => Html.Of("li", line)))]),
-            Fold("Evidence", [.. remarks.Skip(section.OpenRemarkCount)]),
-            Commands(section),
-            .. section.Tables.Where(table => table.IsFileOnly).Select(LinkTo),
+            .. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks"))),
         ];
-        return Html.Of(
-            "section", ("id", section.Id), ("aria-labelledby", $"{section.Id}-heading"),
-            isFolded ? Html.Of("details", ("class", "section"), Html.Of("summary", heading), content) : heading,
-            isFolded ? null : content);
-    }
-
-    private static XElement? Fold(string summary, XElement[] content) =>
-        content.Length == 0 ? null : Html.Of("details", Html.Of("summary", summary), content);
-
-    private static XElement? Commands(ReportSection section)
-    {
-        if (section.Commands.Count == 0)
+        var guide = section.Guide.Count == 0 ? null : Html.Of("ul", section.Guide.Select(line => Html.Of("li", line)));
+        var commands = CommandsOf(section);
+        XElement[] files = [.. section.Tables.Where(table => table.IsFileOnly).Select(LinkTo)];
+        XElement? FoldedGuide() => Fold("How to read this", [guide]);
+        object?[] content = section.Display switch
         {
-            return null;
-        }
-
-        var list = Html.Of(
-            "dl", section.Commands.SelectMany(one => new[] { Html.Of("dt", one.Purpose), Html.Of("dd", Html.Of("code", one.Line)) }));
-        return section.Display == SectionDisplay.Folded ? list : Fold("Commands", [list]);
+            SectionDisplay.InDeck =>
+                [heading, SlideOf(section, drawn), Fold("Caveats, numbers and commands", [.. shown, guide, commands, .. files])],
+            SectionDisplay.AsAnswer => [heading, shown, FoldedGuide(), Fold("Commands", [commands]), files],
+            _ => [Html.Of("details", ("class", "section"), Html.Of("summary", heading), shown, FoldedGuide(), commands, files)],
+        };
+        var style = section.Display == SectionDisplay.InDeck ? "slide" : null;
+        return Html.Of("section", [("id", section.Id), ("class", style), ("aria-labelledby", $"{section.Id}-heading"), .. content]);
     }
+
+    private static XElement?[] SlideOf(ReportSection section, Dictionary<IFigure, Drawing> drawn) =>
+    [
+        section.Picture is { } picture ? FigureOf(picture, drawn) : TableOf((WordTable)section.Slide!.Picture),
+        Html.Of("p", section.Slide!.Line, ("class", "line")),
+        section.Hint.Length == 0 ? null : Html.Of("p", section.Hint, ("class", "hint")),
+    ];
+
+    private static XElement TableOf(WordTable table)
+    {
+        var headings = table.Headings.Select(heading => Html.Of("th", heading, ("scope", "col")));
+        static XElement RowOf(string[] row) =>
+            Html.Of("tr", Html.Of("th", row[0], ("scope", "row")), row.Skip(1).Select(cell => Html.Of("td", cell)));
+        return Html.Of(
+            "table", ("class", "words"), table.Headings.Length == 0 ? null : Html.Of("thead", Html.Of("tr", headings)),
+            Html.Of("tbody", table.Rows.Select(RowOf)));
+    }
+
+    private static XElement? Fold(string summary, XElement?[] content) =>
+        Array.TrueForAll(content, part => part is null) ? null : Html.Of("details", Html.Of("summary", summary), content);
+
+    private static XElement? CommandsOf(ReportSection section) => section.Commands.Count == 0 ? null : Html.Of(
+        "dl", section.Commands.SelectMany(one => new[] { Html.Of("dt", one.Purpose), Html.Of("dd", Html.Of("code", one.Line)) }));
 
     private static XElement LinkTo(ReportTable table) =>
         Html.Of("p", ("class", "files"), $"{table.Caption}:", new XText(" "), Html.Of("a", table.FileName, ("href", table.FileName)));
 
-    private static XElement CaptionOf(ReportFigure figure)
-    {
-        var link = Html.Of("a", figure.FileName, ("class", "files"), ("href", figure.FileName));
-        return figure.Caption.Length == 0
-            ? Html.Of("figcaption", ("class", "files"), link)
-            : Html.Of("figcaption", ("class", "verdict"), figure.Caption, new XText(" "), link);
-    }
+    private static XElement CaptionOf(ReportFigure figure) =>
+        Html.Of("figcaption", ("class", "files"), Html.Of("a", figure.FileName, ("class", "files"), ("href", figure.FileName)));
 
     private static Dictionary<IFigure, Drawing> Draw(IReadOnlyList<ReportFigure> figures)
     {

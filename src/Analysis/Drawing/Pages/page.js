@@ -22,6 +22,23 @@
     return made;
   }
 
+  /** Puts a button beside a command. If the browser refuses the clipboard, it selects the command. @param {Element} code */
+  function addCopyButton(code) {
+    const button = element("button", "Copy", "copy");
+    const row = element("span", "", "copyable");
+    button.addEventListener("click", async () => {
+      try {
+        await navigator.clipboard.writeText(code.textContent ?? "");
+        button.textContent = said.textContent = "Copied";
+        setTimeout(() => { button.textContent = "Copy"; }, 2000);
+      } catch {
+        getSelection()?.selectAllChildren(code);
+      }
+    });
+    code.replaceWith(row);
+    row.append(code, button);
+  }
+
   // A value as CellNotesWriter packs it.
   /** @param {string} value @param {string[]} texts */
   function unpack(value, texts) {
@@ -71,6 +88,7 @@
       last.append(part);
     }
     tip.replaceChildren(...card, ...lines.none ? [line(element("span", lines.none))] : []);
+    tip.querySelectorAll("code").forEach(addCopyButton);
   }
 
   /** @param {Element} rect @param {Grid} grid @param {number} column @param {number} row */
@@ -223,33 +241,6 @@
     });
   }
 
-  // Panels of the versions that are shown close ranks, and what stands below them moves up.
-  /** @param {SVGElement} svg */
-  function closeRanks(svg) {
-    /** @param {Element} panel */
-    const place = panel => ["x", "y"].map(name => Number(panel.querySelector(".grid")?.getAttribute(name)));
-    const panels = [...svg.querySelectorAll(".panel[data-versions]")].filter(panel => panel.querySelector(".grid"));
-    if (panels.length === 0) {
-      return;
-    }
-    const places = panels.map(place);
-    const perRow = places.filter(([, y]) => y === places[0][1]).length;
-    const left = panels.filter(panel => !panel.classList.contains("off"));
-    left.forEach((panel, slot) => {
-      const [x, y] = place(panel);
-      panel.setAttribute("transform", `translate(${places[slot][0] - x} ${places[slot][1] - y})`);
-    });
-    svg.querySelectorAll(".rows").forEach((labels, row) => labels.classList.toggle("off", row * perRow >= left.length));
-    const rows = Math.ceil(panels.length / perRow);
-    const step = rows > 1 ? places[perRow][1] - places[0][1] : 0;
-    const saved = (rows - Math.ceil(left.length / perRow)) * step;
-    svg.dataset.height ??= `${svg.getAttribute("height")}`;
-    const height = Number(svg.dataset.height) - saved;
-    svg.querySelectorAll(".legend").forEach(legend => legend.setAttribute("transform", `translate(0 ${-saved})`));
-    svg.setAttribute("viewBox", `0 0 ${svg.getAttribute("width")} ${height}`);
-    svg.setAttribute("height", `${height}`);
-  }
-
   /** @param {HTMLInputElement[]} boxes */
   function showVersions(boxes) {
     const on = new Set(boxes.filter(box => box.checked).map(box => box.value));
@@ -257,7 +248,6 @@
     boxes.forEach(box => { box.disabled = on.size === 1 && box.checked; });
     document.querySelectorAll("[data-versions]").forEach(part =>
       part.classList.toggle("off", !part.getAttribute("data-versions")?.split(" ").every(version => on.has(version))));
-    /** @type {NodeListOf<SVGElement>} */ (document.querySelectorAll("svg.ws")).forEach(closeRanks);
     hide();
   }
 
@@ -297,6 +287,7 @@
       hide();
     }
   });
+  document.querySelectorAll("dd > code, .recommendation > code").forEach(addCopyButton);
   document.querySelector(".controls")?.removeAttribute("hidden");
   document.documentElement.classList.add("live");
 })();

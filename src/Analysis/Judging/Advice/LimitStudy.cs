@@ -42,14 +42,6 @@ internal sealed record LimitStudy(int Scenarios)
     /// <summary>The values of the answer's best row that needs no new hardware. Empty if it has none.</summary>
     public List<SettingChange> SettingChanges { get; init; } = [];
 
-    /// <summary>The versions on its charts: V1.5, V2 and the last of its successors. V1 never replays.</summary>
-    internal List<ProtocolVersion> Replaying =>
-    [
-        .. Config.Shown.Intersect([ProtocolVersion.V15]), Version,
-        .. Config.Shown.Where(one => one != Version && one.Rules is { JudgesByGain: true })
-            .OrderBy(one => one == ProtocolVersion.V2Recommended).TakeLast(1),
-    ];
-
     public static long TrialsFor(SweepConfig sweep) => (long)_trialsPerScenario * ScenariosWanted(sweep);
 
     /// <summary>Runs a sweep's study, unless it is saved. Null if another program defines the version.</summary>

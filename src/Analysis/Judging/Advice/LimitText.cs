@@ -81,47 +81,4 @@ internal static class LimitText
 
     private static string NameOf(SettingChange change) =>
         change.Setting == V2Limit.Progress.Setting ? V2Limit.Progress.Label : SettingNames.Of(change.Setting);
-
-    /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
-    public static string CurveTitle(LimitStudy study, ValueCurve curve, bool isChange)
-    {
-        // If values on both sides do worse, the lower one is shown, unless the config's own mistake is a value that is too high.
-        var showsTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
-        var flawed = showsTooHigh ? curve.TooHigh : curve.TooLow;
-        if (flawed is null)
-        {
-            return $"The exact {SettingNames.Of(curve.Setting)} hardly matters";
-        }
-
-        // Catch-ups are what a retention is for, and its first chart shows them.
-        var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && flawed.IsWorseThan(curve.Advised, Measure.CaughtUp);
-        var measure = losesCatchups && !showsTooHigh ? Measure.CaughtUp : curve.FlawOf(flawed)!;
-        var withFlawed = double.IsInfinity(flawed.At) ? "without one" : $"with {ValueOf(new(curve.Setting, flawed.At))}";
-        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}";
-        var contrast = $"against {measure.Text(flawed[measure])} {withFlawed}";
-        var setting = SettingOf(new(curve.Setting, curve.Value));
-        var version = study.Version.Label;
-
-        // The curve was simulated with the other changes made, so they share the credit.
-        var others = study.SettingChanges.FindAll(change => change.Setting != curve.Setting);
-        return (isChange, others.Count) switch
-        {
-            (true, 0) => $"Use {setting}: {version} then {effect}, {contrast}",
-            (true, _) => $"With {DisplayText.Listed(others.Select(SettingOf).Prepend(setting))}, {version} {effect}",
-            (false, 0) => $"With {setting}, {version} {effect}, {contrast}",
-            (false, _) => $"With the advised changes and {setting}, {version} {effect}, {contrast}",
-        };
-    }
-
-    /// <summary>The words between a version and a measure's value, as in "V2 catches up in 83 %".</summary>
-    private static string VerbOf(Measure measure) => measure switch
-    {
-        _ when measure == Measure.CaughtUp => "catches up in",
-        _ when measure == Measure.NotRecovered => "fails to recover in",
-        _ when measure == Measure.Mean => "recovers on average in",
-        _ when measure == Measure.Blocked => "blocks writes on average for",
-        _ when measure == Measure.WithoutWrites => "stops writes on average for",
-        { Statistic: null } => $"has \"{measure.Heading}\" in",
-        _ => $"has a {Noun(measure)} of",
-    };
 }

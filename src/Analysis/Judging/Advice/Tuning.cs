@@ -11,8 +11,6 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
 {
     private const long _mostEventsPerScenario = 500;
 
-    private static readonly Measure[] _measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack, Measure.Endless];
-
     /// <summary>The config's parameters, with the version's own settings.</summary>
     public SpaceSpecs Specs { get; } = Scenarios.Config.Specs.With(Configured.Settings);
 
@@ -22,10 +20,6 @@ internal sealed record Tuning(Design Configured, ScenarioSet Scenarios, Experime
     /// <summary>On a config's first scenarios. Best effort promises nothing, so its losses do not rule a change out.</summary>
     public static Tuning Of(SweepConfig config, Design configured, int scenarios, SavedTrials saved, CancellationToken stop) =>
         new(configured, new(config, scenarios) { SkipsBestEffort = true }, new(stop, saved));
-
-    /// <summary>Measures all that a study of limits judges or draws.</summary>
-    public static Experiment ExperimentOn(ScenarioSet scenarios, Design design) =>
-        new Experiment(design.AsVariant(), scenarios, _measures).Paired();
 
     public Tuning OnFirst(int count) => this with { Scenarios = Scenarios.Take(count) };
 

@@ -30,9 +30,6 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
     /// <summary>Null unless the experiment has <see cref="Experiment.KeptPerTrial"/>. It is not saved.</summary>
     internal KeptTrials? Trials { get; init; }
 
-    /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
-    internal bool Strands => this[Measure.NotRecovered] > Margins.InAdvice.LeastShare;
-
     /// <summary>NaN if most first recoveries never end, because the mean of the others would mislead.</summary>
     internal double MeanRecoveryS
     {
@@ -88,21 +85,6 @@ internal sealed record ExperimentResult(int Scenarios, string[] Ids, Measured[] 
     /// <summary>Null unless both results keep the measure for each trial.</summary>
     public PairedMeans? InPairs(ExperimentResult rival, Measure measure) =>
         Trials?.ValuesOf(measure) is { } own && rival.Trials?.ValuesOf(measure) is { } other ? PairedMeans.Of(own, other) : null;
-
-    /// <summary>How far chance can move the difference from a rival: about half of its 95 % interval.</summary>
-    public double ErrorAgainst(ExperimentResult rival, Measure measure)
-    {
-        if (measure.Statistic is null)
-        {
-            var inOnlyOne = CountOf(measure).Count + rival.CountOf(measure).Count - (2 * CountInBoth(rival, measure));
-            return _standardErrors * Math.Sqrt(inOnlyOne) / Scenarios;
-        }
-
-        // Values that are close come from nearly the same trials, so most of their errors cancel even without pairs.
-        var largerError = Math.Max(Estimate(measure).Interval.HalfWidth, rival.Estimate(measure).Interval.HalfWidth);
-        var error = InPairs(rival, measure)?.Excess.Interval.HalfWidth ?? Math.Min(largerError, Math.Abs(this[measure] - rival[measure]));
-        return double.IsNaN(error) ? 0 : error;
-    }
 
     private int CountInBoth(ExperimentResult rival, Measure share) =>
         Trials is null || rival.Trials is null ? 0 : Trials.CountInBoth(rival.Trials, share);

@@ -10,7 +10,7 @@ internal sealed class SafetyCounts : CountGroup
     private const int _all = 0, _withoutLoss = 1, _withoutLeak = 2;
 
     private readonly ExactMean _withoutPrimaryS = ExactMean.OfSeconds();
-    private readonly long[] _cutShort = new long[3], _withAllDisks = new long[1];
+    private readonly long[] _cutShort = new long[3];
 
     internal long Scenarios => WithoutWritesS.Count;
 
@@ -25,12 +25,6 @@ internal sealed class SafetyCounts : CountGroup
     /// <summary>Scenarios in which discarded writes come back.</summary>
     internal FailureCases Leaks => Failures[RareFailure.ReturnedWrites];
 
-    /// <summary>The scenarios in which no disk dies.</summary>
-    internal long WithAllDisks => _withAllDisks[0];
-
-    /// <summary>Those of them that have too few copies. A dead disk takes a copy away under any version.</summary>
-    internal FailureCases TooFewCopiesWithAllDisks { get; } = new();
-
     /// <summary>The time without a primary, plus the time in which a primary blocks writes.</summary>
     internal ExactMean WithoutWritesS { get; } = ExactMean.OfSeconds();
 
@@ -38,8 +32,7 @@ internal sealed class SafetyCounts : CountGroup
 
     internal double MeanWithoutPrimaryS => _withoutPrimaryS.Value;
 
-    protected override IReadOnlyList<ICounts> Parts =>
-        [Failures, Counters(_cutShort), WithoutWritesS, _withoutPrimaryS, Counters(_withAllDisks), TooFewCopiesWithAllDisks];
+    protected override IReadOnlyList<ICounts> Parts => [Failures, Counters(_cutShort), WithoutWritesS, _withoutPrimaryS];
 
     /// <summary>How many trials were cut short before they did a harm, and so may hide it. The harm is losses or leaks.</summary>
     internal long Hiding(FailureCases harm) => _cutShort[harm == Losses ? _withoutLoss : _withoutLeak];
@@ -47,14 +40,8 @@ internal sealed class SafetyCounts : CountGroup
     /// <summary>The trials that do a harm, of all. If there is none, that is said only of those that ran to their end.</summary>
     internal (long Count, long Trials) ShareOf(FailureCases harm) => (harm.Count, harm.Count > 0 ? Scenarios : Scenarios - Hiding(harm));
 
-    internal void Add(TrialBatch batch, int row, long ordinal, bool losesDisk)
+    internal void Add(TrialBatch batch, int row, long ordinal)
     {
-        _withAllDisks[0] += losesDisk ? 0 : 1;
-        if (!losesDisk && batch.ExposedS[row] > 0)
-        {
-            TooFewCopiesWithAllDisks.Add(ordinal, batch.ExposedS[row]);
-        }
-
         Failures.Add(batch, row, ordinal);
         WithoutWritesS.Add(batch.UnavailableS[row] + batch.BlockedS[row]);
         _withoutPrimaryS.Add(batch.UnavailableS[row]);
@@ -80,18 +67,15 @@ internal sealed class SafetyTally(int protocolCount) : CountGroup
 
     internal SafetyCounts CountsOf(int version, Durability mode) => _counts[(version * _modeCount) + (int)mode];
 
-    /// <summary>A batch does not say where a disk dies, so its scenarios are drawn again from their <paramref name="source"/>.</summary>
-    internal void Add(TrialBatch batch, ScenarioSource source)
+    internal void Add(TrialBatch batch)
     {
         Pairs.Add(batch);
-        var drawn = new ScenarioBuffer(source);
         for (var scenario = 0; scenario < batch.ScenarioCount; scenario++)
         {
             var ordinal = batch.Ordinals[scenario];
-            var losesDisk = drawn.Draw(ordinal - 1).Faults.Any(fault => fault.Kind == FaultKind.DiskLoss);
             for (var version = 0; version < protocolCount; version++)
             {
-                CountsOf(version, batch.Modes[scenario]).Add(batch, (scenario * protocolCount) + version, ordinal, losesDisk);
+                CountsOf(version, batch.Modes[scenario]).Add(batch, (scenario * protocolCount) + version, ordinal);
             }
         }
     }

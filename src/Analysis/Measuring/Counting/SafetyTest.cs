@@ -152,10 +152,9 @@ internal sealed class SafetyTest
     private static SavedTest Run(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
         var scenarios = WorkBudget.ScenariosOfGrowing(config, (int)config.Count, stop);
-        var source = config.CreateSource();
         void Add(SafetyTally tally, TrialBatch batch)
         {
-            tally.Add(batch, source);
+            tally.Add(batch);
             saved.NoteProgress(Study.SafetyTest, (double)batch.Ordinals[0] / scenarios);
         }
 

@@ -68,9 +68,6 @@ internal sealed class SweepAccumulator : CountGroup
     /// <summary>The counts of a pair.</summary>
     public PairCounts CountsOf(int pairIndex) => _pairs[pairIndex];
 
-    /// <summary>The places of the batch that was added last.</summary>
-    internal BatchPlaces LatestPlaces => _found;
-
     /// <summary>Counts a batch.</summary>
     public void Add(TrialBatch batch)
     {

@@ -29,9 +29,6 @@ internal sealed class SweepTally : ITally
     /// <inheritdoc/>
     public string Format { get; }
 
-    /// <summary>Sees each batch after it is counted. The tally of a folder that an earlier release began does not inherit it.</summary>
-    internal Action<TrialBatch, SweepAccumulator>? Watcher { get; init; }
-
     private SweepAccumulator Counts => field ??= CountsOf(_config);
 
     private TrialBatch Batch => field ??= new(_config, BatchScenariosOf(_config));
@@ -130,7 +127,6 @@ internal sealed class SweepTally : ITally
     private void Count()
     {
         Counts.Add(Batch);
-        Watcher?.Invoke(Batch, Counts);
         Batch.Clear();
     }
 }

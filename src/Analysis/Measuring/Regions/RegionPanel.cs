@@ -17,10 +17,14 @@ internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells, R
     internal double KeptBytes { get; private init; } = double.NaN;
 
     /// <summary>Null unless the formula describes where this panel's catch-ups end.</summary>
-    internal FormulaEdge? Edge { get; private init; }
+    internal FormulaEdge? Edge { get; init; }
 
     /// <summary>Null unless the timer drops WAL that would have fitted.</summary>
     internal WalTimer? Timer { get; private init; }
+
+    /// <summary>A trial's values on the two axes. The counts have the outage and the write rate in entries.</summary>
+    internal Func<RegionTrial, (double X, double Y)> PlaceOf { get; init; } =
+        trial => (trial.OutageS, trial.WriteBytesPerS / (Cells.Y.EntryBytes ?? double.NaN));
 
     /// <summary>Whether its axes are the outage and a write rate that is known in bytes.</summary>
     internal bool IsOverWriteBytes =>
@@ -37,7 +41,8 @@ internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells, R
             return this;
         }
 
-        var hasEdge = version.EndsAtFormula && Cells.X.Column == WeatherParameters.Outage.Column;
+        var isInBytes = Cells.Y.Unit != AxisUnit.PerSecond || Cells.Y.EntryBytes is not null;
+        var hasEdge = version.EndsAtFormula && isInBytes && Cells.X.Column == WeatherParameters.Outage.Column;
         var timerDecides = trials.Exists(trial => trial.IsTimedOut && trial.MissedOverRetention <= 1);
         var isFixed = trials.TrueForAll(trial => trial.TimerS == version.TimerS);
         return this with
@@ -79,7 +84,7 @@ internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double
         var isOverRetention = y.Column == VolumeParameters.RetentionBytes.Column;
         var bytesPerS = isOverRate ? double.NaN : Typical(trials.ConvertAll(trial => trial.WriteBytesPerS));
         var edge = new FormulaEdge(
-            value => isOverRate ? value * (y.EntryBytes ?? double.NaN) : bytesPerS,
+            value => isOverRate ? value * (y.EntryBytes ?? 1) : bytesPerS,
             value => isOverRetention ? Math.Clamp(value, leastBytes, mostBytes) : typicalBytes,
             timerS)
         {

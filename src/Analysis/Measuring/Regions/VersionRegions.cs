@@ -38,10 +38,6 @@ internal readonly record struct RegionTrial(
 
         return new(counts[0], counts[1], counts[2], counts[3]);
     }
-
-    /// <summary>Its cell on a map over the outage and the write rate, and its outcome.</summary>
-    internal (int Column, int Row, OutcomeKind OutcomeKind) PlaceOn(Axis x, Axis y) =>
-        (x.CellOf(OutageS), y.CellOf(WriteBytesPerS / y.EntryBytes!.Value), OutcomeKind);
 }
 
 /// <summary>What the formula needs of a scenario. It is not saved, because drawing a scenario again is cheap.</summary>

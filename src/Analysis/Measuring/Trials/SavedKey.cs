@@ -18,7 +18,6 @@ internal enum Study
     ForcedReplaysAndCopies,
     BreakEvenGap,
     Chase,
-    TypicalScenarios,
     MapOfRegions,
     MapOfOneCluster,
     HoverTexts,

@@ -132,9 +132,7 @@ internal sealed class Explorer(
         var changed = sample.Config;
         var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count).SelectMany(change => change.Arguments);
         string folder = $"results/{changed.Name}-explored-{SweepCommands.TagOf(config, sets)}";
-
-        // Users may edit the count of the run, so the id accepts any count.
-        string[] Replay() => ["replay", folder, SweepId.Option, $"{SweepId.Of(tab.Config!) with { Count = 1 }}"];
+        string[] replayed = ["replay", word, .. sets];
         var cluster = PageMaps.ClusterOf(changed, request);
         MapAxis[] own = cluster is null ? [] : [cluster.Across, cluster.Up];
         var axes = sample.Axes.Select(axis => (axis.Key, axis.Axis.Label)).Union(own.Select(axis => (axis.Parameter.Key, axis.Axis.Label)));
@@ -170,7 +168,7 @@ internal sealed class Explorer(
             frame["sentence"] = $"With {cluster.Across.Words(across)} and {cluster.Up.Words(up)}: {string.Join(' ', story)}";
             frame["replay"] = command(
             [
-                .. Replay(), .. cluster.Arguments, .. ClusterMap.ArgumentsOf(cluster.Across.Parameter, across),
+                .. replayed, .. cluster.Arguments, .. ClusterMap.ArgumentsOf(cluster.Across.Parameter, across),
                 .. ClusterMap.ArgumentsOf(cluster.Up.Parameter, up),
             ]);
         }
@@ -179,7 +177,8 @@ internal sealed class Explorer(
             var (dot, sentence) = sample.Inspect(scenario, x, y, stop);
             frame["marked"] = cluster is null ? List([0, 2], at => (dot[at] | (dot[at + 1] << 8)) / (double)DotAxis.Outside) : null;
             frame["sentence"] = sentence;
-            frame["replay"] = command([.. Replay(), "--scenario", Invariant(scenario)]);
+            var count = $"{ConfigKeys.Count}={Invariant(request.Count)}";
+            frame["replay"] = command([.. replayed, "--set", count, "--scenario", Invariant(scenario)]);
         }
 
         return frame;

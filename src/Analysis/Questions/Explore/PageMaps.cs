@@ -76,10 +76,13 @@ internal static class PageMaps
         var maps = Frame(caption, across, up, config, request);
         maps["looks"] = Json(RegionPicture.Looks, pictures[0].Legend);
         maps["panels"] = List(config.Protocols.Index(), at => (JsonNode?)DotAxis.WhyOff(config, at.Item, x, y) ?? Json(pictures[at.Index]));
+
+        // The blends of blue and sand are the same on a dark page, so the squares on them stay black.
         maps["stranded"] = new JsonObject
         {
-            ["label"] = pictures[0].StrandedLegend.Text,
-            ["fill"] = new JsonArray(OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: true)),
+            ["label"] = pictures[0].StrandedLegend,
+            ["fill"] = new JsonArray(
+                OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: subject != OutcomeKind.CaughtUp)),
             ["paths"] = List(pictures, picture => PathOf(picture.Stranded())),
         };
         var outside = pictures[0].Cells.Outside.Total;

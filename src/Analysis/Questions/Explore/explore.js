@@ -33,7 +33,7 @@ const tab = Math.floor(Math.random() * 2 ** 31), patienceMs = 300, noChange = { 
 /** @type {((value?: unknown) => void) | undefined} */ let wake;
 /** @type {() => void} */ let abandon;
 /** @type {{gesture?: string, at: number}} */ let lastChange = noChange;
-let isBusy = false, isDragging = false;
+let isBusy = false, isDragging = false, isAwaitingTimeline = false;
 
 /** @param {URLSearchParams} query @param {...string} keys */
 const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]) => !keys.includes(key)));
@@ -165,6 +165,14 @@ function repaint() {
   }));
 }
 
+/** After a click, the page scrolls until the first timeline begins in sight. A slider or a key must not move the page.
+ * @param {Element} image */
+function revealTimeline(image) {
+  isAwaitingTimeline = false;
+  const { top, height } = image.getBoundingClientRect();
+  scrollBy({ top: Math.max(0, top + Math.min(height, innerHeight / 2) - innerHeight) });
+}
+
 /** Timelines cost more than maps, so they wait until nothing moves, and come one at a time.
  * @param {URLSearchParams} asked */
 async function showTimelines(asked) {
@@ -176,6 +184,7 @@ async function showTimelines(asked) {
     const image = make("img", { src, alt: `Timeline of the marked scenario under ${label}` });
     earlier ? earlier.replaceWith(image) : $("timelines").append(image);
     await image.decode().catch(() => say(`The timeline under ${label} could not be drawn.`));
+    if (index === 0 && isAwaitingTimeline) revealTimeline(image);
   }
 }
 
@@ -228,7 +237,10 @@ function addMap({ label }) {
   const map = copyOf("map"), [heading, canvas] = /** @type {[Element, HTMLCanvasElement]} */ ([...map.children]);
   heading.textContent = label;
   canvas.ariaLabel = `Map of ${label}. Arrow keys mark a scenario, and Escape clears the mark.`;
-  canvas.onclick = event => mark(pointedAt(canvas, event));
+  canvas.onclick = event => {
+    isAwaitingTimeline = true;
+    mark(pointedAt(canvas, event));
+  };
   canvas.onkeydown = event => {
     const move = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1], Enter: [0, 0], " ": [0, 0] }[event.key];
     if (event.key === "Escape" && frame?.sentence) change(noMark);

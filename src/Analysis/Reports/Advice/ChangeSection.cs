@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
@@ -10,34 +11,13 @@ using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What V2's design leaves open, and what to choose. The page and a slide both show it.</summary>
+/// <summary>The last slide: what V2's design leaves open, and what to choose.</summary>
 internal static class ChangeSection
 {
     internal const string Id = "build";
 
-    /// <summary>The slide's title, if the answer recommends the choices.</summary>
-    internal static string Advice(OpenChoices choices) =>
-        $"Build {choices.Recommended.Label}: {choices.Version.Label} with {CountOf(choices)} changes.";
-
-    internal static string Subject(OpenChoices choices) => $"{DisplayText.Capital(CountOf(choices))} changes that we would make to V2.";
-
-    internal static ReportTable ShortTable(SweepFindings findings)
-    {
-        static string WithUnbrokenArrows(string text) => text.Replace(" → ", "\u00a0→\u00a0", StringComparison.Ordinal);
-        var choices = findings.Choices!;
-        string[] headings = [choices.Recommended.Label, $"Gain over {choices.Version.Label}", "Cost"];
-        return TableOf(headings, RowsOf(findings).Select(row => Array.ConvertAll(row.OnSlide, WithUnbrokenArrows)));
-    }
-
-    /// <summary>The slide's headings have no room for what its gains are averaged over.</summary>
-    internal static string ShortOrigin(SweepFindings findings)
-    {
-        var mixed = MixedChoices.Find(findings.Config, [findings.Choices!.Version]);
-        return mixed is null ? Origin(findings) : $"{Origin(findings)} Gains are averaged over {mixed.OnSlide}.";
-    }
-
     /// <summary>Where the numbers come from, and what they assume.</summary>
-    internal static string Origin(SweepFindings findings)
+    private static string Origin(SweepFindings findings)
     {
         var (first, failovers) = (findings.First, findings.Failovers);
         var forReads = failovers.Count == first.Count || failovers.Count == 0 ? "" : $"; for reads, {failovers.Name}";
@@ -60,11 +40,10 @@ internal static class ChangeSection
                 "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 safe?", findings.LimitStudy!.Scenarios, versions));
         var baseline = MixedChoices.BaselineOf(findings.Config, choices.Version);
         string[] headings = [$"Choice of {recommended.Label}", $"Effect on {baseline}", $"Cost for {recommended.Label}"];
-        return new(Id, "What does V2's design leave open?")
+        var rows = RowsOf(findings);
+        return ReportSection.Of(Id, SlideOf(findings, choices, rows)) with
         {
-            Paragraphs = [Subject(choices)],
-            Tables = [TableOf(headings, RowsOf(findings).Select(row => row.OnPage))],
-            Slides = [SlideOf(findings, choices)],
+            Tables = [TableOf(headings, rows.Select(row => row.OnPage))],
             Remarks = [RecommendedChanges.Condition, Outcome(choices), Origin(findings)],
             Configs = [file],
             Commands = [findings.Commands.Of("Search longer for a flaw", "check", findings.Commands.InReport(file.FileName), search)],
@@ -83,28 +62,35 @@ internal static class ChangeSection
         return harms.Length > 0 ? $"{name} can still {harms}." : $"Our trials do not show that {name} survives every fault.";
     }
 
-    private static TableContent SlideOf(SweepFindings findings, OpenChoices choices)
+    private static DeckSlide SlideOf(SweepFindings findings, OpenChoices choices, Row[] rows)
     {
-        var title = findings.RecommendsChoices ? Advice(choices) : Subject(choices);
-        var caption = choices.IsSound ? RecommendedChanges.Condition : $"{RecommendedChanges.Condition} {Outcome(choices)}";
-        return new(title, ShortOrigin(findings), ShortTable(findings), caption);
+        var notAdvised = $"{DisplayText.Capital(choices.Changes)} to V2 that we do not advise here";
+        var title = findings.RecommendsChoices ? choices.Advice : notAdvised;
+        var retention = findings.LimitStudy!.ChangesOf(V2Limit.Retention);
+        var otherLimits = findings.LimitStudy.SettingChanges.Count > 1 ? ", and raise V2's limits" : "";
+        var remark = (choices.IsSound, findings.RecommendsChoices, retention) switch
+        {
+            (false, _, _) => Outcome(choices),
+            (_, false, _) => "It is no safer or better in this sweep, or it does harm.",
+            (_, _, [var change]) => $"Until it ships, retain {LimitText.ValueOf(change)}{otherLimits}.",
+            _ => "Its link must carry more than the write rate.",
+        };
+        var table = new WordTable(["change", "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
+        return new(Id, title, table, $"We call this {choices.Recommended.Label}. {remark}");
     }
 
     private static Row[] RowsOf(SweepFindings findings)
     {
         var choices = findings.Choices!;
-        Row[] ofRecommended = [Beside(choices), Establish(choices, findings), BreakEven(choices)];
+        Row[] ofRecommended = [Beside(choices), Establish(choices, findings), BreakEven(choices, findings)];
         return choices.WithStreaming is null ? ofRecommended : [Stream(choices), .. ofRecommended];
     }
-
-    /// <summary>V2 streams, unless the config says otherwise. Then that is a fourth change.</summary>
-    private static string CountOf(OpenChoices choices) => choices.WithStreaming is null ? "three" : "four";
 
     private static ReportTable TableOf(string[] headings, IEnumerable<string[]> rows)
     {
         var columns = headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false));
         var cells = rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]));
-        return new("changes", "The choices", [.. columns], [.. cells]) { IsOfPageOnly = true };
+        return new("changes", "The choices", [.. columns], [.. cells]) { IsOfPageOnly = true, IsStackedOnPhones = true };
     }
 
     private static Row Stream(OpenChoices choices)
@@ -114,7 +100,7 @@ internal static class ChangeSection
             : IfNeeded(choices, RecommendedChanges.Stream, "Completes a rebuild that failed in our search.");
         return new(
             OnPage: ["Stream new writes to the replica during a copy", gain, "Bandwidth for the stream."],
-            OnSlide: ["Stream writes during a copy", gain, "Bandwidth."]);
+            OnSlide: ["Stream writes during a copy", Briefly(choices, RecommendedChanges.Stream, "more replicas recover"), "bandwidth"]);
     }
 
     private static Row Beside(OpenChoices choices)
@@ -122,13 +108,14 @@ internal static class ChangeSection
         var gain = choices.Losses is { Tried: > 1 } many
             ? $"Prevents {many.Removed} of {many.Tried} losses of writes after a disk died."
             : IfNeeded(choices, RecommendedChanges.Beside, "Prevents a loss of writes when the primary's disk dies during rebuilds.");
-        var shortGain = choices.Losses is { Tried: > 1 }
-            ? gain
-            : IfNeeded(choices, RecommendedChanges.Beside, "Writes survive a dead disk.");
         const string Choice = "Keep the replica's old data during a copy (we assumed that V2 overwrites it)";
         return new(
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
-            OnSlide: ["Keep the old data during a copy", shortGain, "Space for a second copy."]);
+            OnSlide:
+            [
+                "Keep old data until a rebuild ends", Briefly(choices, RecommendedChanges.Beside, "writes survive a dead disk"),
+                "room for a second copy",
+            ]);
     }
 
     private static Row Establish(OpenChoices choices, SweepFindings findings)
@@ -151,14 +138,16 @@ internal static class ChangeSection
             ],
             OnSlide:
             [
-                "Let a new primary wait for its replicas",
-                IfNeeded(choices, RecommendedChanges.Establish, "Failover survives a dead disk."),
-                afterS > beforeS ? $"Reads pause in a failover: {change}." : "Reads wait for the replicas.",
+                "A new primary waits for its replicas",
+                Briefly(choices, RecommendedChanges.Establish, "failover survives a dead disk"),
+                afterS > beforeS && double.IsFinite(afterS)
+                    ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer"
+                    : "reads wait for the replicas",
             ]);
     }
 
     /// <summary>What the boundary adds to the other changes.</summary>
-    private static Row BreakEven(OpenChoices choices)
+    private static Row BreakEven(OpenChoices choices, SweepFindings findings)
     {
         const string NoGain = "No large gain in this sweep.";
         var (before, after) = choices.OfBreakEven;
@@ -168,6 +157,8 @@ internal static class ChangeSection
         string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + LimitText.Changes(before, after, changed))}.";
 
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
+        var walBytes = findings.Deciding?.ResultOf(choices.Recommended)?.MostWalBytes ?? after.MostWalBytes;
+        var slower = prices.Contains(TrialMeasures.CountedMean) ? "slower recovery, and " : "";
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return new(
             OnPage:
@@ -181,14 +172,17 @@ internal static class ChangeSection
             ],
             OnSlide:
             [
-                "Keep the missed WAL, and copy only if that is faster",
-                gain is null ? NoGain : $"No retention to tune. {Say([gain])}",
-                prices.Count == 0 ? "Space for that WAL." : Say(prices),
+                "Keep missed WAL; rebuild only if faster",
+                "no retention to tune",
+                $"{slower}up to {NumberText.Bytes(walBytes)} of WAL",
             ]);
     }
 
     private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>
         choices.Needed.Contains(choice) ? effect : "None found in this sweep.";
+
+    private static string Briefly(OpenChoices choices, Change choice, string gain) =>
+        choices.Needed.Contains(choice) ? gain : "none found here";
 
     private static string Sentence(BeforeAndAfter effect, List<Measure> measures) =>
         $"{DisplayText.Capital(LimitText.Changes(effect.Before, effect.After, measures))}.";

@@ -44,15 +44,25 @@ internal sealed record CostWords(
     public static string SayCut(PairedCost cost) =>
         $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} ({FromTo(cost)})";
 
+    /// <summary>What a limit caps, for a title. Null if it saves nothing clear.</summary>
+    public static string? SayCapped(LimitEffect effect) => effect.Main(Impact.Better)?.Kind switch
+    {
+        null => null,
+        CostKind.PeakWalBytes => "disk use",
+        CostKind.WithoutWritesS => "write stalls",
+        CostKind.SentBytes => "traffic",
+        _ => effect.Limit == V2Limit.Abort && effect[CostKind.NotRecovered].Impact == Impact.Better ? "endless replays" : "recovery time",
+    };
+
     public static string SaySaving(LimitEffect effect) => Say(effect, Impact.Better) ?? _nothingClear;
 
     /// <summary>A limit that helps on average can still delay many recoveries.</summary>
-    public static string SayCost(LimitEffect effect) => Say(effect, Impact.Worse) ?? SayLater(effect) ?? _nothingClear;
+    public static string SayCost(LimitEffect effect) => Say(effect, Impact.Worse) ?? SayLater(effect, "later") ?? _nothingClear;
 
     /// <summary>Null if few recover later, or if the mean already says so.</summary>
-    public static string? SayLater(LimitEffect effect) =>
+    public static string? SayLater(LimitEffect effect, string later = "at least a quarter later") =>
         effect.LaterShare >= _leastLaterShare && effect[CostKind.RecoveryS].Impact != Impact.Worse
-        ? $"{NumberText.Percent(effect.LaterShare)} recover at least a quarter later"
+        ? $"{NumberText.Percent(effect.LaterShare)} recover {later}"
         : null;
 
     /// <summary>The first of two values drops the unit that they share, as in "40 → 15 GiB".</summary>

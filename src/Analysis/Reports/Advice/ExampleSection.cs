@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Reports;
@@ -9,15 +10,12 @@ internal static class ExampleSection
 
     internal static ReportSection? Of(SweepFindings findings)
     {
-        if (LimitRows.Examples(findings) is not { } row)
+        if (findings is not { LimitStudy: { } study, LimitEvidence.Examples: [_, ..] examples })
         {
             return null;
         }
 
-        return new(Id, "What happens in a single outage?")
-        {
-            Figures = [LimitRows.FigureOf(row)],
-            Slides = [LimitRows.SlideOf(findings, row, ControlPlaneShare.Assumption(findings))],
-        };
+        var figure = ReportFigure.Of(shape => new ExampleFigure(examples, study.Version, study.Config.Specs, shape));
+        return new(Id, "What happens in a single outage?") { Figures = [figure] };
     }
 }

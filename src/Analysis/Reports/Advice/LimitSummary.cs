@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
@@ -65,18 +66,19 @@ internal sealed class LimitSummary
         }
     }
 
-    public TableContent Slide()
+    /// <summary>The three groups in a few words. Null if none of them clearly saves or costs anything.</summary>
+    public DeckSlide? Slide()
     {
-        static ReportColumn Words(string heading) => new(heading, heading, IsNumber: false);
-        var columns = new TableColumns<LimitEffect>
+        var groups = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit));
+        if (groups.TrueForAll(effect => effect.Main(Impact.Better) is null && effect.Main(Impact.Worse) is null))
         {
-            { Words($"{_study.Version.Label}'s limit"), effect => ReportCell.Of(LabelOf(effect.Limit)) },
-            { Words("affects"), effect => ReportCell.Of(NumberText.RarePercent(effect.AffectedShare)) },
-            { Words("saves"), effect => ReportCell.Of(CostWords.SaySaving(effect)) },
-            { Words("costs"), effect => ReportCell.Of(CostWords.SayCost(effect)) },
-            { Words("advice"), effect => ReportCell.Of(AdviceOn(effect.Limit)) },
-        };
-        return new(Title, Origin, columns.Of(LimitOverview.Name, "", Rows), Caption) { Name = LimitOverview.Name };
+            return null;
+        }
+
+        string[] RowOf(LimitEffect effect) => [NameOf(effect.Limit), CostWords.SaySaving(effect), CostWords.SayCost(effect)];
+        var footnote = groups.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0If there is no retention." : "";
+        var table = new WordTable(["limit", "saves", "costs"], groups.ConvertAll(RowOf));
+        return new(LimitOverview.Name, TitleOf(groups), table, $"Means over the outages that reach each limit.{footnote}");
     }
 
     /// <summary>A limit, with its value if the config has only one.</summary>
@@ -87,12 +89,7 @@ internal sealed class LimitSummary
             return $"{DisplayText.Capital(limit.Label)}: {LimitText.ValueOf(new(setting, constant.Value))}";
         }
 
-        return limit switch
-        {
-            _ when limit == V2Limit.FullDevice => "Drop the replica on a full device*",
-            _ when limit == V2Limit.Grant => "A copy's WAL must fit",
-            _ => DisplayText.Capital(limit.Label),
-        };
+        return NameOf(limit);
     }
 
     /// <summary>What the answer's advice does with a limit.</summary>
@@ -103,6 +100,32 @@ internal sealed class LimitSummary
         [{ Value: double.PositiveInfinity }] => "remove",
         var changes => $"set to {LimitText.ValueOf(changes[0])}",
     };
+
+    private static string NameOf(V2Limit limit) => limit switch
+    {
+        _ when limit == V2Limit.FullDevice => "Drop the replica on a full device*",
+        _ when limit == V2Limit.Abort => "Abort a catch-up that does not gain",
+        _ when limit == V2Limit.Grant => "A copy's WAL must fit",
+        _ => DisplayText.Capital(limit.Label),
+    };
+
+    /// <summary>A single saving leaves room for its numbers.</summary>
+    private string TitleOf(List<LimitEffect> groups)
+    {
+        var owner = $"{_study.Version.Label}'s";
+        var saving = groups.FindAll(effect => effect.Main(Impact.Better) is not null);
+        if (saving is [var only] && only.Main(Impact.Better) is { IsUnsteady: false } cut)
+        {
+            return $"{owner} {(only.Limit == V2Limit.Retention ? "retention" : "limit")} cuts {CostWords.SayCut(cut)}";
+        }
+        var caps = DisplayText.Listed(saving.Select(CostWords.SayCapped).OfType<string>().Distinct());
+        return saving.Count switch
+        {
+            0 => $"{owner} limits save nothing clear here, but have a cost",
+            1 => $"{owner} limits cap {caps}",
+            _ => $"{owner} {(saving.Count == 2 ? "two" : "three")} limits cap {caps}",
+        };
+    }
 
     private bool Matters(LimitEffect effect)
     {

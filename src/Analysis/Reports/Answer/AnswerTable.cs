@@ -33,7 +33,7 @@ internal static class AnswerTable
     private static TableColumns<ProtocolVersion> Questions(SweepFindings findings)
     {
         var mode = findings.Config.Durability.Modes is [var onlyMode] ? Spelling.Of(onlyMode) : "all modes";
-        var corner = $"All {NumberText.Counted(findings.Scenarios, DecidingSection.NounOf(findings.Config.Specs))}, {mode}";
+        var corner = $"All {NumberText.Counted(findings.Scenarios, findings.Noun)}, {mode}";
 
         // The sweep's own losses are in the answer's table, if the report has one.
         var lost = findings.Summary.TellsSafety ? Measure.Lost : Measure.LostInTest;
@@ -45,7 +45,7 @@ internal static class AnswerTable
             findings.Versions.Exists(version => findings.Keeps(version, promise) is Kept.No or Kept.UnlessDiskDies) ? heading : null;
         Func<ProtocolVersion, ReportCell> Keeps(Promise promise) => version => PromiseCell(findings, version, promise);
         Func<ProtocolVersion, ReportCell> Share(Func<ProtocolTotals, long> countOf) => version =>
-            Headline.IsCalm(findings.TotalsOf(version))
+            findings.IsCalm(version)
                 ? new("–", "")
                 : TableCells.Share(countOf(findings.TotalsOf(version)), findings.Scenarios);
 

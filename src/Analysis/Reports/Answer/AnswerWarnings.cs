@@ -52,7 +52,7 @@ internal static class AnswerWarnings
     {
         if (findings.LossesOfV15 is { IsOfSafetyTest: true } losses)
         {
-            yield return losses.Say($"{DecidingSection.NounOf(findings.Config.Specs)}s");
+            yield return losses.Say($"{findings.Noun}s");
         }
 
         yield return "The answers on safety come from a search for harmful faults with at most one lost disk. "

@@ -60,7 +60,7 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {
         var (first, second) = Measure.Shown(ShareOf(other)) > Measure.Shown(ShareOf(one)) ? (other, one) : (one, other);
-        var noun = $"{DecidingSection.NounOf(Findings.Config.Specs)}s";
+        var noun = $"{Findings.Noun}s";
         var ofSecond = $"{second.Label} in {TextOf(second)}";
         if (Column == TableMeasure.LostWrites && first == ProtocolVersion.V15 && Findings.LossesOfV15 is { IsOfSafetyTest: false } losses)
         {

@@ -43,7 +43,7 @@ internal static class Headline
             return [$"No replica recovers under {all}."];
         }
 
-        if (!differsInSafety && totals.TrueForAll(IsCalm))
+        if (!differsInSafety && findings.Versions.TrueForAll(findings.IsCalm))
         {
             return [$"No replica falls behind under {all}."];
         }
@@ -59,13 +59,10 @@ internal static class Headline
         return [.. named.OfType<Harm>().Select((harm, place) => harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0))];
     }
 
-    internal static bool IsCalm(ProtocolTotals totals) =>
-        totals.CountOf(OutcomeKind.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0;
-
     /// <summary>How often it catches up, and its worst other harm.</summary>
     private static string OfOneVersion(SweepFindings findings, ProtocolVersion version, Harm[] harms)
     {
-        var noun = $"{DecidingSection.NounOf(findings.Config.Specs)}s";
+        var noun = $"{findings.Noun}s";
         var catchesUp = $"{version.Label} {harms[^1].Verb} in {harms[^1].TextOf(version)} of {noun}";
         var worst = Array.Find(harms[..^1], harm => harm.ShareOf(version) > 0);
         if (worst?.Column == harms[0].Column && findings.LossesOfV15 is { IsOfSafetyTest: false } losses)

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Reports;
 
 /// <summary>
 /// What opens every report: a headline, where the worst harm begins, one table with the advice as a row, and what is safe. The terminal,
-/// the page, the first slide and verdict.json all show this one value.
+/// the page and verdict.json all show this one value.
 /// </summary>
 internal sealed class SweepAnswer
 {
@@ -29,7 +29,7 @@ internal sealed class SweepAnswer
         if (findings.LossesOfV15 is { IsOfSafetyTest: false } losses && !string.Concat(Sentences).Contains(LossesOfV15.Gates))
         {
             // The table has our share, so the share as built must come before it.
-            Sentences.Add(losses.Say($"{DecidingSection.NounOf(findings.Config.Specs)}s"));
+            Sentences.Add(losses.Say($"{findings.Noun}s"));
         }
 
         Pair = _isTrustworthy ? pair : null;
@@ -80,7 +80,7 @@ internal sealed class SweepAnswer
     private string? ToSet => Deciding?.Advice is { } row ? $"To tune {row.Version.Label}: set {RowText.Label(row)}." : null;
 
     private string? NoAdvice =>
-        _isTrustworthy && Deciding is { Advice: null } deciding && !Headline.IsCalm(_findings.TotalsOf(deciding.Advised))
+        _isTrustworthy && Deciding is { Advice: null } deciding && !_findings.IsCalm(deciding.Advised)
         ? $"No change that we tried clearly helps {deciding.Advised.Label} without doing harm."
         : null;
 

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 
@@ -42,7 +43,7 @@ internal static class VersionFlaws
         return [.. sentences.OfType<string>()];
     }
 
-    /// <summary>A sentence for each broken promise and for stuck writes, for readers who do not get the page's tables.</summary>
+    /// <summary>A sentence for each broken promise and for writes that never resume, for readers without the page's tables.</summary>
     internal static IEnumerable<string> SayRowsOnSafety(SweepFindings findings)
     {
         var ofPromises = Say(findings, version =>
@@ -51,12 +52,11 @@ internal static class VersionFlaws
             HasOnlyKnownLoss(findings, version) ? $"can {CheckText.Harm(Promise.Lost)}" : null,
             .. BrokenPromises(findings, version, Kept.UnlessDiskDies),
         ]);
-        var stuck = findings.Summary.TellsSafety ? Measure.Stuck : Measure.StuckInTest;
         var ofStuckWrites =
             from version in findings.Versions
-            let share = VersionMeasure.Of(findings, stuck, version).Value
+            let share = findings.Sampled[version][TrialMeasures.NeverResumes]
             where share > 0
-            select $"{version.Label} leaves writes stuck in {stuck.Text(share)} of scenarios{stuck.Condition}.";
+            select $"Under {version.Label}, writes never resume in {NumberText.Percent(share)} of failovers.";
         return ofPromises.Concat(ofStuckWrites);
     }
 

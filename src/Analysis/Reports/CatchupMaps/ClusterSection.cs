@@ -5,7 +5,7 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The map of one cluster in the report. It is the first picture if the sweep itself has no map.</summary>
+/// <summary>The map of one cluster in the report.</summary>
 internal static class ClusterSection
 {
     internal const string Id = "cluster";
@@ -27,7 +27,7 @@ internal static class ClusterSection
     internal static ReportSection Of(SweepFindings findings)
     {
         var view = findings.ClusterView!;
-        var section = new ReportSection(Id, "The map of one cluster") { Display = SectionDisplay.Folded };
+        var section = new ReportSection(Id, "The map of one cluster");
         var shortfalls = Shortfalls(view, new(findings.Config));
         if (ClusterRow.Of(view) is not { } row)
         {
@@ -41,14 +41,11 @@ internal static class ClusterSection
         }
 
         var pointer = PointerData.Of(view.Map!, view.Panels, texts, findings.Commands.Replay);
-        var isFirstPicture = !RegionSection.HasPicture(findings);
         return section with
         {
-            Display = isFirstPicture ? SectionDisplay.BelowHeadline : SectionDisplay.Folded,
             Remarks = [.. shortfalls],
             Guide = _guide,
             Figures = [ReportFigure.Of(shape => new MapRowFigure(row, shape)) with { Pointer = pointer }],
-            Slides = isFirstPicture ? [new ClusterContent(row)] : [],
             Commands =
             [
                 findings.Commands.Of(
@@ -84,5 +81,3 @@ internal static class ClusterSection
         }
     }
 }
-
-internal sealed record ClusterContent(MapRow Row) : SlideContent(ClusterMap.Name);

@@ -1,47 +1,185 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>Where catch-up ends: the report's first picture.</summary>
+/// <summary>The slide on where catch-up ends. A sweep in which no two quantities vary gets the map of its one cluster.</summary>
 internal static class RegionSection
 {
     internal const string Id = "regions";
 
-    private const string _nothingVaries = "A map of where replicas catch up: here no two quantities vary that it could be drawn over";
+    private const int _curveSegments = 96, _clusterColumns = 192, _clusterRows = 96;
 
-    private static readonly string[] _guide =
-    [
-        "The formula uses a scenario's first outage, and its write rate outside bursts.",
-        "The WAL kept is the retention, but at least the checkpoint window and at most the WAL device.",
-        "V1.5's timer is retention_time: after that long, it drops the WAL that it kept for an absent replica.",
-    ];
+    /// <summary>The title is about the replicas that never recover from this share on.</summary>
+    private const double _strikingShare = 0.1;
 
-    internal static ReportSection Of(SweepFindings findings)
+    /// <summary>A smaller share is not worth a sentence.</summary>
+    private const double _notableShare = 0.005;
+
+    /// <summary>Null if the map would have a single colour.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
     {
-        var section = new ReportSection(Id, "Where does catch-up end?") { Display = SectionDisplay.Folded };
-        var charts = RegionCharts.Of(findings);
-        if (charts.ForPage is not { } chart)
-        {
-            var why = FirstMap.Candidates(findings).Any() ? MapFigures.TooFew : _nothingVaries;
-            return section with { Missing = new MissingData(why, "regions") };
-        }
+        var section = FirstMap.Of(findings) is { } map ? OfSweep(findings, map) : OfCluster(findings);
+        return section?.Slide?.Picture is OutcomeMap { Regions.Count: > 1 } ? section : null;
+    }
 
-        if (MapFigures.OnlyOutcome(findings) is { } sentence)
+    private static ReportSection OfSweep(SweepFindings findings, FirstMap map)
+    {
+        var (panel, cells) = (map.Panel, map.Panel.Cells);
+        var picture = new OutcomeMap(cells.X, cells.Y, (column, row) => OutcomeRegions.Of(cells[column, row]))
         {
-            return section with { Paragraphs = [sentence] };
-        }
-
-        return section with
+            Curves = [.. FormulaCurve(panel), .. TimerCurve(findings, panel)],
+            Texts = MapHoverTexts.Of(panel, findings.Commands.Replay),
+        };
+        var hasThirdRegion = picture.Regions.Contains(OutcomeRegion.NeverRecovers);
+        var colours = hasThirdRegion ? "Red: over one in five never recover." : "Each place has the colour of its commonest outcome.";
+        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, $"{SayRetention(panel)} {colours}".TrimStart());
+        return ReportSection.Of(Id, slide) with
         {
-            Display = SectionDisplay.BelowHeadline,
-            Figures = [chart.OnPage(Id)],
-            Guide = _guide,
-            Slides = charts.ForSlide() is { IsBlank: false } forSlide ? [new RegionContent(forSlide)] : [],
+            Hint = MapHoverTexts.HasExamples(panel)
+                ? "Point at the map for its numbers. Click it to get the command that replays a scenario from there."
+                : "Point at the map for its numbers.",
+            Remarks = [.. Remarks(findings, map)],
+            Commands = [findings.Commands.Of("Map another cluster", "report", findings.Commands.Folder, "--at", "write_rate=20k/s")],
         };
     }
 
-    internal static bool HasPicture(SweepFindings findings) =>
-        RegionCharts.Of(findings).ForPage is not null && MapFigures.OnlyOutcome(findings) is null;
-}
+    private static ReportSection? OfCluster(SweepFindings findings)
+    {
+        var view = findings.ClusterView!;
+        if (view.Map is not { } map || view.Panels.Find(one => one.Version == findings.MainVersion) is not { } panel)
+        {
+            return null;
+        }
 
-internal sealed record RegionContent(RegionChart Chart) : SlideContent(RegionSection.Id);
+        var (x, y) = (map.Across.Axis.CutEvenly(_clusterColumns), map.Up.Axis.CutEvenly(_clusterRows));
+        var regions = new OutcomeRegion?[x.CellCount, y.CellCount];
+        foreach (var (column, row) in PlotArea.CellsOf(x, y))
+        {
+            regions[column, row] = RegionOf(panel.Outlines.KindAt((column + 0.5) / x.CellCount, (row + 0.5) / y.CellCount));
+        }
+
+        MapCurve MarkOf(PointPx[] line) => new([.. line.Select(at => (x.ValueAt(at.X), y.ValueAt(at.Y)))], "this config", IsDashed: true);
+        var picture = new OutcomeMap(x, y, (column, row) => regions[column, row]) { Curves = map.Part.Lines.ConvertAll(MarkOf) };
+        var row0 = ClusterRow.Of(map, [panel], Id);
+        var line = map.Part.IsWhole ? "One typical cluster." : "One cluster. Only the white line is this config; the rest is \"what if\".";
+        return ReportSection.Of(Id, new(Id, row0.Title, picture, line)) with { Remarks = [map.Description] };
+    }
+
+    private static OutcomeRegion? RegionOf(int kind) => PointKind.OutcomeOf(kind) switch
+    {
+        _ when kind == PointKind.CutOff => null,
+        OutcomeKind.CaughtUp => OutcomeRegion.CatchesUp,
+        OutcomeKind.NotRecovered => OutcomeRegion.NeverRecovers,
+        _ => OutcomeRegion.Rebuilds,
+    };
+
+    private static bool ShowsFormula(RegionPanel panel) => panel.Edge is not null && FormulaScore.Of(panel.Sampled).Holds;
+
+    private static bool IsOneRetention(RegionPanel panel) => panel.Retention is { } range && range.FromBytes == range.ToBytes;
+
+    private static string TitleOf(SweepFindings findings, RegionPanel panel)
+    {
+        var (version, outcomes) = (panel.Version.Label, panel.Cells.All);
+        if (ShowsFormula(panel))
+        {
+            var retention = IsOneRetention(panel) ? $"the {NumberText.Bytes(panel.KeptBytes)} that it retains" : "the retention";
+            var timer = panel.Timer is null ? "" : ", and its timer lasts";
+            return $"{version} catches up while outage\u00a0×\u00a0write\u00a0rate fits {retention}{timer}";
+        }
+
+        var isStranded = outcomes.ShareOf(OutcomeKind.NotRecovered) >= _strikingShare;
+        var kind = isStranded ? OutcomeKind.NotRecovered : OutcomeKind.CaughtUp;
+        var (axis, low, high) = new[] { EndsOf(panel.Cells, isAcross: true), EndsOf(panel.Cells, isAcross: false) }
+            .MaxBy(ends => Math.Abs(ends.Low.ShareOf(kind) - ends.High.ShareOf(kind)));
+        var cells = QuarterOf(axis);
+        var atLow = $"{NumberText.Percent(low.ShareOf(kind))} if the {axis.Label} is up to {axis.Text(axis.RangeOf(cells - 1).To)}";
+        var atHigh = $"{NumberText.Percent(high.ShareOf(kind))} from {axis.Text(axis.EdgeAt(axis.CellCount - cells))} on";
+        return $"{version} {(isStranded ? "never recovers" : "catches up")} in {atLow}, and in {atHigh}";
+    }
+
+    private static int QuarterOf(Axis axis) => Math.Max(1, axis.CellCount / 4);
+
+    /// <summary>The outcomes in the first and in the last quarter of an axis.</summary>
+    private static (Axis Axis, OutcomeCounts Low, OutcomeCounts High) EndsOf(OutcomeGrid grid, bool isAcross)
+    {
+        var axis = isAcross ? grid.X : grid.Y;
+        OutcomeCounts Between(int from, int to) =>
+            isAcross ? grid.Within(from, to, 0, grid.Y.CellCount) : grid.Within(0, grid.X.CellCount, from, to);
+        return (axis, Between(0, QuarterOf(axis)), Between(axis.CellCount - QuarterOf(axis), axis.CellCount));
+    }
+
+    /// <summary>Empty if the retention is an axis, or does not decide what the version keeps.</summary>
+    private static string SayRetention(RegionPanel panel)
+    {
+        if (panel.Retention is not var (fromBytes, toBytes) || !RetainedWal.FollowsSetting(panel.Version))
+        {
+            return "";
+        }
+
+        var (from, to) = (NumberText.Bytes(fromBytes), NumberText.Bytes(toBytes));
+        return $"With a retention of {(from == to ? to : $"{from} to {to}")}.";
+    }
+
+    private static MapCurve CurveOf(Axis y, Func<double, double> outageSAt, string label, bool isDashed)
+    {
+        static double FiniteOrGap(double outageS) => double.IsFinite(outageS) ? outageS : double.NaN;
+        return new([.. y.CurveValues(_curveSegments).Select(at => (FiniteOrGap(outageSAt(at.Value)), at.DrawnAt))], label, isDashed);
+    }
+
+    private static IEnumerable<MapCurve> FormulaCurve(RegionPanel panel)
+    {
+        if (panel.Edge is not { } edge)
+        {
+            yield break;
+        }
+
+        var y = panel.Cells.Y;
+        var label = IsOneRetention(panel) ? $"{NumberText.Bytes(panel.KeptBytes)} missed" : "the retention is full";
+        var isUpright = edge.OutageSAt(y.Min) == edge.OutageSAt(y.Max);
+        var when = isUpright ? $" after {NumberText.Duration(edge.OutageSAt(y.Min))}" : "";
+        yield return CurveOf(y, edge.OutageSAt, label + when, isDashed: false);
+    }
+
+    /// <summary>Where V1.5's timer ends a catch-up that would have fitted.</summary>
+    private static IEnumerable<MapCurve> TimerCurve(SweepFindings findings, RegionPanel panel)
+    {
+        var timed = panel.Timer is null
+            ? (panel with { Version = ProtocolVersion.V15, Edge = null }).WithSample(findings.RegionSample)
+            : panel;
+        if (panel.Edge is not null && timed is { Edge: { } edge, Timer: { } timer })
+        {
+            var label = $"{timed.Version.Label} stops here: {(timer.IsFixed ? "its timer" : "its median timer")}";
+            yield return CurveOf(panel.Cells.Y, edge.TimedOutageSAt, label, isDashed: true);
+        }
+    }
+
+    private static IEnumerable<string> Remarks(SweepFindings findings, FirstMap map)
+    {
+        var (panel, sample) = (map.Panel, findings.RegionSample);
+        var source = map.IsSampled ? "a sample" : "the whole sweep";
+        yield return $"The map has {NumberText.Counted(panel.Cells.Inside.Total, "scenario")} of {source}. "
+            + "Whatever else varies is mixed in each cell. Scenarios without an outage are not drawn.";
+        if (panel.Edge is not null)
+        {
+            var score = FormulaScore.Of(panel.Sampled);
+            static string CaughtUp(OutcomeCounts outcomes) => NumberText.Percent(outcomes.ShareOf(OutcomeKind.CaughtUp));
+            yield return $"In a sample of {NumberText.Count(panel.Sampled.Count)}, {panel.Version.Label} catches up in "
+                + $"{CaughtUp(score.Fitting)} if the missed WAL fits, and in {CaughtUp(score.Others)} if not.";
+            yield return "The line uses a scenario's first outage, and its write rate outside bursts. "
+                + "The WAL kept is the retention, but at least the checkpoint window and at most the WAL device.";
+        }
+
+        var stalled = sample?.Main.ShareThat(trial => trial.WritesStopped) ?? 0;
+        if (stalled >= _notableShare)
+        {
+            yield return $"Writes are blocked during {NumberText.Percent(stalled)} of outages, so those miss little WAL.";
+        }
+    }
+}

@@ -38,8 +38,6 @@ internal static class RightChoiceSection
         }
 
         var figure = ReportFigure.Of(shape => RightChoiceFigure.OnPage(map, shape));
-        return section with { Figures = [figure], Guide = _guide, Slides = [new RightChoiceContent(map)] };
+        return section with { Figures = [figure], Guide = _guide };
     }
 }
-
-internal sealed record RightChoiceContent(RightChoice Map) : SlideContent(RightChoice.Name);

@@ -27,7 +27,6 @@ internal static class StepSection
             Figures = [ReportFigure.Of(shape => new StepFigure(chart, FigureFrame.OnPage(StepFigure.FileName, shape)))],
             Guide = [.. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}.")],
             Tables = [Table(chart.Table, rows)],
-            Slides = [new StepsContent(chart)],
             Configs = [file],
             Commands = [findings.Commands.RunSaved("Run the steps as a sweep, with its own safety test", file)],
         };
@@ -54,5 +53,3 @@ internal static class StepSection
         internal double Value => Row.Results.For(Measure)[Measure];
     }
 }
-
-internal sealed record StepsContent(StepChart Chart) : SlideContent(StepSection.Id);

@@ -7,7 +7,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The answer's one table, for the page, its file, the first slide and the terminal.</summary>
+/// <summary>The answer's one table, for the page, its file and the terminal.</summary>
 internal static class DecidingSection
 {
     internal const string Id = "deciding", AdviceMark = ">", AboutWorse = $"{_worseMark} marks a number that the change makes worse.";
@@ -120,15 +120,12 @@ internal static class DecidingSection
         return [.. layout.InOneBlock(width) ?? layout.Lines(width, isTerminal)];
     }
 
-    /// <summary>"Outages" if each scenario has exactly one.</summary>
-    internal static string NounOf(SpaceSpecs specs) => specs.Support(WeatherParameters.Outages) == (1, 1) ? "outage" : "scenario";
-
     private static string NameInFile(TableMeasure measure) => _namesInFile.GetValueOrDefault(measure, measure.Key);
 
     private static string Corner(ScenarioSet scenarios)
     {
         var config = scenarios.Config;
-        var counted = NumberText.Counted(scenarios.Count, NounOf(config.Specs));
+        var counted = NumberText.Counted(scenarios.Count, SweepFindings.NounOf(config));
         var modes = config.Durability.Modes is [var mode] ? Spelling.Of(mode) : "all modes";
         return $"{(scenarios.Count < config.Count ? "first " : "")}{counted}, {modes}".Replace(' ', '\u00a0');
     }

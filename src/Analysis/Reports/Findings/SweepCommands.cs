@@ -61,6 +61,14 @@ internal sealed record SweepCommands(SweepConfig Config, string Folder)
     internal string[] RunChanged(string suffix, params string[] changes) =>
         Words("run", Lock, [.. changes, .. WithoutComparison, "--out", Beside(suffix, changes)]);
 
+    /// <summary>Compares values, as in "retention_bytes=1GiB,2GiB", on the first scenarios. It can take one version only.</summary>
+    internal ReportCommand Compare(string purpose, string values, int scenarios, ProtocolVersion? version = null)
+    {
+        string[] only = version is null ? [] : [ConfigChange.ProtocolsOption, version.Name];
+        string[] options = [CompareTerm.Option, values, .. only, "--count", FormattableString.Invariant($"{scenarios}")];
+        return Of(purpose, "run", Lock, [.. options, "--out", Beside("compared", options)]);
+    }
+
     /// <summary>Runs a sweep that the report has saved, in a new folder beside its own.</summary>
     internal ReportCommand RunSaved(string purpose, ReportConfig file) =>
         Of(purpose, "run", InReport(file.FileName), "--out", Beside(Path.GetFileNameWithoutExtension(file.FileName), file.Sweep, []));

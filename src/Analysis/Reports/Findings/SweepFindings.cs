@@ -4,6 +4,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
@@ -11,6 +12,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -50,8 +52,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
     internal ScenarioSet ForLosses => SafetyTest is null && Deciding is not null ? Deciding.Scenarios : Failovers;
 
-    internal TypicalScenarios? Typical { get; set; }
-
     internal RegionSample? RegionSample { get; set; }
 
     internal ClusterView? ClusterView { get; set; }
@@ -68,20 +68,14 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
     internal OpenChoices? Choices { get; set; }
 
-    /// <summary>Whether the answer says to build V2 recommended.</summary>
-    internal bool RecommendsChoices { get; set; }
+    /// <summary>The design that the answer says to build; null if it names none.</summary>
+    internal ProtocolVersion? ToBuild { get; set; }
+
+    /// <summary>Whether that is V2 recommended.</summary>
+    internal bool RecommendsChoices => ToBuild is not null && ToBuild.Equals(Choices?.Recommended);
 
     /// <summary>Null if the answer compares no two versions whose rules we know.</summary>
     internal StepChart? Steps { get; set; }
-
-    /// <summary>The hover line with the command that replays a cell's typical scenario. Its values are scenario numbers.</summary>
-    internal CellField ReplayField(int protocolIndex) => new(
-        "typical", $"{Commands.Replay} --scenario ", $" --protocol {Config.Protocols[protocolIndex].Name}", IsCommand: true,
-        TypicalScenarios.Has(Config.Protocols[protocolIndex]) ? Typical!.None : "");
-
-    /// <summary>A cell's value for <see cref="ReplayField"/>; empty if it has no typical scenario.</summary>
-    internal string ReplayValue(MapCounts map, int protocolIndex, int x, int y) =>
-        $"{Typical!.Of(map.Map).ScenarioOf(protocolIndex, x, y, map.Kinds.CellAt(protocolIndex, x, y).Dominant)}";
 
     /// <summary>Caches <see cref="VersionMeasure.Tested"/>, which a verdict needs for every pair of versions.</summary>
     internal ConcurrentDictionary<ProtocolVersion, SafetyCounts> Tested { get; } = [];
@@ -117,6 +111,31 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The versions that the report shows, from the oldest to the newest.</summary>
     internal List<ProtocolVersion> Versions => [.. Config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
 
+    /// <summary>The version that the slides are about: another program's only protocol, or else the one that gets the advice.</summary>
+    internal ProtocolVersion MainVersion => Versions.FindAll(version => !version.IsBuiltIn) is [var own]
+        ? own
+        : Versions.Find(DecidingStudy.AdvisedIn(Config).Equals) ?? Versions[^1];
+
+    internal string Noun => NounOf(Config);
+
+    /// <summary>Whether <c>walsweep</c> knows every protocol of the sweep.</summary>
+    internal bool CanRunAgain => Config.Protocols.All(version => version.IsBuiltIn);
+
+    /// <summary>Those of some versions that a slide has room for, in their order: the main one, what to build, and the oldest.</summary>
+    internal List<ProtocolVersion> OnSlides(List<ProtocolVersion> versions)
+    {
+        const int Most = 4;
+        var chosen = versions.OrderBy(one => one != MainVersion).ThenBy(one => !one.Equals(ToBuild)).Take(Most).ToList();
+        return versions.FindAll(chosen.Contains);
+    }
+
+    /// <summary>"Outage" if each scenario has exactly one.</summary>
+    internal static string NounOf(SweepConfig config) => config.Specs.Support(WeatherParameters.Outages) == (1, 1) ? "outage" : "scenario";
+
+    /// <summary>Whether no replica ever falls behind under a version.</summary>
+    internal bool IsCalm(ProtocolVersion version) =>
+        TotalsOf(version).CountOf(OutcomeKind.CaughtUp) == TotalsOf(version).TrialCount && TotalsOf(version).RecoveryS.Count == 0;
+
     internal int IndexOf(ProtocolVersion version) => Config.Protocols.ToList().IndexOf(version);
 
     internal ProtocolTotals TotalsOf(ProtocolVersion version) => Counts.TotalsOf(IndexOf(version));
@@ -124,9 +143,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal MapCounts? MapOf(string name) => Counts.Maps.FirstOrDefault(map => map.Map.Name == name);
 
     internal bool IsComplete => Scenarios == Config.Count;
-
-    internal string NameAndProgress =>
-        IsComplete ? Config.Name : $"{Config.Name} ({NumberText.Count(Scenarios)} of {NumberText.Count(Config.Count)} scenarios done)";
 
     internal SweepCommands Commands => SweepCommands.OnPage(Config) with { Scenarios = Scenarios };
 

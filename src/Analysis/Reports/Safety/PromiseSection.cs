@@ -34,15 +34,12 @@ internal static class PromiseSection
             from same in check.Versions.GroupBy(one => Finding(one, promise), one => one.Version.Label)
             where same.Key is not null
             select $"How {DisplayText.Listed(same)} can {CheckText.Harm(promise)}: {same.Key}";
-        string[] openRemarks = [.. AboutKnownLosses(findings), .. AboutRecovery(check), Scope(check)];
         return new(Id, Question)
         {
             Paragraphs = [CheckText.Verdict(check.Versions)],
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
-            Slides = safety.Loss is null ? [] : [new LossContent(safety.Loss)],
             Tables = [Table(check)],
-            Remarks = [.. openRemarks, .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
-            OpenRemarkCount = openRemarks.Length,
+            Remarks = [.. AboutKnownLosses(findings), .. AboutRecovery(check), Scope(check), .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
             Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands =
             [
@@ -147,5 +144,3 @@ internal static class PromiseSection
         return new(text, "") { IsBroken = true, Detail = $"{found.Version.Label}: {finding}" };
     }
 }
-
-internal sealed record LossContent(LossStory Story) : SlideContent(LossFigure.FileName);

@@ -22,17 +22,13 @@ internal sealed class RareFailures(SweepFindings findings)
         .. LinesOf(findings.Versions, VersionMeasure.ModesOf(findings)).Zip(
             LinesOf(findings.Versions, findings.Config.Durability.Modes),
             (promised, all) => all.Failure is RareFailure.LostWrites or RareFailure.ReturnedWrites ? promised : all)
-            .SelectMany(WithoutDeadDisks),
+            .Where(IsTelling),
     ];
 
-    /// <summary>
-    /// The rare failure for the title; null if there is none. V2's come first, and the sweep's before the test's. Too few copies in the
-    /// test come last, because older versions have them far more often.
-    /// </summary>
+    /// <summary>The rare failure for the title; null if there is none. V2's come first, and the sweep's before the test's.</summary>
     internal FailureLine? Featured => Lines.FindAll(line => line.IsRare)
         .Preferring(line => line.Version == ProtocolVersion.V2)
         .Preferring(line => !line.IsInTest)
-        .Preferring(line => line is not { IsInTest: true, Failure: RareFailure.TooFewCopies })
         .FirstOrDefault();
 
     /// <summary>The sweep's lines are missing if an earlier release counted it.</summary>
@@ -64,20 +60,7 @@ internal sealed class RareFailures(SweepFindings findings)
         return [.. lines.OrderBy(line => line.IsInTest).ThenBy(line => (int)line.Failure)];
     }
 
-    /// <summary>A dead disk leaves too few copies under any version. A sweep's own counts cannot tell those scenarios apart.</summary>
-    private IEnumerable<FailureLine> WithoutDeadDisks(FailureLine line)
-    {
-        if (line.Failure != RareFailure.TooFewCopies)
-        {
-            return [line];
-        }
-
-        if (!line.IsInTest)
-        {
-            return SweepTally.CanLoseDisk(findings.Config) ? [] : [line];
-        }
-
-        var tested = findings.SafetyTest!.CountsOf(line.Version, findings.Config.Durability.Modes);
-        return [line with { Cases = tested.TooFewCopiesWithAllDisks, Scenarios = tested.WithAllDisks }];
-    }
+    /// <summary>A dead disk leaves too few copies under any version, and the safety test has dead disks.</summary>
+    private bool IsTelling(FailureLine line) =>
+        line.Failure != RareFailure.TooFewCopies || !(line.IsInTest || SweepTally.CanLoseDisk(findings.Config));
 }

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The failures that only a long sweep finds, and how to replay them. The page and the last slide both show it.</summary>
+/// <summary>The failures that only a long sweep finds, and how to replay them.</summary>
 internal static class RareSection
 {
     internal const string Id = "rare", OverviewName = "rare-overview";
@@ -33,13 +33,10 @@ internal static class RareSection
         var replayable = found.Where(line => line.Version.IsBuiltIn && line.Cases.Worst is not null).OrderBy(line => !line.IsRare);
         List<string> paragraphs = isCounted ? [finding] : rare.Featured is null ? [_notCounted] : [finding, _notCounted];
         List<string> remarks = [.. Remarks(findings, rare), .. findings.CaveatOnV15];
-        var caption = string.Join(' ', remarks.Concat(paragraphs.Skip(1)));
         return new(Id, "Rare failures")
         {
-            Display = rare.Featured is null ? SectionDisplay.Folded : SectionDisplay.Open,
             Paragraphs = paragraphs,
             Tables = tables,
-            Slides = rare.Featured is null ? [] : [new TableContent(finding, Origin(findings), tables[0], caption)],
             Remarks = remarks,
             Guide = [Origin(findings)],
             Commands = [.. replayable.Select(line => Replay(findings, line))],
@@ -49,7 +46,7 @@ internal static class RareSection
     internal static string Origin(SweepFindings findings)
     {
         var test = findings.SafetyTest is { Obstacle: null } ran
-            ? $" *\u00a0In {NumberText.Count(ran.Config.Count)} more, {SafetyTest.Fault}. That count of copies leaves out dead disks."
+            ? $" *\u00a0In {NumberText.Count(ran.Config.Count)} more, {SafetyTest.Fault}."
             : "";
         var modes = VersionMeasure.LeavesOutBestEffort(findings) ? " Lost and returned writes leave out best_effort." : "";
         return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}.{test}{modes}";
@@ -59,7 +56,7 @@ internal static class RareSection
     {
         var spared = lines.FindAll(line => (line.IsInTest, line.Failure, line.Cases.Count) == (featured.IsInTest, featured.Failure, 0));
 
-        // The slide has no column for V2 amended. And streaming saves replicas in any version, so that is no merit of one design.
+        // V2 amended is only a fallback. And streaming saves replicas in any version, so that is no merit of one design.
         spared.RemoveAll(line => VariantText.IsAmended(line.Version));
         spared.RemoveAll(line => line is { Failure: RareFailure.NoRecovery, Version.CopiesLive: true });
         var rival = spared.Find(line => line.Version == ProtocolVersion.V2Recommended) ?? spared.LastOrDefault();
@@ -111,7 +108,8 @@ internal static class RareSection
 
         var caption = "How often each version fails" + (lines.Exists(line => line.IsInTest) ? $" (* if {SafetyTest.Fault})" : "");
         var rows = lines.GroupBy(Name, (_, same) => same.ToList());
-        return columns.Of(OverviewName, caption, rows.Where(row => row.Exists(line => line.Cases.Count > 0))) with { IsOfPageOnly = true };
+        var table = columns.Of(OverviewName, caption, rows.Where(row => row.Exists(line => line.Cases.Count > 0)));
+        return table with { IsOfPageOnly = true, IsStackedOnPhones = true };
     }
 
     private static ReportCell Rate(FailureLine? line)

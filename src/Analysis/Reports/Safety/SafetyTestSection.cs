@@ -18,7 +18,7 @@ internal static class SafetyTestSection
             return null;
         }
 
-        var section = new ReportSection(Id, "What is lost if the primary fails too?") { Display = SectionDisplay.Folded };
+        var section = new ReportSection(Id, "What is lost if the primary fails too?");
         if (test.Obstacle is not null)
         {
             return section with { Paragraphs = [$"Safety is not tested: {test.Obstacle}."] };

@@ -34,7 +34,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
             AtOnce([Choices], [EffectsOfLimits]);
             AtOnce([() => answer = Answer(), () => Steps(answer!)], [LimitCharts], [MapOfChoices]);
             findings.RightChoice = findings.RightChoice?.WithSweepOf(findings.LimitEvidence);
-            findings.RecommendsChoices = answer!.ToBuild is { } advice && advice.Design.Equals(findings.Choices?.Recommended);
+            findings.ToBuild = answer!.ToBuild?.Design;
         }
 
         return answer ?? Answer();
@@ -67,12 +67,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         findings.LossesOfV15 = findings.Versions.Contains(ProtocolVersion.V15) ? LossesOfV15.Simulate(findings.ForLosses, _runner) : null;
     }
 
-    internal void Maps()
-    {
-        List<ProtocolVersion> versions = [.. FineMaps.OnOverviews(_config).Select(index => _config.Protocols[index])];
-        findings.Typical = TypicalScenarios.Of(_config, findings.Counts, start.Typical, _saved, stop);
-        findings.RegionSample = RegionSample.Simulate(_done, versions, OverviewMaps.MainOf(_config), _saved, stop);
-    }
+    internal void Maps() => findings.RegionSample = RegionSample.Simulate(_done, findings.MainVersion, _saved, stop);
 
     internal void MapOfCluster() => findings.ClusterView = ClusterView.Simulate(_config, _saved, stop);
 
@@ -139,28 +134,12 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     }
 }
 
-/// <summary>Results from the previous report, and those gathered while the sweep ran.</summary>
+/// <summary>Results from the previous report, and those simulated while the sweep ran.</summary>
 internal sealed class HeadStart
 {
-    private TypicalScenarios? _typical;
-
     internal SavedTrials Saved { get; private init; } = new();
 
-    /// <summary>What the tallies from <see cref="TallyOf"/> have seen.</summary>
-    internal TypicalScenarios? Typical => _typical;
-
     internal static HeadStart In(ResultsLayout layout) => new() { Saved = SavedTrials.Load(layout, SavedTypes.Default) };
-
-    internal SweepTally TallyOf(SweepConfig config) => new(config)
-    {
-        Watcher = (batch, counts) =>
-        {
-            if (batch.ScenarioCount > 0 && batch.Ordinals[0] <= TypicalScenarios.Most)
-            {
-                Note(config, batch, counts);
-            }
-        },
-    };
 
     /// <summary>
     /// Begins the simulations that need no counts. The report then finds their results, or their failures, in <see cref="Saved"/>. So
@@ -185,7 +164,4 @@ internal sealed class HeadStart
         // The study of limits mostly uses one thread, and much of the report waits for it.
         return Task.WhenAll(InParallel.Begin(() => LimitStudy.For(config, Saved, stop)), InParallel.Begin(Others));
     }
-
-    private void Note(SweepConfig config, TrialBatch batch, SweepAccumulator counts) =>
-        LazyInitializer.EnsureInitialized(ref _typical, () => new(config, counts)).Note(batch, counts.LatestPlaces, counts.Maps);
 }

@@ -20,14 +20,15 @@ namespace WalSweep.Analysis.Reports;
     NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
     Converters =
     [
-        typeof(MeasureAsIndex), typeof(LimitAsIndex), typeof(ParameterAsIndex),
+        typeof(LimitAsIndex), typeof(ParameterAsIndex),
         typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
         typeof(ArrayAsBytes<MeanSums>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
-        typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>), typeof(ListAsBytes<TypicalScenarios.Entry>),
+        typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>),
         typeof(ArrayAsBytes<ChoicePoint>), typeof(ValueAsBytes<CutOffTrials>),
     ])]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(bool[]))]
+[JsonSerializable(typeof(double))]
 [JsonSerializable(typeof(double[]))]
 [JsonSerializable(typeof(CutOffTrials))]
 [JsonSerializable(typeof(PointerTexts))]
@@ -42,14 +43,10 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]
 [JsonSerializable(typeof(LimitStudy))]
 [JsonSerializable(typeof(List<LimitEffect>))]
-[JsonSerializable(typeof(ReplayOrCopy.SavedCounts))]
 [JsonSerializable(typeof(SafetyTest.SavedTest))]
-[JsonSerializable(typeof(TypicalScenarios.SavedScenarios))]
 [JsonSerializable(typeof(SavedCheck))]
 [JsonSerializable(typeof(List<SavedPanel>))]
 internal sealed partial class SavedTypes : JsonSerializerContext;
-
-internal sealed class MeasureAsIndex() : AsIndex<Measure>([.. Measure.All, Measure.Sent, Measure.Endless]);
 
 internal sealed class LimitAsIndex() : AsIndex<V2Limit>([.. V2Limit.All]);
 

@@ -31,7 +31,6 @@ internal static class CauseSection
         var causes = Causes.Reasons.Where(Occurs);
         return new ReportSection("causes", "Why replicas rebuild or fail")
         {
-            Display = SectionDisplay.Folded,
             Tables = [columns.Of("causes", "What decided the first recovery (number of scenarios)", causes)],
         };
     }

@@ -11,7 +11,7 @@ internal static class RecoverySection
 
     internal static ReportSection Of(SweepFindings findings)
     {
-        var section = new ReportSection(Id, "How long does recovery take?") { Display = SectionDisplay.Folded };
+        var section = new ReportSection(Id, "How long does recovery take?");
         RecoveryCurve[] curves = [.. findings.Config.Protocols.Select(version => RecoveryCurve.Of(version, findings.TotalsOf(version)))];
         if (curves.All(curve => curve.RecoveryS.Count == 0))
         {
@@ -35,7 +35,8 @@ internal static class RecoverySection
             .. curves.Where(curve => findings.Config.Shown.Contains(curve.Protocol))
                 .Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol)),
         ];
-        var content = new RecoveryFigureContent("recovery", Title(findings, drawn), MapFigures.Subtitle(findings), drawn);
+        var origin = $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}";
+        var content = new RecoveryFigureContent("recovery", Title(findings, drawn), origin, drawn);
         return section with { Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))] };
     }
 

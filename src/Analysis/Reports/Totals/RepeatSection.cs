@@ -27,7 +27,7 @@ internal static class RepeatSection
         string[] ofOthers = [.. config.Protocols.Where(version => !version.IsBuiltIn).Select(version => version.Label)];
         return new ReportSection("reproduce", "Repeat it")
         {
-            Display = findings.Scenarios == 0 ? SectionDisplay.Open : SectionDisplay.Folded,
+            Display = findings.Scenarios == 0 ? SectionDisplay.AsAnswer : SectionDisplay.Folded,
             Paragraphs =
             [
                 "The same config and seed give the same rows, byte for byte. In a clone, type dotnet run -c Release --project "

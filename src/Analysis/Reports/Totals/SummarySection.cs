@@ -10,7 +10,6 @@ internal static class SummarySection
 {
     internal static ReportSection Of(SweepFindings findings) => new("summary", "Totals by version")
     {
-        Display = SectionDisplay.Folded,
         Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures)],
     };
 

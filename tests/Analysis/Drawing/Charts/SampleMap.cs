@@ -6,24 +6,23 @@ namespace WalSweep.Tests.Analysis.Charts;
 /// <summary>Maps of outcomes for the tests of pages and SVG files.</summary>
 internal static class SampleMap
 {
-    /// <summary>A panel for each version of a synthetic sweep.</summary>
-    internal static IFigure Of(SweepAccumulator counts, FigureShape shape, string name = "regions", string title = "Where catch-up ends")
-    {
-        var kinds = counts.Maps[0].Kinds;
-        List<RegionPanel> panels =
-            [.. Enumerable.Range(0, kinds.ProtocolCount)
-                .Select(index => new RegionPanel(SyntheticSweep.Protocols[index], kinds.GridOf(index)))];
-        CellGrid HoverTexts(RegionPanel panel) =>
-            RegionWords.Texts(panel.Version.Label, kinds, panels.IndexOf(panel), new([], (_, _) => []));
-        return new RegionMapFigure(new(panels, HoverTexts), new(title, title, title), FigureFrame.OnPage(name, shape));
-    }
+    /// <summary>The map of the first version of a synthetic sweep.</summary>
+    internal static IFigure Of(SweepAccumulator counts, FigureShape shape) =>
+        PictureFigure.OnPage(SlideOf(counts, "regions", "Title"), shape);
 
-    /// <summary>A map with the text as its title, its subtitle, its footer and the name of both axes.</summary>
+    /// <summary>A map with the text as its title, its line and the name of both axes.</summary>
     internal static IFigure WithText(string text, string name = "hostile")
     {
         var axis = new Axis("x", text, AxisUnit.None, AxisScale.Linear, 0, 1, 2);
         var counts = SyntheticSweep.Accumulator(axis, axis, 1);
         counts.Add(new RegionRow(0.1, 0.1, Ending.Completed, RecoveryPath.Catchup, true, false, 1));
-        return Of(counts, FigureShape.Wide, name, text);
+        return PictureFigure.AsFile(SlideOf(counts, name, text));
+    }
+
+    private static DeckSlide SlideOf(SweepAccumulator counts, string name, string text)
+    {
+        var cells = counts.Maps[0].Kinds.GridOf(0);
+        var texts = MapHoverTexts.Of(new(SyntheticSweep.Protocols[0], cells), "walsweep replay results");
+        return new(name, text, new OutcomeMap(cells.X, cells.Y, (x, y) => OutcomeRegions.Of(cells[x, y])) { Texts = texts }, text);
     }
 }

@@ -77,7 +77,7 @@ public sealed class SvgSafetyTests
         XElement[] named = [.. labels.Select(id => svg.Elements().Single(element => (string?)element.Attribute("id") == id))];
         Assert.Equal(["title", "desc"], named.Select(element => element.Name.LocalName));
         Assert.Equal("title", named[0].Value);
-        MessageAssert.InOrder(named[1].Value, "title (0 to 1) and title (0 to 1)", "V1", "100 %");
+        MessageAssert.InOrder(named[1].Value, "title (0 to 1) and title (0 to 1)", "catches up");
         string style = svg.Elements().Single(element => element.Name.LocalName == "style").Value;
         Assert.Contains("@media screen and (prefers-color-scheme:dark)", style, StringComparison.Ordinal);
         Assert.DoesNotContain("http", style, StringComparison.Ordinal);

@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 [Heavy]
 public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
-    private const string MapOfV2 = ".opening svg:visible [data-versions=v2] .grid";
+    private const string MapOfV2 = "#regions svg:visible .grid";
 
     private static readonly string[] _versions = ["v1", "v1_5", "v2"];
 
@@ -48,9 +48,10 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task A_cell_of_the_first_map_gives_its_outcomes_and_a_scenario_to_replay()
     {
         await using var opened = await browser.OpenAsync(report.Path);
-        var map = opened.Page.Locator("#regions-figure [data-versions=v2] .grid");
+        MessageAssert.Names(await opened.Page.InnerTextAsync("#regions .hint"), "Click", "replays a scenario");
+        var map = opened.Page.Locator(MapOfV2);
         await map.HoverAsync(new() { Position = new() { X = (await map.BoundingBoxAsync())!.Width - 3, Y = 3 } });
-        MessageAssert.InOrder(await opened.CardAsync(), "V2, retention 64 MiB", "caught up", "0", "rebuilt", "walsweep replay");
+        MessageAssert.InOrder(await opened.CardAsync(), "V2", "caught up", "0", "rebuilt", "walsweep replay");
     }
 
     [BrowserFact]
@@ -68,13 +69,11 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     }
 
     [BrowserFact]
-    public async Task The_keyboard_moves_between_cells_and_between_maps()
+    public async Task The_keyboard_moves_between_cells()
     {
         await using var opened = await browser.OpenAsync(report.Path);
         var keys = opened.Page.Keyboard;
-        await opened.Page.FocusAsync(".opening svg:visible [data-versions=v1_5] .grid");
-        Assert.StartsWith("V1.5, ", await opened.CardAsync(), StringComparison.Ordinal);
-        await keys.PressAsync("Tab");
+        await opened.Page.FocusAsync(MapOfV2);
         foreach (string key in (string[])["Home", "PageDown", "ArrowRight", "ArrowRight", "ArrowUp", "ArrowDown", "ArrowLeft"])
         {
             await keys.PressAsync(key);
@@ -82,40 +81,34 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
 
         // One cell from the lower left corner.
         AssertCard(column: 1, row: 0, await opened.CardAsync());
-        Assert.StartsWith("V2, retention ", await opened.Page.Locator("#said").TextContentAsync(), StringComparison.Ordinal);
+        Assert.StartsWith("V2, outage ", await opened.Page.Locator("#said").TextContentAsync(), StringComparison.Ordinal);
         Assert.NotEqual("none", await opened.Page.EvaluateAsync<string>("() => getComputedStyle(document.activeElement).outlineStyle"));
         await keys.PressAsync("Escape");
         Assert.Null(await opened.CardAsync());
         await keys.PressAsync("ArrowLeft");
         await keys.PressAsync("ArrowLeft");
         AssertCard(column: 0, row: 0, await opened.CardAsync());
-        await keys.PressAsync("Shift+Tab");
-        Assert.StartsWith("V1.5, ", await opened.CardAsync(), StringComparison.Ordinal);
     }
 
     [BrowserFact]
     public async Task Switching_a_version_off_hides_it_in_maps_and_tables()
     {
         await using var opened = await browser.OpenAsync(report.Path);
+        await opened.UnfoldAsync();
         foreach (int widthPx in (int[])[1280, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
-            Assert.Equal(_versions[1..], await Shown(opened, ".opening svg:visible g.panel"));
-            Assert.Equal(_versions, await Shown(opened, ".numbers thead th"));
-            var before = await Places(opened);
+            Assert.Equal(_versions, await Shown(opened, "#measures thead th"));
             await opened.Page.UncheckAsync("input[value=v1]");
-            Assert.Equal(_versions[1..], await Shown(opened, ".numbers thead th"));
-            Assert.Equal(_versions[1..], await Shown(opened, ".numbers tbody tr:first-child td"));
+            Assert.Equal(_versions[1..], await Shown(opened, "#measures thead th"));
+            Assert.Equal(_versions[1..], await Shown(opened, "#measures tbody tr:first-child td"));
             Assert.DoesNotContain("v1", await Shown(opened, "main [data-versions]"));
 
-            // The remaining map moves up to fill the gap.
             await opened.Page.UncheckAsync("input[value=v1_5]");
             Assert.True(await opened.Page.IsDisabledAsync("input[value=v2]"));
-            Assert.Equal(["v2"], await Shown(opened, ".opening svg:visible g.panel"));
-            Assert.Equal(before[..1], (await Places(opened))[..1]);
+
             await opened.Page.CheckAsync("input[value=v1]");
             await opened.Page.CheckAsync("input[value=v1_5]");
-            Assert.Equal(before, await Places(opened));
         }
     }
 
@@ -158,11 +151,11 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task The_page_fits_a_desktop_and_a_phone()
     {
         await using var opened = await browser.OpenAsync(report.Path);
-        await opened.Page.ClickAsync("#cluster>details>summary");
+        await opened.UnfoldAsync();
         string[] figures =
         [
-            "regions", "boundary-examples", "lost-writes", "steps", "limits", "boundary-retention", "boundary-break-even",
-            "right-choice", "cluster-map",
+            "losses", "outcomes", "regions", "limits", "boundary-retention", "boundary-break-even", "boundary-examples", "lost-writes",
+            "steps", "cluster-map", "right-choice", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {
@@ -201,7 +194,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task Without_script_maps_and_tables_are_visible_and_controls_are_hidden()
     {
         await using var opened = await browser.OpenAsync(report.Path, withScript: false);
-        Assert.True(await opened.Page.IsVisibleAsync("svg:visible .panel >> nth=1"));
+        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .cells"));
         Assert.True(await opened.Page.IsVisibleAsync("table >> nth=0"));
         Assert.False(await opened.Page.IsVisibleAsync(".controls"));
         Assert.False(await opened.Page.IsVisibleAsync("#tip"));
@@ -221,18 +214,13 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         string[] values = [.. grid.GetProperty("cells")[(row * CellsAlong("x")) + column].EnumerateArray().Select(one => one.GetString()!)];
         string EdgeOf(string axis, int cell) => grid.GetProperty(axis).GetProperty("edges")[cell].GetString()!;
         MessageAssert.InOrder(
-            card, "V2, retention", EdgeOf("x", column), EdgeOf("y", row), "scenarios", values[0], "caught up", values[1],
+            card, "V2", EdgeOf("x", column), EdgeOf("y", row), "scenarios", values[0], "caught up", values[1],
             "rebuilt", values[2], $"--scenario {values[4]} --protocol v2");
     }
 
     private static async Task<string[]> Shown(OpenPage opened, string parts) => await opened.Page.EvaluateAsync<string[]>(
         "parts => [...document.querySelectorAll(parts.replace(':visible', ''))].filter(part => part.dataset.versions && "
             + "part.getClientRects().length > 0).map(part => part.dataset.versions)", parts);
-
-    /// <summary>The left edge, width and height of each visible map.</summary>
-    private static async Task<string[]> Places(OpenPage opened) => await opened.Page.EvaluateAsync<string[]>(
-        "() => [...document.querySelectorAll('.opening .grid')].filter(map => map.getClientRects().length > 0).map(map => "
-            + "map.getBoundingClientRect()).map(box => [box.left, box.width, box.height].map(Math.round).join())");
 
     private static async Task<(string Page, string Figure)> Grounds(OpenPage opened)
     {
@@ -251,7 +239,9 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
           };
           const groundOf = element => {
             if (element.closest("svg")) {
-              const region = [...element.classList].find(name => name.startsWith("on-"))?.slice(3) ?? "ground";
+              const grounds = { "deck-on-dark": "deck-blue", "deck-on-light": "deck-sand" };
+              const region = [...element.classList].map(name => grounds[name] ?? (name.startsWith("on-") && name.slice(3))).find(Boolean)
+                ?? "ground";
               return getComputedStyle(element.closest("svg").querySelector(`.${region}`)).fill;
             }
             for (let at = element; at; at = at.parentElement) {

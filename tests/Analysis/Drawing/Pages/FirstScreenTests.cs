@@ -33,7 +33,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
 
-    [GeneratedRegex(" can (lose acknowledged|bring discarded|have two primaries|be left without)| leaves writes stuck ")]
+    [GeneratedRegex(" can (lose acknowledged|bring discarded|have two primaries|be left without)| writes never resume in ")]
     private static partial Regex RowOnSafety();
 
     private async Task CheckAsync(string name, int count)
@@ -53,41 +53,31 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         await CheckOpeningAsync(opened);
 
-        // The page, the terminal, the first slide and verdict.json give the same answer.
+        // The page, the terminal and verdict.json give the same answer.
         var verdict = JsonNode.Parse(await File.ReadAllTextAsync(folder["out/report/verdict.json"]))!;
 
         var sentences = ((string)verdict["answer"]!).TrimEnd('.').Split(". ");
         var remarks = verdict["remarks"]!.AsArray().GetValues<string>().Where(remark => !RowOnSafety().IsMatch(remark)).ToList();
         MessageAssert.InOrder(await page.InnerTextAsync("header"), [.. sentences, .. remarks]);
         var printed = Plain(terminal.ToString());
-        var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
         string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
         MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Concat(remarks).Append(advice[0]).Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
         MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
-        Assert.StartsWith(ReviewTests.Packed(sentences[0]), slide, StringComparison.Ordinal);
 
-        // Each version has the same numbers in all three.
+        // Each version has the same numbers in both.
         var rows = await page.Locator($"#{DecidingSection.Id} tbody tr").AllInnerTextsAsync();
         foreach (var version in (string[])["V1", "V1.5", "V2", "V2 recommended"])
         {
             var row = ReviewTests.Packed(rows.Single(row => row.Split('\t')[0].Trim() == version));
-            MessageAssert.Names(slide, row);
             MessageAssert.Names(ReviewTests.Packed(printed), row);
         }
 
         var command = printed.Split("To try the advice (>): ")[1].Split('\n')[0];
         MessageAssert.InOrder(command, "walsweep run", "--set retention_bytes=");
         MessageAssert.InOrder(await page.Locator(".recommendation").First.InnerTextAsync(), "retention_bytes=", "walsweep run");
-        Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
+        Assert.Equal(2, (await page.TextContentAsync("main"))!.Split("faster control plane").Length);
 
-        string[] story =
-            [ExampleSection.Id, PromiseSection.Id, StepSection.Id, BoundarySection.Id, RightChoiceSection.Id, ChangeSection.Id];
-        string[] ending = name == "boundaries" ? [RareSection.Id] : [];
-        string[] open = [RegionSection.Id, DecidingSection.Id, .. story, .. ending];
-        Assert.Equal(
-            open,
-            await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
         Assert.InRange(
             await page.EvaluateAsync<double>(
                 "() => Math.min(...[...document.querySelectorAll('p, td, li, figcaption')]"
@@ -100,21 +90,18 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.All(links.Where(link => link[0] != '#'), link => Assert.True(File.Exists(folder[$"out/report/{link}"]), link));
 
         await CheckSlidesAsync(opened, folder["out/report"]);
+        await opened.UnfoldAsync();
         await CheckNamesOnPhoneAsync(opened);
         await CheckSafetyOnPhoneAsync(opened);
-
-        // The page has only the charts of the deck, even unfolded.
-        await opened.UnfoldAsync();
-        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), 3, 4);
-        Assert.InRange(Directory.GetFiles(folder["out/report"], "slide-boundary-*.png").Length, 3, 4);
+        await CheckUnfoldedAsync(opened);
     }
 
-    /// <summary>The headline, the map, both tables and the advice each take the whole width, with room between them.</summary>
+    /// <summary>The headline, the table, the advice and the first slide each take the whole width, with room between them.</summary>
     private static async Task CheckOpeningAsync(OpenPage opened)
     {
         var above = (await opened.Page.Locator("h1").BoundingBoxAsync())!;
         var widthPx = above.Width;
-        string[] parts = [".opening .wide>svg:visible", $"#{DecidingSection.Id}", ".recommendation >> nth=0", ".opening .numbers table"];
+        string[] parts = [$"#{DecidingSection.Id}", ".recommendation >> nth=0", $"#{SetupSection.Id}"];
         foreach (var part in parts)
         {
             var box = (await opened.Page.Locator(part).BoundingBoxAsync())!;
@@ -134,17 +121,26 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.Equal(pictures.Prepend("review.pdf"), links);
         await page.ClickAsync("header summary");
 
-        // The deck also has the answer, two maps, the steps, the loss, the limits, the choices and perhaps rare failures.
-        string[] others = ["Eachrowbuilds", "Simulatedunder", "=retention", "limitaffects", "byconstruction", "GainoverV2", "FailureV1"];
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
-        var deck = slides.Skip(1).Where(slide => !others.Any(slide.Contains)).ToList();
-        var captions = await page.Locator("figcaption.verdict:visible")
-            .EvaluateAllAsync<string[]>("all => all.map(one => one.firstChild.data)");
-        Assert.Equal(deck.Count, captions.Length);
-        Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
+        var titles = await page.Locator("section.slide>h2:visible").AllInnerTextsAsync();
+        Assert.Equal(slides.Count, titles.Count);
+        Assert.All(slides.Zip(titles), pair => Assert.StartsWith(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 
-    /// <summary>No name or number of the first table breaks inside a word, and each name stands above its numbers.</summary>
+    /// <summary>No figure is shown twice, each command can be copied, and the rare failures fit a phone.</summary>
+    private static async Task CheckUnfoldedAsync(OpenPage opened)
+    {
+        var page = opened.Page;
+        var figures = await page.Locator("svg[id]:visible").EvaluateAllAsync<string[]>("all => all.map(one => one.id)");
+        Assert.Equal(figures.Distinct(), figures);
+        var commands = await page.Locator($"#{DecidingSection.Id} code").CountAsync();
+        Assert.InRange(commands, 1, await page.Locator($"#{DecidingSection.Id} button:visible").CountAsync());
+        const string Cut =
+            "all => all.filter(one => one.getBoundingClientRect().right > innerWidth || one.scrollWidth > one.clientWidth + 1)";
+        Assert.Equal(0, await page.Locator($"#{RareSection.Id} tbody :is(th, td):visible").EvaluateAllAsync<int>($"{Cut}.length"));
+    }
+
+    /// <summary>No name or number of the table of measures breaks inside a word, and each name stands above its numbers.</summary>
     private static async Task CheckNamesOnPhoneAsync(OpenPage opened)
     {
         const int PhonePx = 360;
@@ -158,10 +154,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
             """;
         const string RightEdges = "all => all.map(cell => Math.round(cell.getBoundingClientRect().right))";
         await opened.Page.SetViewportSizeAsync(PhonePx, _screenPx);
-        var names = opened.Page.Locator(".opening .numbers thead th");
-        Assert.Empty(await opened.Page.Locator(".opening .numbers .number").EvaluateAllAsync<string[]>(BrokenWords));
+        var names = opened.Page.Locator("#measures thead th");
+        Assert.Empty(await opened.Page.Locator("#measures .number").EvaluateAllAsync<string[]>(BrokenWords));
 
-        var numbers = opened.Page.Locator(".opening .numbers tbody tr:last-child td");
+        var numbers = opened.Page.Locator("#measures tbody tr:last-child td");
         var edgesPx = await names.EvaluateAllAsync<int[]>(RightEdges);
         Assert.Equal(edgesPx, await numbers.EvaluateAllAsync<int[]>(RightEdges));
         Assert.Equal(edgesPx.Order(), edgesPx);

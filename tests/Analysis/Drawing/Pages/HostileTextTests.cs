@@ -114,7 +114,7 @@ public sealed class HostileTextTests
         var section = new ReportSection("section", text)
         {
             Paragraphs = [text],
-            Figures = [new ReportFigure(SampleMap.WithText(text)) { Caption = $"{text}." }],
+            Figures = [new ReportFigure(SampleMap.WithText(text))],
             Tables =
             [
                 // The second row keeps the column on the page if the text is empty.

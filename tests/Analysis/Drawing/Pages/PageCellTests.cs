@@ -5,12 +5,9 @@ using WalSweep.Tests.Sweep.Config;
 namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>Compares the numbers shown for the cells of a map with a recount of the trials.</summary>
-public sealed partial class PageCellTests
+public sealed class PageCellTests
 {
     private const int _count = 6000;
-
-    /// <summary>Numbers are shown with three digits.</summary>
-    private const double _rounding = 0.005;
 
     /// <summary>Its replay is slow, so every kind of cell occurs.</summary>
     private static readonly SweepConfig _config = Configs.Parse($$"""
@@ -23,41 +20,31 @@ public sealed partial class PageCellTests
 
     [Fact]
     [Heavy]
-    public void The_shares_the_median_and_the_example_of_each_cell_match_the_trials()
+    public void The_counts_and_the_example_of_each_cell_match_the_trials()
     {
-        var findings = new SimulatedFindings(_config, _count).Findings.WithMaps();
-        var map = findings.MapOf(MapPlan.OutageByWriteRate)!;
-        var (medians, examples) = (0, 0);
-        foreach (var version in _config.Protocols)
+        var map = RegionSection.Of(new SimulatedFindings(_config, _count).Findings.WithMaps())!.Slide!.Picture;
+        var grid = ((OutcomeMap)map).Texts!;
+        var trials = TrialsOf(ProtocolVersion.V2, grid);
+        var examples = 0;
+        foreach (var cell in trials.GroupBy(trial => (trial.X, trial.Y)))
         {
-            var grid = MapFigures.HoverTexts(findings, map, version);
-            var trials = TrialsOf(version, grid);
-            foreach (var cell in trials.GroupBy(trial => (trial.X, trial.Y)))
+            var card = grid.Fields.Select(field => field.Label).Zip(grid.ValuesAt(cell.Key.X, cell.Key.Y)!).ToDictionary();
+            Assert.Equal($"{cell.Count()}", card["scenarios"]);
+            var (caughtUp, stranded) = (CountOf(OutcomeKind.CaughtUp), CountOf(OutcomeKind.NotRecovered));
+            int CountOf(OutcomeKind kind) => cell.Count(trial => trial.Kind == kind);
+            Assert.Equal(
+                ($"{caughtUp}", $"{cell.Count() - caughtUp - stranded}", $"{stranded}"),
+                (card["caught up"], card["rebuilt"], card["not recovered"]));
+            if (card["typical"].Length > 0)
             {
-                var card = grid.Fields.Select(field => field.Label).Zip(grid.ValuesAt(cell.Key.X, cell.Key.Y)!).ToDictionary();
-                Assert.Equal($"{cell.Count()}", card["scenarios"]);
-                Assert.All(OutcomeKinds.All, kind => Assert.Equal(
-                    NumberText.Percent(cell.Average(trial => trial.Kind == kind ? 1.0 : 0)), card[OutcomeKinds.Label(kind)]));
-
-                double[] timesS = [.. cell.Select(trial => trial.TimeS).Where(timeS => !double.IsNaN(timeS)).Order()];
-                Assert.Equal(timesS.Length > 0, card["median recovery"].Length > 0);
-                if (timesS.Length > 0)
-                {
-                    AssertTime(timesS[(timesS.Length - 1) / 2], card["median recovery"]);
-                    medians++;
-                }
-
-                if (card["typical"].Length > 0)
-                {
-                    var example = trials[int.Parse(card["typical"], CultureInfo.InvariantCulture)];
-                    Assert.Equal(cell.Key, (example.X, example.Y));
-                    Assert.Equal(cell.CountBy(trial => trial.Kind).Max(count => count.Value), cell.Count(one => one.Kind == example.Kind));
-                    examples++;
-                }
+                var example = trials[int.Parse(card["typical"], CultureInfo.InvariantCulture)];
+                Assert.Equal(cell.Key, (example.X, example.Y));
+                Assert.Equal(cell.CountBy(trial => trial.Kind).Max(count => count.Value), cell.Count(one => one.Kind == example.Kind));
+                examples++;
             }
         }
 
-        Assert.True(medians > 500 && examples > 500, $"{medians} medians and {examples} examples");
+        Assert.InRange(examples, 100, _count);
     }
 
     private static List<Trial> TrialsOf(ProtocolVersion version, CellGrid grid)
@@ -70,32 +57,11 @@ public sealed partial class PageCellTests
             var faults = source.Draw(scenario, out var parameters, timeline, varied, out var weather);
             var outcome = Simulation.Run(version, new Scenario(in parameters, timeline.AsSpan(0, faults)));
             var kind = OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit);
-            var timeS = kind == OutcomeKind.NotRecovered ? double.PositiveInfinity : outcome.RecoveryS;
-            trials.Add(new(grid.X.CellOf(weather.FirstOutageS), grid.Y.CellOf(parameters.WriteRatePerS), kind, timeS));
+            trials.Add(new(grid.X.CellOf(weather.FirstOutageS), grid.Y.CellOf(parameters.WriteRatePerS), kind));
         }
 
         return trials;
     }
 
-    /// <summary>A displayed time must be within its stated error of the exact one. Outside the counted range, it is only a bound.</summary>
-    private static void AssertTime(double exactS, string card)
-    {
-        if (exactS < CellTimes.LowestS || double.IsInfinity(exactS))
-        {
-            Assert.StartsWith(double.IsInfinity(exactS) ? "never" : "less than 7.8", card, StringComparison.Ordinal);
-            return;
-        }
-
-        var match = Time().Match(card);
-        Assert.True(match.Success, card);
-        Assert.Equal(CellTimes.RelativeError.ToString("0%", CultureInfo.InvariantCulture), $"{match.Groups["percent"].Value}%");
-        var unitS = match.Groups["unit"].Value switch { "ms" => 1e-3, "s" => 1, "min" => 60, "h" => 3600, "d" => 86400, _ => double.NaN };
-        var shownS = double.Parse(match.Groups["number"].Value, CultureInfo.InvariantCulture) * unitS;
-        Assert.InRange(shownS / exactS, (1 - CellTimes.RelativeError) * (1 - _rounding), (1 + CellTimes.RelativeError) * (1 + _rounding));
-    }
-
-    [GeneratedRegex(@"^(?<number>[\d.]+)\u00a0(?<unit>[a-z]+) \(within (?<percent>\d+)\u00a0%\)$")]
-    private static partial Regex Time();
-
-    private sealed record Trial(int X, int Y, OutcomeKind Kind, double TimeS);
+    private sealed record Trial(int X, int Y, OutcomeKind Kind);
 }

@@ -68,9 +68,8 @@ public sealed class PageWriterTests
     public void Headings_are_in_order_and_the_language_is_declared()
     {
         Assert.Equal("en", (string?)_page.Attribute("lang"));
-        Assert.Equal(["h1", "h2", "h2", "h2"], _page.Descendants().Where(element => element.Name.LocalName is ['h', >= '1' and <= '6'])
-            .Select(heading => heading.Name.LocalName));
-        Assert.Equal(["Maps", "Numbers", "Lacking"], _page.Named("nav").Single().Named("a").Select(link => link.Value));
+        Assert.Equal(["h1", "h2", "h2", "h2", "h2", "h2"], _page.Descendants()
+            .Where(element => element.Name.LocalName is ['h', >= '1' and <= '6']).Select(heading => heading.Name.LocalName));
     }
 
     /// <summary>The question, the answer as the heading, its numbers, the findings, and what the author of the sweep adds.</summary>
@@ -80,9 +79,8 @@ public sealed class PageWriterTests
         Assert.Equal("What was found.", _page.Named("h1").Single().Value);
         Assert.Equal(["Title"], _page.Named("header").Single().Named("p").Select(paragraph => paragraph.Value));
         XElement opening = _page.Named("div").Single(div => (string?)div.Attribute("class") == "opening");
-        Assert.Equal(
-            ["One. Two. Three.", "First line.", "Second line.", "of a synthetic sweep"],
-            opening.Named("p").Select(paragraph => paragraph.Value));
+        Assert.Equal(["First line.", "Second line."], opening.Named("p").Select(paragraph => paragraph.Value));
+        MessageAssert.InOrder(Section(_page, "measures").Value, "One.", "Two.", "Three.");
         XElement cell = Table("Few").Named("tbody").Single().Named("td").Single();
         Assert.Equal(("24 %", "24 of 100"), (cell.Value.Trim(), (string?)cell.Attribute("title")));
         Assert.Empty(opening.Named("a"));
@@ -97,12 +95,12 @@ public sealed class PageWriterTests
     }
 
     [Fact]
-    public void The_map_and_the_recommendations_come_before_the_measures()
+    public void The_answer_and_the_recommendations_come_before_the_measures()
     {
         var maps = SamplePages.Maps(10);
         var page = SamplePages.Page(10) with
         {
-            Sections = [maps with { Display = SectionDisplay.BelowHeadline }],
+            Sections = [maps with { Display = SectionDisplay.AsAnswer }],
             Recommendations = [new("Build this.", "walsweep check"), new("Keep that.", "")],
         };
         var body = SamplePages.Parse(PageWriter.Write(page)).Named("body").Single();
@@ -116,8 +114,8 @@ public sealed class PageWriterTests
         var page = SamplePages.Page(10);
         var numbers = page.Sections[1].Tables[0] with { IsFileOnly = true };
         var shown = SamplePages.Parse(PageWriter.Write(page with { Sections = [page.Sections[0] with { Tables = [numbers] }] }));
-        var section = shown.Named("section").Single();
-        Assert.Equal("How to read them.", section.Named("details").Single().Named("li").Single().Value);
+        var section = Section(shown, "maps");
+        Assert.Equal("How to read them.", section.Named("details").Last().Named("li").Single().Value);
         Assert.Empty(section.Named("table"));
         Assert.Equal(["regions.svg", "upright.csv"], section.Named("a").Select(link => link.Value));
     }
@@ -150,7 +148,7 @@ public sealed class PageWriterTests
         { IsTurned = isTurned };
         XElement page = SamplePages.Parse(
             PageWriter.Write(SamplePages.Page() with { Sections = [new ReportSection("causes", "Causes") { Tables = [table] }] }));
-        XElement shown = page.Named("section").Single().Named("table").Single();
+        XElement shown = Section(page, "causes").Named("table").Single();
         var parts = isTurned
             ? shown.Named("tr").Select(row => (row.Elements().First().Value, (string?)row.Attribute("data-versions")))
             : shown.Named("tr").First().Elements().Select(head => (head.Value, (string?)head.Attribute("data-versions")));
@@ -197,7 +195,7 @@ public sealed class PageWriterTests
     {
         SweepAccumulator accumulator = SyntheticSweep.Accumulate(400, 8, 6);
         JsonElement[] grids = PageNotes.GridsOf(SamplePages.ContentsOf(_html, "script")[0]);
-        Assert.Equal(["V1", "V1.5", "V2"], grids.Select(grid => grid.GetProperty("name").GetString()));
+        Assert.Equal(["V1"], grids.Select(grid => grid.GetProperty("name").GetString()));
         int filled = 0;
         for (int p = 0; p < grids.Length; p++)
         {
@@ -212,32 +210,32 @@ public sealed class PageWriterTests
                 {
                     filled++;
                     Assert.Equal(
-                        [$"{counts.Total}", .. OutcomeKinds.All.Select(kind => NumberText.Percent((double)counts[kind] / counts.Total))],
+                        [$"{counts.Total}", $"{counts.CaughtUp}", $"{counts.Rebuilt}", $"{counts.NotRecovered}", ""],
                         cells[i].EnumerateArray().Select(value => value.GetString()));
                 }
             }
         }
 
-        Assert.InRange(filled, 100, 3 * 8 * 6);
+        Assert.InRange(filled, 30, 8 * 6);
     }
 
     [Fact]
     public void Both_layouts_of_a_figure_share_one_copy_of_the_cell_data()
     {
         string[][] grids = [.. Figures().Select(svg => svg.Named("rect").Attributes("data-grid").Select(grid => grid.Value).ToArray())];
-        Assert.Equal([["0", "1", "2"], ["0", "1", "2"]], grids);
-        Assert.All(Figures(), svg =>
-            Assert.Equal(["v1", "v1_5", "v2"], svg.Named("g").Attributes("data-versions").Select(version => version.Value)));
+        Assert.Equal([["0"], ["0"]], grids);
     }
 
     [Fact]
     public void Layouts_with_different_grids_are_refused()
     {
-        var three = SampleMap.Of(SyntheticSweep.Accumulate(10, 8, 6), FigureShape.Wide);
-        var other = SampleMap.WithText("one panel", "other");
-        var section = new ReportSection("maps", "Maps") { Figures = [new ReportFigure(three, other)] };
+        var withGrid = SampleMap.Of(SyntheticSweep.Accumulate(10, 8, 6), FigureShape.Wide);
+        var other = PictureFigure.OnPage(new("other", "Title", new HarmBars("harm", [new("V1", 1, "all")]), ""), FigureShape.Narrow);
+        var section = new ReportSection("maps", "Maps") { Figures = [new ReportFigure(withGrid, other)] };
         Assert.Throws<InvalidOperationException>(() => PageWriter.Write(SamplePages.Page() with { Sections = [section] }));
     }
+
+    private static XElement Section(XElement page, string id) => page.Named("section").Single(one => (string?)one.Attribute("id") == id);
 
     private static XElement Table(string caption) => _page.Named("table")
         .Single(table => table.Named("caption").Single() is var shown && (shown.Named("span").FirstOrDefault() ?? shown).Value == caption);

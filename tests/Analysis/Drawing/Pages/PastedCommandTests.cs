@@ -255,7 +255,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         await using var opened = await browser.OpenAsync(PageOf(root));
         await opened.UnfoldAsync();
         List<string> lines = [.. await opened.Page.Locator("code").AllInnerTextsAsync()];
-        await opened.Page.Locator("#regions-figure [data-versions=v2] .grid").First.ClickAsync();
+        await opened.Page.Locator("#regions-figure .grid").First.ClickAsync();
         lines.Insert(0, await opened.Page.InnerTextAsync("#tip code"));
         await opened.Page.Keyboard.PressAsync("Escape");
         await opened.Page.Locator("figure:has(script.points) .panel > .frame:visible").First.ClickAsync();

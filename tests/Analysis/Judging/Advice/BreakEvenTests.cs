@@ -11,9 +11,9 @@ public sealed class BreakEvenTests
     [Fact]
     public void One_cluster_gets_its_gap_in_bytes_and_a_retention_of_that_size_ties()
     {
-        var row = RowOf(StudyOf("\"10000MiB\""));
-        MessageAssert.Fits("A retention of 10 GiB ties with the break-even gap…", Plain(row.Title));
-        MessageAssert.InOrder(Plain(row.Text), RecommendedChanges.Formula, ": 10 GiB.");
+        var study = StudyOf("\"10000MiB\"");
+        MessageAssert.Fits("A retention of 10 GiB recovers as fast as…", new BreakEvenSection(study).Slide().Title);
+        Assert.Equal(10, study.GapBytes / _gib, precision: 6);
     }
 
     /// <summary>The live writes leave 90 MiB/s for the copy, so it takes 100 s again.</summary>
@@ -43,7 +43,7 @@ public sealed class BreakEvenTests
 
     [Fact]
     public void A_boundary_that_no_outage_reaches_gets_no_chart() =>
-        Assert.True(RowOf(StudyOf("\"10000MiB\"", outage: "\"2s\"")).IsBlank);
+        Assert.False(new BreakEvenSection(StudyOf("\"10000MiB\"", outage: "\"2s\"")).ShowsSomething);
 
     [Fact]
     public void The_means_do_not_depend_on_the_horizon()
@@ -54,22 +54,16 @@ public sealed class BreakEvenTests
     }
 
     [Theory]
-    [InlineData(20, 5, 0, "Rebuild only if a copy is faster than the replay: the fastest fixed retention takes 20 % longer")]
-    [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than the break-even gap here")]
-    [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, but keeps 4 times the WAL")]
-    [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]
-    [InlineData(20, 5, 50, "A retention of 4 GiB leaves 0 scenarios unrecovered here, and the break-even gap 50")]
-    public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title) =>
-        MessageAssert.Fits(title, Plain(RowWith(excessS, errorS, stranded, excessOfHigherGapS: 50).Title));
-
-    [Theory]
-    [InlineData(20, "Even the fastest fixed retention takes 20 % longer than V2 recommended")]
-    [InlineData(1, "A retention of 4 GiB ties with V2 recommended, but keeps 4 times the WAL")]
-    public void A_gap_that_changes_nothing_gets_no_credit(double excessS, string title)
+    [InlineData(20, 5, 0, "No fixed retention recovers as fast as “rebuild only if that is faster”")]
+    [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than…")]
+    [InlineData(1, 0.5, 0, "A retention of 4 GiB recovers as fast as…")]
+    [InlineData(20, 30, 0, "A retention of 4 GiB recovers as fast as…")]
+    [InlineData(20, 5, 50, "A retention of 4 GiB strands 0 replicas here, and … strands 50")]
+    public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
     {
-        var row = RowWith(excessS, errorS: 0.5, stranded: 0, excessOfHigherGapS: 0);
-        Assert.Equal((title, "A higher threshold changes nothing"), (Plain(row.Title), row.Charts[0].Heading));
-        Assert.Equal("Fastest fixed retention: 4 GiB", Plain(row.Charts[1].Heading));
+        var slide = SlideWith(excessS, errorS, stranded);
+        MessageAssert.Fits(title, slide.Title);
+        MessageAssert.Names(slide.Line, "A twofold error costs 50 %");
     }
 
     /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>
@@ -89,21 +83,17 @@ public sealed class BreakEvenTests
         Assert.Equal(plain.AtBreakEven.SlowestS.Value, advised.AtBreakEven.SlowestS.Value, tolerance: 1e-6);
     }
 
-    private static BoundaryRow RowWith(double excessS, double errorS, int stranded, double excessOfHigherGapS)
+    private static DeckSlide SlideWith(double excessS, double errorS, int stranded)
     {
         Measured Around(double value) => new(value, new(value - errorS, value + errorS));
         TriedBoundary Point(double at, double longerS, double peakBytes) =>
             new(at, Around(100 + longerS), Around(longerS), Around(peakBytes), Stranded: 0);
         List<TriedBoundary> factors =
-            [Point(0.5, 50, _gib), Point(1, 0, _gib) with { Stranded = stranded }, Point(2, excessOfHigherGapS, _gib)];
+            [Point(0.5, 50, _gib), Point(1, 0, _gib) with { Stranded = stranded }, Point(2, 10, _gib)];
         List<TriedBoundary> retentions = [Point(_gib, 90, _gib), Point(4 * _gib, excessS, 4 * _gib)];
         var study = new BreakEvenStudy(1000, 1000 - stranded, factors, retentions, _gib, IsOneGap: false, _gib);
-        return RowOf(study);
+        return new BreakEvenSection(study).Slide();
     }
-
-    private static string Plain(string text) => text.Replace('\u00a0', ' ');
-
-    private static BoundaryRow RowOf(BreakEvenStudy study) => new BreakEvenRow(study).Build()!;
 
     private static BreakEvenStudy StudyOf(string volume, string outage = """{ "log_uniform": ["10s", "3h"] }""") =>
         BreakEvenStudy.For(ConfigOf(volume, outage).EndingAt(300), ProtocolVersion.V2, [], new(), default);

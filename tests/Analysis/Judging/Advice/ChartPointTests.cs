@@ -30,19 +30,6 @@ public sealed class ChartPointTests
         CheckBreakEven([.. charts["break_even"]]);
     }
 
-    /// <summary>A report draws this chart in place of the break-even gap's, where that shows nothing.</summary>
-    [Fact]
-    [Nightly]
-    public void The_forced_replays_and_copies_are_those_of_sweeps_with_variants()
-    {
-        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--count", "count", $"{_count}")]);
-        var study = LimitStudy.For(config, new(), default)!;
-        var forced = LimitEvidence.Simulate(study, new(), default)!.Forced!;
-        using var csv = new StringWriter();
-        ChartPoints.Of([ChoiceRow.Of(forced, study.Version, config.Protocols)!]).WriteCsv(csv);
-        CheckChoices(StoredRows.OfCsv(csv.ToString()));
-    }
-
     /// <summary>NaN if the row does not count.</summary>
     internal static double ValueOf(string measure, Row row) => measure switch
     {
@@ -118,35 +105,6 @@ public sealed class ChartPointTests
         {
             var column = point["measure"][..^"_mean".Length];
             Check(point, compared.Select(at => rows[DesignOf(point)][at]).Select(row => row[column] == "NULL" ? 0 : row.Number(column)));
-        }
-    }
-
-    private static void CheckChoices(List<Row> points)
-    {
-        const string Replay = "retention_bytes=64TiB max_rounds=none reservation_ttl=none reservation_bytes=none max_sessions=none";
-        const string Copy = $"{Replay} recoverability=v1";
-        Dictionary<string, string> ownReplays = new()
-        {
-            ["v1_5"] = """of=v1_5 retention_time=none retention_bytes={"of":"wal_capacity_bytes","times":0.984375}""",
-            ["v2"] = Replay,
-            ["v2_recommended"] = "of=v2_recommended break_even_factor=1000",
-        };
-        static string CopyOf(string replay) => $"{replay} recoverability=v1";
-        var rows = Run([.. ownReplays.Values, .. ownReplays.Values.Select(CopyOf), "v1_5", "v2", "v2_recommended"]);
-        static double TimeOf(Row row) => row["recovery_s"] == "NULL" ? double.PositiveInfinity : row.Number("recovery_s");
-        double Wins(string replay, int at) =>
-            rows[replay][at]["path"] == "catchup" && TimeOf(rows[replay][at]) < TimeOf(rows[CopyOf(replay)][at]) ? 1 : 0;
-        double Faster(int at) => Wins(Replay, at);
-        double Ratio(int at) => 4096 * Optional(rows[Replay][at], "backlog_entries") / rows[Replay][at].Number("volume_bytes");
-        var counted = Enumerable.Range(0, _count).Where(at => Ratio(at) > 0 && (Faster(at) > 0 || double.IsFinite(TimeOf(rows[Copy][at]))));
-        var ranges = counted.ToLookup(at => ReplayOrCopy.Ratios.MinBy(middle => Math.Abs(Math.Log(Ratio(at) / middle))));
-        foreach (var point in points)
-        {
-            var own = rows.GetValueOrDefault(point["line"]);
-            bool IsRebuilt(int at) => own![at]["path"].EndsWith("rebuild", StringComparison.Ordinal) && double.IsFinite(TimeOf(own[at]));
-            Check(point, point["measure"] == "needless_rebuilds"
-                ? counted.Where(IsRebuilt).Select(at => Wins(ownReplays[point["line"]], at))
-                : ranges[point.Number("x")].Select(at => own is null ? Faster(at) : own[at]["path"] is "catchup" or "no_gap" ? 1 : 0));
         }
     }
 

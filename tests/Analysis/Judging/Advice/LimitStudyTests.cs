@@ -92,19 +92,6 @@ public sealed class LimitStudyTests
         "retention_bytes=69GiB",
         Advice(StudyOf(""" "wal_capacity_bytes": "96GiB", "volume_bytes": "1TiB", "catchup_rate": "100k/s" """, "\"5h\"")));
 
-    /// <summary>A few replays are slower than the writes. No retention saves those, and they are too few for new hardware.</summary>
-    [Fact]
-    [Heavy]
-    public void A_mean_time_never_stands_alone_where_replicas_do_not_recover()
-    {
-        const string Rates = """{ "choice": { "values": ["500/s", "100k/s"], "weights": [3, 97] } }""";
-        var study = StudyOf($""" "catchup_rate": {Rates}, "volume_bytes": "300GiB", "rebuild_tail": "held" """, "\"1min\"");
-        var row = ValueRow.Of(study, study.Retention!);
-        Assert.Equal("Mean time, if recovered", row.Charts[1].Heading);
-        MessageAssert.Fits("Not recovered: …", row.Charts[2].Heading);
-        MessageAssert.InOrder(row.Text, "recovery time", "% stranded");
-    }
-
     [Fact]
     [Heavy]
     public void A_variant_of_V2_is_studied_with_its_own_settings()

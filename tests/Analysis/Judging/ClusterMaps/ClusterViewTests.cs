@@ -36,7 +36,6 @@ public sealed class ClusterViewTests
         var findings = new SimulatedFindings(Small(""" "v1" """, """ "restart_probability": 0 """), 1).Findings;
         var section = ClusterSection.Of(findings.With(all => [all.MapOfCluster]));
         Assert.Empty(section.Figures);
-        Assert.Empty(section.Slides);
         MessageAssert.Names(section.Paragraphs[0], "V1: always rebuilt by accident");
     }
 

@@ -153,17 +153,15 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {
         var map = MapOf(Shipped(name, change), advisedGiB);
-        var slide = MapSlide.Of(map);
         var figures = Enum.GetValues<FigureShape>().Select(shape => RightChoiceFigure.OnPage(map, shape)).ToList();
         if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } folder)
         {
             var path = Path.Combine(folder, $"{name}-{advisedGiB}-{change.Replace('/', '-')}");
-            File.WriteAllBytes($"{path}.png", slide.ToPng());
             File.WriteAllText($"{path}.svg", Drawn.Alone(figures[0]));
         }
 
-        MessageAssert.Fits(finding, $"{slide.Title} {slide.Caption}");
-        Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(slide), Slide.WidthPx, Slide.HeightPx));
+        var text = new RightChoiceText(map);
+        MessageAssert.Fits(finding, $"{text.Title} {text.Verdict}");
         Assert.All(figures, figure =>
             Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure))), figure.WidthPx, figure.HeightPx)));
     }

@@ -134,7 +134,7 @@ public sealed class MisleadingConfigTests
     public void No_title_asks_where_V1_should_stop_catching_up()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("two"));
-        Assert.Equal("Where do V2's limits belong?", BoundarySection.Of(sweep.Findings).Heading);
-        Assert.Empty(BoundarySection.Of(sweep.Findings).Figures);
+        Assert.Equal("What do V2's limits save and cost?", LimitSection.Of(sweep.Findings).Heading);
+        Assert.Empty(LimitSection.Of(sweep.Findings).AllFigures);
     }
 }

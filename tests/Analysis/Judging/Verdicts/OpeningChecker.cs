@@ -136,11 +136,6 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
             var saysVolume = SaysOf(version, "can overwrite the last replica and lose the volume");
             yield return (saysVolume == version.CanLoseVolume, $"the file is wrong on whether {version.Label} can lose the volume");
-
-            var share = version.Measures[table.Columns.Any(column => column.Name == "losses") ? "writes_stuck" : "test_writes_stuck"].Value;
-            var start = $"{version.Label} leaves writes stuck in ";
-            var said = Remarks.Find(remark => remark.StartsWith(start, StringComparison.Ordinal))?[start.Length..];
-            yield return (said is null ? !(share > 0) : VerdictChecker.Reads("", said, share), $"{start}{share}, not in {said}");
         }
 
         if (versions.TryGetValue((string?)file["verdict"]?["choice"] ?? "", out var choice))

@@ -155,7 +155,7 @@ public sealed class ReviewedConfigTests
         using var sweep = new JudgedSweep(_restarts);
         var (table, older) = (sweep.Table, sweep.Table.Rows[0]);
         sweep.Json["answer"] = "V2 never recovers in 1.0 % of outages, and V1.5 in 100 %.";
-        sweep.Json["remarks"] = new JsonArray("V2 can have two primaries at once.", "V2 leaves writes stuck in 77 % of scenarios.");
+        sweep.Json["remarks"] = new JsonArray("V2 can have two primaries at once.");
         sweep.Json["recommendations"] = new JsonArray("Or keep V2.", "To change the design: build V1.5, which is safer than V2.");
         sweep.Json["rows"]![0]!["no_rebuild"] = 0.1234;
         sweep.Table = table with { Rows = [older with { Cells = [.. older.Cells.Select(_ => ReportCell.Of("12.34 %"))] }] };
@@ -163,7 +163,7 @@ public sealed class ReviewedConfigTests
         var faults = string.Join('\n', sweep.Faults());
         MessageAssert.Names(
             faults, "wrong about V2", "lacks the catch-up shares", "not come first", "no column", "the row of v1_5 has no_rebuild",
-            "whether V1.5 can lose acknowledged writes", "whether V2 can have two primaries", "not in 77 %", "no label", "unsafe version");
+            "whether V1.5 can lose acknowledged writes", "whether V2 can have two primaries", "no label", "unsafe version");
         MessageAssert.Names(faults,
             [.. table.Columns.Skip(1).Where(column => column.Heading is not null).Select(column => $"{column.Name} under v1_5 is not")]);
     }

@@ -35,7 +35,7 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
         ["\"v1\"", "\"v2_amended\"", "\"v1\", \"v2_3\"", """{ "name": "own", "of": "v2", "parameters": { "max_rounds": 64 } }"""];
 
     [NodeFact]
-    public void Each_cell_equals_a_count_of_the_rows_and_together_they_cover_the_sweep()
+    public void Each_cell_equals_a_count_of_the_rows_and_together_they_cover_one_retention()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
         Node.Install(output);
@@ -54,7 +54,7 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
                   "protocols": ["v1_5", "v2", {{_others[random.Next(_others.Length)]}}],
                   "weather": { {{_weathers[number % _weathers.Length]}} },
                   "parameters": {
-                    "write_rate": {{_rates[random.Next(_rates.Length)]}}, "catchup_rate": "25k/s", "entry_bytes": "{{entryBytes}}B",
+                    "write_rate": {{_rates[random.Next(_rates.Length)]}}, "catchup_rate": "250k/s", "entry_bytes": "{{entryBytes}}B",
                     "retention_bytes": {{retention}}, "wal_capacity_bytes": "16GiB"
                   }
                 }
@@ -65,9 +65,8 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
             File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Query(retention, entryBytes) }));
             var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
             Assert.True(exitCode == 0, text);
-            var versions = JsonSerializer.Deserialize<string[][][]>(text)![0][1..];
-            Assert.InRange(versions.Length, 2, 4);
-            Assert.All(versions, row => Assert.Equal([row[0], $"{count}", "0"], row));
+            var row = Assert.Single(JsonSerializer.Deserialize<string[][][]>(text)![0][1..]);
+            Assert.Equal(["v2", row[1], "0", row[1]], row);
         }
     }
 
@@ -78,24 +77,22 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
             string.Join(',', values.Select(value => Convert.ToString(value, CultureInfo.InvariantCulture)));
         yield return "protocol,retention_bytes,retention_bytes_to,outage_s_from,outage_s_to,write_bytes_per_s_from,write_bytes_per_s_to,"
             + "caught_up,rebuilt,not_recovered";
-        foreach (var (version, cells, kept) in FirstMap.Of(findings, findings.RegionSample, [.. findings.Config.Shown])!.Panels)
+        var (version, cells, kept) = FirstMap.Of(findings)!.Panel;
+        string Row(string place, OutcomeCounts counts) =>
+            Line(version.Name, kept?.FromBytes, kept?.ToBytes, place, counts.CaughtUp, counts.Rebuilt, counts.NotRecovered);
+        foreach (var (x, y) in PlotArea.CellsOf(cells.X, cells.Y).Where(at => cells[at.Item1, at.Item2].Total > 0))
         {
-            string Row(string place, OutcomeCounts counts) =>
-                Line(version.Name, kept?.FromBytes, kept?.ToBytes, place, counts.CaughtUp, counts.Rebuilt, counts.NotRecovered);
-            foreach (var (x, y) in PlotArea.CellsOf(cells.X, cells.Y).Where(at => cells[at.Item1, at.Item2].Total > 0))
-            {
-                var (outageS, rate, entryBytes) = (cells.X.RangeOf(x), cells.Y.RangeOf(y), cells.Y.EntryBytes ?? 1);
-                yield return Row(Line(outageS.From, outageS.To, entryBytes * rate.From, entryBytes * rate.To), cells[x, y]);
-            }
+            var (outageS, rate, entryBytes) = (cells.X.RangeOf(x), cells.Y.RangeOf(y), cells.Y.EntryBytes ?? 1);
+            yield return Row(Line(outageS.From, outageS.To, entryBytes * rate.From, entryBytes * rate.To), cells[x, y]);
+        }
 
-            if (cells.Outside.Total > 0)
-            {
-                yield return Row(",,,", cells.Outside);
-            }
+        if (cells.Outside.Total > 0)
+        {
+            yield return Row(",,,", cells.Outside);
         }
     }
 
-    /// <summary>For each version: the scenarios in its cells, and how many cells differ from the rows.</summary>
+    /// <summary>The scenarios in the cells, how many cells differ from the rows, and the rows that have the map's retention.</summary>
     private static string Query(string retention, int entryBytes)
     {
         static string Within(string value, string range) =>
@@ -118,7 +115,8 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
               left join ys on ys.{Panel} and {Within($"write_rate_per_s * {entryBytes}", "ys")}
               group by all)
             select c.protocol, sum(c.caught_up + c.rebuilt + c.not_recovered),
-                   count_if((c.caught_up, c.rebuilt, c.not_recovered) is distinct from (r.caught_up, r.rebuilt, r.not_recovered))
+                   count_if((c.caught_up, c.rebuilt, c.not_recovered) is distinct from (r.caught_up, r.rebuilt, r.not_recovered)),
+                   (select sum(caught_up + rebuilt + not_recovered) from recount where kept is not null)
             from cells c left join recount r on c.protocol = r.protocol and c.kept is not distinct from r.kept
               and c.x is not distinct from r.x and c.y is not distinct from r.y
             group by all

@@ -30,7 +30,7 @@ public sealed class SavedTrialsTests : IDisposable
         var findings = ReportTwice("fleet", "--count", "600");
         AssertSaved(
             Study.EffectsOfLimits, Study.RowsOfTheAnswer, Study.ForcedReplaysAndCopies, Study.SafetyTest,
-            Study.MapOfOneCluster, Study.HoverTexts, Study.MapOfRegions, Study.TypicalScenarios, Study.Designs, Study.MapOfChoices);
+            Study.MapOfOneCluster, Study.MapOfRegions, Study.Designs, Study.MapOfChoices);
         Assert.NotNull(findings.LimitStudy!.Retention);
         Assert.NotNull(findings.Safety.Loss!.Counts);
 

@@ -47,7 +47,7 @@ public sealed class SharedTrialsTests
         byte[] Count(SharedTrials? from) => InParallel.Within(threads: 1, () =>
         {
             var tallies = BatchSimulator.CountAll(
-                test, () => new SafetyTally(3), (tally, batch) => tally.Add(batch, test.CreateSource()), default, from);
+                test, () => new SafetyTally(3), (tally, batch) => tally.Add(batch), default, from);
             return tallies.Single().Save();
         });
 

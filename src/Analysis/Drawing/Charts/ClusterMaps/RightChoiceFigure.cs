@@ -6,7 +6,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Draws a <see cref="RightChoice"/> map on the page or on a slide.</summary>
+/// <summary>Draws a <see cref="RightChoice"/> map.</summary>
 internal sealed class RightChoiceFigure : Figure
 {
     private const double _leastPanelPx = 200, _pageHeightPx = 200, _labelsPx = 58, _ticksPx = 28;
@@ -16,9 +16,6 @@ internal sealed class RightChoiceFigure : Figure
 
     /// <summary>The outages over volumes span few decades, and would get crowded, uneven ticks.</summary>
     private const double _sparseTicks = 1.6;
-
-    /// <summary>On a slide: the headings and axes of both rows, and two lines of legend.</summary>
-    private const double _aroundPanelsPx = 152;
 
     private static readonly CellField[] _fields =
         [new("centre"), new("takes") { JoinsLine = true }, new("forced replay"), new("forced copy") { JoinsLine = true }];
@@ -33,8 +30,7 @@ internal sealed class RightChoiceFigure : Figure
         : base(frame.Name, title, subtitle, frame.WidthPx, mostTitleLines: 6)
     {
         (_map, _text) = (map, new(map));
-        var heightPx = frame.HeightPx is { } roomPx ? Math.Floor((roomPx - TopPx - _aroundPanelsPx) / map.Rows.Count) : _pageHeightPx;
-        var size = new MapSize(WidthPx, _leastPanelPx, heightPx) { LeastLabelsPx = _labelsPx };
+        var size = new MapSize(WidthPx, _leastPanelPx, _pageHeightPx) { LeastLabelsPx = _labelsPx };
         List<Panel> panels = [];
         var bottomPx = TopPx;
         foreach (var row in map.Rows)
@@ -63,10 +59,6 @@ internal sealed class RightChoiceFigure : Figure
         var frame = shape == FigureShape.Wide ? new(RightChoice.Name, _pageWidthPx) : FigureFrame.OnPage(RightChoice.Name, shape);
         return new(map, frame, text.Title, text.Verdict, $"{text.Cluster} {RightChoiceText.Method}");
     }
-
-    /// <summary>The slide draws the texts around it.</summary>
-    internal static RightChoiceFigure OnSlide(RightChoice map, double widthPx, double heightPx) =>
-        new(map, new(RightChoice.Name, widthPx, heightPx), title: "", subtitle: "", note: "");
 
     public override string StyleRules(bool isDark) => TracedMap.StyleRules(ClusterLooks.OfChoices, isDark) + TracedMap.MarkRules;
 

@@ -17,8 +17,6 @@ internal sealed record MapSize(double WidthPx, double LeastPanelPx, double Panel
     /// <summary>The room below each map.</summary>
     internal double AxisPx { get; init; } = 44;
 
-    internal double MostPanelPx { get; init; } = 590;
-
     /// <summary>The least room for the labels of the vertical axis, so that rows over different axes line up.</summary>
     internal double LeastLabelsPx { get; init; }
 }
@@ -26,7 +24,7 @@ internal sealed record MapSize(double WidthPx, double LeastPanelPx, double Panel
 /// <summary>Places maps over the same axes side by side. Those that do not fit go into further rows.</summary>
 internal sealed class MapLayout
 {
-    private const double _gapPx = 23, _headingPx = 18;
+    private const double _gapPx = 23, _headingPx = 18, _mostPanelPx = 590;
 
     /// <summary>A heading may reach this far into the gap after its map.</summary>
     private const double _overhangPx = 9;
@@ -41,19 +39,16 @@ internal sealed class MapLayout
         var leastPx = Math.Max(size.LeastPanelPx, LeastWidthPx(maps.SelectMany(map => map.HeadingParts), x.Title));
         var roomPx = size.WidthPx - leftPx - 10 + _gapPx;
         var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))));
-        var widthPx = Math.Min(size.MostPanelPx, Math.Floor(roomPx / columns) - _gapPx);
-
-        // When a version is hidden, page.js moves these maps into the gap. So each needs ticks, and rows must be equally high.
-        var canMove = maps[0].Texts is not null;
+        var widthPx = Math.Min(_mostPanelPx, Math.Floor(roomPx / columns) - _gapPx);
         foreach (var row in maps.Chunk(columns))
         {
-            topPx += (canMove ? maps : row).Max(map => _headingPx * HeadingOf(map.HeadingParts, widthPx).Count);
+            topPx += row.Max(map => _headingPx * HeadingOf(map.HeadingParts, widthPx).Count);
             foreach (var (index, map) in row.Index())
             {
                 var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
                 var panel = Filled(new Chart(x, y, []) { HasGrid = false }.PanelIn(box), map);
                 panel = panel with { HasYLabels = index == 0, YTitlePx = leftPx - 22 };
-                Panels.Add(index == 0 || canMove ? panel : panel with { YTicks = [] });
+                Panels.Add(index == 0 ? panel : panel with { YTicks = [] });
             }
 
             topPx += size.PanelHeightPx + size.AxisPx;
@@ -68,8 +63,6 @@ internal sealed class MapLayout
     internal List<Lazy<MapPicture>> Pictures { get; } = [];
 
     internal double BottomPx { get; }
-
-    internal bool IsOneRow => Panels[0].Area.Box.Y == Panels[^1].Area.Box.Y;
 
     /// <summary>Rows have about equal length: three and three, not five and one.</summary>
     private static int Columns(int maps, int fitting)
@@ -115,7 +108,7 @@ internal sealed class MapLayout
         {
             Versions = map.Versions,
             Texts = map.Texts,
-            Layers = [(canvas, area) => DrawHeading(canvas, map, area.Box), (canvas, area) => picture.Value.Draw(canvas, area)],
+            Layers = [(canvas, area) => DrawHeading(canvas, map, area.Box), (canvas, _) => picture.Value.Draw(canvas)],
         };
     }
 }

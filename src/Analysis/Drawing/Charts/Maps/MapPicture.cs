@@ -6,32 +6,17 @@ internal sealed record MapLine(PointPx[] Points, string Style, string Ground);
 /// <summary>The outlines of all regions of one kind.</summary>
 internal sealed record MapRegion(IEnumerable<List<PointPx>> Outlines, string Style);
 
-/// <summary>Paints a map, from the bottom up: cells or regions, lines and labels. Every map of a page is one.</summary>
+/// <summary>Paints a map, from the bottom up: regions, lines and labels.</summary>
 internal sealed record MapPicture
 {
-    /// <summary>The styles by column and row. A cell without one is hatched.</summary>
-    internal Func<int, int, string?>? Cells { get; init; }
-
-    /// <summary>From <see cref="StrandedSquare.In"/>.</summary>
-    internal List<List<PointPx>> Stranded { get; init; } = [];
-
     internal IReadOnlyList<MapRegion> Regions { get; init; } = [];
 
     internal IReadOnlyList<MapLine> Lines { get; init; } = [];
 
     internal List<MapLabel> Labels { get; init; } = [];
 
-    internal void Draw(ICanvas canvas, PlotArea area)
+    internal void Draw(ICanvas canvas)
     {
-        if (Cells is not null)
-        {
-            canvas.BeginGroup("cells");
-            canvas.Rectangle(area.Box, Theme.NoDataStyle);
-            canvas.Cells(area, Cells);
-            canvas.EndGroup();
-        }
-
-        StrandedSquare.Draw(canvas, Stranded);
         foreach (var (outlines, style) in Regions)
         {
             canvas.Region(outlines, style);

@@ -40,7 +40,7 @@ internal sealed record MapPanel(ProtocolVersion Version, string Heading, Outline
         && Outlines.LooksLike(other.Outlines);
 }
 
-/// <summary>Maps over the same axes, for the page and for a slide. <c>Looks</c> has an entry for each kind of region.</summary>
+/// <summary>Maps over the same axes. <c>Looks</c> has an entry for each kind of region.</summary>
 internal sealed record MapRow(
     string Name, string Title, string Subtitle, Axis X, Axis Y, IReadOnlyList<RegionLook> Looks, IReadOnlyList<MapPanel> Panels)
 {
@@ -86,14 +86,6 @@ internal sealed record MapRow(
         }
 
         return this with { Panels = merged };
-    }
-
-    /// <summary>Keeps the maps that the title names, then the first of the others.</summary>
-    internal MapRow AtMost(int count)
-    {
-        List<MapPanel> dropped = [.. Panels.OrderBy(map => !map.IsInTitle).Skip(count)];
-        var note = $"The report has {NumberText.Counted(dropped.Count, "more map")}.";
-        return dropped.Count == 0 ? this : this with { Panels = [.. Panels.Except(dropped)], Notes = [.. Notes, note] };
     }
 
     private RegionLook? FlatLookOf(MapPanel map) =>

@@ -44,13 +44,8 @@ internal sealed class MapRowFigure : Figure
 
     internal MapLayout Layout { get; }
 
-    internal bool HasNumberedEdges => _numbered.Count > 0;
-
     public override string StyleRules(bool isDark) =>
         TracedMap.StyleRules(_row.Looks, isDark) + (_row.Marks.Count > 0 ? TracedMap.MarkRules : "");
-
-    /// <summary>Faster than building the figure, because it places no names.</summary>
-    internal static bool FitsOneRow(MapRow row, MapSize size) => LayOut(row, size, topPx: 0, numbered: []).IsOneRow;
 
     private static string Describe(MapPanel map)
     {

@@ -5,15 +5,12 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>Shows replicas that do not recover in a cell of another colour. The square covers their share of the cell.</summary>
 internal static class StrandedSquare
 {
-    internal const string Style = "stranded-square";
-
     /// <summary>A smaller square would be a speck.</summary>
     private const double _leastShare = 0.05;
 
-    private const double _sampleShare = 0.4;
     private const string _meaning = "area: share not recovered";
 
-    internal static string Label => $"{_meaning}, from {NumberText.ExactPercent(_leastShare)}";
+    internal static string LabelOf(bool hasSpecks) => hasSpecks ? _meaning : $"{_meaning}, from {NumberText.ExactPercent(_leastShare)}";
 
     internal static bool IsDrawn(double share) => share >= _leastShare;
 
@@ -39,22 +36,5 @@ internal static class StrandedSquare
         }
 
         return squares;
-    }
-
-    /// <summary>All squares of a map are one shape, which keeps the page small.</summary>
-    internal static void Draw(ICanvas canvas, List<List<PointPx>> squares)
-    {
-        if (squares.Count > 0)
-        {
-            canvas.Region(squares, Style);
-        }
-    }
-
-    internal static LegendItem Item(bool hasSpecks) => new(hasSpecks ? _meaning : Label, 14, DrawSample);
-
-    private static void DrawSample(ICanvas canvas, BoxPx sample)
-    {
-        canvas.Outline(sample, "frame");
-        canvas.Region([Outline(sample, _sampleShare)], Style);
     }
 }

@@ -31,8 +31,3 @@ internal sealed record CellField(string Label, string Before = "", string After 
     /// <summary>Whether it continues the line before. The first field then continues the heading.</summary>
     internal bool JoinsLine { get; init; }
 }
-
-/// <summary>Extra lines for the hover texts of cells.</summary>
-/// <param name="Fields">The lines.</param>
-/// <param name="ValuesAt">A value for each line, by column and row; an empty value leaves its line out.</param>
-internal sealed record CellNotes(IReadOnlyList<CellField> Fields, Func<int, int, IReadOnlyList<string>> ValuesAt);

@@ -12,9 +12,6 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
 
     internal IReadOnlyList<ChartLabel> Labels { get; init; } = [];
 
-    /// <summary>False leaves the names to the legend, so that they cannot cover the chart's own labels.</summary>
-    internal bool NamesCurves { get; init; } = true;
-
     internal bool HasGrid { get; init; } = true;
 
     /// <summary>Lines behind the series, each at a value of the horizontal axis.</summary>
@@ -24,17 +21,12 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
     internal PointPx?[] PlaceNames(BoxPx box)
     {
         var places = new PointPx?[Series.Count];
-        if (!NamesCurves)
-        {
-            return places;
-        }
-
         var area = new PlotArea(box, X.Axis, Y.Axis);
         var uprightLinesPx = VerticalLines.Select(line => area.XOf(line.X));
         var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(area))], uprightLinesPx);
         for (var index = 0; index < places.Length; index++)
         {
-            places[index] = Series[index].IsArea ? null : labels.Place(index, Series[index].Label);
+            places[index] = labels.Place(index, Series[index].Label);
         }
 
         return places;
@@ -84,14 +76,9 @@ internal sealed record ChartLabel(double X, double Y, string Text, Anchor Anchor
 {
     internal const string Style = "curvelabel";
 
-    private const double _linePx = 12;
-
     internal bool IsBelow { get; init; }
 
-    /// <summary>Whether it is one line higher, to make room for another label.</summary>
-    internal bool IsRaised { get; init; }
-
-    internal PointPx OffsetPx => new(Anchor == Anchor.End ? -4 : 4, (IsBelow ? 14 : -7) - (IsRaised ? _linePx : 0));
+    internal PointPx OffsetPx => new(Anchor == Anchor.End ? -4 : 4, IsBelow ? 14 : -7);
 }
 
 /// <summary>An axis with its title and ticks.</summary>

@@ -119,10 +119,6 @@ internal sealed record LegendItem(string Text, double SampleWidthPx, Action<ICan
         canvas.Outline(sample, "frame");
     });
 
-    internal static LegendItem OfLine(string text, string style) =>
-        new(text, LineWidthPx, (canvas, sample) =>
-            canvas.Line([new(sample.X, sample.Middle.Y), new(sample.Right, sample.Middle.Y)], style));
-
     /// <summary>
     /// A piece of a version's curve with its band. <paramref name="index"/> selects the style unless <paramref name="lineStyle"/>
     /// overrides it. With a null version, the reader cannot hide the item.

@@ -17,5 +17,8 @@ internal static class OutcomeColours
     /// <summary>The two wrong choices. The purple is dark, because a lighter one looks blue to colour-blind readers.</summary>
     internal const string RebuiltTooSoon = "#c84e0c", ReplayedTooLong = "#5c1667";
 
+    /// <summary>On the deck's pictures: replicas that never recover, and lost writes.</summary>
+    internal const string Harm = "#b3400f";
+
     internal static string NotRecovered(bool isDark) => Palette.Black(isDark);
 }

@@ -26,6 +26,4 @@ internal sealed record PanelRows(int Count, int Columns, double TopPx, double Wi
         LeftPx + (panel % Columns * (PlotWidthPx + GapPx)), TopPx + (panel / Columns * RowHeightPx) + AbovePx, PlotWidthPx, PlotHeightPx);
 
     private double RowHeightPx => AbovePx + PlotHeightPx + BelowPx;
-
-    internal bool BeginsRow(int panel) => panel % Columns == 0;
 }

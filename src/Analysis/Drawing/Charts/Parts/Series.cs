@@ -4,11 +4,7 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A point in the units of the axes. One with a tooltip gets a dot.</summary>
-internal sealed record ChartPoint(double X, double Y, Interval? Band = null, string? Tooltip = null)
-{
-    /// <summary>How many it stands for, if a file lists that.</summary>
-    internal long Scenarios { get; init; }
-}
+internal sealed record ChartPoint(double X, double Y, Interval? Band = null, string? Tooltip = null);
 
 /// <summary>A curve from left to right, with a band if all its points have one. <c>Style</c> is the index of its colour.</summary>
 internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint> Points)
@@ -27,10 +23,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
     /// <summary>A second style for the line, such as <see cref="Main"/>.</summary>
     internal string? Emphasis { get; init; }
 
-    /// <summary>Whether only its band is drawn.</summary>
-    internal bool IsArea { get; init; }
-
-    internal string LineStyle => IsArea ? VersionTheme.BandOf(Style) : $"{VersionTheme.StyleOf(Style)} {Emphasis}".TrimEnd();
+    internal string LineStyle => $"{VersionTheme.StyleOf(Style)} {Emphasis}".TrimEnd();
 
     internal static string StyleRules(bool isDark) =>
         $"{VersionTheme.Rules(isDark)}.ws path.{Main}{{stroke-dasharray:none;stroke-width:4.5px}}\n";
@@ -51,10 +44,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
                 canvas.Area([.. lows, .. highs], VersionTheme.BandOf(Style));
             }
 
-            if (!IsArea)
-            {
-                canvas.Line(Polyline.Thinned(line, _finestPx), LineStyle);
-            }
+            canvas.Line(Polyline.Thinned(line, _finestPx), LineStyle);
         }
 
         foreach (var point in Points.Where(point => point.Tooltip is not null))

@@ -106,7 +106,6 @@ internal static class Theme
             .ws .hatch{stroke:{{Palette.Hatch(isDark)}};stroke-width:1.5px}
             .ws .curve,.ws .{{BandStyle}}{stroke:{{ink}}}
             .ws .flag{fill:{{ground}};stroke:{{ink}}}
-            .ws .{{StrandedSquare.Style}}{fill:{{OutcomeColours.NotRecovered(isDark)}};pointer-events:none}
             .ws .halo,.ws .region,.ws .curvelabel{stroke:{{ground}}}
             {{string.Concat(outcomes)}}
             """;

@@ -13,7 +13,7 @@ internal sealed record StepColumn(Measure Measure, string Heading, string Noun)
     internal bool HasFootnote => Heading.EndsWith('*');
 }
 
-/// <summary>The chart of the steps: its columns and its words. The page and the slides both draw it.</summary>
+/// <summary>The chart of the steps: its columns and its words.</summary>
 /// <param name="Table">The results.</param>
 /// <param name="Headline">The measure of the report's headline, which the chart must show too.</param>
 internal sealed record StepChart(StepTable Table, Measure? Headline)
@@ -26,38 +26,10 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     /// <summary>A title credits a step that makes more than this share of the difference.</summary>
     private const double _mainStepShare = 0.5;
 
-    /// <summary>For a slide: it has only the main measures, the steps that clearly move one, and the numbers of those moves.</summary>
-    internal bool IsShort { get; init; }
-
     /// <summary>
     /// Null unless the chart has V1.5's lost writes. A title has no room for its share as built, so it names another gain.
     /// </summary>
     internal LossesOfV15? LossesOfV15 { get; init; }
-
-    internal List<StepColumn> Columns
-    {
-        get
-        {
-            var inTitle = MainFinding?.Column;
-            bool IsDetail(StepColumn column) => column.Measure == TrialMeasures.WritePause || column.Measure == TrialMeasures.NeverResumes;
-            return AllColumns.FindAll(column => !IsShort || !IsDetail(column) || column == inTitle);
-        }
-    }
-
-    internal List<StepRow> Rows
-    {
-        get
-        {
-            if (!IsShort)
-            {
-                return Table.Rows;
-            }
-
-            var columns = Columns;
-            bool MovesAny(StepRow row) => row.IsStep && columns.Exists(column => Table.ClearChange(row, column.Measure) != 0);
-            return Table.Rows.FindAll(row => IsVersion(row) || MovesAny(row));
-        }
-    }
 
     /// <summary>The first clear difference between the two versions, and the step behind it. It quotes no design in between.</summary>
     internal string Title => MainFinding is { } finding
@@ -83,15 +55,14 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             var starred = failing == set.Count || !HasFootnote ? "" : $" (*\u00a0{NumberText.Count(failing)})";
             var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
             var leftOut = strands ? " Means leave out failed recoveries." : "";
-            var skipped = Rows.Count(row => row.IsStep) < Table.Rows.Count(row => row.IsStep) ? ", major steps only" : "";
-            return $"{set.Config.Name}: {set.Name}{starred}{skipped}.{leftOut} {TableCaveats.For(set.Config.Specs)}".TrimEnd();
+            return $"{set.Config.Name}: {set.Name}{starred}.{leftOut} {TableCaveats.For(set.Config.Specs)}".TrimEnd();
         }
     }
 
     private bool HasFootnote => Columns.Exists(column => column.HasFootnote);
 
     /// <summary>A title prefers the earlier ones.</summary>
-    private List<StepColumn> AllColumns
+    internal List<StepColumn> Columns
     {
         get
         {
@@ -121,7 +92,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         get
         {
             var (older, newer) = (Table.Start, Table.PlannedRows[^1]);
-            var differing = AllColumns.Where(column => StepTable.ClearChange(older.Results, newer.Results, column.Measure) != 0);
+            var differing = Columns.Where(column => StepTable.ClearChange(older.Results, newer.Results, column.Measure) != 0);
             var findings = differing.Select(column => new Finding(column, older[column.Measure], newer[column.Measure]));
             bool NeedsCaveat(Finding finding) => LossesOfV15 is not null && finding.Column.Measure == TrialMeasures.Lost;
             return findings.OrderBy(NeedsCaveat).ThenBy(finding => !finding.IsLarge).FirstOrDefault();

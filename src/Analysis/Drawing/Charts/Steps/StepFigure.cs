@@ -15,14 +15,11 @@ internal sealed class StepFigure : Figure
     private readonly StepChart _chart;
     private readonly List<StepRow> _rows;
 
-    /// <summary>A slide writes the words itself, so they are left out if the frame has a height.</summary>
     internal StepFigure(StepChart chart, FigureFrame frame)
-        : base(
-            frame.Name, frame.HeightPx is null ? chart.Title : "", frame.HeightPx is null ? chart.Caption : "", frame.WidthPx,
-            mostTitleLines: 8, mostSubtitleLines: 12)
+        : base(frame.Name, chart.Title, chart.Caption, frame.WidthPx, mostTitleLines: 8, mostSubtitleLines: 12)
     {
         _chart = chart;
-        _rows = chart.Rows;
+        _rows = chart.Table.Rows;
         var columns = chart.Columns;
         var (labelPx, perTable) = frame.IsNarrow ? (_narrowLabelPx, _narrowColumns) : (_labelPx, columns.Count);
         List<Action<ICanvas>> parts = [];
@@ -44,7 +41,7 @@ internal sealed class StepFigure : Figure
         string Values(StepRow row) =>
             string.Join(", ", columns.Select(column => $"{column.Heading} {StepChart.TextOf(column.Measure, row[column.Measure])}"));
         Description = string.Join("; ", _rows.Select(row => $"{chart.LabelOf(row)}: {Values(row)}"));
-        Show(parts, bottomPx, [], frame.HeightPx is null ? chart.Origin : "");
+        Show(parts, bottomPx, [], chart.Origin);
     }
 
     public override string Description { get; }
@@ -75,12 +72,11 @@ internal sealed class StepFigure : Figure
             return new(text, "detail", length, "step-muted");
         }
 
-        var showsEveryNumber = !_chart.IsShort || _chart.IsVersion(row);
         return _chart.Table.ClearChange(row, measure) switch
         {
             < 0 => new(text, "strong step-helps", length, "step-helps"),
             > 0 => new(text, "strong step-costs", length, "step-costs"),
-            _ => new(showsEveryNumber ? text : "", "detail step-muted", length, "step-same"),
+            _ => new(text, "detail step-muted", length, "step-same"),
         };
     }
 }

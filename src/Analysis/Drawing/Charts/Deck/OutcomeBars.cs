@@ -1,0 +1,87 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>A version's outcomes. <c>Harms</c> has a share for each heading of the picture; the first is "never recovers".</summary>
+internal sealed record OutcomeBar(string Label, double CaughtUp, List<double> Harms);
+
+/// <summary>A bar for each version, divided into the three outcomes. The harms follow as columns of numbers.</summary>
+internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> Bars) : IPicture
+{
+    private const double _headingPx = 2 * DeckText.LinePx, _insetPx = 6, _thinnestPx = 1.5;
+
+    public string Description => string.Join("; ", Bars.Select(Describe)) + ".";
+
+    public double HeightPx => _headingPx + (BarRows.PageRowPx * Bars.Count);
+
+    public void Draw(ICanvas canvas, BoxPx box)
+    {
+        var rows = new BarRows(Bars.ConvertAll(bar => bar.Label), box with { Y = box.Y + _headingPx, Height = box.Height - _headingPx });
+        var columnsPx = HarmHeadings.Select((_, column) => ColumnPx(column)).ToList();
+        var barPx = box.Right - rows.LeftPx - columnsPx.Sum();
+        rows.DrawLabels(canvas);
+        DrawOutcomeHeadings(canvas, new(rows.LeftPx, box.Y, barPx, _headingPx));
+        foreach (var (row, bar) in Bars.Index())
+        {
+            DrawBar(canvas, bar, rows.Part(row, 0, barPx));
+        }
+
+        foreach (var (column, heading) in HarmHeadings.Index())
+        {
+            var leftPx = rows.LeftPx + barPx + columnsPx[..column].Sum() + BarRows.GapPx;
+            DeckText.Draw(canvas, new(leftPx, box.Y + (_headingPx / 2)), heading.Split(' '), DeckStyles.HarmText);
+            foreach (var (row, share) in Bars.Select(bar => bar.Harms[column]).Index())
+            {
+                var style = share > 0 ? DeckStyles.HarmText : DeckStyles.GoodText;
+                DeckText.Draw(canvas, new(leftPx, rows.MiddleOf(row)), [TextOf(share)], style);
+            }
+        }
+    }
+
+    private static string TextOf(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
+
+    /// <summary>Above a short bar, the two names need a line each.</summary>
+    private static void DrawOutcomeHeadings(ICanvas canvas, BoxPx box)
+    {
+        var lowerPx = box.Bottom - (DeckText.LinePx / 2);
+        var fitsOneLine = DeckText.WidthPx("catches up rebuilds", isBold: true) < box.Width;
+        DeckText.Draw(canvas, new(box.X, lowerPx), ["catches up"], DeckStyles.BlueText);
+        var rebuildsAt = new PointPx(box.Right - _insetPx, fitsOneLine ? lowerPx : lowerPx - DeckText.LinePx);
+        DeckText.Draw(canvas, rebuildsAt, ["rebuilds"], DeckStyles.SandText, Anchor.End);
+    }
+
+    private static void DrawBar(ICanvas canvas, OutcomeBar bar, BoxPx whole)
+    {
+        var caughtUp = whole with { Width = bar.CaughtUp * whole.Width };
+        var strandedPx = bar.Harms[0] > 0 ? Math.Max(_thinnestPx, bar.Harms[0] * whole.Width) : 0;
+        canvas.Rectangle(whole, DeckStyles.Rebuilds);
+        canvas.Rectangle(caughtUp, DeckStyles.CatchesUp);
+        canvas.Rectangle(whole with { X = whole.Right - strandedPx, Width = strandedPx }, DeckStyles.Harm);
+        if (bar.CaughtUp == 0)
+        {
+            return;
+        }
+
+        // The share goes into its own part, or else just after it.
+        var text = NumberText.Percent(bar.CaughtUp);
+        var neededPx = DeckText.WidthPx(text, isBold: true) + _insetPx;
+        var fitsInside = neededPx <= caughtUp.Width;
+        var fitsOnSand = caughtUp.Width + neededPx <= whole.Width - strandedPx;
+        var ink = !fitsInside && fitsOnSand ? DeckStyles.OnLight : DeckStyles.OnDark;
+        var leftPx = fitsInside ? whole.X : fitsOnSand ? caughtUp.Right : whole.Right - strandedPx;
+        DeckText.Draw(canvas, new(leftPx + _insetPx, whole.Middle.Y), [text], $"{DeckStyles.Strong} {ink}");
+    }
+
+    private double ColumnPx(int column)
+    {
+        var texts = Bars.Select(bar => TextOf(bar.Harms[column])).Concat(HarmHeadings[column].Split(' '));
+        return BarRows.GapPx + texts.Max(text => DeckText.WidthPx(text, isBold: true));
+    }
+
+    private string Describe(OutcomeBar bar)
+    {
+        var harms = HarmHeadings.Zip(bar.Harms, (heading, share) => $"{heading} {TextOf(share)}");
+        return $"{bar.Label}: catches up {NumberText.Percent(bar.CaughtUp)}, {string.Join(", ", harms)}";
+    }
+}

@@ -1,0 +1,151 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The slide that compares every fixed retention with rebuilding at the break-even gap.</summary>
+internal sealed class BreakEvenSection(BreakEvenStudy study)
+{
+    internal const string Id = "boundary-break-even";
+
+    private const string _rule = "“rebuild\u00a0only\u00a0if\u00a0that\u00a0is\u00a0faster”";
+
+    /// <summary>Two mean times within this share of each other are a tie.</summary>
+    private const double _tie = 0.03;
+
+    /// <summary>The axis goes this many times beyond the longest time, to leave room for a label.</summary>
+    private const double _roomAbove = 1.2;
+
+    private const int _leastScenarios = 30;
+
+    private readonly TriedBoundary _own = study.AtBreakEven;
+
+    internal bool ShowsSomething =>
+        study is { Compared: >= _leastScenarios, AtBreakEven.SlowestS.Value: > 0, Retentions.Count: > 1 }
+        && study.Retentions.Exists(Matters);
+
+    /// <summary>The smallest retention that is about as fast as the fastest.</summary>
+    private TriedBoundary Best
+    {
+        get
+        {
+            var fastest = study.Retentions.MinBy(Excess)!;
+            return IsTie(fastest) ? study.Retentions.Find(point => Excess(point) <= _tie) ?? fastest : fastest;
+        }
+    }
+
+    /// <summary>Null if too few scenarios recover, or if every retention does as well as the rule.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
+    {
+        if (NumbersOf(findings) is not { } numbers)
+        {
+            return null;
+        }
+
+        var study = findings.LimitEvidence!.BreakEven;
+        var leftOut = study.Scenarios - study.Compared;
+        var without = leftOut == 0 ? "" : $", without {NumberText.Count(leftOut)} in which a design fails";
+        var factors = $"{RecoveryParameters.BreakEvenFactor.Key}=0.5,1,2";
+        var compare = findings.Commands.Compare(
+            "Misjudge the gap by a factor of two", factors, study.Scenarios, ProtocolVersion.V2Recommended);
+        return ReportSection.Of(Id, new BreakEvenSection(study).Slide()) with
+        {
+            Remarks =
+            [
+                $"The rule is V2 recommended's. It rebuilds once the missed WAL exceeds {RecommendedChanges.Formula}. {SayGap(findings)}",
+                $"The first {NumberText.Counted(study.Scenarios, "scenario")}{without}. "
+                    + "Both designs stream writes during a copy, and have the other limits as advised.",
+            ],
+            Tables = [numbers.OnPage()],
+            Commands = [compare],
+        };
+    }
+
+    internal static ChartNumbers? NumbersOf(SweepFindings findings)
+    {
+        var study = findings.LimitEvidence?.BreakEven;
+        if (study is null || !new BreakEvenSection(study).ShowsSomething)
+        {
+            return null;
+        }
+
+        ChartRow RowOf(ParameterDefinition setting, TriedBoundary point, string label) => new(
+            setting.Key, point.At, label, study.Compared,
+            [
+                new("worst_recovery_s_mean", "mean recovery", point.SlowestS, NumberText.Duration(point.SlowestS.Value)),
+                new("wal_peak_bytes_mean", "mean peak WAL", point.PeakBytes, NumberText.Bytes(point.PeakBytes.Value)),
+            ]);
+        static string Factor(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);
+        List<ChartRow> rows =
+        [
+            .. study.Factors.Select(point =>
+                RowOf(RecoveryParameters.BreakEvenFactor, point, $"at {Factor(point.At)} × the break-even gap")),
+            .. study.Retentions.Select(point =>
+                RowOf(VolumeParameters.RetentionBytes, point, $"beyond a retention of {NumberText.Bytes(point.At)}")),
+        ];
+        return new("break_even", "rebuild", string.Join(' ', BreakEvenStudy.LimitsOf(findings.LimitStudy!)), rows);
+    }
+
+    private static string SayGap(SweepFindings findings)
+    {
+        var study = findings.LimitEvidence!.BreakEven;
+        if (!double.IsFinite(study.GapBytes))
+        {
+            return "On this shared link, most copies never end.";
+        }
+
+        var device = BreakEvenStudy.FillsDeviceFirst(findings.LimitStudy!) ? " A full WAL device forces a copy sooner." : "";
+        return $"That break-even gap is {(study.IsOneGap ? "" : "a median of ")}{NumberText.Bytes(study.GapBytes)}.{device}";
+    }
+
+    private static string TimeOf(TriedBoundary point) => NumberText.Duration(point.SlowestS.Value);
+
+    internal DeckSlide Slide()
+    {
+        var longestS = study.Retentions.Append(_own).Max(point => point.SlowestS.Value);
+        var time = new ChartAxis(new Axis("time", "mean recovery", AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
+        var best = new CurveDot(Best.At, Best.SlowestS.Value, $"best fixed retention: {TimeOf(Best)}");
+        var across = RetentionSection.AxisOver(study.Retentions[0].At, study.Retentions[^1].At);
+        var picture = new CurvePicture(across, time, study.Retentions.ConvertAll(point => (point.At, point.SlowestS.Value)), [best])
+        {
+            Level = (_own.SlowestS.Value, $"rebuild only if faster: {TimeOf(_own)}"),
+        };
+        var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
+        var line = $"The rule needs estimates of both rates. A twofold error costs {(cost > 0 ? NumberText.Percent(cost) : "nothing")}.";
+        return new(Id, Title(), picture, line);
+    }
+
+    private string Title()
+    {
+        var retention = $"A retention of {NumberText.Bytes(Best.At)}";
+        if ((double)(_own.Stranded - Best.Stranded) / study.Scenarios > Margins.InAdvice.LeastShare)
+        {
+            return $"{retention} strands {Best.Stranded} replicas here, and {_rule} strands {_own.Stranded}";
+        }
+
+        if (IsSlower(Best))
+        {
+            return $"No fixed retention recovers as fast as {_rule}";
+        }
+
+        return IsFaster(Best)
+            ? $"{retention} recovers {NumberText.Percent(-Excess(Best))} sooner than {_rule}"
+            : $"{retention} recovers as fast as {_rule}, which needs no tuning";
+    }
+
+    /// <summary>How much longer recovery takes than at the break-even gap, as a share.</summary>
+    private double Excess(TriedBoundary point) => point.ExcessS.Value / _own.SlowestS.Value;
+
+    private bool IsSlower(TriedBoundary point) => Excess(point) > _tie && point.ExcessS.Interval.Low > 0;
+
+    private bool IsFaster(TriedBoundary point) => Excess(point) < -_tie && point.ExcessS.Interval.High < 0;
+
+    private bool IsTie(TriedBoundary point) => !IsSlower(point) && !IsFaster(point);
+
+    private bool Matters(TriedBoundary point) => !IsTie(point) && Math.Abs(point.ExcessS.Value) >= Margins.InAdvice.LeastS;
+}

@@ -1,0 +1,78 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The slide on the replicas that never recover when writes outrun the replay.</summary>
+internal static class ChaseSection
+{
+    internal const string Id = "boundary-chase";
+
+    /// <summary>From this share on, the title says "never recovers" without a number.</summary>
+    private const double _nearlyAll = 0.99;
+
+    /// <summary>Null if every replica recovers.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
+    {
+        if (NumbersOf(findings) is not { } numbers)
+        {
+            return null;
+        }
+
+        var chase = findings.LimitEvidence!.Chase!;
+        var bars = numbers.Rows.ConvertAll(row => new HarmBar(row.Label, row.Values[0].Number.Value, row.Values[0].Text));
+        var (old, own) = (ShareOf(chase, chase.Old), ShareOf(chase, chase.Own));
+        var ofOld = old >= _nearlyAll ? "never recovers" : $"never recovers in {TextOf(old)}";
+        var ofOwn = own == 0 ? "aborts and rebuilds" : own >= _nearlyAll ? "does not either" : $"never does in {TextOf(own)}";
+        var title = $"When writes outrun catch-up, {chase.Old.Version.Label} {ofOld}; {chase.Own.Version.Label} {ofOwn}";
+        var slide = new DeckSlide(Id, title, new HarmBars(TableMeasure.NeverRecovers.Heading, bars), LineOf(findings, chase));
+        var commands = findings.Commands;
+        return ReportSection.Of(Id, slide) with
+        {
+            Remarks =
+            [
+                $"The first {NumberText.Counted(chase.Scenarios, "scenario")} whose write rate exceeds the catch-up rate.",
+                "Any version can stream new writes during a rebuild, as V1.5 patched does. The catch-up rate throttles only the replay.",
+            ],
+            Commands = [commands.Of("Find where V1.5 never recovers", "why", commands.Lock, chase.Old.Version.Name, "not_recovered")],
+        };
+    }
+
+    internal static ChartNumbers? NumbersOf(SweepFindings findings)
+    {
+        if (findings.LimitEvidence?.Chase is not { } chase)
+        {
+            return null;
+        }
+
+        ChartRow RowOf(ChasedVersion one)
+        {
+            var share = new Measured(ShareOf(chase, one), Proportion.Wilson(one.Stranded, chase.Scenarios));
+            var value = new ChartValue(TableMeasure.NeverRecovers.Key, TableMeasure.NeverRecovers.Heading, share, TextOf(share.Value));
+            return new(one.Version.Name, double.NaN, one.Version.Label, chase.Scenarios, [value]);
+        }
+
+        List<ChasedVersion> drawn = [.. new[] { chase.Old, chase.Patched, chase.Own, chase.OnSharedLink }.OfType<ChasedVersion>()];
+        return drawn.Exists(one => one.Stranded > 0) ? new("chase", "version", Changes: "", drawn.ConvertAll(RowOf)) : null;
+    }
+
+    private static double ShareOf(Chase chase, ChasedVersion one) => (double)one.Stranded / chase.Scenarios;
+
+    private static string TextOf(double share) => share == 0 ? "none" : NumberText.Percent(share);
+
+    private static string LineOf(SweepFindings findings, Chase chase)
+    {
+        var own = chase.Own.Version;
+        if (!findings.Config.Specs.Streams(own))
+        {
+            return $"In this config, {own.Label} holds new writes during a rebuild, and must replay them afterwards.";
+        }
+
+        var isShared = chase.OnSharedLink is null || chase.OnSharedLink.Stranded > chase.Own.Stranded;
+        return $"{own.Label} streams new writes during a rebuild.{(isShared ? " On a shared link they slow the copy down." : "")}";
+    }
+}

@@ -1,0 +1,145 @@
+using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The slide on how much WAL to retain.</summary>
+internal static class RetentionSection
+{
+    internal const string Id = "boundary-retention";
+
+    /// <summary>More retention "buys little" if the largest adds less than this share of catch-ups.</summary>
+    private const double _littleGain = 0.1;
+
+    /// <summary>An axis goes this many times beyond its first and last value.</summary>
+    private const double _roomBeside = 1.4;
+
+    private static readonly ParameterDefinition _setting = VolumeParameters.RetentionBytes;
+
+    /// <summary>Null if the curve is level.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
+    {
+        if (NumbersOf(findings) is not { } numbers)
+        {
+            return null;
+        }
+
+        var (study, points) = (findings.LimitStudy!, PointsOf(findings));
+        var curve = study.Retention!;
+        var chosen = points.Find(point => point.At == curve.Value)!;
+        var best = points.Find(point => CaughtUp(point) >= points.Max(CaughtUp) - Margins.InPicture.LeastChange / 4)!;
+        var isAdvised = study.ChangesOf(V2Limit.Retention).Count > 0;
+        var compared = isAdvised ? points.FindAll(point => point.At >= curve.Own.Min && point.At <= curve.Own.Max) : points[..1];
+        List<ExperimentResult> marked = [chosen, compared[(compared.Count - 1) / 2], .. best.At > chosen.At ? [best] : points[..0]];
+
+        // The slide of outcomes has today's share already, from more scenarios.
+        string ShareAt(ExperimentResult point) =>
+            isAdvised && curve.Own == new OwnRange(point.At, point.At) ? "today" : NumberText.Percent(CaughtUp(point));
+        CurveDot DotOf(ExperimentResult point) =>
+            new(point.At, CaughtUp(point), $"{SizeOf(point.At)}: {ShareAt(point)}", IsGood: isAdvised && point == chosen);
+
+        var share = new Axis("share", "catches up", AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
+        var up = new ChartAxis(share) { LabelOf = null, OwnTicks = Array.ConvertAll([0, 0.5, 1], at => (at, NumberText.ExactPercent(at))) };
+        var picture = new CurvePicture(
+            AxisOver(points[0].At, points[^1].At), up, points.ConvertAll(point => (point.At, CaughtUp(point))),
+            [.. marked.DistinctBy(point => point.At).Select(DotOf)]);
+        var slide = new DeckSlide(Id, TitleOf(study, chosen, best), picture, LineOf(study, chosen, best));
+        var values = string.Join(',', marked.Select(point => point.At).Distinct().Order().Select(at => Units.Format(at, UnitKind.Size)));
+        ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", study.Scenarios);
+        return ReportSection.Of(Id, slide) with
+        {
+            Remarks = ["Each point has the same scenarios. One that is a row of the first table has that row's numbers."],
+            Tables = [numbers.OnPage()],
+            Commands = findings.CanRunAgain ? [Compare()] : [],
+        };
+    }
+
+    internal static ChartNumbers? NumbersOf(SweepFindings findings)
+    {
+        var points = PointsOf(findings);
+        if (points.Count == 0 || points.Max(CaughtUp) - points.Min(CaughtUp) < Margins.InPicture.LeastChange)
+        {
+            return null;
+        }
+
+        var study = findings.LimitStudy!;
+        ChartRow RowOf(ExperimentResult point) => new(
+            study.Version.Name, point.At, SizeOf(point.At), point.Scenarios,
+            [.. ValueCurve.Measures.Select(measure => ValueOf(point, measure))]);
+        return new(_setting.Key, "retention", string.Join(' ', OtherChanges(study)), points.ConvertAll(RowOf));
+    }
+
+    /// <summary>A logarithmic axis of retentions.</summary>
+    internal static ChartAxis AxisOver(double leastBytes, double mostBytes) =>
+        new(new Axis("retention", "retention", AxisUnit.Bytes, AxisScale.Logarithmic, leastBytes / _roomBeside, mostBytes * _roomBeside, 1))
+        {
+            Title = "retention",
+        };
+
+    private static double CaughtUp(ExperimentResult point) => Measure.CaughtUp.Shown(point[Measure.CaughtUp]);
+
+    private static string SizeOf(double bytes) => LimitText.ValueOf(new(_setting, bytes));
+
+    private static List<SettingChange> OtherChanges(LimitStudy study) => study.SettingChanges.FindAll(change => change.Setting != _setting);
+
+    private static ChartValue ValueOf(ExperimentResult point, Measure measure)
+    {
+        var shown = measure.Shown(point[measure]);
+        var interval = measure.Statistic is null
+            ? Proportion.Wilson((long)Math.Round(shown * point.Scenarios), point.Scenarios)
+            : point.Estimate(measure).Interval;
+        return new(measure.Name, measure.Heading, new(shown, interval), measure.Text(point[measure]));
+    }
+
+    /// <summary>A design that is a row of the answer takes that row's result, so that it has one number.</summary>
+    private static List<ExperimentResult> PointsOf(SweepFindings findings)
+    {
+        if (findings.LimitStudy is not { Retention: { } curve } study)
+        {
+            return [];
+        }
+
+        ExperimentResult? RowWith(double bytes)
+        {
+            var changes = OtherChanges(study).ToHashSet();
+            changes.UnionWith(curve.Own == new OwnRange(bytes, bytes) ? [] : [new SettingChange(_setting, bytes)]);
+            bool IsSame(DecidingRow row) => row.Version.Equals(study.Version) && row.Kind is RowRole.AsConfigured or RowRole.Settings
+                && changes.SetEquals(row.Changes.Select(change => new SettingChange(change.Parameter!, change.Number)));
+            return findings.Deciding?.Rows.Find(IsSame)?.Result.AsPoint(bytes);
+        }
+
+        return curve.Points.FindAll(point => point.At > 0).ConvertAll(point => RowWith(point.At) ?? point);
+    }
+
+    private static string TitleOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best)
+    {
+        var more = (CaughtUp(best) - CaughtUp(chosen)) switch
+        {
+            <= 0 => "more buys nothing",
+            < _littleGain => "more buys little",
+            _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(CaughtUp(best))}",
+        };
+        return $"With {SizeOf(chosen.At)} of retention, {study.Version.Label} catches up in {NumberText.Percent(CaughtUp(chosen))}; {more}";
+    }
+
+    private static string LineOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best)
+    {
+        var others = OtherChanges(study);
+        var remark = others.Count switch
+        {
+            1 => $" All points have {LimitText.SettingOf(others[0])}.",
+            > 1 => " The other limits are as advised.",
+            _ => Margins.IsLonger(best[Measure.Mean], chosen[Measure.Mean]) ? " More of it recovers more slowly here." : "",
+        };
+        return $"{study.Version.Label} keeps its retention on disk at all times.{remark}";
+    }
+}

@@ -1,0 +1,107 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The slide of outcomes. Its bars are rows of the answer's table, and its title names the main version's worst harm.</summary>
+internal static class OutcomeSection
+{
+    internal const string Id = "outcomes";
+
+    /// <summary>Write stalls get the title and a column from this share on. A few come from outages that no design can mask.</summary>
+    private const double _strikingStalls = 0.1;
+
+    /// <summary>Null if no replica ever falls behind.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
+    {
+        if (findings.Versions.TrueForAll(version => findings.IsCalm(version)))
+        {
+            return null;
+        }
+
+        var rows = RowsOf(findings);
+        var main = rows.Find(row => row.Label == findings.MainVersion.Label)!;
+        var further = main.Result switch
+        {
+            { } result when result[TrialMeasures.Lost] > 0 => TableMeasure.LostWrites,
+            { } result when result[TrialMeasures.LongStop] >= _strikingStalls => TableMeasure.WriteStall,
+            _ => null,
+        };
+        OutcomeBar BarOf(Row row) =>
+            new(row.Label, row.CaughtUp, further is null ? [row.Stranded] : [row.Stranded, further.ValueIn(row.Result!)]);
+        List<string> headings = [.. new[] { TableMeasure.NeverRecovers, further }.OfType<TableMeasure>().Select(harm => harm.Heading)];
+        var shared = rows.Find(row => row.Role == RowRole.SharedLink);
+        var picture = new OutcomeBars(headings, rows.ConvertAll(BarOf));
+        var slide = new DeckSlide(Id, TitleOf(findings, main, further, shared), picture, LineOf(rows));
+        return ReportSection.Of(Id, slide) with
+        {
+            Remarks =
+            [
+                findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table." : "The whole sweep.",
+                "\"Catches up\" is about a scenario's first recovery. The table's \"no rebuild\" covers its later outages too.",
+                .. findings.CaveatOnV15,
+            ],
+            Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
+        };
+    }
+
+    private static List<Row> RowsOf(SweepFindings findings)
+    {
+        Row Counted(ProtocolVersion version) => new(
+            version.Label, RowRole.AsConfigured, 1 - VersionMeasure.Of(findings, Measure.CaughtUp, version).Value,
+            VersionMeasure.Of(findings, Measure.NotRecovered, version).Value, Result: null);
+        if (findings.Deciding is not { } deciding)
+        {
+            return findings.OnSlides(findings.Versions).ConvertAll(Counted);
+        }
+
+        Row Simulated(DecidingRow row)
+        {
+            // A long sweep can strand a replica beyond the table's scenarios, and "none" must not hide that.
+            var stranded = row.Result[Measure.NotRecovered];
+            var isSwept = row.Kind == RowRole.AsConfigured && findings.Versions.Contains(row.Version);
+            var label = row.Kind == RowRole.SharedLink ? $"{row.Version.Label}, shared link" : row.Version.Label;
+            var shown = stranded == 0 && isSwept ? Counted(row.Version).Stranded : stranded;
+            return new(label, row.Kind, 1 - row.Result[Measure.CaughtUp], shown, row.Result);
+        }
+
+        // The slide on the chase has the shared link already.
+        var versions = findings.OnSlides([.. deciding.Rows.Where(row => row.Kind == RowRole.AsConfigured).Select(row => row.Version)]);
+        var sharedLink = findings.LimitEvidence?.Chase?.OnSharedLink is null ? deciding.WorseOnSharedLink : null;
+        bool IsShown(DecidingRow row) =>
+            row.Kind == RowRole.Reference || row == sharedLink || (row.Kind == RowRole.AsConfigured && versions.Contains(row.Version));
+        return deciding.Rows.FindAll(IsShown).ConvertAll(Simulated);
+    }
+
+    private static string TitleOf(SweepFindings findings, Row main, TableMeasure? further, Row? shared)
+    {
+        var all = $"of {findings.Noun}s";
+        var catchesUp = $"catches up in {NumberText.Percent(main.CaughtUp)}";
+        var strands = $"never recovers in {NumberText.RarePercent(main.Stranded)}";
+        if (further is not null)
+        {
+            var harm = $"{(further == TableMeasure.LostWrites ? "loses" : "stalls")} writes in {further.TextIn(main.Result!)} {all}";
+            return main.Stranded > 0 ? $"{main.Label} {harm}, and {strands}" : $"{main.Label} recovers every replica, but {harm}";
+        }
+
+        if (main.Stranded > 0)
+        {
+            return $"{main.Label} {strands} {all}, and {catchesUp}";
+        }
+
+        return shared?.Stranded > 0
+            ? $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}"
+            : $"{main.Label} recovers every replica, and {catchesUp} {all}";
+    }
+
+    private static string LineOf(List<Row> rows) => rows.Exists(row => row.Role == RowRole.Reference)
+        ? "Patched: with V2's failover and V2's rebuild, and no timer on WAL."
+        : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+
+    /// <summary><c>Result</c> is null if the report could not simulate the version.</summary>
+    private sealed record Row(string Label, RowRole Role, double CaughtUp, double Stranded, ExperimentResult? Result);
+}
