@@ -36,7 +36,7 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
     private const int _mostUndecidedSearches = 8;
 
     private readonly Dictionary<string, CheckPlan> _plans = [];
-    private readonly Dictionary<(Design, int), Flaw?> _judged = [];
+    private readonly Dictionary<(Design, int), Flaw?> _judged = [], _searchedBriefly = [];
     private readonly Dictionary<(string Settings, long Draw), CheckCluster> _randomClusters = [];
     private readonly List<Flaw> _remembered = [];
     private readonly List<(Durability Mode, CheckCluster Cluster, Fault[] Steps)> _undecided = [];
@@ -57,16 +57,18 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
     {
         if (!_judged.TryGetValue((design, promises), out var flaw))
         {
-            flaw = QuickFlawOf(design, promises);
-            if (flaw is not { IsUndecided: false })
-            {
-                flaw = InSamples(design, promises) ?? flaw ?? SearchWhole(design, promises);
-            }
-
+            flaw = EarlyFlawOf(design, promises) ?? SearchWhole(design, promises);
             _judged.Add((design, promises), flaw);
         }
 
         return flaw;
+    }
+
+    /// <summary>Tries everything but the whole search, unless that is done.</summary>
+    public Flaw? EarlyFlawOf(Design design, int promises)
+    {
+        var flaw = QuickFlawOf(design, promises);
+        return flaw is { IsUndecided: false } ? flaw : InSamples(design, promises) ?? flaw;
     }
 
     /// <summary>The flaw to show a reader: the gravest one, even if a milder one or an undecided trial comes sooner.</summary>
@@ -100,8 +102,22 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
     }
 
     /// <summary>Tries only what is remembered, and short sequences.</summary>
-    public Flaw? QuickFlawOf(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known
-        : Recall(design, promises) ?? Search(design, promises, Math.Min(faults, FewFaults));
+    public Flaw? QuickFlawOf(Design design, int promises)
+    {
+        if (_judged.TryGetValue((design, promises), out var known))
+        {
+            return known;
+        }
+
+        var flaw = Recall(design, promises);
+        if (flaw is null && !_searchedBriefly.TryGetValue((design, promises), out flaw))
+        {
+            flaw = Search(design, promises, Math.Min(faults, FewFaults));
+            _searchedBriefly.Add((design, promises), flaw);
+        }
+
+        return flaw;
+    }
 
     /// <summary>The check of one design, under the synchronous modes.</summary>
     public CheckPlan PlanOf(Design design)
@@ -156,16 +172,19 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
     private Flaw? SearchWhole(Design design, int promises)
     {
         WholeSearches++;
-        var flaw = faults > FewFaults ? Search(design, promises, faults) : null;
+        var flaw = faults > FewFaults ? SearchLostDisks(design, promises) ?? Search(design, promises, faults) : null;
         worked(WorkOfSearch);
         return flaw;
     }
 
-    /// <summary>A short search leaves the rare losses to the whole one.</summary>
+    /// <summary>These rare losses take a tenth of a whole search to find, so they come before it.</summary>
+    private Flaw? SearchLostDisks(Design design, int promises) =>
+        Search(PlanOf(design) with { Faults = 1, EndsAt = promises, EndsIfUndecided = true }, promises);
+
     private Flaw? Search(Design design, int promises, int length)
     {
         var plan = PlanOf(design) with { Faults = length, EndsAt = promises, EndsIfUndecided = true };
-        return Search(length < faults ? plan with { MostLostDiskSequences = 0 } : plan, promises);
+        return Search(faults > FewFaults ? plan with { MostLostDiskSequences = 0 } : plan, promises);
     }
 
     private Flaw? Search(CheckPlan plan, int promises)

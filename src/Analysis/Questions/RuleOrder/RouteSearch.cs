@@ -37,13 +37,26 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
         var (kept, smallest) = SmallestSafe(start, changes.FindAll(change => change.Kind != ChangeKind.Tuning));
         List<RouteStep> forSafety = smallest is [[_, ..] best, ..] ? [new(best, start.With(best))] : [];
         var safe = forSafety is [var only] ? only.Design : start;
-        var steps = StepsFrom(safe, changes, kept, mostSteps - forSafety.Count);
 
-        // Nobody should build what later steps replace. So the search starts over without such a step, unless it then ends worse.
-        while (FirstReplaced(safe, steps, kept) is { } replaced)
+        // A whole search is slow, so only the designs of a finished way get one. If one of them fails, the next way avoids it.
+        List<RouteStep> steps;
+        do
+        {
+            steps = LastingStepsFrom(safe, changes, kept, mostSteps - forSafety.Count);
+        }
+        while (kept != 0 && steps.Exists(step => flaws!.FlawOf(step.Design, kept) is not null));
+
+        return new(kept, smallest, [.. forSafety, .. steps]);
+    }
+
+    /// <summary>Nobody should build what later steps replace. So it starts over without such a step, unless it then ends worse.</summary>
+    private List<RouteStep> LastingStepsFrom(Design start, List<Change> changes, int kept, int mostSteps)
+    {
+        var steps = StepsFrom(start, changes, kept, mostSteps);
+        while (FirstReplaced(start, steps, kept) is { } replaced)
         {
             changes = [.. changes.Except(replaced.Changes)];
-            var others = StepsFrom(safe, changes, kept, mostSteps - forSafety.Count);
+            var others = StepsFrom(start, changes, kept, mostSteps);
             if (others.Count == 0 || samples.EffectOf(steps[^1].Design, others[^1].Design).IsWorthIt)
             {
                 break;
@@ -52,7 +65,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
             steps = others;
         }
 
-        return new(kept, smallest, [.. forSafety, .. steps]);
+        return steps;
     }
 
     private List<RouteStep> StepsFrom(Design design, List<Change> changes, int kept, int mostSteps)
@@ -73,7 +86,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     {
         var without = start.With(steps.Except([step]).SelectMany(other => other.Changes));
         return without.Suits(specs) && !samples.EffectOf(steps[^1].Design, without).IsWorthIt
-            && (kept == 0 || flaws!.FlawOf(without, kept) is null);
+            && (kept == 0 || flaws!.EarlyFlawOf(without, kept) is null);
     });
 
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>
@@ -132,7 +145,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
         while (steps.Count > 0)
         {
             var best = steps[samples.BestOf(steps.ConvertAll(step => design.With(step)))];
-            if (kept == 0 || flaws!.FlawOf(design.With(best), kept) is null)
+            if (kept == 0 || flaws!.EarlyFlawOf(design.With(best), kept) is null)
             {
                 return best;
             }
