@@ -84,8 +84,9 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Equal(
             [
                 "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limits.png",
-                "lost-writes.png", "recovery.png", "right-choice.png", "slide-boundary-break-even.png", "slide-boundary-examples.png",
-                "slide-boundary-retention.png", "slide-limits.png", "slide-lost-writes.png", "slide-right-choice.png", "slide-steps.png",
+                "losses.png", "lost-writes.png", "outcomes.png", "recovery.png", "right-choice.png", "slide-boundary-break-even.png",
+                "slide-boundary-retention.png", "slide-build.png", "slide-limits.png", "slide-lost-writes.png", "slide-outcomes.png",
+                "slide-setup.png",
                 "steps.png",
             ],
             Pictures);

@@ -58,7 +58,7 @@ public sealed class LaterReleaseTests
         if (name is "overnight" or "boundaries")
         {
             // The other folders are too small for a map.
-            MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "Maps over");
+            MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "A map over");
         }
 
         string summary = File.ReadAllText(folder["report/summary.csv"]);

@@ -166,10 +166,10 @@ public sealed class OwnProtocolTests
         Assert.Contains(sweep.Findings, finding => finding.Contains(_label, StringComparison.Ordinal));
         string page = sweep.ReportPath;
         var reportFolder = Path.GetDirectoryName(page)!;
+        string[] ofTheTable = ["deciding.csv", "outcomes.svg", "losses.svg", "boundary-retention.svg", "v2-chart-points.csv"];
         Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
-            .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && file.Key.Split('-')[0] is not ("cluster" or "lost"))
-            .Where(file => file.Key != "deciding.csv")
-            .Where(file => file.Key.Split('-', '.') is not ["regions", "svg" or "narrow" or "cells" or "ratio", ..])
+            .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && !ofTheTable.Contains(file.Key))
+            .Where(file => file.Key is not ("cluster-map.svg" or "lost-writes.svg" or "regions.svg"))
             .ToDictionary();
         string Verdict() => JsonNode.Parse(File.ReadAllText($"{reportFolder}/verdict.json"))!["verdict"]!.ToJsonString();
         var (written, verdict) = (FromCounts(), Verdict());

@@ -47,7 +47,7 @@ public sealed class StoredFolderTests
         Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
         string report = new ResultsLayout(folder.Path).ReportFolder;
         Assert.True(File.Exists(Path.Combine(report, "index.html")));
-        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "Maps over");
+        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "A map over");
         Assert.Contains($"\n{line}", File.ReadAllText(Path.Combine(report, "summary.csv")), StringComparison.Ordinal);
     }
 

@@ -12,8 +12,8 @@ internal sealed class SampledMap
     /// <summary>Pairs of axes are compared on this many trials, in so many cells a side.</summary>
     private const int _mostCompared = 10_000, _comparedCells = 8;
 
-    /// <summary>A later pair must explain this much more than an earlier one, or chance would choose.</summary>
-    private const double _leastGain = 0.02;
+    /// <summary>A later pair must explain this much more than an earlier one, and more than chance does in a small sample.</summary>
+    private const double _leastGain = 0.02, _chanceGainOfOneTrial = 1.5;
 
     /// <summary>Of quantities that explain as much, people expect these.</summary>
     private static readonly ParameterDefinition[] _preferred =
@@ -43,6 +43,7 @@ internal sealed class SampledMap
         var compared = Math.Min(_trials.Count, _mostCompared);
         var coarse = quantities.ConvertAll(quantity => quantity.Axis.CutEvenly(_comparedCells));
         var cells = quantities.Zip(coarse, (quantity, axis) => Array.ConvertAll(quantity.Values[..compared], axis.CellOf)).ToList();
+        var leastGain = Math.Max(_leastGain, _chanceGainOfOneTrial / Math.Sqrt(compared));
         var (best, mostExplained) = ((Across: -1, Up: -1), double.NegativeInfinity);
         for (var up = 1; up < quantities.Count; up++)
         {
@@ -51,7 +52,7 @@ internal sealed class SampledMap
                 var (columns, rows) = (cells[across], cells[up]);
                 var grid = OutcomeGrid.Count(coarse[across], coarse[up], compared, at => (columns[at], rows[at], _trials[at].OutcomeKind));
                 var explained = OutcomeRegions.ExplainedShare(grid);
-                (best, mostExplained) = explained >= mostExplained + _leastGain ? ((across, up), explained) : (best, mostExplained);
+                (best, mostExplained) = explained >= mostExplained + leastGain ? ((across, up), explained) : (best, mostExplained);
             }
         }
 

@@ -31,8 +31,9 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         Assert.Equal(
             [
                 "analyze", "check config.lock.json --out", "check v2-choices.json --protocols", "replay --at", "replay --scenario",
-                "replay safety-test.json --scenario", "report --across", "report --png", "rules config.lock.json --out",
-                "run config.lock.json --out", "run config.lock.json --protocols", "run config.lock.json --set", "run steps.json --out",
+                "replay safety-test.json --scenario", "report --across", "report --at", "report --png", "rules config.lock.json --out",
+                "run config.lock.json --compare", "run config.lock.json --out", "run config.lock.json --protocols",
+                "run config.lock.json --set", "run steps.json --out",
             ],
             kinds.Select(KindOf).Order(StringComparer.Ordinal));
 

@@ -210,7 +210,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
         // The report's table of versions has a row for each number, and a column for each version.
         string report = File.ReadAllText(folder["out/report/index.html"]);
-        string table = Regex.Match(report, "(?s)class=\"numbers\".*?</table>").Value;
+        string table = Regex.Match(report, "(?s)id=\"measures\".*?</table>").Value;
         var rows = Regex.Matches(table, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
             .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
         string[] names = ["Catch-up", "rebuilt", "not recovered", "Recovery time, median", "write stall", "· lost"];
@@ -246,7 +246,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
         string? source = await page.Locator("#timelines img[src$='protocol=v2']").GetAttributeAsync("src");
         var replay = TestCli.Run([.. await CommandAsync("replay"), "--protocol", "v2", "--svg", folder["v2.svg"]]);
-        Assert.Contains("Equal to the stored row.", replay.Output, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Done, replay.ExitCode);
 
         // The page's timelines have the same events, on a time axis that all versions share.
         async Task<string> TimelineAsync(string version) => Encoding.UTF8.GetString(await server.BytesAsync(source![..^2] + version));

@@ -138,24 +138,22 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
-    public void The_command_that_replays_a_scenario_works_only_on_the_sweep_that_was_shown()
+    public void The_command_that_replays_a_scenario_needs_no_sweep_and_gives_the_trial_of_the_sweep_that_was_shown()
     {
         using var folder = new TemporaryFolder();
         var (explorer, _) = Of("bursty");
-        (string[] Run, string[] Replay) CommandsWith(string retention)
+        string[] CommandWith(string retention, string name)
         {
-            var head = Frame(explorer, $"count=1&scenario=0&x=write_rate&y=outage&retention_bytes={retention}").Head;
-            string[] WordsOf(string name) => [.. ((string)head[name]!).Split(' ').SkipWhile(word => word != name)];
-            return (WordsOf("run"), WordsOf("replay"));
+            var head = Frame(explorer, $"count=5&scenario=3&x=write_rate&y=outage&retention_bytes={retention}").Head;
+            return [.. ((string)head[name]!).Split(' ').SkipWhile(word => word != name)];
         }
 
-        var (shown, other) = (CommandsWith("1GiB"), CommandsWith("2GiB"));
-        Assert.Equal(shown.Run[^1], shown.Replay[1]);
-        Assert.NotEqual(shown.Run[^1], other.Run[^1]);
-
-        TestCli.Expect(ExitCode.Done, [.. shown.Run[..^1], folder.Path, "--no-report"]);
-        TestCli.Expect(ExitCode.Done, ["replay", folder.Path, .. shown.Replay[2..]]);
-        TestCli.Expect(ExitCode.OtherSweep, ["replay", folder.Path, .. other.Replay[2..]]);
+        static List<string> Trials(params string[] replay) =>
+            [.. TestCli.Expect(ExitCode.Done, [.. replay, "--json"]).Output.Split('\n').Where(line => !line.Contains("\"stored\""))];
+        var alone = Trials(CommandWith("1GiB", "replay"));
+        TestCli.Expect(ExitCode.Done, [.. CommandWith("1GiB", "run")[..^1], folder.Path, "--no-report"]);
+        Assert.Equal(Trials("replay", folder.Path, "--scenario", "3"), alone);
+        Assert.NotEqual(Trials(CommandWith("2GiB", "replay")), alone);
     }
 
     [Fact]

@@ -22,6 +22,7 @@ public sealed class RightChoicePageTests(Browser browser) : IClassFixture<Browse
 
         await using var opened = await browser.OpenAsync(folder["report/index.html"]);
         var page = opened.Page;
+        await opened.UnfoldAsync();
         foreach (var (widthPx, scheme) in new[] { (1280, ColorScheme.Light), (1100, ColorScheme.Dark), (360, ColorScheme.Dark) })
         {
             await page.SetViewportSizeAsync(widthPx, 900);
