@@ -135,7 +135,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
 
         return IsFaster(Best)
             ? $"{retention} recovers {NumberText.Percent(-Excess(Best))} sooner than {_rule}"
-            : $"{retention} recovers as fast as {_rule}, which needs no tuning";
+            : $"The best fixed retention recovers as fast as {_rule}, which needs no tuning";
     }
 
     /// <summary>How much longer recovery takes than at the break-even gap, as a share.</summary>

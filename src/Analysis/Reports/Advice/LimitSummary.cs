@@ -116,7 +116,8 @@ internal sealed class LimitSummary
         var saving = groups.FindAll(effect => effect.Main(Impact.Better) is not null);
         if (saving is [var only] && only.Main(Impact.Better) is { IsUnsteady: false } cut)
         {
-            return $"{owner} {(only.Limit == V2Limit.Retention ? "retention" : "limit")} cuts {CostWords.SayCut(cut)}";
+            var cost = only.Main(Impact.Worse) is { } worse ? $", at the cost of {CostWords.Of(worse).More}" : "";
+            return $"{owner} {(only.Limit == V2Limit.Retention ? "retention" : "limit")} cuts {CostWords.SayCut(cut)}{cost}";
         }
         var caps = DisplayText.Listed(saving.Select(CostWords.SayCapped).OfType<string>().Distinct());
         return saving.Count switch

@@ -12,7 +12,7 @@ internal static class OutcomeSection
 {
     internal const string Id = "outcomes";
 
-    /// <summary>Write stalls get the title and a column from this share on. A few come from outages that no design can mask.</summary>
+    /// <summary>Write stalls get a column if V2 has this share of them, or saves it. A few are beyond any design.</summary>
     private const double _strikingStalls = 0.1;
 
     /// <summary>Null if no replica ever falls behind.</summary>
@@ -25,18 +25,21 @@ internal static class OutcomeSection
 
         var rows = RowsOf(findings);
         var main = rows.Find(row => row.Label == findings.MainVersion.Label)!;
-        var further = main.Result switch
+        var ownHarm = main.Result switch
         {
             { } result when result[TrialMeasures.Lost] > 0 => TableMeasure.LostWrites,
             { } result when result[TrialMeasures.LongStop] >= _strikingStalls => TableMeasure.WriteStall,
             _ => null,
         };
+        var older = rows.Find(row => row.Label == ProtocolVersion.V15.Label)?.Result;
+        var stallsSaved = older?[TrialMeasures.LongStop] - main.Result?[TrialMeasures.LongStop];
+        var further = ownHarm ?? (stallsSaved >= _strikingStalls ? TableMeasure.WriteStall : null);
         OutcomeBar BarOf(Row row) =>
             new(row.Label, row.CaughtUp, further is null ? [row.Stranded] : [row.Stranded, further.ValueIn(row.Result!)]);
         List<string> headings = [.. new[] { TableMeasure.NeverRecovers, further }.OfType<TableMeasure>().Select(harm => harm.Heading)];
         var shared = rows.Find(row => row.Role == RowRole.SharedLink);
         var picture = new OutcomeBars(headings, rows.ConvertAll(BarOf));
-        var slide = new DeckSlide(Id, TitleOf(findings, main, further, shared), picture, LineOf(rows));
+        var slide = new DeckSlide(Id, TitleOf(findings, main, ownHarm, shared), picture, LineOf(rows));
         return ReportSection.Of(Id, slide) with
         {
             Remarks =

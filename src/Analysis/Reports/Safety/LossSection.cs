@@ -87,7 +87,7 @@ internal static class LossSection
     private static string LineOf(SweepFindings findings)
     {
         var main = findings.MainVersion;
-        var scenarios = findings.SafetyTest is null ? "The primary fails in this sweep." : "Outages in which the primary crashes too.";
+        var scenarios = findings.SafetyTest is null ? "The primary fails in this sweep." : "Outages in which the primary fails too.";
         var flaw = findings.Keeps(main, Promise.Lost) switch
         {
             _ when ShareOf(findings, main) > 0 => "",

@@ -12,7 +12,9 @@ public sealed class BreakEvenTests
     public void One_cluster_gets_its_gap_in_bytes_and_a_retention_of_that_size_ties()
     {
         var study = StudyOf("\"10000MiB\"");
-        MessageAssert.Fits("A retention of 10 GiB recovers as fast as…", new BreakEvenSection(study).Slide().Title);
+        var slide = new BreakEvenSection(study).Slide();
+        MessageAssert.Fits("The best fixed retention recovers as fast as…", slide.Title);
+        Assert.Equal(10, ((CurvePicture)slide.Picture).Dots[0].X / _gib, precision: 6);
         Assert.Equal(10, study.GapBytes / _gib, precision: 6);
     }
 
@@ -56,8 +58,8 @@ public sealed class BreakEvenTests
     [Theory]
     [InlineData(20, 5, 0, "No fixed retention recovers as fast as “rebuild only if that is faster”")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than…")]
-    [InlineData(1, 0.5, 0, "A retention of 4 GiB recovers as fast as…")]
-    [InlineData(20, 30, 0, "A retention of 4 GiB recovers as fast as…")]
+    [InlineData(1, 0.5, 0, "The best fixed retention recovers as fast as…")]
+    [InlineData(20, 30, 0, "The best fixed retention recovers as fast as…")]
     [InlineData(20, 5, 50, "A retention of 4 GiB strands 0 replicas here, and … strands 50")]
     public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
     {
