@@ -94,7 +94,8 @@ internal static class PageWriter
 
     /// <summary>The key numbers, and what all tables assume.</summary>
     private static XElement? Measures(ReportPage page) => page.Numbers is { } numbers
-        ? SectionWriter.Write(new("measures", numbers.Caption) { Tables = [numbers], Remarks = [.. page.Opening.Except(page.Cautions)] })
+        ? SectionWriter.Write(
+            new("measures", "How does each version do?") { Tables = [numbers], Remarks = [.. page.Opening.Except(page.Cautions)] })
         : null;
 
     private static XElement Recommendation(ReportCommand advice) => Html.Of(

@@ -46,7 +46,7 @@ internal static class RegionSection
                 ? "Point at the map for its numbers. Click it to get the command that replays a scenario from there."
                 : "Point at the map for its numbers.",
             Remarks = [.. Remarks(findings, map)],
-            Commands = [findings.Commands.Of("Map another cluster", "report", findings.Commands.Folder, "--at", "write_rate=20k/s")],
+            Commands = [findings.Commands.Of("Map every version from the stored rows", "plot", findings.Commands.Folder)],
         };
     }
 

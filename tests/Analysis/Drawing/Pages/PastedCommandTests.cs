@@ -30,8 +30,8 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         var kinds = commands.DistinctBy(KindOf).ToList();
         Assert.Equal(
             [
-                "analyze", "check config.lock.json --out", "check v2-choices.json --protocols", "replay --at", "replay --scenario",
-                "replay safety-test.json --scenario", "report --across", "report --at", "report --png", "rules config.lock.json --out",
+                "analyze", "check config.lock.json --out", "check v2-choices.json --protocols", "plot", "replay --at", "replay --scenario",
+                "replay safety-test.json --scenario", "report --across", "report --png", "rules config.lock.json --out",
                 "run config.lock.json --compare", "run config.lock.json --out", "run config.lock.json --protocols",
                 "run config.lock.json --set", "run steps.json --out",
             ],

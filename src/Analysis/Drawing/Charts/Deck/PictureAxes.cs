@@ -7,8 +7,8 @@ internal sealed class PictureAxes
 {
     private const double _markPx = 4, _gapPx = 4, _topPx = 8, _rightPx = 10;
 
-    /// <summary>Ticks are chosen as if their labels had this size, which keeps them few.</summary>
-    private const double _spacing = 1.5 * DeckText.SizePx / Theme.NoteSizePx;
+    /// <summary>Ticks are chosen as if their labels had this size. That keeps them few, unless a phone would be left with none.</summary>
+    private const double _ownSize = DeckText.SizePx / Theme.NoteSizePx, _roomySize = 1.5 * _ownSize, _leastRoomyWidthPx = 450;
 
     private readonly ChartAxis _x, _y;
     private readonly BoxPx _box;
@@ -16,7 +16,9 @@ internal sealed class PictureAxes
 
     internal PictureAxes(ChartAxis x, ChartAxis y, BoxPx box)
     {
-        (_x, _y, _box) = (x with { LabelSpacing = _spacing }, y with { LabelSpacing = _spacing }, box);
+        _x = x with { LabelSpacing = box.Width < _leastRoomyWidthPx ? _ownSize : _roomySize };
+        _y = y with { LabelSpacing = _roomySize };
+        _box = box;
         var heightPx = box.Height - _topPx - _markPx - (2 * DeckText.LinePx) - _gapPx;
         _yTicks = _y.TicksAlong(heightPx, isVertical: true);
         var labelsPx = _yTicks.Select(tick => DeckText.WidthPx(tick.Label)).DefaultIfEmpty().Max();
