@@ -105,6 +105,9 @@ public abstract partial class ProtocolVersion
                 case Scope.TwoReplicas:
                     Simulator<TRules, TwoReplicasScope, NoObserver>.Run(in scenario, ref state);
                     break;
+                case Scope.Failover:
+                    Simulator<TRules, FailoverScope, NoObserver>.Run(in scenario, ref state);
+                    break;
                 default:
                     Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
                     break;

@@ -11,7 +11,7 @@ internal static class Unreached
     /// <summary>A limit counts as reached from this share on, so that rounding cannot matter.</summary>
     private const double _margin = 0.99;
 
-    /// <summary>The same design with V2's rules for failovers. No scope but the full one reads those.</summary>
+    /// <summary>The same design with V2's rules for failovers. Only scopes with failovers read those.</summary>
     public static RuleSet WithoutFailover(RuleSet rules) => rules.With(Rule.Promotion, Behaviour.V2).With(Rule.Fencing, Behaviour.V2)
         .With(Rule.EpochOnRestart, Behaviour.V2).With(Rule.Truncation, Behaviour.V2);
 
@@ -20,7 +20,7 @@ internal static class Unreached
     public static bool Retentions(in Scenario scenario, Scope scope, in ScenarioParameters other, in Outcome outcome)
     {
         ref readonly var own = ref scenario.Parameters;
-        return scope != Scope.Full && OnlyCatchesUp(in outcome) && own.HorizonS == other.HorizonS && !scenario.Timeline.IsEmpty
+        return scope < Scope.Failover && OnlyCatchesUp(in outcome) && own.HorizonS == other.HorizonS && !scenario.Timeline.IsEmpty
             && outcome.WalPeakBytes < _margin * Branchless.Min(own.RetentionBytes, other.RetentionBytes)
             && outcome.EndS - scenario.Timeline[0].TimeS < _margin * Branchless.Min(own.RetentionTimeS, other.RetentionTimeS);
     }

@@ -16,7 +16,7 @@ public partial struct TrialState
         ref var from = ref Unsafe.AsRef(in other);
         CopyRange(ref from, ref from, ref from.Replicas[other.ReplicaCount + 1]);
         CopyRange(ref from, ref from.WatchedCommitted, ref from.Believed);
-        Replicas[Replicas.Commit].Position = other.Replicas[Replicas.Commit].Position;
+        Replicas[Engine.Replicas.Commit].Position = other.Replicas[Engine.Replicas.Commit].Position;
         Head.CopyFrom(in other.Head);
         if (other.Estimates)
         {
@@ -33,8 +33,8 @@ public partial struct TrialState
 
         if (other.TermCount > 1)
         {
-            other.Terms[..other.TermCount].CopyTo(Terms);
-            other.Stale[..(other.ReplicaCount + 1)].CopyTo(Stale);
+            other.Terms.All[..other.TermCount].CopyTo(Terms.All);
+            other.Stale.All[..(other.ReplicaCount + 1)].CopyTo(Stale.All);
             for (var node = 0; node <= other.ReplicaCount; node++)
             {
                 Contents[node].CopyFrom(in other.Contents[node]);
@@ -57,7 +57,7 @@ public partial struct TrialState
         print.Add(PrimaryAtS, PrimaryAtS < double.PositiveInfinity ? PrimaryRank : 0);
         print.Add(Branchless.Max(Role.LostSinceS + Parameters.LeaseTimeoutS, atS), TimerStartS(atS));
         print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, 0);
-        print.Add((Wal.Pins >> Replicas.Commit & 1) != 0 ? Replicas[Replicas.Commit].Position.Value : 0, NextSyncS);
+        print.Add((Wal.Pins >> Engine.Replicas.Commit & 1) != 0 ? Replicas[Engine.Replicas.Commit].Position.Value : 0, NextSyncS);
         var waits = Fingerprint.Flags(AbsentAreNeeded, Role.EpochIsNew, Role.IsEstablishing, HadTwoPrimaries);
         print.Add(double.IsNaN(HeartbeatLsn) ? 0 : HeartbeatLsnAt(atS), waits);
         for (var node = 0; node <= ReplicaCount; node++)

@@ -94,15 +94,12 @@ internal static class EventOrder
     private const int _dataClass = 2 << 16;
     private const int _timerClass = 3 << 16;
 
-    private static ReadOnlySpan<byte> EndOfStage =>
-    [
-        (byte)EventKind.None,
-        (byte)EventKind.HandshakeDone,
-        (byte)EventKind.TargetReached,
-        (byte)EventKind.TargetReached,
-        (byte)EventKind.CopyDone,
-        (byte)EventKind.BarrierDone,
-    ];
+    /// <summary>A byte for each <see cref="SessionStage"/>: the event that ends it.</summary>
+    private const long _endOfStage = ((long)EventKind.HandshakeDone << (8 * (int)SessionStage.Handshake))
+        | ((long)EventKind.TargetReached << (8 * (int)SessionStage.Chase))
+        | ((long)EventKind.TargetReached << (8 * (int)SessionStage.Round))
+        | ((long)EventKind.CopyDone << (8 * (int)SessionStage.Copy))
+        | ((long)EventKind.BarrierDone << (8 * (int)SessionStage.FinalBarrier));
 
     /// <summary>Faults rank first.</summary>
     public const int Fault = (int)EventKind.Fault;
@@ -115,7 +112,7 @@ internal static class EventOrder
 
     /// <summary>The rank of the event that ends a stage.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static int RankOfEnd(SessionStage stage, int node) => _dataClass | (node << 8) | EndOfStage[(int)stage];
+    public static int RankOfEnd(SessionStage stage, int node) => _dataClass | (node << 8) | (byte)(_endOfStage >> (8 * (int)stage));
 
     public static EventKind KindOf(int rank) => (EventKind)(rank & 0xff);
 

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -11,9 +13,12 @@ internal interface IScope
     /// <summary>Whether only replica 1 can leave sync, never by a latency spike, and the others are enough to commit.</summary>
     static abstract bool OneFaultyReplica { get; }
 
+    /// <summary>Whether it covers faults of the primary, lost disks and lost payloads, with any number of replicas.</summary>
+    static abstract bool Failovers { get; }
+
     /// <summary>
-    /// Whether it covers what most sweeps lack: faults of the primary, lost payloads, slow replicas, and the settings in
-    /// <see cref="Scopes.Of"/>.
+    /// Whether it also covers what few scenarios have: slow replicas, changing recovery rates, the limit on writes in flight, and
+    /// <see cref="Scopes.HasRareSettings"/>.
     /// </summary>
     static abstract bool AllRules { get; }
 
@@ -26,6 +31,8 @@ internal readonly struct OneFaultyReplicaScope : IScope
 {
     public static bool OneFaultyReplica => true;
 
+    public static bool Failovers => false;
+
     public static bool AllRules => false;
 
     public static bool Pauses => false;
@@ -35,6 +42,20 @@ internal readonly struct OneFaultyReplicaScope : IScope
 internal readonly struct TwoReplicasScope : IScope
 {
     public static bool OneFaultyReplica => false;
+
+    public static bool Failovers => false;
+
+    public static bool AllRules => false;
+
+    public static bool Pauses => false;
+}
+
+/// <summary>Adds faults of the primary, lost disks and lost payloads, for any volume.</summary>
+internal readonly struct FailoverScope : IScope
+{
+    public static bool OneFaultyReplica => false;
+
+    public static bool Failovers => true;
 
     public static bool AllRules => false;
 
@@ -46,6 +67,8 @@ internal readonly struct FullScope : IScope
 {
     public static bool OneFaultyReplica => false;
 
+    public static bool Failovers => true;
+
     public static bool AllRules => true;
 
     public static bool Pauses => false;
@@ -56,16 +79,19 @@ internal readonly struct PausingScope : IScope
 {
     public static bool OneFaultyReplica => false;
 
+    public static bool Failovers => true;
+
     public static bool AllRules => true;
 
     public static bool Pauses => true;
 }
 
-/// <summary>Names the scopes.</summary>
+/// <summary>Names the scopes. Each covers those before it.</summary>
 internal enum Scope : byte
 {
     OneFaultyReplica,
     TwoReplicas,
+    Failover,
     Full,
 }
 
@@ -76,8 +102,7 @@ internal static class Scopes
     public static Scope Of(in Scenario scenario)
     {
         ref readonly var p = ref scenario.Parameters;
-        if (p.RebuildTail is RebuildTail.Rolling or RebuildTail.Shared || p.RebuildTarget != RebuildTarget.InPlace
-            || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0)
+        if (HasRareSettings(in p))
         {
             return Scope.Full;
         }
@@ -87,6 +112,8 @@ internal static class Scopes
             | Bit(FaultKind.RestartNewAddress);
         var spikes = Bit(FaultKind.SpikeStart) | Bit(FaultKind.SpikeEnd);
         var ofVolume = Bit(FaultKind.WriteRate) | Bit(FaultKind.ControlPlaneDown) | Bit(FaultKind.ControlPlaneUp);
+        var ofFailovers = Bit(FaultKind.IsolationStart) | Bit(FaultKind.IsolationEnd) | Bit(FaultKind.DiskLoss) | Bit(FaultKind.PayloadLoss)
+            | Bit(FaultKind.BaseNewerStart) | Bit(FaultKind.BaseNewerEnd);
         var (kinds, nodes, highest) = (0, 0, p.WriteRatePerS);
         foreach (ref readonly var fault in scenario.Timeline)
         {
@@ -96,8 +123,7 @@ internal static class Scopes
             nodes |= (namesNode ? 1 : 0) << fault.Node;
         }
 
-        const int Primary = 1 << 0, FirstReplica = 1 << 1;
-        if ((kinds & ~(outages | spikes | ofVolume)) != 0 || (nodes & Primary) != 0)
+        if ((kinds & ~(outages | spikes | ofVolume | ofFailovers)) != 0)
         {
             return Scope.Full;
         }
@@ -108,10 +134,22 @@ internal static class Scopes
             return Scope.Full;
         }
 
+        const int Primary = 1 << 0, FirstReplica = 1 << 1;
+        if ((kinds & ofFailovers) != 0 || (nodes & Primary) != 0)
+        {
+            return Scope.Failover;
+        }
+
         return OthersCommit(in p) && (kinds & spikes) == 0 && (nodes & ~FirstReplica) == 0 ? Scope.OneFaultyReplica
             : p.Replicas == 2 ? Scope.TwoReplicas
-            : Scope.Full;
+            : Scope.Failover;
     }
+
+    /// <summary>Whether the parameters alone need the full scope.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static bool HasRareSettings(in ScenarioParameters p) =>
+        p.RebuildTail is RebuildTail.Rolling or RebuildTail.Shared || p.RebuildTarget != RebuildTarget.InPlace
+        || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0;
 
     /// <summary>
     /// Like <see cref="Of"/>, for callers that read only the outcome. A harmless spike changes how far its replica lags, but not

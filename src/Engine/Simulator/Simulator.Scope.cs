@@ -23,27 +23,27 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private readonly int Primary
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules ? _s.Primary : 0;
+        get => TScope.Failovers ? _s.Primary : 0;
     }
 
     private readonly bool Serves
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !TScope.AllRules || _s.Role.Serves;
+        get => !TScope.Failovers || _s.Role.Serves;
     }
 
-    private readonly bool HoldsLease => !TScope.AllRules || !_s.Role.IsLost;
+    private readonly bool HoldsLease => !TScope.Failovers || !_s.Role.IsLost;
 
     private readonly bool IsLaterTerm
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules && _s.TermCount > 1;
+        get => TScope.Failovers && _s.TermCount > 1;
     }
 
     private readonly int StaleNodes
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules ? _s.StaleNodes : 0;
+        get => TScope.Failovers ? _s.StaleNodes : 0;
     }
 
     private readonly bool Committing
@@ -69,13 +69,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private readonly int FirstNode
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules ? _s.FirstNode : 1;
+        get => TScope.Failovers ? _s.FirstNode : 1;
     }
 
     private readonly int LastNode
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.OneFaultyReplica ? 1 : TScope.AllRules ? _s.ReplicaCount : 2;
+        get => TScope.OneFaultyReplica ? 1 : TScope.Failovers ? _s.ReplicaCount : 2;
     }
 
     /// <summary>The replicas as a set: bit i is node i.</summary>
@@ -98,12 +98,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>Scheduling the primary schedules the volume too. If the primary cannot fail, it does nothing else.</summary>
     private void TouchPrimary()
     {
-        Touch(TScope.AllRules ? Only(Primary) : 0);
+        Touch(TScope.Failovers ? Only(Primary) : 0);
         _s.VolumeDirty = true;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private readonly bool IsPrimary(int node) => TScope.AllRules && node == _s.Primary;
+    private readonly bool IsPrimary(int node) => TScope.Failovers && node == _s.Primary;
 
     /// <summary>The same number, as a constant if it can only be 1.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -123,11 +123,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     // _s.Replicas instead, which checks.
     [UnscopedRef]
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref Replica ReplicaAt(int node) => ref Unsafe.Add(ref Unsafe.As<Replicas, Replica>(ref _s.Replicas), (uint)node);
+    private ref Replica ReplicaAt(int node) => ref _s.Replicas.Unchecked(node);
 
     [UnscopedRef]
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref Due DueOf(int node) => ref Unsafe.Add(ref Unsafe.As<DueTimes, Due>(ref _s.DueTimes), (uint)node);
+    private ref Due DueOf(int node) => ref _s.DueTimes.Unchecked(node);
 
     private static double ShareOf(double rate, int sessions) => RatesAreShared ? rate / sessions : rate;
 

@@ -99,6 +99,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             DueOf(node).AtS = double.PositiveInfinity;
         }
 
+        for (var node = LastNode + 1; TScope.Failovers && node <= ScenarioParameters.MaxReplicas; node++)
+        {
+            DueOf(node).AtS = double.PositiveInfinity;
+        }
+
         _s.Outcome = default;
         _s.Best.Reset();
         _s.NowS = _s.HeadEntries = 0;
@@ -118,7 +123,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             : _s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes;
         _s.Wal.Begin(ref _s, _s.Parameters.WriteRatePerS);
         _s.PacingNodes = 0;
-        _s.Full = _s.Slowed = false;
+        _s.Full = _s.Slowed = _s.HadSlowSpike = false;
         if (Rules.WatchesForNeed)
         {
             _s.AbsentAreNeeded = _s.HasJustRefused = false;
@@ -240,7 +245,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Settle()
     {
-        if (TScope.AllRules && Rules.EstablishesEpochs && _s.Role.IsEstablishing)
+        if (TScope.Failovers && Rules.EstablishesEpochs && _s.Role.IsEstablishing)
         {
             Establish();
         }
@@ -280,6 +285,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             WatchProgress();
         }
 
+        if (TScope.Failovers && (_s.DirtyNodes & Only(Primary)) != 0)
+        {
+            SchedulePrimary();
+        }
+
         if (_s.VolumeDirty)
         {
             ScheduleVolume();
@@ -309,11 +319,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
         else
         {
-            // From node 0, not FirstNode: scheduling the primary sets its own events.
-            for (var node = 0; node <= LastNode; node++)
+            for (var touched = _s.DirtyNodes; touched != 0; touched = RestOf(touched))
             {
-                first = Due.Earlier(first, ScheduleIfTouched(node));
+                var node = FirstOf(touched);
+                DueOf(node) = Schedule(node, ref ReplicaAt(node));
             }
+
+            first = Due.Earliest(_s.DueTimes.All);
         }
 
         _s.DirtyNodes = 0;

@@ -20,7 +20,7 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     private const int _possibleGroups = 1 << 11;
 
     /// <summary>Takes the place of the scope in the groups of scenarios that lose a primary.</summary>
-    private const int _failoverGroups = (int)Scope.Full + 1;
+    private const int _failoverGroups = (int)Scope.Failover + 1;
 
     /// <summary>About as many as fit the two cache lines that every trial prefetches.</summary>
     private const int _faultsAlwaysFetched = 4;
@@ -171,7 +171,8 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         }
 
         bool copyFillsDevice = bytesPerS * p.VolumeBytes > p.WalCapacityBytes * p.RebuildRateBytesPerS;
-        return (ushort)(((int)scope << 9) | Bit(weather.Outages > 1, 8) | Bit(replayGains, 7) | Bit(exceedsRetention, 6)
+        int scopeGroups = Math.Min((int)scope, (int)Scope.Failover);
+        return (ushort)((scopeGroups << 9) | Bit(weather.Outages > 1, 8) | Bit(replayGains, 7) | Bit(exceedsRetention, 6)
             | Bit(copyFillsDevice, 5) | Bit(weather.Burst, 4) | Bit(weather.Restarted, 3) | Bit(weather.AddressChanged, 2)
             | Bit(weather.FirstOutageS > p.BarrierTimeoutS, 1) | Bit(weather.FirstOutageS > p.ControlCycleS, 0));
 

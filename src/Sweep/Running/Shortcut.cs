@@ -68,7 +68,7 @@ internal sealed class Shortcut
     }
 
     /// <summary>What to run a trial under.</summary>
-    public ProtocolVersion RulesIn(Scope scope) => scope == Scope.Full ? _rules : _withoutFailover;
+    public ProtocolVersion RulesIn(Scope scope) => scope >= Scope.Failover ? _rules : _withoutFailover;
 
     /// <summary>A trial's outcome: its twin's if that must be the same, and otherwise simulated in <paramref name="state"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -96,7 +96,7 @@ internal sealed class Shortcut
     public bool CanCopy(in Scenario own, Scope scope, ScenarioBatch batch, in DrawnScenario drawn) => _difference switch
     {
         Difference.Unknown => false,
-        Difference.Failovers => scope != Scope.Full,
+        Difference.Failovers => scope < Scope.Failover,
         Difference.RulesOfV23 => Unreached.RulesOfV23(in own, scope, in batch.OutcomeAt(drawn.Place, Twin)),
         Difference.RulesOfV22 => Unreached.RulesOfV22(in own, scope, in batch.OutcomeAt(drawn.Place, Twin)),
         _ => Unreached.Retentions(in own, scope, in batch.ScenarioOf(in drawn).Parameters, in batch.OutcomeAt(drawn.Place, Twin)),

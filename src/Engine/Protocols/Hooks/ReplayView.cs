@@ -61,12 +61,16 @@ public readonly ref struct ReplayView
     public bool OthersReplay { get; init; }
 
     /// <summary>What hook 3 would see of a rebuild with a usable base, if it were ordered now and no writes waited.</summary>
-    public RebuildView Rebuild => RebuildView.Of(in Limits, OfferedRatePerS, CopyBytes, baseIsVersionCorrect: true) with
+    public RebuildView Rebuild
     {
-        ReplayRatePerS = ReplayRatePerS,
-        CanFollowWrites = CanFollowWrites,
-        OthersReplay = OthersReplay,
-    };
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => RebuildView.Of(in Limits, OfferedRatePerS, CopyBytes, baseIsVersionCorrect: true) with
+        {
+            ReplayRatePerS = ReplayRatePerS,
+            CanFollowWrites = CanFollowWrites,
+            OthersReplay = OthersReplay,
+        };
+    }
 
     /// <summary>Rate of this replay now, in entries per second.</summary>
     public required double ReplayRatePerS { get; init; }

@@ -6,9 +6,10 @@ namespace WalSweep.Engine;
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Call before anything that can end the primary's heartbeats. Until then, their LSN follows from the head.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void NoteHeartbeat()
     {
-        if (TScope.AllRules && Rules.ReadsHeartbeats)
+        if (TScope.Failovers && Rules.ReadsHeartbeats)
         {
             _s.HeartbeatLsn = _s.HeartbeatLsnAt(_s.NowS);
         }

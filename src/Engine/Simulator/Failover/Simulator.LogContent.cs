@@ -27,6 +27,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>Brings the primary's log up to date.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ExtendPrimary()
     {
         if (_s.Role.Runs)
@@ -49,7 +50,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void FollowContent(int node, double lastLsn)
     {
         // Entries from stale primaries come first, and displace the primary's at the same LSNs.
-        _s.JoinStaleStreams(node, ref _s.Contents[node]);
+        if (StaleNodes != 0)
+        {
+            _s.JoinStaleStreams(node, ref _s.Contents[node]);
+        }
+
         ExtendPrimary();
         _s.Contents[node].HeldLsn = _s.Contents[node].LastLsn;
         _s.Contents[node].Follow(in _s.Contents[Primary], lastLsn);

@@ -19,7 +19,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.StaleFraction = 0;
         _s.PayloadMarkLsn = double.NegativeInfinity;
         _s.BaseNewer = _s.HasRefusedRebuild = _s.HadTwoPrimaries = false;
-        if (TScope.AllRules)
+        if (TScope.Failovers)
         {
             _s.HeartbeatLsn = Rules.ReadsHeartbeats ? 0 : double.NaN;
         }
@@ -75,7 +75,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         _s.PrimaryAtS = atS;
         _s.PrimaryRank = rank;
-        ScheduleVolume();
+        _s.DirtyNodes &= ~Only(Primary);
+        _s.VolumeDirty = true;
     }
 
     private void ApplyPrimaryFault(in Fault fault, ref Replica primary)
@@ -221,6 +222,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>Offers the primary the clients' writes, without those that go to stale primaries.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void TakeClients()
     {
         var offeredPerS = Serves ? _s.ClientsPerS * (1 - _s.StaleFraction) : 0;
@@ -258,6 +260,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>After a node's fault: updates the lease, informs a replaced primary, and lets a failover ask for reports again.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void UpdateContact(int node, ref Replica replica)
     {
         if (_s.Role.TryAskAgain(_s.NowS))
@@ -275,6 +278,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void UpdateLease(in Replica primary)
     {
         var isLost = _s.Role.IsLost;

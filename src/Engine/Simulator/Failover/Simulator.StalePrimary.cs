@@ -147,6 +147,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>The last entry of a node's log, including what it has received from stale primaries that it follows.</summary>
     private double LastLsnOf(int node)
     {
+        if (StaleNodes == 0)
+        {
+            return _s.Contents[node].LastLsn;
+        }
+
         var content = _s.Contents[node];
         _s.JoinStaleStreams(node, ref content);
         return content.LastLsn;

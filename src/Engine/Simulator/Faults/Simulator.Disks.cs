@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static bool IsBlank(in Replica replica) => TScope.AllRules && replica.Blank;
+    private static bool IsBlank(in Replica replica) => TScope.Failovers && replica.Blank;
 
     /// <summary>How many copies of the acknowledged writes the primary has: 1, or 0 once its disk is lost.</summary>
     private int PrimaryCopies

@@ -24,7 +24,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             }
 
             Touch(Only(node));
-            if (IsPrimary(node) || (TScope.AllRules && _s.ContactMatters))
+            if (IsPrimary(node) || (TScope.Failovers && _s.ContactMatters))
             {
                 ApplyFaultInFailover(in fault, ref ReplicaAt(node));
                 return;
@@ -89,7 +89,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 replica.ProcessDownSinceS = _s.NowS;
                 replica.Set(Hindrances.ProcessDown, on: true);
                 break;
-            case FaultKind.DiskLoss when TScope.AllRules:
+            case FaultKind.DiskLoss when TScope.Failovers:
                 LoseReplicaDisk(node, ref replica);
                 break;
             case FaultKind.LinkUp:
@@ -189,6 +189,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         // If one slow leg exceeds the timeout, an acknowledgement in flight is already late. Otherwise the next message is late only if the
         // spike delays both legs.
         _s.CommitDirty |= replica.State == ReplicaState.InSync;
+        _s.HadSlowSpike = true;
         replica.SecondWayDecides = _s.RoundTripS + extraS <= _s.Parameters.BarrierTimeoutS;
         ExpectOverdue(ref replica, replica.SecondWayDecides ? _s.NowS : _s.NowS - _s.Parameters.LatencyS - _s.Parameters.FsyncS);
     }

@@ -37,7 +37,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void CloseHollow(ref Replica replica)
     {
-        if (TScope.AllRules && replica.HollowSinceLsn < double.PositiveInfinity)
+        if (TScope.Failovers && replica.HollowSinceLsn < double.PositiveInfinity)
         {
             replica.Hollow =
                 replica.Hollow.HullWith(new(replica.HollowSinceLsn, Branchless.Min(_s.PayloadMarkLsn, Math.Floor(replica.Position.Value))));

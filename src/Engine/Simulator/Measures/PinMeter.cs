@@ -73,6 +73,7 @@ internal struct PinMeter
     }
 
     /// <summary>Integrates the pin that is furthest behind throughout; false if the pins cross.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryAddFurthest(in TrialState trial, int pins, double lengthS)
     {
         var (excess, excessAfter) = (0.0, 0.0);
@@ -158,7 +159,7 @@ internal struct PinMeter
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ref readonly Replica FirstOf(in TrialState trial, int pins) =>
-        ref Unsafe.Add(ref Unsafe.As<Replicas, Replica>(ref Unsafe.AsRef(in trial.Replicas)), (uint)BitOperations.TrailingZeroCount(pins));
+        ref trial.Replicas.Unchecked(BitOperations.TrailingZeroCount(pins));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly (double Excess, double GrowsPerS) ExcessOf(in TrialState trial, in Replica replica)

@@ -26,7 +26,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private double ExposedSeconds(double lengthS)
     {
         var missing = _s.PromisedCopies - _s.Live - PrimaryCopies;
-        if (TScope.AllRules && missing > _s.ReplicaCount)
+        if (TScope.Failovers && missing > _s.ReplicaCount)
         {
             return lengthS;
         }
@@ -58,7 +58,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         if (replica.Live || !replica.DiskValid
-            || (TScope.AllRules && (replica.State == ReplicaState.Primary || replica.WholeUpToLsn < double.PositiveInfinity)))
+            || (TScope.Failovers && (replica.State == ReplicaState.Primary || replica.WholeUpToLsn < double.PositiveInfinity)))
         {
             return double.PositiveInfinity;
         }

@@ -6,8 +6,11 @@ namespace WalSweep.Engine;
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>A new primary can tell where a log agrees with its own only if no stale primary writes, and tails are truncated.</summary>
-    private readonly bool TakesOverReservations =>
-        Rules.ReservesToBreakEven && Rules.TruncatesDivergentTail && Rules.Fencing == FencingRule.AtLeaseExpiry;
+    private readonly bool TakesOverReservations
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Rules.ReservesToBreakEven && Rules.TruncatesDivergentTail && Rules.Fencing == FencingRule.AtLeaseExpiry;
+    }
 
     /// <summary>Replaces the settings that the rules decide themselves.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -12,6 +12,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>The round trip of a barrier sent now.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double RoundTripS(in Replica replica) => !HasSpikes ? _s.RoundTripS
         : ScenarioParameters.RoundTripS(_s.Parameters.LatencyS + replica.ExtraAtS(_s.NowS), _s.Parameters.FsyncS);
 

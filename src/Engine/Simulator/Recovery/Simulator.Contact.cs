@@ -49,13 +49,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 : new(replica.OverdueAtS, EventOrder.TimerRank(EventKind.AcknowledgementOverdue, node));
         }
 
-        if (IsPrimary(node))
-        {
-            // The primary's events are scheduled with the volume's.
-            SchedulePrimary();
-            return Due.Never;
-        }
-
         if (MayHaveStaleAddress && replica.Stage == SessionStage.None)
         {
             CountStaleProbes(node, ref replica);

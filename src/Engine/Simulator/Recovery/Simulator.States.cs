@@ -75,13 +75,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             _s.CommitDirty = true;
         }
 
-        if (TScope.AllRules && live)
+        if (TScope.Failovers && live)
         {
             replica.Blank = false;
         }
 
         replica.Live = live;
-        _s.Live += TScope.AllRules && replica.IsHollow ? 0 : live ? 1 : -1;
+        _s.Live += TScope.Failovers && replica.IsHollow ? 0 : live ? 1 : -1;
         Touch(Only(node));
     }
 }

@@ -8,7 +8,7 @@ namespace WalSweep.Engine;
 /// </summary>
 public struct LogContent
 {
-    private Parts _parts;
+    private Slots<Parts, Part> _parts;
 
     /// <summary>How many parts it has.</summary>
     public int Count { get; private set; }
@@ -32,6 +32,7 @@ public struct LogContent
     /// <summary>The last entry before the latest stream from a primary. A crash never truncates the log below it.</summary>
     internal double HeldLsn { get; set; }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly Stretch EntriesOf(int term)
     {
         for (var index = 0; index < Count; index++)
@@ -66,19 +67,20 @@ public struct LogContent
     }
 
     /// <summary>Appends entries of a term up to an LSN; does nothing if that is not beyond the last entry.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Add(int term, double lastLsn)
     {
-        if (!(lastLsn > LastLsn))
+        var count = Count;
+        if (count > 0 && _parts[count - 1].Term == term)
         {
-            return;
+            ref var last = ref _parts[count - 1];
+            last.LastLsn = Branchless.Max(lastLsn, last.LastLsn);
         }
-
-        if (Count == 0 || _parts[Count - 1].Term != term)
+        else if (lastLsn > LastLsn)
         {
-            Count++;
+            _parts[count] = new Part { Term = term, LastLsn = lastLsn };
+            Count = count + 1;
         }
-
-        _parts[Count - 1] = new Part { Term = term, LastLsn = lastLsn };
     }
 
     /// <summary>Appends a stale primary's entries up to an LSN, unless the log already ends in a newer term.</summary>
@@ -96,6 +98,7 @@ public struct LogContent
     }
 
     /// <summary>Appends another log's entries beyond the last entry here, up to an LSN.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Follow(in LogContent source, double lastLsn)
     {
         for (var index = 0; index < source.Count && LastLsn < lastLsn; index++)
@@ -118,6 +121,7 @@ public struct LogContent
     }
 
     /// <summary>The largest LSN up to which two logs have the same entries.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly double AgreesUpTo(in LogContent other)
     {
         var upTo = double.NegativeInfinity;
@@ -135,7 +139,7 @@ public struct LogContent
     /// The largest LSN up to which this log shows the same epochs as a primary's. Beyond the primary's last entry, its
     /// present epoch counts as the same.
     /// </summary>
-    internal readonly double ShowsEpochsUpTo(in LogContent primary, int primaryEpoch, in Terms terms)
+    internal readonly double ShowsEpochsUpTo(in LogContent primary, int primaryEpoch, in Slots<Terms, Term> terms)
     {
         var upTo = double.NegativeInfinity;
         for (int mine = 0, theirs = 0; mine < Count;)

@@ -53,7 +53,7 @@ internal struct HeadHistory
     /// <summary>One for each number of trailing zero bits that a motion's number can have.</summary>
     private const int _olderCapacity = 33;
 
-    private Motions _motions;
+    private Slots<Motions, Motion> _motions;
     private int _count;
     private OlderMotions _older;
 
@@ -129,7 +129,7 @@ internal struct HeadHistory
     internal void CopyFrom(in HeadHistory other)
     {
         _count = other._count;
-        other._motions[..Math.Min(_count, _capacity)].CopyTo(_motions);
+        other._motions.All[..Math.Min(_count, _capacity)].CopyTo(_motions.All);
         if (_count > _capacity)
         {
             _older = other._older;

@@ -49,6 +49,7 @@ internal struct PrimaryRole
     public readonly double UnservedForS(double nowS) => Serves ? 0 : nowS - _unservedSinceS;
 
     /// <returns>The length of the pause that ends.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public double Serve(double nowS)
     {
         var pauseS = UnservedForS(nowS);
@@ -56,6 +57,7 @@ internal struct PrimaryRole
         return pauseS;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Pause(double nowS) => (_unservedSinceS, Serves) = (Serves ? nowS : _unservedSinceS, false);
 
     /// <summary>The lease has run out. The caller must also <see cref="Pause"/> it, as for a crash.</summary>
@@ -73,6 +75,7 @@ internal struct PrimaryRole
 
     /// <summary>After a node's fault, a failover that found nobody is worth another try.</summary>
     /// <returns>Whether one was waiting for that.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryAskAgain(double nowS)
     {
         var waits = IsLost && AskFromS == double.PositiveInfinity;

@@ -33,6 +33,7 @@ internal struct Term
     /// <summary>The commit with which it began.</summary>
     internal double CommittedBeforeLsn;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Term Begin(double startLsn, int epoch, double committedLsn) => new()
     {
         StartLsn = startLsn,
@@ -66,12 +67,14 @@ internal readonly record struct Stretch(double AfterLsn, double LastLsn)
     public double Entries => Branchless.Max(0, LastLsn - AfterLsn);
 
     /// <summary>The smallest stretch that contains both.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Stretch HullWith(Stretch other) =>
         !(Entries > 0) ? other
         : !(other.Entries > 0) ? this
         : new(Branchless.Min(AfterLsn, other.AfterLsn), Branchless.Max(LastLsn, other.LastLsn));
 
     /// <summary>Counts its entries outside (afterLsn, lastLsn].</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public double EntriesOutside(double afterLsn, double lastLsn)
     {
         if (!(Entries > 0) || afterLsn >= lastLsn)
@@ -90,7 +93,7 @@ internal struct Stretches
     /// <summary>One for each node.</summary>
     private const int _capacity = ScenarioParameters.MaxReplicas + 1;
 
-    private Items _items;
+    private Slots<Items, Stretch> _items;
     private int _count;
 
     [InlineArray(_capacity)]

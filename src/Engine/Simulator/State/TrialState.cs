@@ -40,7 +40,7 @@ public partial struct TrialState
     internal PrimaryRole Role;
 
     internal int NextFault;
-    internal DueTimes DueTimes;
+    internal Slots<DueTimes, Due> DueTimes;
     internal bool ControlPlaneDown;
     internal double ControlPlaneSinceS;
 
@@ -92,6 +92,9 @@ public partial struct TrialState
     internal int Replaying;
     internal int Copying;
 
+    // Only a spike can make the acknowledgement of a live replica overdue. Until one has, nobody needs to look for such replicas.
+    internal bool HadSlowSpike;
+
     // For protocols that watch for need: whether replicas that are out of sync are needed, and whether this event refused a rebuild.
     internal bool AbsentAreNeeded;
     internal bool HasJustRefused;
@@ -132,11 +135,11 @@ public partial struct TrialState
     // Beyond 2 kB the runtime checks a reference before each access, so what is large comes last.
     internal Outcome Outcome;
     internal BestRecovery Best;
-    internal Replicas Replicas;
+    internal Slots<Replicas, Replica> Replicas;
     internal HeadHistory Head;
-    internal Terms Terms;
-    internal LogContents Contents;
-    internal StalePrimaries Stale;
+    internal Slots<Terms, Term> Terms;
+    internal Slots<LogContents, LogContent> Contents;
+    internal Slots<StalePrimaries, StalePrimary> Stale;
     internal OldDataByNode OldData;
 
     // Only observers need this, so it comes after the rest.
@@ -275,6 +278,26 @@ internal struct Due(double atS, int rank)
     /// <summary>On a tie, the lower rank wins.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Due Earlier(Due one, Due other) => other.AtS <= one.AtS && (other.AtS < one.AtS || other.Rank < one.Rank) ? other : one;
+
+    /// <summary>The same for all nodes. It has no branches, which the CPU could not predict.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Due Earliest(ReadOnlySpan<Due> nodes)
+    {
+        var atS = Branchless.Min(Branchless.Min(nodes[0].AtS, nodes[1].AtS), Branchless.Min(nodes[2].AtS, nodes[3].AtS));
+        atS = Branchless.Min(atS, nodes[4].AtS);
+        var rank = Vector128.Min(nodes[0].RankIfAt(atS), nodes[1].RankIfAt(atS));
+        rank = Vector128.Min(rank, Vector128.Min(nodes[2].RankIfAt(atS), nodes[3].RankIfAt(atS)));
+        rank = Vector128.Min(rank, nodes[4].RankIfAt(atS));
+        return new(atS, (int)rank.ToScalar());
+    }
+
+    /// <summary>In the first lane: the rank, or the largest number if this is due later.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly Vector128<uint> RankIfAt(double timeS)
+    {
+        var isLater = Vector128.LessThan(Vector128.CreateScalarUnsafe(timeS), Vector128.CreateScalarUnsafe(AtS));
+        return Vector128.CreateScalarUnsafe((uint)Rank) | isLater.AsUInt32();
+    }
 }
 
 /// <summary>The next event, by node.</summary>

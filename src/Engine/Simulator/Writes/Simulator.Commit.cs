@@ -36,11 +36,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             return;
         }
 
-        var acknowledging = 0;
-        for (var node = FirstNode; node <= LastNode; node++)
+        var acknowledging = _s.LiveInSync;
+        for (var node = FirstNode; _s.HadSlowSpike && node <= LastNode; node++)
         {
             ref readonly var replica = ref ReplicaAt(node);
-            acknowledging += Unsafe.BitCast<bool, byte>(replica.State == ReplicaState.InSync & replica.Live & !replica.ExpectsOverdue);
+            acknowledging -= Unsafe.BitCast<bool, byte>(replica.State == ReplicaState.InSync & replica.Live & replica.ExpectsOverdue);
         }
 
         var committing = acknowledging >= RequiredAcknowledgements;
@@ -96,6 +96,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// The position of the commit's pin. It is clamped because a trial can start with more uncommitted WAL than fits the device, and a new
     /// primary has nothing older than its base.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double UncommittedFromLsn() =>
         Branchless.Max(Branchless.Max(_s.Commit.Lsn, _s.HeadEntries - _s.CapacityEntries), ReplicaAt(Primary).BaseLsn);
 
@@ -226,53 +227,42 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ScheduleVolume()
     {
-        _s.VolumeAtS = double.PositiveInfinity;
+        var (atS, rank) = (double.PositiveInfinity, _s.VolumeRank);
         if (!Committing && !Blocked)
         {
-            _s.VolumeAtS = CrossingS(_s.Commit.Lsn + _s.UncommittedEntries - _s.HeadEntries, HeadRatePerS);
-            _s.VolumeRank = EventOrder.VolumeRank(EventKind.HeadBlocked);
+            atS = CrossingS(_s.Commit.Lsn + _s.UncommittedEntries - _s.HeadEntries, HeadRatePerS);
+            rank = EventOrder.VolumeRank(EventKind.HeadBlocked);
         }
 
         if (PinnedReplicas != 0)
         {
             // If committing or blocked, nothing is scheduled yet, so skip a comparison that the CPU cannot predict.
             var fullAtS = DeviceIsFull ? NextHolderS() : DeviceFullS();
-            if (Committing || Blocked || fullAtS < _s.VolumeAtS)
+            if (Committing || Blocked || fullAtS < atS)
             {
-                _s.VolumeAtS = fullAtS;
-                _s.VolumeRank = EventOrder.VolumeRank(EventKind.WalFull);
+                atS = fullAtS;
+                rank = EventOrder.VolumeRank(EventKind.WalFull);
             }
         }
 
         if (MaySlowWrites && (_s.Slowed || PinnedReplicas != 0))
         {
-            var slowAtS = SlowingChangesS();
-            if (slowAtS < _s.VolumeAtS)
-            {
-                _s.VolumeAtS = slowAtS;
-                _s.VolumeRank = EventOrder.VolumeRank(EventKind.WalSlow);
-            }
+            Consider(SlowingChangesS(), EventOrder.VolumeRank(EventKind.WalSlow), ref atS, ref rank);
         }
 
-        if (SyncsAtTimes && _s.NextSyncS < _s.VolumeAtS)
+        if (SyncsAtTimes)
         {
-            _s.VolumeAtS = _s.NextSyncS;
-            _s.VolumeRank = EventOrder.VolumeRank(EventKind.Synced);
+            Consider(_s.NextSyncS, EventOrder.VolumeRank(EventKind.Synced), ref atS, ref rank);
         }
 
-        if (_s.RateKnownAtS < _s.VolumeAtS)
-        {
-            _s.VolumeAtS = _s.RateKnownAtS;
-            _s.VolumeRank = EventOrder.VolumeRank(EventKind.RateLearned);
-        }
-
-        if (TScope.AllRules && _s.PrimaryAtS < _s.VolumeAtS)
+        Consider(_s.RateKnownAtS, EventOrder.VolumeRank(EventKind.RateLearned), ref atS, ref rank);
+        if (TScope.Failovers)
         {
             // On a tie, volume events come first.
-            _s.VolumeAtS = _s.PrimaryAtS;
-            _s.VolumeRank = _s.PrimaryRank;
+            Consider(_s.PrimaryAtS, _s.PrimaryRank, ref atS, ref rank);
         }
 
+        (_s.VolumeAtS, _s.VolumeRank) = (atS, rank);
         if (TScope.AllRules && WatchesInFlight)
         {
             _s.OtherVolumeDue = new(_s.VolumeAtS, _s.VolumeRank);
