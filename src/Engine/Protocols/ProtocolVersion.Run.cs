@@ -19,6 +19,13 @@ public abstract partial class ProtocolVersion
     /// <summary>Begins a <see cref="PausingTrial"/>.</summary>
     internal abstract void Start(in ScenarioParameters parameters, ref TrialState state);
 
+    /// <summary>Begins one for a <see cref="SequenceSearch"/>. It takes only a search's faults, and may skip the measures.</summary>
+    internal void StartSearched(in ScenarioParameters parameters, ref TrialState state)
+    {
+        Start(in parameters, ref state);
+        state.HasSearchScope = Scopes.Of(new Scenario(in parameters, [])) != Scope.Full;
+    }
+
     /// <summary>Runs a <see cref="PausingTrial"/> until its next pause.</summary>
     internal abstract void Continue(ReadOnlySpan<Fault> faults, ref TrialState state);
 
@@ -120,8 +127,17 @@ public abstract partial class ProtocolVersion
             Simulator<TRules, PausingScope, NoObserver>.Start(in parameters, ref state);
         }
 
-        internal override void Continue(ReadOnlySpan<Fault> faults, ref TrialState state) =>
-            Simulator<TRules, PausingScope, NoObserver>.Continue(faults, ref state);
+        internal override void Continue(ReadOnlySpan<Fault> faults, ref TrialState state)
+        {
+            if (state.HasSearchScope)
+            {
+                Simulator<TRules, SearchScope, NoObserver>.Continue(faults, ref state);
+            }
+            else
+            {
+                Simulator<TRules, PausingScope, NoObserver>.Continue(faults, ref state);
+            }
+        }
 
         internal override void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer)
         {

@@ -1,15 +1,16 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace WalSweep.Engine;
 
 /// <summary>
-/// A 128-bit hash of a list of numbers: NH, from Black et al., "UMAC: Fast and Secure Message Authentication". For random keys, two lists
-/// of the same length collide with a probability of at most 2⁻⁶⁴.
+/// A 128-bit hash of a list of numbers: NH, from Black et al., "UMAC: Fast and Secure Message Authentication", without the carries between
+/// its halves. For random keys, two lists of n numbers collide with a probability of at most n · 2⁻⁶⁴.
 /// </summary>
 internal struct Fingerprint
 {
     /// <summary>Enough for a trial with the most terms.</summary>
-    private static readonly ulong[] _keys = Keys(4096);
+    private static readonly (ulong One, ulong Other)[] _keys = [.. Enumerable.Range(0, 2048).Select(KeysOf)];
 
     private int _used;
     private ulong _low, _high;
@@ -17,6 +18,7 @@ internal struct Fingerprint
     public readonly StateHash Value => new(_low, _high);
 
     /// <summary>Makes every bit of the result depend on all bits of a number (the finaliser of SplitMix64).</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Mix(ulong bits)
     {
         bits = (bits ^ (bits >> 30)) * 0xBF58476D1CE4E5B9;
@@ -27,11 +29,13 @@ internal struct Fingerprint
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(double one, double other)
     {
-        var high = Math.BigMul(
-            BitConverter.DoubleToUInt64Bits(one) + _keys[_used], BitConverter.DoubleToUInt64Bits(other) + _keys[_used + 1], out var low);
-        _low += low;
-        _high += high + (_low < low ? 1UL : 0);
-        _used += 2;
+        ref readonly var keys = ref _keys[_used++];
+        var first = BitConverter.DoubleToUInt64Bits(one) + keys.One;
+        var second = BitConverter.DoubleToUInt64Bits(other) + keys.Other;
+
+        // Multiplying twice is faster than the low half of BigMul, which comes back through memory.
+        _low += first * second;
+        _high += Bmi2.X64.IsSupported ? Bmi2.X64.MultiplyNoFlags(first, second) : Math.BigMul(first, second, out _);
     }
 
     /// <summary>Packs up to eight flags into a number.</summary>
@@ -39,8 +43,17 @@ internal struct Fingerprint
     public static int Flags(bool a, bool b, bool c, bool d = false, bool e = false, bool f = false, bool g = false, bool h = false) =>
         (a ? 1 : 0) | (b ? 2 : 0) | (c ? 4 : 0) | (d ? 8 : 0) | (e ? 16 : 0) | (f ? 32 : 0) | (g ? 64 : 0) | (h ? 128 : 0);
 
-    private static ulong[] Keys(int count) => [.. Enumerable.Range(1, count).Select(number => Mix((ulong)number * 0x9E3779B97F4A7C15))];
+    private static (ulong, ulong) KeysOf(int pair) => (KeyOf((2 * pair) + 1), KeyOf((2 * pair) + 2));
+
+    private static ulong KeyOf(int number) => Mix((ulong)number * 0x9E3779B97F4A7C15);
 }
 
 /// <summary>The value of a <see cref="Fingerprint"/>. It is no UInt128, because .NET 10 cannot precompile methods that use one.</summary>
-internal readonly record struct StateHash(ulong Low, ulong High);
+internal readonly record struct StateHash(ulong Low, ulong High)
+{
+    /// <summary>Whether it is the default, which stands for no state. Precompiled code calls a comparer for <c>==</c>.</summary>
+    public bool IsNone => (Low | High) == 0;
+
+    /// <summary>Its place in a table of 2 to this power entries.</summary>
+    public int PlaceIn(int sizeBits) => (int)(Fingerprint.Mix(Low + High) >> (64 - sizeBits));
+}

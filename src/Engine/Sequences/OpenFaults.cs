@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>The kinds of fault that a sequence may contain. Each includes the step that ends it.</summary>
@@ -34,6 +36,7 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
         return open;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public OpenFaults After(in Fault step) => step.Kind switch
     {
         FaultKind.LinkDown or FaultKind.LinkUp => this with { LinksDown = LinksDown ^ (1 << step.Node) },

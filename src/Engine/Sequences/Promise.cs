@@ -140,6 +140,7 @@ internal struct SequenceCounts
     }
 
     /// <summary>Counts one sequence, given what <see cref="Promises.BrokenIn"/> says of it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(int broken)
     {
         Sequences++;

@@ -13,8 +13,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     /// <summary>Copying, hashing and judging a trial take about as long as this many events.</summary>
     private const int _workOfSequence = 25;
 
-    /// <summary>Most of these states are met again soon, so a table that fits the processor's cache is enough.</summary>
-    private readonly SeenStates _seenRepaired = new(sizeBits: 14);
+    private readonly SeenEndings _seenEndings = new();
 
     /// <summary>The trial after each number of steps.</summary>
     private readonly TrialState[] _trials = new TrialState[SequenceSpace.MostSteps + 1];
@@ -59,7 +58,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     private void Replay(SequenceSpace space, ReadOnlySpan<Fault> sequence)
     {
         ref var trial = ref _trials[sequence.Length];
-        space.Version.Start(in space.Parameters, ref trial);
+        space.Version.StartSearched(in space.Parameters, ref trial);
         PausingTrial.Continue(space.Version, sequence, sequence.IsEmpty ? 0 : sequence[^1].TimeS, ref trial);
     }
 
@@ -98,20 +97,21 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     {
         ref var trial = ref _trials[length];
         var state = StateOf(in trial, atS, _job.Length - length, open.LostDisks);
-        if (TryRecall(seenBeforeStep, state, in trial, out var found, out var mostEvents) && !HasWantedExample(in found, open))
+        if (TryRecall(state, in trial, out var found, out var mostEvents) && !HasWantedExample(in found, open))
         {
             counts.Add(in found);
             return mostEvents;
         }
 
         (found, mostEvents) = (default, trial.Outcome.Events);
+        var repairS = _job.Space.AfterWaitS(atS);
         foreach (ref readonly var step in open.Steps(_job.Space, atS, trial.PrimaryNode, _steps.AsSpan(length * OpenFaults.MostSteps)))
         {
             (_timeline[length], _length) = (step, length + 1);
             _trials[length + 1].CopyFrom(in trial);
             if (length + 1 == _job.Length)
             {
-                mostEvents = Math.Max(mostEvents, Finish(open.After(in step), ref found));
+                mostEvents = Math.Max(mostEvents, Finish(open.After(in step), repairS, ref found));
             }
             else
             {
@@ -120,52 +120,63 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
             }
         }
 
-        Remember(seenBeforeStep, state, in found, trial.Outcome.Events, mostEvents);
+        Remember(state, in found, trial.Outcome.Events, mostEvents);
         counts.Add(in found);
         return mostEvents;
     }
 
     /// <summary>Applies the last step, repairs everything, and judges how the trial ends.</summary>
-    private int Finish(OpenFaults open, ref SequenceCounts counts)
+    private int Finish(OpenFaults open, double repairS, ref SequenceCounts counts)
     {
         var length = _job.Length;
         ref var trial = ref _trials[length];
         _job.Work += _workOfSequence;
-        var repairS = _job.Space.AfterWaitS(_timeline[length - 1].TimeS);
         var faults = _timeline.AsSpan(length - 1, 1 + open.Repairs(repairS, _timeline.AsSpan(length)));
 
         // A pause beyond the horizon would look like a fault that is still due.
         Continue(faults, repairS <= _job.Space.Parameters.HorizonS ? repairS : double.PositiveInfinity, ref trial);
-        var state = StateOf(in trial, repairS, stepsLeft: 0, lostDisks: 0);
-        if (!TryRecall(_seenRepaired, state, in trial, out var found, out var events))
+        var (broken, events) = EndingOf(ref trial, repairS);
+        if ((ExamplesIn(broken & Promises.All, open) & _missing) is not 0 and var examples)
         {
-            var eventsBefore = trial.Outcome.Events;
-            Continue([], double.PositiveInfinity, ref trial);
-            (found, events) = (default, trial.Outcome.Events);
-            found.Add(Promises.BrokenIn(in trial));
-            Remember(_seenRepaired, state, in found, eventsBefore, events);
+            _job.Report(examples, _timeline.AsSpan(0, length));
+            _missing &= ~examples;
         }
 
-        if (_missing != 0 && (ExamplesIn(in found, open) & _missing) is not 0 and var broken)
-        {
-            _job.Report(broken, _timeline.AsSpan(0, length));
-            _missing &= ~broken;
-        }
-
-        if (found.Undecided > 0)
+        if (Promises.IsUndecided(broken))
         {
             _job.Undecided ??= _timeline[..length];
         }
 
-        counts.Add(in found);
+        counts.Add(broken);
         return events;
     }
 
-    private static int ExamplesIn(in SequenceCounts found, OpenFaults open) =>
-        open.LostDisks == 0 ? found.BrokenPromises | SequenceJob.WithoutLostDisk(found.BrokenPromises) : found.BrokenPromises;
+    /// <summary>Recalls how a trial ends that is paused before its repairs, or else runs it to its end.</summary>
+    private (int Broken, int Events) EndingOf(ref TrialState trial, double repairS)
+    {
+        var state = StateOf(in trial, repairS, stepsLeft: 0, lostDisks: 0);
+        var eventsBefore = trial.Outcome.Events;
+        ref var seen = ref _seenEndings.PlaceOf(state);
+        if (seen.Holds(state) && IsWithinBudget(eventsBefore + seen.Events))
+        {
+            return (seen.Broken, eventsBefore + seen.Events);
+        }
+
+        Continue([], double.PositiveInfinity, ref trial);
+        var (broken, events) = (Promises.BrokenIn(in trial), trial.Outcome.Events);
+        if (IsWithinBudget(events))
+        {
+            seen = new(state, broken, events - eventsBefore);
+        }
+
+        return (broken, events);
+    }
+
+    private static int ExamplesIn(int broken, OpenFaults open) =>
+        open.LostDisks == 0 ? broken | SequenceJob.WithoutLostDisk(broken) : broken;
 
     private bool HasWantedExample(in SequenceCounts found, OpenFaults open) =>
-        (ExamplesIn(in found, open) & _missing) != 0 || (found.Undecided > 0 && _job.Undecided is null);
+        (ExamplesIn(found.BrokenPromises, open) & _missing) != 0 || (found.Undecided > 0 && _job.Undecided is null);
 
     private void Continue(ReadOnlySpan<Fault> faults, double pauseS, ref TrialState trial)
     {
@@ -189,18 +200,20 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     }
 
     /// <summary>The same state can be reached with more events behind it. What was found then holds only within the budget.</summary>
-    private bool TryRecall(SeenStates seen, StateHash state, in TrialState trial, out SequenceCounts found, out int mostEvents)
+    private bool IsWithinBudget(int events) => events < _job.Space.Parameters.EventBudget;
+
+    private bool TryRecall(StateHash state, in TrialState trial, out SequenceCounts found, out int mostEvents)
     {
-        var isSeen = seen.TryFind(state, out found, out var furtherEvents);
+        var isSeen = seenBeforeStep.TryFind(state, out found, out var furtherEvents);
         mostEvents = trial.Outcome.Events + furtherEvents;
-        return isSeen && state != default && mostEvents < _job.Space.Parameters.EventBudget;
+        return isSeen && !state.IsNone && IsWithinBudget(mostEvents);
     }
 
-    private void Remember(SeenStates seen, StateHash state, in SequenceCounts found, int eventsBefore, int mostEvents)
+    private void Remember(StateHash state, in SequenceCounts found, int eventsBefore, int mostEvents)
     {
-        if (state != default && mostEvents < _job.Space.Parameters.EventBudget)
+        if (!state.IsNone && IsWithinBudget(mostEvents))
         {
-            seen.Remember(state, in found, mostEvents - eventsBefore);
+            seenBeforeStep.Remember(state, in found, mostEvents - eventsBefore);
         }
     }
 }

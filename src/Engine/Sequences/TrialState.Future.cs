@@ -43,10 +43,8 @@ public partial struct TrialState
     }
 
     /// <summary>Two trials that add the same numbers keep and break the same promises, whatever steps follow from that time on.</summary>
-    internal readonly void AddFutureTo(ref Fingerprint target, double atS)
+    internal readonly void AddFutureTo(ref Fingerprint print, double atS)
     {
-        // A local stays in registers.
-        var print = target;
         var flags = Fingerprint.Flags(
             Commit.BlocksWrites, Full, ControlPlaneDown, Role.Serves, Role.IsFenced, Commit.Advances, Slowed, HasRefusedRebuild);
         print.Add(atS, flags + (256 * (Primary + (8 * (Wal.Pins + (64 * (PacingNodes + (32 * StaleNodes))))))));
@@ -65,27 +63,25 @@ public partial struct TrialState
             print.Add(DueTimes[node].AtS, DueTimes[node].AtS < double.PositiveInfinity ? DueTimes[node].Rank : 0);
         }
 
-        target = print;
-        Head.AddTo(ref target, sinceS: atS - (2 * RoundTripS));
+        Head.AddTo(ref print, sinceS: atS - (2 * RoundTripS));
         for (var node = 0; node <= ReplicaCount; node++)
         {
-            AddNode(ref target, in Replicas[node], atS);
+            AddNode(ref print, in Replicas[node], atS);
             if (Replicas[node] is { KeptOldData: true, IsRebuild: true })
             {
-                target.Add(OldData[node].Position, OldData[node].BaseLsn);
-                OldData[node].Content.AddTo(ref target, withHeldLsn: TermCount > 1 && atS < Replicas[node].BrokenAtS + Parameters.FsyncS);
+                print.Add(OldData[node].Position, OldData[node].BaseLsn);
+                OldData[node].Content.AddTo(ref print, withHeldLsn: TermCount > 1 && atS < Replicas[node].BrokenAtS + Parameters.FsyncS);
             }
         }
 
-        AddRareParts(ref target, atS);
+        AddRareParts(ref print, atS);
     }
 
     /// <summary>The time that the primary's next timer counts from, other than the end of its lease.</summary>
     private readonly double TimerStartS(double atS) => Role.IsLost ? Branchless.Max(Role.AskFromS, atS) : Role.Runs ? 0 : Role.HeardSinceS;
 
-    private readonly void AddNode(ref Fingerprint target, in Replica node, double atS)
+    private readonly void AddNode(ref Fingerprint print, in Replica node, double atS)
     {
-        var print = target;
         var isPrimary = node.State == ReplicaState.Primary;
         var hasOldData = node.KeptOldData && node.IsRebuild;
         var flags = Fingerprint.Flags(node.Pinned, node.Live, node.Known || isPrimary, node.DiskValid, node.Blank, hasOldData);
@@ -96,7 +92,6 @@ public partial struct TrialState
         if (isPrimary && Outcome.Promotions == 0)
         {
             // The first primary's other fields are set when it is replaced.
-            target = print;
             return;
         }
 
@@ -127,10 +122,9 @@ public partial struct TrialState
             print.Add(mayDelayOrder ? node.NotBeforeS : 0, waitsForOrder ? node.RefusedAtS : 0);
         }
 
-        target = print;
         if (node.HasSession)
         {
-            AddSession(ref target, in node);
+            AddSession(ref print, in node);
         }
     }
 

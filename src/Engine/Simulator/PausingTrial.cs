@@ -54,6 +54,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         state.Begin(in parameters);
         Unsafe.As<TrialState, Simulator<TRules, TScope, NoObserver>>(ref state).Begin([]);
         state.IsPaused = true;
+        state.HasSearchScope = false;
     }
 
     public static void Continue(ReadOnlySpan<Fault> faults, ref TrialState state)
@@ -68,6 +69,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryPause(double nextOfNodesS, ReadOnlySpan<Fault> timeline)
     {
         // A trial that runs out of terms moves NextFaultS to now. That must end it, not pause it.

@@ -24,6 +24,9 @@ internal interface IScope
 
     /// <summary>Whether the trial pauses when its timeline is used up, because more faults may come.</summary>
     static abstract bool Pauses { get; }
+
+    /// <summary>Whether the whole outcome is needed. Otherwise only what <see cref="Promises"/> reads of it is right.</summary>
+    static abstract bool Measures { get; }
 }
 
 /// <summary>Outages of one replica and of the control plane, write rate changes, and harmless spikes on other replicas.</summary>
@@ -36,6 +39,8 @@ internal readonly struct OneFaultyReplicaScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => false;
+
+    public static bool Measures => true;
 }
 
 /// <summary>Adds latency spikes, and outages of either replica, for a volume with two replicas.</summary>
@@ -48,6 +53,8 @@ internal readonly struct TwoReplicasScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => false;
+
+    public static bool Measures => true;
 }
 
 /// <summary>Adds faults of the primary, lost disks and lost payloads, for any volume.</summary>
@@ -60,6 +67,8 @@ internal readonly struct FailoverScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => false;
+
+    public static bool Measures => true;
 }
 
 /// <summary>Every scenario.</summary>
@@ -72,6 +81,8 @@ internal readonly struct FullScope : IScope
     public static bool AllRules => true;
 
     public static bool Pauses => false;
+
+    public static bool Measures => true;
 }
 
 /// <summary>Every scenario, for a <see cref="PausingTrial"/>.</summary>
@@ -84,6 +95,22 @@ internal readonly struct PausingScope : IScope
     public static bool AllRules => true;
 
     public static bool Pauses => true;
+
+    public static bool Measures => true;
+}
+
+/// <summary>The scenarios of <see cref="FailoverScope"/>, for a <see cref="SequenceSearch"/>.</summary>
+internal readonly struct SearchScope : IScope
+{
+    public static bool OneFaultyReplica => false;
+
+    public static bool Failovers => true;
+
+    public static bool AllRules => false;
+
+    public static bool Pauses => true;
+
+    public static bool Measures => false;
 }
 
 /// <summary>Names the scopes. Each covers those before it.</summary>

@@ -355,12 +355,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         var lengthS = untilS - _s.NowS;
-        if (CanStayThrottled && IsThrottled && _s.OfferedPerS > 0)
+        if (TScope.Measures && CanStayThrottled && IsThrottled && _s.OfferedPerS > 0)
         {
             _s.Outcome.BlockedS += (1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS;
         }
 
-        if (CommitsCanRest && _s.Live + PrimaryCopies < _s.PromisedCopies)
+        if (TScope.Measures && CommitsCanRest && _s.Live + PrimaryCopies < _s.PromisedCopies)
         {
             _s.Outcome.ExposedS += Committing ? lengthS : ExposedSeconds(lengthS);
         }

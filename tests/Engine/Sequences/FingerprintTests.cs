@@ -24,7 +24,7 @@ public sealed class FingerprintTests
 
         // They follow from fields that are in it, or only choose between two ways to the same result.
         "HeadMotion", "StaleFraction", "InSync", "LiveInSync", "FailedReplicas", "Replaying", "Copying", "Believed", "FirstNode",
-        "ContactMatters",
+        "ContactMatters", "HadSlowSpike", "HasSearchScope",
 
         // Only faults that a search lacks can change them.
         "PayloadMarkLsn", "BaseNewer", "SpikeStartS", "SpikeEndS", "ExtraS", "AppliesPerS", "Hollow", "HollowSinceLsn", "SecondWayDecides",

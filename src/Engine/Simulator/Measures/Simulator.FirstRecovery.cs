@@ -5,7 +5,8 @@ namespace WalSweep.Engine;
 // docs/model.md §11: episodes, the first recovery, and the best one for the WAL that was kept.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
-    private bool IsFirstRecovery(int node) => node == _s.FirstReplica && !_s.FirstIsOver;
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsFirstRecovery(int node) => TScope.Measures && node == _s.FirstReplica && !_s.FirstIsOver;
 
     private void NoteRebuildCause(int node, Cause cause)
     {
@@ -24,6 +25,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         replica.Attempts = 0;
         replica.StaleRetries = 0;
         replica.SessionEndedS = double.NegativeInfinity;
+        if (!TScope.Measures)
+        {
+            return;
+        }
+
         var isFirst = _s.FirstReplica < 0;
         _s.FirstReplica = isFirst ? node : _s.FirstReplica;
         _s.FirstStreamEndedS = isFirst ? replica.StreamEndedS : _s.FirstStreamEndedS;
@@ -77,7 +83,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void BecomeReachable(int node, ref Replica replica)
     {
         replica.ReachableSinceS = _s.NowS;
-        if (!double.IsNaN(replica.ReachableAgainS))
+        if (!TScope.Measures || !double.IsNaN(replica.ReachableAgainS))
         {
             return;
         }
@@ -203,7 +209,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void FollowBest(double untilS)
     {
-        if (_s.Best.Open)
+        if (TScope.Measures && _s.Best.Open)
         {
             FollowBest(untilS, in _s.HeadMotion, BarrierEntries(HeadRatePerS));
         }

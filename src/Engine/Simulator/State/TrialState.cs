@@ -155,6 +155,7 @@ public partial struct TrialState
     internal double PauseS;
     internal bool IsPaused;
     internal bool AwaitsFault;
+    internal bool HasSearchScope;
 
     // Set only with wrong estimates. Believed is a copy of the parameters, with the rates that hooks see.
     internal double CopyEstimate;
