@@ -120,7 +120,7 @@ internal struct SequenceCounts
     public long OutOfEvents, OutOfTime;
 
     /// <summary>The sequences that broke each promise.</summary>
-    public Slots<PerPromise, long> Broken;
+    public PerPromise Broken;
 
     public readonly long Undecided => OutOfEvents + OutOfTime;
 
