@@ -79,13 +79,6 @@ internal static class CommandLine
     {
         // Parallel loops wrap what their threads throw.
         failure = failure is AggregateException { InnerExceptions.Count: > 0 } several ? several.Flatten().InnerExceptions[0] : failure;
-        if (failure.GetBaseException() is OutOfMemoryException)
-        {
-            errors.WriteLine($"Out of memory: this process may use {NumberText.Bytes(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes)}.");
-            errors.WriteLine("Give it more memory, or run a sweep with fewer --threads. Finished parts are kept.");
-            return ExitCode.Incomplete;
-        }
-
         int code = failure switch
         {
             OtherSweepException => ExitCode.OtherSweep,
@@ -96,6 +89,11 @@ internal static class CommandLine
             OperationCanceledException => ExitCode.Interrupted,
             _ => ExitCode.Internal,
         };
+        if (code == ExitCode.Internal ? MemoryLimit.IsCauseOf(failure) : failure.GetBaseException() is OutOfMemoryException)
+        {
+            return MemoryLimit.Explain(errors);
+        }
+
         errors.WriteLine(Words(failure, code));
         if (Hint(failure, verb) is { } hint)
         {

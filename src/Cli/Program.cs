@@ -10,4 +10,6 @@ CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 // it then leaves the last page of its table of heap regions inaccessible, and a small heap soon uses those regions.
 GCSettings.LatencyMode = GCLatencyMode.Batch;
 FileSizeLimit.LetWritesFail();
-return CommandLine.Run(args, Streams.OfProcess());
+var streams = Streams.OfProcess();
+MemoryLimit.Watch(streams.Messages);
+return CommandLine.Run(args, streams);

@@ -75,6 +75,25 @@ public sealed class MemoryTests(ITestOutputHelper log)
         }
     }
 
+    /// <summary>What fails first depends on the limit, and differs from run to run.</summary>
+    [PosixFact]
+    [Heavy]
+    public void A_limit_on_the_address_space_is_named_in_the_message()
+    {
+        using var folder = new TemporaryFolder();
+        for (int limitMiB = 1700; OperatingSystem.IsLinux() && limitMiB <= 2100; limitMiB += 100)
+        {
+            using var run = Walsweep.StartIn(
+                FormattableString.Invariant($"ulimit -c 0 -v {limitMiB << 10}"),
+                ["run", "regions", "--count", "20k", "--no-report", "--out", folder[$"{limitMiB}"]]);
+
+            int exitCode = run.WaitForExit();
+
+            Assert.DoesNotContain("internal error", run.Errors, StringComparison.Ordinal);
+            Assert.Equal(exitCode == ExitCode.Incomplete, run.Errors.Contains("of address space (ulimit -v)", StringComparison.Ordinal));
+        }
+    }
+
     /// <summary>Runs with a heap limit. The peak covers the whole process, and is 0 if the system does not report it.</summary>
     private static (int ExitCode, long PeakBytes, string Errors) RunWithHeapLimit(long limitMiB, string[] call, int processors = 2)
     {
