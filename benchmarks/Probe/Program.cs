@@ -13,9 +13,9 @@ if (args is [Request.Rows])
     return;
 }
 
-if (args is [Request.TakeTurns, var shortSweep, var results])
+if (args is [Request.TakeTurns, var shortSweep, var failoverSweep, var results])
 {
-    new Turns(ConfigReader.Load(shortSweep), results).Serve();
+    new Turns(ConfigReader.Load(shortSweep), ConfigReader.Load(failoverSweep), results).Serve();
     return;
 }
 

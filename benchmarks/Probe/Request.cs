@@ -6,7 +6,7 @@ internal static class Request
     /// <summary>An argument: print the names of the revision's versions, and <see cref="Check"/> if it has that.</summary>
     public const string Rows = "--rows";
 
-    /// <summary>An argument, followed by a config and a results folder: answer the lines of the input.</summary>
+    /// <summary>An argument, followed by two configs and a results folder: answer the lines of the input.</summary>
     public const string TakeTurns = "--turns";
 
     /// <summary>A line, with the names of the passes: do some work, and print the share of its time that went into compiling.</summary>
@@ -23,4 +23,7 @@ internal static class Request
 
     /// <summary>A line: print the reading of one short sweep.</summary>
     public const string Sweep = "sweep";
+
+    /// <summary>A line: the same for the second config, in which every scenario loses its primary.</summary>
+    public const string FailoverSweep = "failover_sweep";
 }

@@ -15,8 +15,9 @@ namespace WalSweep.Benchmarks.Probe;
 /// take turns on one core.
 /// </summary>
 /// <param name="config">The short sweep. Its first scenarios are also drawn and simulated alone.</param>
-/// <param name="results">The folder of the sweep. It holds the results of the latest one.</param>
-internal sealed class Turns(SweepConfig config, string results) : IProgressSink
+/// <param name="failoverConfig">A short sweep in which every scenario loses its primary.</param>
+/// <param name="results">The folder of both sweeps. It holds the results of the latest one.</param>
+internal sealed class Turns(SweepConfig config, SweepConfig failoverConfig, string results) : IProgressSink
 {
     private const int _passesPerWarmUp = 6;
     private const int _pollMs = 10;
@@ -38,7 +39,8 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
             Console.WriteLine(line.Split(' ') switch
             {
                 [Request.WarmUp, .. var passes] => WarmUp(passes).ToString(CultureInfo.InvariantCulture),
-                [Request.Sweep] => JsonSerializer.Serialize(Sweep()),
+                [Request.Sweep] => JsonSerializer.Serialize(Sweep(line, config)),
+                [Request.FailoverSweep] => JsonSerializer.Serialize(Sweep(line, failoverConfig)),
                 [Request.Check] => JsonSerializer.Serialize(Check()),
                 _ => JsonSerializer.Serialize(Pass(line)),
             });
@@ -70,7 +72,8 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
             WaitForCompiler();
         }
 
-        Sweep();
+        Sweep(Request.FailoverSweep, failoverConfig);
+        Sweep(Request.Sweep, config);
         WaitForCompiler();
         return (JitInfo.GetCompilationTime() - compiling) / clock.Elapsed;
     }
@@ -107,7 +110,7 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
     }
 
     /// <summary>A sweep waits for the disk, so it is measured in CPU time.</summary>
-    private Reading Sweep()
+    private Reading Sweep(string name, SweepConfig sweep)
     {
         if (Directory.Exists(results))
         {
@@ -117,12 +120,12 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
         // Each sweep starts with fresh pages, as in a new process. After a plain collection, the runtime keeps more pages for the revision
         // that allocates more, which then has fewer page faults and looks faster.
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        using var folder = SweepFolder.Open(results, config);
-        var runner = new SweepRunner(folder, new RunOptions { Origin = results, Threads = 1, CreateTally = () => new SweepTally(config) });
+        using var folder = SweepFolder.Open(results, sweep);
+        var runner = new SweepRunner(folder, new RunOptions { Origin = results, Threads = 1, CreateTally = () => new SweepTally(sweep) });
         var audit = runner.Audit();
         var before = Environment.CpuUsage.TotalTime;
         runner.Run(audit, this, CancellationToken.None);
-        var timeNs = (Environment.CpuUsage.TotalTime - before).TotalNanoseconds / config.Count;
-        return new Reading(Request.Sweep, "scenario", timeNs, Events: null, AllocatedBytes: null);
+        var timeNs = (Environment.CpuUsage.TotalTime - before).TotalNanoseconds / sweep.Count;
+        return new Reading(name, "scenario", timeNs, Events: null, AllocatedBytes: null);
     }
 }

@@ -25,6 +25,9 @@ internal static class QuickCheck
     private const int _sweeps = 3;
     private const int _mostWarmUps = 20;
 
+    /// <summary>The sweep with failovers is this many times shorter, so that both take about as long.</summary>
+    private const int _scenariosPerFailover = 2;
+
     /// <summary>A probe is warm when compiling takes less than this share of its time.</summary>
     private const double _warmShare = 0.2;
 
@@ -42,15 +45,21 @@ internal static class QuickCheck
             Task.Run(() => Subject.BuildCore(git, older, workspace["old"], stop), CancellationToken.None),
             Task.Run(() => Subject.BuildCore(git, newer, workspace["new"], stop), CancellationToken.None)).GetAwaiter().GetResult();
         string[] newRows = subjects[1].Rows(), shared = [.. newRows.Intersect(subjects[0].Rows())];
-        var config = ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"],
-            options.Scenarios ?? DefaultScenarios, [.. shared.Except([Request.Check])]);
+        string[] versions = [.. shared.Except([Request.Check])];
+        var scenarios = options.Scenarios ?? DefaultScenarios;
+        var failovers = Math.Max(1, scenarios / _scenariosPerFailover);
+        string[] configs =
+        [
+            ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"], scenarios, versions),
+            ConfigCopy.Write(git, "configs/failover.json", workspace["failover.json"], failovers, versions),
+        ];
         string[] oldPasses = [Request.Draw, .. shared, Request.Failover], newPasses = [Request.Draw, .. newRows, Request.Failover];
 
         List<(Reading? Old, Reading New)> readings = [];
         for (var pairs = 1; ; pairs++)
         {
             streams.Say(string.Create(CultureInfo.InvariantCulture, $"pair {pairs}, after {clock.Elapsed.TotalSeconds:0} s"));
-            readings.AddRange(MeasurePair(subjects, config, oldPasses, newPasses));
+            readings.AddRange(MeasurePair(subjects, configs, oldPasses, newPasses));
             if (pairs < (options.Pairs ?? _leastPairs))
             {
                 continue;
@@ -87,10 +96,11 @@ internal static class QuickCheck
     }
 
     /// <summary>Starts a process of each revision, and returns a pair of readings for each row.</summary>
-    private static List<(Reading? Old, Reading New)> MeasurePair(Subject[] subjects, string config, string[] oldPasses, string[] newPasses)
+    private static List<(Reading? Old, Reading New)> MeasurePair(
+        Subject[] subjects, string[] configs, string[] oldPasses, string[] newPasses)
     {
-        using var older = subjects[0].StartTurns(config);
-        using var newer = subjects[1].StartTurns(config);
+        using var older = subjects[0].StartTurns(configs);
+        using var newer = subjects[1].StartTurns(configs);
 
         // Both do the same amount of work, because the runtime optimises a method after a number of calls.
         for (var round = 0; round < _mostWarmUps; round++)
@@ -106,11 +116,11 @@ internal static class QuickCheck
         older.PinToOneCore();
         newer.PinToOneCore();
         var turns = Enumerable.Repeat(newPasses, _passTurns).SelectMany(names => names).Select(PassInTurn).ToList();
-        for (var sweep = 0; sweep < _sweeps; sweep++)
+        foreach (var sweep in Enumerable.Repeat<string[]>([Request.FailoverSweep, Request.Sweep], _sweeps).SelectMany(names => names))
         {
             // A sweep is too long for one turn. Both run at once, so the system's scheduler makes them take turns on their core.
-            older.Send(Request.Sweep);
-            newer.Send(Request.Sweep);
+            older.Send(sweep);
+            newer.Send(sweep);
             turns.Add((Read(older.Receive()), Read(newer.Receive())));
         }
 

@@ -64,7 +64,7 @@ internal sealed class Subject
     public string[] Rows() => Require("exec", Probe, Request.Rows).Output.Trim().Split(' ');
 
     /// <summary>Starts a probe that waits for its turns.</summary>
-    public ProbeProcess StartTurns(string config) => StartProbe(Request.TakeTurns, config, Results);
+    public ProbeProcess StartTurns(string[] configs) => StartProbe([Request.TakeTurns, .. configs, Results]);
 
     /// <summary>SHA-256 of the parts of the latest sweep, in order.</summary>
     public string Digests() => string.Join(' ', Manifest()["parts"]!.AsArray().Select(part => (string?)part!["sha256"]));
