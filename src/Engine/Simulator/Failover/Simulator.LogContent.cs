@@ -193,21 +193,14 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             ref var term = ref _s.Terms[number];
             var served = Serves ? _s.OwnEntriesOf(Primary, number) : default;
             var held = served;
-            var inSync = default(Stretches);
-            inSync.Add(served);
-            for (var node = 0; node <= _s.ReplicaCount; node++)
+            for (var node = 0; !Serves && node <= _s.ReplicaCount; node++)
             {
-                var entries = _s.OwnEntriesOf(node, number);
-                held = Serves ? held : held.HullWith(entries);
-                if (ReplicaAt(node).State == ReplicaState.InSync)
-                {
-                    inSync.Add(entries);
-                }
+                held = held.HullWith(_s.OwnEntriesOf(node, number));
             }
 
             _s.Outcome.LostEntries += term.AcknowledgedOutside(
                 held, Serves ? CountedAfterLsn(in _s.Contents[Primary], in term, _s.HeadEntries) : number == 0 ? 0 : term.StartLsn);
-            _s.Outcome.LeakedEntries += inSync.EntriesOutside(term.ExcludedUpToLsn, term.ExcludedAfterLsn);
+            _s.Outcome.LeakedEntries += number < _s.PrimaryTerm ? LeakedEntriesOf(number, served) : 0;
         }
 
         var hollow = ReplicaAt(Primary).Hollow;
@@ -216,6 +209,23 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             _s.Outcome.LostEntries += Math.Floor(_s.Parameters.ExtentFraction * new Stretch(
                 hollow.AfterLsn, Branchless.Min(hollow.LastLsn, _s.Commit.Lsn)).Entries);
         }
+    }
+
+    /// <summary>The excluded entries of an earlier term that the primary serves, or that a replica in sync has.</summary>
+    private double LeakedEntriesOf(int number, Stretch served)
+    {
+        var inSync = default(Stretches);
+        inSync.Add(served);
+        for (var node = 0; node <= _s.ReplicaCount; node++)
+        {
+            var entries = ReplicaAt(node).State == ReplicaState.InSync ? _s.OwnEntriesOf(node, number) : served;
+            if (entries.AfterLsn != served.AfterLsn || entries.LastLsn != served.LastLsn)
+            {
+                inSync.Add(entries);
+            }
+        }
+
+        return inSync.EntriesOutside(_s.Terms[number].ExcludedUpToLsn, _s.Terms[number].ExcludedAfterLsn);
     }
 
     private void CloseTerms()

@@ -47,6 +47,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>Sets what is due next for the primary: its fence, its resumption, or its replacement.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void SchedulePrimary()
     {
         var atS = double.PositiveInfinity;

@@ -34,12 +34,14 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         // The commit stands still, so each further replica reaches it at some moment. The exposure ends when `missing` of them have. The
         // moments are negated to rank the earliest first.
         var moments = new Ranking();
+        var holding = 0;
         for (var node = FirstNode; node <= LastNode; node++)
         {
             var afterS = HoldsCommittedAfterS(node, in ReplicaAt(node));
-            if (afterS == 0 && missing == 1)
+            holding += afterS == 0 ? 1 : 0;
+            if (holding == missing)
             {
-                // No other moment can be earlier.
+                // No other moments can be earlier.
                 return 0;
             }
 

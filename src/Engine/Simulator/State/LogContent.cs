@@ -21,6 +21,7 @@ public struct LogContent
     /// <exception cref="ArgumentOutOfRangeException">It has no such part.</exception>
     public readonly (int Term, double LastLsn) this[int index]
     {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get
         {
             ArgumentOutOfRangeException.ThrowIfNegative(index);

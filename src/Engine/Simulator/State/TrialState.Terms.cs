@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Numerics;
 
 namespace WalSweep.Engine;
@@ -95,6 +96,7 @@ public partial struct TrialState
     }
 
     /// <summary>The entries of a term in a node's recorded log, without those that are only marked as missing (see BeginTerm).</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly Stretch OwnEntriesOf(int node, int term)
     {
         var entries = Contents[node].EntriesOf(term);

@@ -44,7 +44,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         var committing = acknowledging >= RequiredAcknowledgements;
-        if (!committing)
+        if (!committing && _s.InSync >= RequiredAcknowledgements)
         {
             NoteCommit();
         }
@@ -61,24 +61,20 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>While commits are stalled, pins the uncommitted WAL, which no other node may have.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void KeepUncommitted()
     {
-        if (!Committing || IsCommitPinned)
+        // Most trials never need the pin, because the window reaches further back.
+        var isNeeded = !Committing && Branchless.Max(_s.HeadEntries - _s.Commit.Lsn, _s.UncommittedEntries) > _s.AlwaysKept;
+        if (isNeeded || IsCommitPinned)
         {
-            PinCommit();
+            PinCommit(isNeeded);
         }
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void PinCommit()
+    private void PinCommit(bool isNeeded)
     {
-        // Most trials never need the pin, because the window reaches further back.
-        var isNeeded = !Committing && Branchless.Max(_s.HeadEntries - _s.Commit.Lsn, _s.UncommittedEntries) > _s.AlwaysKept;
-        if (!isNeeded && !IsCommitPinned)
-        {
-            return;
-        }
-
         var position = UncommittedFromLsn();
         if (isNeeded && IsCommitPinned && ReplicaAt(Replicas.Commit).Position.Value == position)
         {
