@@ -8,12 +8,16 @@ using WalSweep.Sweep.Space;
 
 // Times our trials beside trials of as many events in cimba and SimSharp. Those two only keep a queue, without any model.
 // They take turns, and each time is printed as a multiple of cimba's.
-// It needs cimba, a C23 compiler and a SimSharp.dll:
+// It needs cimba's source in $CIMBA, GCC 14, meson, nasm and a SimSharp.dll. The copy puts the code that walsweep ships in place:
 //
-//     cc -O3 -std=gnu2x -DNDEBUG benchmarks/Peers/cimba_trial.c -lcimba -o results/cimba_trial
-//     taskset -c 1 dotnet run -c Release --project benchmarks/Peers -p:SimSharp=/path/to/SimSharp.dll -- \
-//       configs/regions.json results/cimba_trial
-const int WarmUpTurns = 40;
+//     meson setup $CIMBA/build $CIMBA --buildtype=release --default-library=static -Denable_docs=false -Denable_cuda_tutorials=false
+//     ninja -C $CIMBA/build src/libcimba.a
+//     dotnet build benchmarks/Peers -c Release -o results/peers -p:SimSharp=/path/to/SimSharp.dll
+//     gcc -O3 -flto -std=gnu2x -DNDEBUG -D_POSIX_C_SOURCE=200809L -I$CIMBA/include -I$CIMBA/src -I$CIMBA/build/include \
+//       -I$CIMBA/build/codegen benchmarks/Peers/cimba_trial.c $CIMBA/build/src/libcimba.a -lm -lpthread -o results/peers/cimba_trial
+//     dotnet pack src/Cli && cp src/Cli/obj/Release/net10.0/linux-x64/R2R/*.dll results/peers
+//     taskset -c 1 dotnet results/peers/WalSweep.Peers.dll configs/regions.json results/peers/cimba_trial
+const int WarmUpTurns = 4;
 const int Turns = 41;
 
 if (args is not [var config, var cimba])
@@ -31,7 +35,7 @@ for (var number = 0; number < EnginePasses.Scenarios; number++)
 }
 
 Console.WriteLine("| version | events | cimba | library call | in a sweep | SimSharp |\n|---|---:|---:|---:|---:|---:|");
-ProtocolVersion[] versions = [.. ProtocolVersion.Generations, Variant.V2Amended.Base, ProtocolVersion.V2Recommended];
+ProtocolVersion[] versions = [.. ProtocolVersion.Generations, ProtocolVersion.V2Recommended];
 foreach (var version in versions)
 {
     var events = (int)Math.Round(RunOurs(version) / (double)EnginePasses.Scenarios);

@@ -69,10 +69,27 @@ public sealed class ScopeTests
         Assert.All(_narrowTails, tail => Assert.Equal(Scope.OneFaultyReplica, ScopeOf(usual with { RebuildTail = tail })));
         Assert.Equal(Scope.Full, ScopeOf(usual with { RebuildTail = RebuildTail.Rolling }));
         Assert.Equal(Scope.Full, ScopeOf(usual with { RebuildTail = RebuildTail.Shared }));
-        Assert.Equal(Scope.Full, ScopeOf(usual with { Replicas = 1 }));
         Assert.Equal(Scope.Full, ScopeOf(usual with { SyncIntervalS = 1 }));
-        Assert.Equal(Scope.Full, ScopeOf(usual, new Fault(7, FaultKind.Crash, Node: 0)));
-        Assert.Equal(Scope.Full, ScopeOf(usual, new Fault(7, FaultKind.PayloadLoss)));
+        Assert.Equal(Scope.Full, ScopeOf(usual, new Fault(7, FaultKind.SlowStart, Node: 1, Value: 1)));
+        Assert.Equal(Scope.Failover, ScopeOf(usual with { Replicas = 1 }));
+        Assert.Equal(Scope.Failover, ScopeOf(usual, new Fault(7, FaultKind.Crash, Node: 0)));
+        Assert.Equal(Scope.Failover, ScopeOf(usual, new Fault(7, FaultKind.DiskLoss, Node: 2)));
+        Assert.Equal(Scope.Failover, ScopeOf(usual, new Fault(7, FaultKind.PayloadLoss)));
+    }
+
+    [Fact]
+    public void Any_node_can_have_the_earliest_event_and_the_lowest_rank_wins_a_tie()
+    {
+        for (var node = 0; node <= ScenarioParameters.MaxReplicas; node++)
+        {
+            var nodes = Enumerable.Repeat(new Due(2, rank: 5), ScenarioParameters.MaxReplicas + 1).ToArray();
+            foreach (var first in new Due[] { new(1, rank: 9), new(2, rank: 4) })
+            {
+                nodes[node] = first;
+
+                Assert.Equal(first, Due.Earliest(nodes));
+            }
+        }
     }
 
     [Fact]

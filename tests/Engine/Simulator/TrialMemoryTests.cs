@@ -16,6 +16,7 @@ public class TrialMemoryTests
     {
         CheckLayout<OneFaultyReplicaScope>();
         CheckLayout<TwoReplicasScope>();
+        CheckLayout<FailoverScope>();
         CheckLayout<FullScope>();
     }
 
