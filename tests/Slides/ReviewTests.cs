@@ -18,10 +18,10 @@ public sealed class ReviewTests
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "Build V2 with three changes: evidence from 20,000 simulated…\nV1.5 as built loses writes in 0.…\n"
-                + "V2 recovers every replica, and catches up in 6…\n"
+                + "Given bandwidth, V2 recovers every replica, and catches up in 6…\n"
                 + "V2 catches up while outage × write rate fits the 1 GiB…\n"
                 + "V2's three limits cap…\nWith … of retention, V2 catches up in …\n"
-                + "When writes outrun catch-up, V1.5 never recovers; V2…\nNo fixed retention recovers as fast as…\n"
+                + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"
                 + "Build V2 with three changes",
             string.Join('\n', deck.Select(slide => slide.Title)));
         Assert.Equal(9, pages.Count);

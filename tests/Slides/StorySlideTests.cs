@@ -70,7 +70,7 @@ public sealed class StorySlideTests
         MessageAssert.Fits("V2 recovers every replica, and catches up in … of outages", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
-        var held = ReportOf("boundaries", 2000, new ConfigChange("--set", "parameters.rebuild_tail", "held")).Findings();
+        var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
         var stranded = NumberText.RarePercent(held.Summary.Protocols[held.IndexOf(_v2)].ShareOf(OutcomeKind.NotRecovered));
         MessageAssert.Has($"V2 never recovers in {stranded} of", OutcomeSection.Of(held)!.Heading);
     }
@@ -83,7 +83,7 @@ public sealed class StorySlideTests
         var slide = LossSection.Of(findings)!.Slide!;
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label);
         Assert.Equal((losses.AsBuilt, losses.WithoutGates), (bars["V1.5 as built"].Share, bars["V1.5, no lag limit"].Share));
-        MessageAssert.Names(bars["V1.5 as built"].Text, "never resume");
+        MessageAssert.Names(slide.Line, $"never resumes writes in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}");
         MessageAssert.Fits($"V1.5 as built loses writes in {LossesOfV15.ShareText(losses.AsBuilt)} of failovers; V2 waits…", slide.Title);
         MessageAssert.Names(slide.Line, "V2 can still lose writes if a disk dies");
     }
@@ -140,6 +140,27 @@ public sealed class StorySlideTests
         Assert.Equal(["V1.5", "V1.5 patched", "V2", "V2 on a shared link"], bars.Keys);
         Assert.Equal(strandedOnSharedLink, bars["V2 on a shared link"]);
     }
+
+    [Fact]
+    public void A_curve_that_the_WAL_device_cuts_off_does_not_say_that_more_buys_little()
+    {
+        ConfigChange[] small = [Parameter("retention_bytes", "64MiB"), Parameter("wal_capacity_bytes", "4GiB")];
+        MessageAssert.Names(RetentionSection.Of(ReportOf("my-cluster", 1000, small).Findings())!.Heading, "needs a larger WAL device");
+    }
+
+    [Fact]
+    public void If_every_version_streams_the_title_of_the_chase_is_about_the_shared_link()
+    {
+        ConfigChange[] fast = [Parameter("write_rate", """{"log_uniform":["5k/s","100k/s"]}"""), Parameter("rebuild_tail", "streamed")];
+        var title = ChaseSection.Of(ReportOf("my-cluster", 1000, fast).Findings())!.Heading;
+        MessageAssert.Names(title, "only V2 on a shared link never recovers in");
+    }
+
+    [Fact]
+    public void Without_V2_the_slides_are_about_the_newest_version() => MessageAssert.Names(
+        OutcomeSection.Of(ReportOf("regions", 1000, ConfigChange.OfVersions("v1,v2_recommended")).Findings())!.Heading, "V2 recommended");
+
+    private static ConfigChange Parameter(string key, string value) => new("--set", $"parameters.{key}", value);
 
     private static DeckSlide ChangesOf(SweepReport report) => ChangeSection.Of(report.Findings())!.Slide!;
 

@@ -15,9 +15,6 @@ internal sealed class PlotRow(List<Plot> plots, PlotStyles styles) : IDisposable
     /// <summary>The data area of the last plot.</summary>
     internal PixelRect Last { get; private set; }
 
-    /// <summary>A data area in the page's pixels, in which names are placed.</summary>
-    internal BoxPx PageBox => new(0, 0, Last.Width / styles.Scale, Last.Height / styles.Scale);
-
     /// <summary>A heading may reach into the gap after its plot.</summary>
     private float HeadingWidthPx => Last.Width + (styles.Scale * _gapPx / 2);
 

@@ -116,7 +116,8 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
             Level = (_own.SlowestS.Value, $"rebuild only if faster: {TimeOf(_own)}"),
         };
         var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
-        var line = $"The rule needs estimates of both rates. A twofold error costs {(cost > 0 ? NumberText.Percent(cost) : "nothing")}.";
+        var effect = cost > 0 ? $"slows recovery by {NumberText.Percent(cost)}" : "costs nothing";
+        var line = $"The rule estimates replay and copy times. A twofold error {effect}.";
         return new(Id, Title(), picture, line);
     }
 
@@ -130,7 +131,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
 
         if (IsSlower(Best))
         {
-            return $"No fixed retention recovers as fast as {_rule}";
+            return $"The rule {_rule} beats every fixed retention";
         }
 
         return IsFaster(Best)

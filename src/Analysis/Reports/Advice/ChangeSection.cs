@@ -4,6 +4,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -71,6 +72,7 @@ internal static class ChangeSection
         var remark = (choices.IsSound, findings.RecommendsChoices, retention) switch
         {
             (false, _, _) => Outcome(choices),
+            (_, false, _) when findings.Scenarios < Sample.Least => "This sweep is too small to judge it.",
             (_, false, _) => "It is no safer or better in this sweep, or it does harm.",
             (_, _, [var change]) => $"Until it ships, retain {LimitText.ValueOf(change)}{otherLimits}.",
             _ => "Its link must carry more than the write rate.",
@@ -113,7 +115,7 @@ internal static class ChangeSection
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
             OnSlide:
             [
-                "Keep old data until a rebuild ends", Briefly(choices, RecommendedChanges.Beside, "writes survive a dead disk"),
+                "Keep old data until a rebuild ends", Briefly(choices, RecommendedChanges.Beside, "a dead disk loses no writes"),
                 "room for a second copy",
             ]);
     }
@@ -138,8 +140,8 @@ internal static class ChangeSection
             ],
             OnSlide:
             [
-                "A new primary waits for its replicas",
-                Briefly(choices, RecommendedChanges.Establish, "failover survives a dead disk"),
+                "Replicas confirm a new primary",
+                Briefly(choices, RecommendedChanges.Establish, "a second failover still works"),
                 afterS > beforeS && double.IsFinite(afterS)
                     ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer"
                     : "reads wait for the replicas",
@@ -173,7 +175,7 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Keep missed WAL; rebuild only if faster",
-                "no retention to tune",
+                before.IsWorseThan(after, TrialMeasures.CountedMean) ? "faster recovery, nothing to tune" : "no retention to tune",
                 $"{slower}up to {NumberText.Bytes(walBytes)} of WAL",
             ]);
     }

@@ -25,10 +25,7 @@ internal static class ChaseSection
 
         var chase = findings.LimitEvidence!.Chase!;
         var bars = numbers.Rows.ConvertAll(row => new HarmBar(row.Label, row.Values[0].Number.Value, row.Values[0].Text));
-        var (old, own) = (ShareOf(chase, chase.Old), ShareOf(chase, chase.Own));
-        var ofOld = old >= _nearlyAll ? "never recovers" : $"never recovers in {TextOf(old)}";
-        var ofOwn = own == 0 ? "aborts and rebuilds" : own >= _nearlyAll ? "does not either" : $"never does in {TextOf(own)}";
-        var title = $"When writes outrun catch-up, {chase.Old.Version.Label} {ofOld}; {chase.Own.Version.Label} {ofOwn}";
+        var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
         var slide = new DeckSlide(Id, title, new HarmBars(TableMeasure.NeverRecovers.Heading, bars), LineOf(findings, chase));
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -58,6 +55,22 @@ internal static class ChaseSection
 
         List<ChasedVersion> drawn = [.. new[] { chase.Old, chase.Patched, chase.Own, chase.OnSharedLink }.OfType<ChasedVersion>()];
         return drawn.Exists(one => one.Stranded > 0) ? new("chase", "version", Changes: "", drawn.ConvertAll(RowOf)) : null;
+    }
+
+    private static string SayOutcomes(Chase chase)
+    {
+        string Say(ChasedVersion one, string ifAllRecover) => $"{one.Version.Label} " + ShareOf(chase, one) switch
+        {
+            0 => ifAllRecover,
+            >= _nearlyAll => "never recovers",
+            var share => $"never recovers in {TextOf(share)}",
+        };
+
+        return chase switch
+        {
+            { Old.Stranded: 0, Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } => $"only {Say(shared, "recovers")}",
+            _ => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "aborts and rebuilds")}",
+        };
     }
 
     private static double ShareOf(Chase chase, ChasedVersion one) => (double)one.Stranded / chase.Scenarios;

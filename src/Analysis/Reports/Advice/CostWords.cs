@@ -88,9 +88,9 @@ internal sealed record CostWords(
             return null;
         }
 
+        // A replica that never recovers matters more than any mean.
         var stranded = effect[CostKind.NotRecovered];
-        List<PairedCost> named = stranded.Impact == impact && main != stranded ? [main, stranded] : [main];
-        return string.Join(", ", named.Select(SayChange));
+        return SayChange(stranded.Impact == impact ? stranded : main);
     }
 
     private static string SayChange(PairedCost cost)

@@ -78,7 +78,7 @@ internal sealed class LimitSummary
         string[] RowOf(LimitEffect effect) => [NameOf(effect.Limit), CostWords.SaySaving(effect), CostWords.SayCost(effect)];
         var footnote = groups.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0If there is no retention." : "";
         var table = new WordTable(["limit", "saves", "costs"], groups.ConvertAll(RowOf));
-        return new(LimitOverview.Name, TitleOf(groups), table, $"Means over the outages that reach each limit.{footnote}");
+        return new(LimitOverview.Name, TitleOf(groups), table, $"Without the limit → with it, in the outages that reach it.{footnote}");
     }
 
     /// <summary>A limit, with its value if the config has only one.</summary>

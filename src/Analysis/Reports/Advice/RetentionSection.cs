@@ -20,6 +20,9 @@ internal static class RetentionSection
     /// <summary>More retention "buys little" if the largest adds less than this share of catch-ups.</summary>
     private const double _littleGain = 0.1;
 
+    /// <summary>The curve ends at the WAL device. It says what more retention buys only if it goes this many times further.</summary>
+    private const double _leastReach = 2;
+
     /// <summary>An axis goes this many times beyond its first and last value.</summary>
     private const double _roomBeside = 1.4;
 
@@ -37,9 +40,11 @@ internal static class RetentionSection
         var curve = study.Retention!;
         var chosen = points.Find(point => point.At == curve.Value)!;
         var best = points.Find(point => CaughtUp(point) >= points.Max(CaughtUp) - Margins.InPicture.LeastChange / 4)!;
+        var isCutOff = points[^1].At < _leastReach * chosen.At && CaughtUp(chosen) < 1 - Margins.InPicture.LeastChange;
         var isAdvised = study.ChangesOf(V2Limit.Retention).Count > 0;
         var compared = isAdvised ? points.FindAll(point => point.At >= curve.Own.Min && point.At <= curve.Own.Max) : points[..1];
-        List<ExperimentResult> marked = [chosen, compared[(compared.Count - 1) / 2], .. best.At > chosen.At ? [best] : points[..0]];
+        List<ExperimentResult> marked =
+            [chosen, compared[(compared.Count - 1) / 2], .. best.At < _leastReach * chosen.At ? points[..0] : [best]];
 
         // The slide of outcomes has today's share already, from more scenarios.
         string ShareAt(ExperimentResult point) =>
@@ -52,7 +57,7 @@ internal static class RetentionSection
         var picture = new CurvePicture(
             AxisOver(points[0].At, points[^1].At), up, points.ConvertAll(point => (point.At, CaughtUp(point))),
             [.. marked.DistinctBy(point => point.At).Select(DotOf)]);
-        var slide = new DeckSlide(Id, TitleOf(study, chosen, best), picture, LineOf(study, chosen, best));
+        var slide = new DeckSlide(Id, TitleOf(study, chosen, best, isCutOff), picture, LineOf(study, chosen, best));
         var values = string.Join(',', marked.Select(point => point.At).Distinct().Order().Select(at => Units.Format(at, UnitKind.Size)));
         ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", study.Scenarios);
         return ReportSection.Of(Id, slide) with
@@ -120,15 +125,17 @@ internal static class RetentionSection
         return curve.Points.FindAll(point => point.At > 0).ConvertAll(point => RowWith(point.At) ?? point);
     }
 
-    private static string TitleOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best)
+    private static string TitleOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best, bool isCutOff)
     {
         var more = (CaughtUp(best) - CaughtUp(chosen)) switch
         {
+            _ when isCutOff => "much more needs a larger WAL device",
             <= 0 => "more buys nothing",
             < _littleGain => "more buys little",
             _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(CaughtUp(best))}",
         };
-        return $"With {SizeOf(chosen.At)} of retention, {study.Version.Label} catches up in {NumberText.Percent(CaughtUp(chosen))}; {more}";
+        var share = NumberText.Percent(CaughtUp(chosen));
+        return $"With {SizeOf(chosen.At)} of retention, {study.Version.Label} catches up in {share} of outages; {more}";
     }
 
     private static string LineOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best)

@@ -14,6 +14,7 @@ internal static class RegionSection
 {
     internal const string Id = "regions";
 
+    private const string _colours = "Each place has the colour of its commonest outcome.";
     private const int _curveSegments = 96, _clusterColumns = 192, _clusterRows = 96;
 
     /// <summary>The title is about the replicas that never recover from this share on.</summary>
@@ -38,8 +39,9 @@ internal static class RegionSection
             Texts = MapHoverTexts.Of(panel, findings.Commands.Replay),
         };
         var hasThirdRegion = picture.Regions.Contains(OutcomeRegion.NeverRecovers);
-        var colours = hasThirdRegion ? "Red: over one in five never recover." : "Each place has the colour of its commonest outcome.";
-        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, $"{SayRetention(panel)} {colours}".TrimStart());
+        var retention = SayRetention(panel);
+        var colours = hasThirdRegion ? "Red: over one in five never recover." : retention.Length > 0 ? "" : _colours;
+        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, $"{retention} {colours}".Trim());
         return ReportSection.Of(Id, slide) with
         {
             Hint = MapHoverTexts.HasExamples(panel)
@@ -155,7 +157,7 @@ internal static class RegionSection
             : panel;
         if (panel.Edge is not null && timed is { Edge: { } edge, Timer: { } timer })
         {
-            var label = $"{timed.Version.Label} stops here: {(timer.IsFixed ? "its timer" : "its median timer")}";
+            var label = $"{timed.Version.Label} stops here: its {(timer.IsFixed ? "" : "typical ")}timer";
             yield return CurveOf(panel.Cells.Y, edge.TimedOutageSAt, label, isDashed: true);
         }
     }
@@ -165,7 +167,7 @@ internal static class RegionSection
         var (panel, sample) = (map.Panel, findings.RegionSample);
         var source = map.IsSampled ? "a sample" : "the whole sweep";
         yield return $"The map has {NumberText.Counted(panel.Cells.Inside.Total, "scenario")} of {source}. "
-            + "Whatever else varies is mixed in each cell. Scenarios without an outage are not drawn.";
+            + $"Whatever else varies is mixed in each cell. {_colours} Scenarios without an outage are not drawn.";
         if (panel.Edge is not null)
         {
             var score = FormulaScore.Of(panel.Sampled);

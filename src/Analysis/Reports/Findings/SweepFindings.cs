@@ -111,10 +111,10 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The versions that the report shows, from the oldest to the newest.</summary>
     internal List<ProtocolVersion> Versions => [.. Config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
 
-    /// <summary>The version that the slides are about: another program's only protocol, or else the one that gets the advice.</summary>
+    /// <summary>The version that the slides are about: another program's only protocol, or else V2, or else the newest.</summary>
     internal ProtocolVersion MainVersion => Versions.FindAll(version => !version.IsBuiltIn) is [var own]
         ? own
-        : Versions.Find(DecidingStudy.AdvisedIn(Config).Equals) ?? Versions[^1];
+        : Versions.FindAll(version => version.Base == ProtocolVersion.V2).MinBy(version => version.IsVariant) ?? Versions[^1];
 
     internal string Noun => NounOf(Config);
 

@@ -15,6 +15,9 @@ internal static class OutcomeSection
     /// <summary>Write stalls get a column if V2 has this share of them, or saves it. A few are beyond any design.</summary>
     private const double _strikingStalls = 0.1;
 
+    /// <summary>From this share on, the slide warns that a catch-up is followed by a rebuild.</summary>
+    private const double _strikingLaterRebuilds = 0.2;
+
     /// <summary>Null if no replica ever falls behind.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
@@ -96,14 +99,23 @@ internal static class OutcomeSection
             return $"{main.Label} {strands} {all}, and {catchesUp}";
         }
 
+        var needsLink = findings.Deciding?.WorseOnSharedLink?.Result[Measure.NotRecovered] > 0;
         return shared?.Stranded > 0
             ? $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}"
-            : $"{main.Label} recovers every replica, and {catchesUp} {all}";
+            : $"{(needsLink ? "Given bandwidth, " : "")}{main.Label} recovers every replica, and {catchesUp} {all}";
     }
 
-    private static string LineOf(List<Row> rows) => rows.Exists(row => row.Role == RowRole.Reference)
-        ? "Patched: with V2's failover and V2's rebuild, and no timer on WAL."
-        : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+    private static string LineOf(List<Row> rows)
+    {
+        if (rows.Exists(row => row.CaughtUp - (1 - row.Result?[TrialMeasures.NoRebuild]) >= _strikingLaterRebuilds))
+        {
+            return "Only the first recovery counts here. Many replicas are rebuilt later, after another fault.";
+        }
+
+        return rows.Exists(row => row.Role == RowRole.Reference)
+            ? "Patched: V2's failover and rebuild, no timer on WAL. Recommended: V2 with our changes."
+            : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+    }
 
     /// <summary><c>Result</c> is null if the report could not simulate the version.</summary>
     private sealed record Row(string Label, RowRole Role, double CaughtUp, double Stranded, ExperimentResult? Result);

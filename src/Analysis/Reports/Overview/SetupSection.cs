@@ -31,9 +31,8 @@ internal static class SetupSection
             _ => $"How {findings.MainVersion.Label} recovers: evidence from {evidence}",
         };
         List<string[]> rows = [.. _shown.Select(row => new[] { row.Name, RangeOf(specs, row.Parameter) })];
-        var line = $"{SayReplicas(specs)}. The ranges are assumed, so shares are not field rates.";
-        var table = new WordTable([], [.. rows, ["Sweep", $"{config.Name}, seed {config.Seed}"]]);
-        return ReportSection.Of(Id, new(Id, title, table, line)) with
+        var line = $"{SayReplicas(specs)}. Assumed ranges, not field data. Config {config.Name}, seed {config.Seed}.";
+        return ReportSection.Of(Id, new(Id, title, new WordTable([], rows), line)) with
         {
             Remarks =
             [

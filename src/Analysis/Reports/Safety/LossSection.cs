@@ -53,11 +53,10 @@ internal static class LossSection
             return [new(version.Label, share, LossesOfV15.ShareText(share))];
         }
 
-        var cost = losses.NeverResumeAsBuilt > 0 ? $"; writes never resume in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}" : "";
         return
         [
             new("V1.5, no lag limit", share, LossesOfV15.ShareText(share)),
-            new("V1.5 as built", losses.AsBuilt, LossesOfV15.ShareText(losses.AsBuilt) + cost),
+            new("V1.5 as built", losses.AsBuilt, LossesOfV15.ShareText(losses.AsBuilt)),
         ];
     }
 
@@ -87,7 +86,13 @@ internal static class LossSection
     private static string LineOf(SweepFindings findings)
     {
         var main = findings.MainVersion;
-        var scenarios = findings.SafetyTest is null ? "The primary fails in this sweep." : "Outages in which the primary fails too.";
+        var scenarios = findings switch
+        {
+            { LossesOfV15: { NeverResumeAsBuilt: > 0 } losses } =>
+                $"As built, V1.5 never resumes writes in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}.",
+            { SafetyTest: null } => "The primary fails in this sweep.",
+            _ => "Outages in which the primary fails too.",
+        };
         var flaw = findings.Keeps(main, Promise.Lost) switch
         {
             _ when ShareOf(findings, main) > 0 => "",

@@ -56,7 +56,7 @@ public sealed class BreakEvenTests
     }
 
     [Theory]
-    [InlineData(20, 5, 0, "No fixed retention recovers as fast as “rebuild only if that is faster”")]
+    [InlineData(20, 5, 0, "The rule “rebuild only if that is faster” beats every fixed retention")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than…")]
     [InlineData(1, 0.5, 0, "The best fixed retention recovers as fast as…")]
     [InlineData(20, 30, 0, "The best fixed retention recovers as fast as…")]
@@ -65,7 +65,7 @@ public sealed class BreakEvenTests
     {
         var slide = SlideWith(excessS, errorS, stranded);
         MessageAssert.Fits(title, slide.Title);
-        MessageAssert.Names(slide.Line, "A twofold error costs 50 %");
+        MessageAssert.Names(slide.Line, "A twofold error slows recovery by 50 %");
     }
 
     /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>

@@ -26,8 +26,14 @@ internal sealed class BarRows(IReadOnlyList<string> labels, BoxPx box)
     {
         foreach (var (row, label) in labels.Index())
         {
-            var lines = DeckText.Wrap(label, _labelPx, _mostLabelLines);
-            DeckText.Draw(canvas, new(LeftPx - GapPx, MiddleOf(row)), lines, DeckStyles.Plain, Anchor.End);
+            DeckText.Draw(canvas, new(LeftPx - GapPx, MiddleOf(row)), LinesOf(label), DeckStyles.Plain, Anchor.End);
         }
+    }
+
+    /// <summary>A label that is too long loses its middle, because its end often tells it from the others.</summary>
+    private List<string> LinesOf(string label)
+    {
+        var lines = DeckText.Wrap(label, _labelPx, mostLines: int.MaxValue);
+        return lines.Count <= _mostLabelLines ? lines : [lines[0], $"…{lines[^1]}"];
     }
 }

@@ -113,6 +113,8 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
             var widthPx = lines.Max(text => DeckText.WidthPx(text));
             if (room.TakeNear(near, widthPx, lines.Length * DeckText.LinePx, _reachPx, box => Covers(area, ground, box)) is { } place)
             {
+                // A region's name keeps its distance, or the label would read as its caption.
+                room.Avoid(place.Grown(DeckText.LinePx));
                 layout.Labels.Add(new(place.Middle, lines, $"{DeckStyles.Plain} {_looks[(int)ground].Ink}"));
                 return;
             }

@@ -16,9 +16,6 @@ internal static class Palette
 
     internal const string Grey = "#808080";
 
-    /// <summary>From light to dark, for curves that have an order.</summary>
-    internal static readonly string[] Ordered = ["#a6d96a", "#5ab769", "#24988b", "#3d6fa8", "#5b4397", "#4a1259"];
-
     /// <summary>The line between two regions of a map.</summary>
     internal const string MapEdge = "#3d444d";
 
