@@ -16,17 +16,11 @@ internal interface IScope
     /// <summary>Whether it covers faults of the primary, lost disks and lost payloads, with any number of replicas.</summary>
     static abstract bool Failovers { get; }
 
-    /// <summary>
-    /// Whether it also covers what few scenarios have: slow replicas, changing recovery rates, the limit on writes in flight, and
-    /// <see cref="Scopes.HasRareSettings"/>.
-    /// </summary>
+    /// <summary>Whether it also covers slow replicas, and the other rare faults and settings in <see cref="Scopes.Of"/>.</summary>
     static abstract bool AllRules { get; }
 
     /// <summary>Whether the trial pauses when its timeline is used up, because more faults may come.</summary>
     static abstract bool Pauses { get; }
-
-    /// <summary>Whether the whole outcome is needed. Otherwise only what <see cref="Promises"/> reads of it is right.</summary>
-    static abstract bool Measures { get; }
 }
 
 /// <summary>Outages of one replica and of the control plane, write rate changes, and harmless spikes on other replicas.</summary>
@@ -39,8 +33,6 @@ internal readonly struct OneFaultyReplicaScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => false;
-
-    public static bool Measures => true;
 }
 
 /// <summary>Adds latency spikes, and outages of either replica, for a volume with two replicas.</summary>
@@ -53,8 +45,6 @@ internal readonly struct TwoReplicasScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => false;
-
-    public static bool Measures => true;
 }
 
 /// <summary>Adds faults of the primary, lost disks and lost payloads, for any volume.</summary>
@@ -67,8 +57,6 @@ internal readonly struct FailoverScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => false;
-
-    public static bool Measures => true;
 }
 
 /// <summary>Every scenario.</summary>
@@ -81,8 +69,6 @@ internal readonly struct FullScope : IScope
     public static bool AllRules => true;
 
     public static bool Pauses => false;
-
-    public static bool Measures => true;
 }
 
 /// <summary>Every scenario, for a <see cref="PausingTrial"/>.</summary>
@@ -95,8 +81,6 @@ internal readonly struct PausingScope : IScope
     public static bool AllRules => true;
 
     public static bool Pauses => true;
-
-    public static bool Measures => true;
 }
 
 /// <summary>The scenarios of <see cref="FailoverScope"/>, for a <see cref="SequenceSearch"/>.</summary>
@@ -109,8 +93,6 @@ internal readonly struct SearchScope : IScope
     public static bool AllRules => false;
 
     public static bool Pauses => true;
-
-    public static bool Measures => false;
 }
 
 /// <summary>Names the scopes. Each covers those before it.</summary>
@@ -129,7 +111,8 @@ internal static class Scopes
     public static Scope Of(in Scenario scenario)
     {
         ref readonly var p = ref scenario.Parameters;
-        if (HasRareSettings(in p))
+        if (p.RebuildTail is RebuildTail.Rolling or RebuildTail.Shared || p.RebuildTarget != RebuildTarget.InPlace
+            || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0)
         {
             return Scope.Full;
         }
@@ -162,21 +145,15 @@ internal static class Scopes
         }
 
         const int Primary = 1 << 0, FirstReplica = 1 << 1;
-        if ((kinds & ofFailovers) != 0 || (nodes & Primary) != 0)
-        {
-            return Scope.Failover;
-        }
-
-        return OthersCommit(in p) && (kinds & spikes) == 0 && (nodes & ~FirstReplica) == 0 ? Scope.OneFaultyReplica
+        return (kinds & ofFailovers) != 0 || (nodes & Primary) != 0 ? Scope.Failover
+            : OthersCommit(in p) && (kinds & spikes) == 0 && (nodes & ~FirstReplica) == 0 ? Scope.OneFaultyReplica
             : p.Replicas == 2 ? Scope.TwoReplicas
             : Scope.Failover;
     }
 
-    /// <summary>Whether the parameters alone need the full scope.</summary>
+    /// <summary>Whether a scope fills the whole outcome. A search needs only what <see cref="Promises"/> reads of it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool HasRareSettings(in ScenarioParameters p) =>
-        p.RebuildTail is RebuildTail.Rolling or RebuildTail.Shared || p.RebuildTarget != RebuildTarget.InPlace
-        || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0;
+    public static bool Measures<TScope>() => typeof(TScope) != typeof(SearchScope);
 
     /// <summary>
     /// Like <see cref="Of"/>, for callers that read only the outcome. A harmless spike changes how far its replica lags, but not

@@ -99,6 +99,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             DueOf(node).AtS = double.PositiveInfinity;
         }
 
+        // Due.Earliest reads the slots of absent nodes too.
         for (var node = LastNode + 1; TScope.Failovers && node <= ScenarioParameters.MaxReplicas; node++)
         {
             DueOf(node).AtS = double.PositiveInfinity;
@@ -355,12 +356,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         var lengthS = untilS - _s.NowS;
-        if (TScope.Measures && CanStayThrottled && IsThrottled && _s.OfferedPerS > 0)
+        if (Scopes.Measures<TScope>() && CanStayThrottled && IsThrottled && _s.OfferedPerS > 0)
         {
             _s.Outcome.BlockedS += (1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS;
         }
 
-        if (TScope.Measures && CommitsCanRest && _s.Live + PrimaryCopies < _s.PromisedCopies)
+        if (Scopes.Measures<TScope>() && CommitsCanRest && _s.Live + PrimaryCopies < _s.PromisedCopies)
         {
             _s.Outcome.ExposedS += Committing ? lengthS : ExposedSeconds(lengthS);
         }

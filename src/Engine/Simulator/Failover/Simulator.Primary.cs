@@ -46,7 +46,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
     }
 
-    /// <summary>Sets what is due next for the primary: its fence, its resumption, or its replacement.</summary>
+    /// <summary>Sets the primary's fence, resumption or replacement. The volume's schedule then takes it in.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void SchedulePrimary()
     {

@@ -23,7 +23,7 @@ internal struct PinMeter
     public void Advance<TScope>(in TrialState trial, int pins)
         where TScope : struct, IScope
     {
-        if (TScope.Measures && pins != 0 && trial.NowS > _untilS)
+        if (Scopes.Measures<TScope>() && pins != 0 && trial.NowS > _untilS)
         {
             Add<TScope>(in trial, pins);
         }

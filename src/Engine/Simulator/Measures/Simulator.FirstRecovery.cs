@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool IsFirstRecovery(int node) => TScope.Measures && node == _s.FirstReplica && !_s.FirstIsOver;
+    private bool IsFirstRecovery(int node) => Scopes.Measures<TScope>() && node == _s.FirstReplica && !_s.FirstIsOver;
 
     private void NoteRebuildCause(int node, Cause cause)
     {
@@ -25,15 +25,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         replica.Attempts = 0;
         replica.StaleRetries = 0;
         replica.SessionEndedS = double.NegativeInfinity;
-        if (!TScope.Measures)
-        {
-            return;
-        }
-
         var isFirst = _s.FirstReplica < 0;
         _s.FirstReplica = isFirst ? node : _s.FirstReplica;
         _s.FirstStreamEndedS = isFirst ? replica.StreamEndedS : _s.FirstStreamEndedS;
-        if (!double.IsNaN(replica.ReachableAgainS))
+        if (Scopes.Measures<TScope>() && !double.IsNaN(replica.ReachableAgainS))
         {
             // The replica was reachable again before it left sync; its position is known only now.
             replica.GapWhenReachable = Math.Floor(HeadAt(replica.ReachableAgainS)) - replica.Position.Value;
@@ -83,7 +78,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void BecomeReachable(int node, ref Replica replica)
     {
         replica.ReachableSinceS = _s.NowS;
-        if (!TScope.Measures || !double.IsNaN(replica.ReachableAgainS))
+        if (!Scopes.Measures<TScope>() || !double.IsNaN(replica.ReachableAgainS))
         {
             return;
         }
@@ -209,7 +204,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void FollowBest(double untilS)
     {
-        if (TScope.Measures && _s.Best.Open)
+        if (Scopes.Measures<TScope>() && _s.Best.Open)
         {
             FollowBest(untilS, in _s.HeadMotion, BarrierEntries(HeadRatePerS));
         }

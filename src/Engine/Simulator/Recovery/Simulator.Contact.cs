@@ -49,7 +49,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 : new(replica.OverdueAtS, EventOrder.TimerRank(EventKind.AcknowledgementOverdue, node));
         }
 
-        if (TScope.Measures && MayHaveStaleAddress && replica.Stage == SessionStage.None)
+        if (Scopes.Measures<TScope>() && MayHaveStaleAddress && replica.Stage == SessionStage.None)
         {
             CountStaleProbes(node, ref replica);
         }

@@ -14,6 +14,7 @@ internal struct Slots<TArray, T>
     where TArray : unmanaged
     where T : unmanaged
 {
+    [SuppressMessage("Style", "IDE0044", Justification = "The indexer writes to it.")]
     private TArray _array;
 
     [UnscopedRef]
