@@ -8,7 +8,7 @@ internal static partial class MutantTable
         new("ties-by-the-wrong-end", "TrialState.cs", "other.Rank < one.Rank", "other.Rank > one.Rank"),
         new("rounds-ignore-other-events", "Simulator.Catchup.cs", "Branchless.Min(replica.Interrupt.AtS, OthersDueS(node))",
             "replica.Interrupt.AtS"),
-        new("one-replica-never-blocks", "Scope.cs", "return OthersCommit(in p) && ", "return "),
+        new("one-replica-never-blocks", "Scope.cs", ": OthersCommit(in p) && ", ": "),
         new("nothing-at-the-horizon", "Simulator.cs", "if (atS > _s.Parameters.HorizonS)", "if (atS >= _s.Parameters.HorizonS)"),
         new("one-event-too-many", "Simulator.cs", "_s.Outcome.Events >= _s.Parameters.EventBudget",
             "_s.Outcome.Events > _s.Parameters.EventBudget"),

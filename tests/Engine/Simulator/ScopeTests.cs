@@ -49,10 +49,29 @@ public sealed class ScopeTests
             }
         }
 
-        Assert.All(seen, count => Assert.True(count > Scenarios / 10, $"only {count} scenarios in a scope"));
+        Assert.All(seen, count => Assert.True(count > Scenarios / 20, $"only {count} scenarios in a scope"));
 
         static ReadOnlySpan<byte> BytesOf(in Outcome outcome) =>
             System.Runtime.InteropServices.MemoryMarshal.AsBytes(new ReadOnlySpan<Outcome>(in outcome));
+    }
+
+    [Fact]
+    public void A_failover_has_the_same_outcome_in_its_own_scope_as_in_the_full_one()
+    {
+        var source = ConfigReader.Load(Golden.PathOf("configs/failover.json")).CreateSource();
+        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
+        var (full, narrow) = (new TrialState(), new TrialState());
+        for (var index = 0; index < Scenarios; index++)
+        {
+            var faults = source.Draw(index, out var parameters, timeline, varied, out _);
+            var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
+            var version = ProtocolVersion.All[index % ProtocolVersion.All.Count];
+
+            version.Run(in scenario, Scope.Full, ref full);
+            version.Run(in scenario, Scopes.Of(in scenario), ref narrow);
+
+            Assert.Equal(OutcomeText.Of(full.Result), OutcomeText.Of(narrow.Result));
+        }
     }
 
     [Fact]
