@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using WalSweep.Analysis.Text;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Cli;
 
@@ -88,7 +89,7 @@ internal static class MemoryLimit
             return null;
         }
 
-        var line = Array.Find(File.ReadAllLines(_linuxLimits), line => line.StartsWith(_heading, StringComparison.Ordinal));
+        var line = SharedFile.ReadLines(_linuxLimits).FirstOrDefault(line => line.StartsWith(_heading, StringComparison.Ordinal));
         var softLimit = line?[_heading.Length..].TrimStart().Split(' ')[0];
         return long.TryParse(softLimit, CultureInfo.InvariantCulture, out var bytes) ? bytes : null;
     }

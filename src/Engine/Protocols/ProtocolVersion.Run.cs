@@ -75,6 +75,19 @@ public abstract partial class ProtocolVersion
         return rules.CatchupConvergencePolicy(in view).Step == ReplayStep.Round;
     }
 
+    private static void Continue<TRules>(ReadOnlySpan<Fault> faults, ref TrialState state)
+        where TRules : struct, IRules
+    {
+        if (state.HasSearchScope)
+        {
+            Simulator<TRules, SearchScope, NoObserver>.Continue(faults, ref state);
+        }
+        else
+        {
+            Simulator<TRules, PausingScope, NoObserver>.Continue(faults, ref state);
+        }
+    }
+
     /// <summary>The simulator is compiled once for each type of rules: once for each version, and once for all mixes.</summary>
     private sealed class Simulated<TRules>(string name, string label, ProtocolVersion? comparedWith, TRules rules, RuleSet? ruleSet)
         : ProtocolVersion(name, label, comparedWith)
@@ -127,17 +140,7 @@ public abstract partial class ProtocolVersion
             Simulator<TRules, PausingScope, NoObserver>.Start(in parameters, ref state);
         }
 
-        internal override void Continue(ReadOnlySpan<Fault> faults, ref TrialState state)
-        {
-            if (state.HasSearchScope)
-            {
-                Simulator<TRules, SearchScope, NoObserver>.Continue(faults, ref state);
-            }
-            else
-            {
-                Simulator<TRules, PausingScope, NoObserver>.Continue(faults, ref state);
-            }
-        }
+        internal override void Continue(ReadOnlySpan<Fault> faults, ref TrialState state) => Continue<TRules>(faults, ref state);
 
         internal override void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer)
         {
