@@ -10,13 +10,17 @@ internal static class CommandProfiles
 {
     public const string Verb = "profiles";
 
-    private static readonly string[][] _commands =
-    [
-        ["run", "regions"],
-        ["size", "--write-rate", "500kB/s", "--outage", "40s"],
-        ["plot", "results/regions"],
-        ["report", "results/regions", "--compare", "catchup_rate=50MB/s,100MB/s"],
-    ];
+    private static readonly Dictionary<string, string[]> _commands = new()
+    {
+        ["run"] = ["run", "regions"],
+        ["size"] = ["size", "--write-rate", "500kB/s", "--outage", "40s"],
+        ["size-config"] = ["size", "my-cluster"],
+        ["plot"] = ["plot", "results/regions"],
+        ["report"] = ["report", "results/regions", "--compare", "catchup_rate=50MB/s,100MB/s"],
+        ["diff"] = ["diff", "results/regions", "v1_5", "v2"],
+        ["replay"] = ["replay", "results/regions", "--scenario", "1"],
+        ["compare"] = ["compare", "brief_disconnect"],
+    };
 
     private static string Project => Path.Combine(Repository.Root, "src", "Cli");
 
@@ -26,9 +30,9 @@ internal static class CommandProfiles
         try
         {
             var walsweep = InstallWithoutProfiles(place);
-            foreach (var command in _commands)
+            foreach (var (name, command) in _commands)
             {
-                Record(walsweep, command, place);
+                Record(walsweep, command, place, $"{name}.mibc");
             }
 
             return 0;
@@ -39,9 +43,8 @@ internal static class CommandProfiles
         }
     }
 
-    private static void Record(string walsweep, string[] command, string place)
+    private static void Record(string walsweep, string[] command, string place, string name)
     {
-        var name = $"{command[0]}.mibc";
         var recorded = Path.Combine(place, name);
         var start = new ProcessStartInfo(walsweep, command) { WorkingDirectory = place };
         start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(CompiledMethods).Assembly.Location;
