@@ -11,46 +11,39 @@ public sealed class PublishedResultsTests
     private const string Outdated =
         "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 
-    /// <summary>The published sweep is the shipped one with these options.</summary>
-    internal static ConfigChange[] Changes { get; } =
-        [new("--set", "parameters.rebuild_tail", "held"), ConfigChange.OfVersions("v1,v1_5,v2,v2_amended,v2_recommended")];
-
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
-        var config = ConfigReader.LoadChanged(Golden.PathOf(Config), Changes);
-        var facts = Table("sweep.csv").ToDictionary(row => row["fact"], row => row["value"]);
-        Assert.True(facts["config_sha256"] == ConfigLock.Digest(config), $"{Config} has changed. {Outdated}");
-        Assert.True(facts["model_version"] == $"{Simulation.ModelVersion}", $"The model version has changed. {Outdated}");
-        Assert.InRange(Number(facts["scenarios"]) * config.Protocols.Count, 1e9, double.MaxValue);
+        var published = SweepFolder.ReadLocked(new ResultsLayout(Golden.PathOf(Folder)))!;
+        var shipped = ConfigReader.Load(Golden.PathOf(Config));
+        Assert.True(ConfigLock.Digest(published) == ConfigLock.Digest(shipped), $"{Config} has changed. {Outdated}");
+        Assert.True(published.ModelVersion == Simulation.ModelVersion, $"The model version has changed. {Outdated}");
+        Assert.All(Table("summary.csv"), row => Assert.Equal("250000000", row["trials"]));
     }
 
     [Fact]
     public void The_first_published_scenarios_still_give_the_same_outcomes()
     {
         using var folder = new TemporaryFolder();
-        var options = Changes.SelectMany(change => change.Arguments);
-        TestCli.Expect(ExitCode.Done, ["run", Golden.PathOf(Config), .. options, "--count", "2000", "--out", folder.Path, "--no-report"]);
+        TestCli.Expect(ExitCode.Done, ["run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report"]);
         var today = TestCli.Run("analyze", folder.Path, "--table", "causes", "--format", "csv").Output;
         Assert.True(today == Golden.Read($"{Folder}/causes-of-first-2000.csv"), $"The simulator gives other outcomes. {Outdated}");
     }
 
     [Fact]
-    public void Published_results_are_small_and_their_page_has_no_broken_links()
+    public void The_folder_is_small_and_holds_exactly_what_its_README_links_to()
     {
         var files = new DirectoryInfo(Golden.PathOf(Folder)).GetFiles("*", SearchOption.AllDirectories);
-        Assert.InRange(files.Sum(file => file.Length), 1, 3_000_000);
-        Assert.DoesNotContain(files, file => file.Extension == ".parquet");
-        var links = Regex.Matches(Golden.Read($"{Folder}/index.html"), "href=\"([^\"#]+)\"").Select(link => link.Groups[1].Value).ToList();
-        Assert.Contains("v2-boundaries.csv", links);
-        Assert.Empty(links.Except(files.Select(file => file.Name)));
+        Assert.InRange(files.Sum(file => file.Length), 1, 1_000_000);
+        var links = Regex.Matches(Golden.Read("results/README.md"), @"\(published/([^)]+)\)").Select(link => link.Groups[1].Value);
+        Assert.Equal(links.ToHashSet(), files.Select(file => file.Name).ToHashSet());
     }
 
     [Fact]
     public void The_results_README_quotes_the_published_numbers()
     {
         string text = Golden.Read("results/README.md");
-        string[] shown = ["v1", "v1_5", "v2", "v2_amended", "v2_recommended"];
+        string[] shown = ["v1", "v1_5", "v2", "v2_recommended"];
         var summary = Array.ConvertAll(shown, name => Table("summary.csv").Single(row => row["protocol"] == name));
         string[] Shares(OutcomeKind kind) =>
             [.. summary.Select(row => NumberText.Percent(Number(row[OutcomeKinds.Column(kind)]) / Number(row["trials"]))
@@ -59,8 +52,6 @@ public sealed class PublishedResultsTests
         {
             Assert.Contains($"| {OutcomeKinds.Label(kind)} | {string.Join(" | ", Shares(kind))} |", text, StringComparison.Ordinal);
         }
-
-        Assert.All(Changes, change => Assert.Contains(string.Join(' ', change.Arguments), text, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -44,12 +44,11 @@ public sealed class PublishedClaimsTests
     private static Variant KeepingWal => OpenChoices.KeepingWal(ProtocolVersion.V2Recommended);
 
     [Fact]
-    public void The_published_deck_has_twelve_slides_and_opens_with_lost_writes()
+    public void The_published_deck_has_nine_slides_and_opens_with_what_to_build()
     {
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
-        Assert.Equal(12, deck.NumberOfPages);
-        var opening = deck.GetPage(1).Text.Replace(" ", "");
-        Assert.StartsWith("Iftheprimaryfailsduringanoutage,V1.5loseswrites", opening, StringComparison.Ordinal);
+        Assert.Equal(9, deck.NumberOfPages);
+        MessageAssert.Names(deck.GetPage(1).Text, "Build V2 with three changes", "250 million");
     }
 
     [Fact]
