@@ -16,7 +16,7 @@ internal sealed class WhyVerb : Verb
 
     public override string Name => "why";
 
-    public override string Example => "walsweep why extremes v2 not_recovered --than v1_5";
+    public override string Example => "walsweep why boundaries v1_5 not_recovered --than v2";
 
     private static string Events => string.Join(", ", BadEvent.All.Select(one => one.Name));
 
