@@ -17,8 +17,8 @@ public sealed class ReviewTests
         var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Build V2 with three changes: evidence from 20,000 simulated…\nV1.5 as built loses writes in 0.…\n"
-                + "Given bandwidth, V2 recovers every replica, and catches up in 6…\n"
+            "We simulated 20,000 scenarios…\nV1.5 as built loses writes in 0.…\n"
+                + "V2 recovers every replica; our changes raise its catch-ups from 6…\n"
                 + "V2 catches up while outage × write rate fits the 1 GiB…\n"
                 + "V2's three limits cap…\nWith … of retention, V2 catches up in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"

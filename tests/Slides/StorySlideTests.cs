@@ -67,7 +67,7 @@ public sealed class StorySlideTests
     public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
     {
         static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("V2 recovers every replica, and catches up in … of outages", TitleOf(_rounds));
+        MessageAssert.Fits("V2 recovers every replica; our changes raise its catch-ups from … to …", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
@@ -104,7 +104,6 @@ public sealed class StorySlideTests
         var unsound = ChangesOf(_wan.Value.Report);
         Assert.Equal("Four changes to V2 that we do not advise here", unsound.Title);
         MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
-        Assert.DoesNotContain("Build", SetupSection.Of(_wan.Value.Report.Findings()).Heading, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -135,7 +134,8 @@ public sealed class StorySlideTests
             }
             """).EndingAt(2000);
         var slide = ChaseSection.Of(new SimulatedFindings(config, 2000).Findings.WithLimits())!.Slide!;
-        Assert.Equal("When writes outrun catch-up, V1.5 never recovers; V2 aborts and rebuilds", slide.Title);
+        var ofV2 = strandedOnSharedLink > 0 ? "rebuilds, if its link has room" : "aborts and rebuilds";
+        Assert.Equal($"When writes outrun catch-up, V1.5 never recovers; V2 {ofV2}", slide.Title);
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
         Assert.Equal(["V1.5", "V1.5 patched", "V2", "V2 on a shared link"], bars.Keys);
         Assert.Equal(strandedOnSharedLink, bars["V2 on a shared link"]);

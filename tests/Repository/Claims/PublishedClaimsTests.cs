@@ -44,11 +44,12 @@ public sealed class PublishedClaimsTests
     private static Variant KeepingWal => OpenChoices.KeepingWal(ProtocolVersion.V2Recommended);
 
     [Fact]
-    public void The_published_deck_has_nine_slides_and_opens_with_what_to_build()
+    public void The_published_deck_has_nine_slides_and_ends_with_what_to_build()
     {
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
         Assert.Equal(9, deck.NumberOfPages);
-        MessageAssert.Names(deck.GetPage(1).Text, "Build V2 with three changes", "250 million");
+        MessageAssert.Names(deck.GetPage(1).Text, "250 million");
+        MessageAssert.Names(deck.GetPage(9).Text, "Build V2 with three changes");
     }
 
     [Fact]

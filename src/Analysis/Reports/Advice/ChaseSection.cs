@@ -69,6 +69,7 @@ internal static class ChaseSection
         return chase switch
         {
             { Old.Stranded: 0, Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } => $"only {Say(shared, "recovers")}",
+            { OnSharedLink.Stranded: > 0 } => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "rebuilds, if its link has room")}",
             _ => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "aborts and rebuilds")}",
         };
     }

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
@@ -40,9 +41,8 @@ internal static class OutcomeSection
         OutcomeBar BarOf(Row row) =>
             new(row.Label, row.CaughtUp, further is null ? [row.Stranded] : [row.Stranded, further.ValueIn(row.Result!)]);
         List<string> headings = [.. new[] { TableMeasure.NeverRecovers, further }.OfType<TableMeasure>().Select(harm => harm.Heading)];
-        var shared = rows.Find(row => row.Role == RowRole.SharedLink);
         var picture = new OutcomeBars(headings, rows.ConvertAll(BarOf));
-        var slide = new DeckSlide(Id, TitleOf(findings, main, ownHarm, shared), picture, LineOf(rows));
+        var slide = new DeckSlide(Id, TitleOf(findings, main, ownHarm, rows), picture, LineOf(findings, rows));
         return ReportSection.Of(Id, slide) with
         {
             Remarks =
@@ -83,7 +83,7 @@ internal static class OutcomeSection
         return deciding.Rows.FindAll(IsShown).ConvertAll(Simulated);
     }
 
-    private static string TitleOf(SweepFindings findings, Row main, TableMeasure? further, Row? shared)
+    private static string TitleOf(SweepFindings findings, Row main, TableMeasure? further, List<Row> rows)
     {
         var all = $"of {findings.Noun}s";
         var catchesUp = $"catches up in {NumberText.Percent(main.CaughtUp)}";
@@ -99,22 +99,32 @@ internal static class OutcomeSection
             return $"{main.Label} {strands} {all}, and {catchesUp}";
         }
 
-        var needsLink = findings.Deciding?.WorseOnSharedLink?.Result[Measure.NotRecovered] > 0;
-        return shared?.Stranded > 0
-            ? $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}"
-            : $"{(needsLink ? "Given bandwidth, " : "")}{main.Label} recovers every replica, and {catchesUp} {all}";
+        if (rows.Find(row => row.Role == RowRole.SharedLink) is { Stranded: > 0 } shared)
+        {
+            return $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}";
+        }
+
+        var ours = findings.RecommendsChoices ? rows.Find(row => row.Label == findings.Choices!.Recommended.Label) : null;
+        return ours?.CaughtUp - main.CaughtUp >= Margins.InPicture.LeastChange
+            ? $"{main.Label} recovers every replica; our changes raise its catch-ups from {NumberText.Percent(main.CaughtUp)} "
+                + $"to {NumberText.Percent(ours!.CaughtUp)}"
+            : $"{main.Label} recovers every replica, and {catchesUp} {all}";
     }
 
-    private static string LineOf(List<Row> rows)
+    private static string LineOf(SweepFindings findings, List<Row> rows)
     {
         if (rows.Exists(row => row.CaughtUp - (1 - row.Result?[TrialMeasures.NoRebuild]) >= _strikingLaterRebuilds))
         {
             return "Only the first recovery counts here. Many replicas are rebuilt later, after another fault.";
         }
 
-        return rows.Exists(row => row.Role == RowRole.Reference)
-            ? "Patched: V2's failover and rebuild, no timer on WAL. Recommended: V2 with our changes."
-            : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+        if (!rows.Exists(row => row.Role == RowRole.Reference))
+        {
+            return "A replica catches up by replaying WAL. A rebuild copies the volume.";
+        }
+
+        var needsLink = findings.Deciding!.WorseOnSharedLink?.Result[Measure.NotRecovered] > 0;
+        return $"{(needsLink ? "V2 needs spare bandwidth for this. " : "")}Patched: with V2's failover and rebuild.";
     }
 
     /// <summary><c>Result</c> is null if the report could not simulate the version.</summary>

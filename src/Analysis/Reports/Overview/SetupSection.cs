@@ -7,7 +7,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The first slide: what to build, and what was simulated.</summary>
+/// <summary>The first slide: what was simulated.</summary>
 internal static class SetupSection
 {
     internal const string Id = "setup";
@@ -23,13 +23,8 @@ internal static class SetupSection
     {
         var config = findings.Config;
         var specs = config.Specs.For(findings.MainVersion);
-        var evidence = $"{Spoken(findings.Scenarios)} simulated {findings.Noun}{(findings.Scenarios == 1 ? "" : "s")}";
-        var title = findings switch
-        {
-            { RecommendsChoices: true } => $"{findings.Choices!.Advice}: evidence from {evidence}",
-            { ToBuild: { } design } => $"Build {design.Label}: evidence from {evidence}",
-            _ => $"How {findings.MainVersion.Label} recovers: evidence from {evidence}",
-        };
+        var noun = findings.Scenarios == 1 ? findings.Noun : $"{findings.Noun}s";
+        var title = $"We simulated {Spoken(findings.Scenarios)} {noun} on clusters like these";
         List<string[]> rows = [.. _shown.Select(row => new[] { row.Name, RangeOf(specs, row.Parameter) })];
         var line = $"{SayReplicas(specs)}. Assumed ranges, not field data. Config {config.Name}, seed {config.Seed}.";
         return ReportSection.Of(Id, new(Id, title, new WordTable([], rows), line)) with
