@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 using WalSweep.Tests.Sweep.Running;
 

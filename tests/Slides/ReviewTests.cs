@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Tests.Analysis.Reports;
 

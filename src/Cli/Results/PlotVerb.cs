@@ -17,6 +17,8 @@ internal sealed class PlotVerb : Verb
 
     public override string Example => "walsweep plot results/regions --across outage --show recovery_p99";
 
+    public override bool TakesSweepId => true;
+
     public override Command Build(Streams streams)
     {
         var folder = SweepArguments.Folder();

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
-using WalSweep.Readers.Files;
 using WalSweep.Slides;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;

@@ -1,6 +1,5 @@
 using ScottPlot;
 using SkiaSharp;
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;

@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using WalSweep.Analysis.Regions;
 using WalSweep.Tests.Analysis.Charts;
-using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;

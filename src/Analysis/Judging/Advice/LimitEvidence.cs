@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Running;
 

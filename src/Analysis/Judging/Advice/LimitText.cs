@@ -12,27 +12,6 @@ internal static class LimitText
     /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
     private const int _tooLongForExactSize = 8;
 
-    /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
-    public static string Instruction(List<SettingChange> settingChanges)
-    {
-        List<string> parts = [];
-        var toSet = settingChanges.FindAll(change => double.IsFinite(change.Value));
-        if (toSet.Count > 0)
-        {
-            var namesWithValues = toSet.Select(change => $"the {NameOf(change)} to {ValueOf(change)}");
-            parts.Add($"set {DisplayText.Listed(namesWithValues)}");
-        }
-
-        var toRemove = settingChanges.FindAll(change => !double.IsFinite(change.Value));
-        if (toRemove.Count > 0)
-        {
-            var names = toRemove.Select(change => $"the {NameOf(change)}");
-            parts.Add($"remove {DisplayText.Listed(names)}");
-        }
-
-        return string.Join(", and ", parts);
-    }
-
     /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
     public static string SettingOf(SettingChange change) =>
         double.IsInfinity(change.Value) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 

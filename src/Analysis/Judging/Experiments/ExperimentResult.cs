@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Experiments;

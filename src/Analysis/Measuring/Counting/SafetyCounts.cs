@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 

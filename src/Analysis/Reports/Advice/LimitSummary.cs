@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
@@ -96,7 +95,7 @@ internal sealed class LimitSummary
     public string AdviceOn(V2Limit limit) => _study.ChangesOf(limit) switch
     {
         [] => "keep",
-        var changes when limit == V2Limit.Abort => $"keep, but {LimitText.Instruction(changes)}",
+        _ when limit == V2Limit.Abort => "keep, but allow more",
         [{ Value: double.PositiveInfinity }] => "remove",
         var changes => $"set to {LimitText.ValueOf(changes[0])}",
     };

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 

@@ -5,7 +5,6 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 

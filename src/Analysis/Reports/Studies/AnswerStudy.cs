@@ -5,7 +5,6 @@ using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Why;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 

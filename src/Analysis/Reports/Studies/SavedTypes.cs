@@ -9,7 +9,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;

@@ -38,7 +38,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
     [Nightly]
     public async Task The_layout_check_detects_each_kind_of_fault()
     {
-        const string Label = "document.querySelector('#regions-figure .strong')";
+        const string Label = "document.querySelector('#regions-figure .deck-large')";
         using var report = new SweptPage();
         foreach (var (fault, damage) in ((string, string)[])
         [
@@ -69,7 +69,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             var folded = await PageLayout.FaultsAsync(opened);
             await opened.UnfoldAsync();
-            const string Cut = "() => [...document.querySelectorAll(':is(.numbers, #promises, #build) .scroll')]"
+            const string Cut = "() => [...document.querySelectorAll(':is(#measures, #promises, #build) .scroll')]"
                 + ".some(box => box.scrollWidth > box.clientWidth)";
             faults.AddRange(widthPx == 1280 && await opened.Page.EvaluateAsync<bool>(Cut) ? ["a main table is cut off"] : []);
             await opened.Page.EvaluateAsync("() => document.querySelectorAll('[data-view]').forEach(view => { view.hidden = false; })");

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
 

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Maps;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>Places horizontal bars below each other, with their labels on the left.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Maps;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A share of harmful scenarios, and the words after its bar.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Maps;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>The one picture of a slide. The page and the slides each give it a box, and it labels everything where it is drawn.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Maps;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>Two axes that fill a box, with few and large labels.</summary>

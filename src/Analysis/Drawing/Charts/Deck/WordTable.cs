@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Maps;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A short table of words, whose first column is bold. A page writes it as HTML. <c>Headings</c> may be empty.</summary>

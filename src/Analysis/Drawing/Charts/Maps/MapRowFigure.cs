@@ -9,7 +9,8 @@ internal sealed class MapRowFigure : Figure
     private const double _pagePx = 1264, _phonePx = 420;
 
     /// <summary>The height of a map on a desktop, which is also the least width.</summary>
-    private const double _sidePx = 260;
+    /// <summary>The page shrinks the figure by a sixth, and a map should still be 260 px wide.</summary>
+    private const double _leastWidthPx = 310, _heightPx = 260;
 
     private readonly MapRow _row;
 
@@ -19,7 +20,7 @@ internal sealed class MapRowFigure : Figure
     internal MapRowFigure(MapRow row, FigureShape shape)
         : this(
             shape == FigureShape.Wide ? row : row with { Name = $"{row.Name}-narrow" },
-            shape == FigureShape.Wide ? new MapSize(_pagePx, _sidePx, _sidePx) : new MapSize(_phonePx, 140, 170))
+            shape == FigureShape.Wide ? new MapSize(_pagePx, _leastWidthPx, _heightPx) : new MapSize(_phonePx, 140, 170))
     {
     }
 
