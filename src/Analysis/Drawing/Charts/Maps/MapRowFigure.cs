@@ -8,7 +8,6 @@ internal sealed class MapRowFigure : Figure
 {
     private const double _pagePx = 1264, _phonePx = 420;
 
-    /// <summary>The height of a map on a desktop, which is also the least width.</summary>
     /// <summary>The page shrinks the figure by a sixth, and a map should still be 260 px wide.</summary>
     private const double _leastWidthPx = 310, _heightPx = 260;
 
