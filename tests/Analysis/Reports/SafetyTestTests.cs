@@ -176,7 +176,7 @@ public sealed class SafetyTestTests : IDisposable
         const string Replay = """parameters.catchup_rate={"log_uniform": ["220MiB/s", "2GiB/s"]}""";
         string output = TestCli.Expect(
             ExitCode.Done, "run", "fleet", "--count", "60k", "--protocols", "v1,v1_5,v2,v2_2,v1_5_tuned",
-            "--set", Device, "--set", Replay, "--set", "parameters.rate_estimate=1",
+            "--set", Device, "--set", Replay, "--set", "parameters.rate_estimate=1", "--set", "parameters.rebuild_tail=held",
             "--out", _folder["out"], "--no-slides").Output;
         MessageAssert.InOrder(output, "tuned", "needs no rebuild", "88 %", "V2.2 can overwrite the last replica and lose the volume");
         Assert.Equal("v2_2", ChoiceIn("out"));

@@ -10,7 +10,7 @@ public sealed class MisleadingConfigTests
     [Theory]
     [NightlyData("small_volume", "V2 over V1.5 for safety", "retention_bytes=")]
     [InlineData("retention", "V2.2 over V2.1 for recovery_s_median", "V2.2 can overwrite the last replica")]
-    [NightlyData("bigvol_rare", "V2.2 over V2.1 for not_recovered", "V1.5 recovers", "and V2 in 12 %")]
+    [NightlyData("bigvol_rare", "V2.2 over V2.1 for not_recovered", "V2 never recovers in 88 %", "V1.5 in none")]
     [InlineData("blips", "V2.2 over V2.1 for recovery_s_p99", "p99 recovery")]
     [NightlyData("rare_burst", "V2.2 over V2.1", "at the price of blocked_s_mean")]
     [Sampled]
@@ -81,7 +81,7 @@ public sealed class MisleadingConfigTests
     [Nightly]
     public void If_nothing_recovers_that_is_the_answer()
     {
-        using var sweep = new JudgedSweep(MisleadingConfigs.Of("never"), "--count", "200");
+        using var sweep = new JudgedSweep(MisleadingConfigs.Of("never"), "--count", "200", "--set", "parameters.rebuild_tail=held");
         Assert.Equal("No replica recovers under V1, V1.5, V2, V2.1 or V2.2.", sweep.Answer);
     }
 

@@ -153,7 +153,8 @@ public sealed class WhyTests
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["example-9-v1.svg"], "");
-        var (exitCode, output, errors) = TestCli.Run("why", "extremes", "v2", "not_recovered", "--than", "v1_5", "--out", folder.Path);
+        var (exitCode, output, errors) = TestCli.Run(
+            "why", "extremes", "v2", "not_recovered", "--than", "v1_5", "--set", "rebuild_tail=held", "--out", folder.Path);
 
         Assert.Equal(ExitCode.Done, exitCode);
         Assert.Matches(@"Replica 1 [a-z ]+ for 1.s[;,][^;(]*clients write \S+ for \d+.s[^;]*more WAL than may be reserved", output);

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Running;
 using Xunit.Abstractions;
@@ -61,13 +60,20 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
                 """);
             output.WriteLine(File.ReadAllText(folder["config.json"]));
             TestCli.Expect(ExitCode.Done, "run", folder["config.json"], "--out", folder["out"], "--no-report");
-            File.WriteAllLines(folder["out/cells.csv"], CellsOf(RareSectionTests.FindingsIn(folder["out"]).WithMaps()));
+            File.WriteAllLines(folder["out/cells.csv"], CellsOf(CountsIn(folder["out"])));
             File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Query(retention, entryBytes) }));
             var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
             Assert.True(exitCode == 0, text);
             var row = Assert.Single(JsonSerializer.Deserialize<string[][][]>(text)![0][1..]);
             Assert.Equal(["v2", row[1], "0", row[1]], row);
         }
+    }
+
+    /// <summary>Without a sample, the map comes from the stored counts.</summary>
+    private static SweepFindings CountsIn(string folder)
+    {
+        var (sweep, counted) = StoredSweep.Count(new(folder), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
+        return new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted;
     }
 
     /// <summary>The cells of the first map as CSV. A panel's scenarios beyond the axes get one more row, without a place.</summary>

@@ -113,7 +113,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
         await page.Keyboard.PressAsync("Tab");
         await page.Keyboard.TypeAsync("rebuild t");
-        Assert.StartsWith("rebuild_tail=", await PressAsync("Tab", "Enter", "End"), StringComparison.Ordinal);
+        Assert.StartsWith("rebuild_tail=", await PressAsync("Tab", "Enter", "Home"), StringComparison.Ordinal);
         Assert.Equal("", await PressAsync("Tab", "Enter"));
         await page.FocusAsync("#retention_bytes");
         Assert.Equal("retention_bytes=96MiB", await PressAsync("Tab", "ArrowRight", "ArrowRight"));
@@ -151,7 +151,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     [BrowserFact]
     [Nightly]
     public Task The_map_of_catch_ups_is_black_where_replicas_do_not_recover() =>
-        UseAsync(["bursty", "--set", "count=2000", "--set", "parameters.catchup_rate=2k/s"], async (page, _) =>
+        UseAsync(["bursty", "--set", "count=2000", "--set", "catchup_rate=2k/s", "--set", "rebuild_tail=held"], async (page, _) =>
     {
         await page.SelectOptionAsync("#view", "caught_up");
         await SettleAsync(page);

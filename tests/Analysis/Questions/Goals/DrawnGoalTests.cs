@@ -118,7 +118,10 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             var isLower = row.Search.Ranges.Exists(range => range.First > 0 && row.Search.Values[range.First] == edge);
             var number = Math.Round(edge.Number * (isLower ? 0.9 : 1.1), setting.IsWhole ? 0 : 9);
             var worse = new ComparedValue("", setting, new ConstantSpec(number));
-            if (!row.Search.Includes(worse) && SettingSearch.IsValid(sweep, row.Version, worse))
+
+            // A tenth can step over a gap that is only one two-digit value wide.
+            var further = new ComparedValue("", setting, new ConstantSpec(edge.Number * (isLower ? 0.8 : 1.2)));
+            if (!row.Search.Includes(worse) && !row.Search.Includes(further) && SettingSearch.IsValid(sweep, row.Version, worse))
             {
                 var beyond = Sweep(ConfigOf(json, Set(worse.Number)), 2 * _scenarios);
                 var strandsMore = Stranded(beyond) > Math.Max(0, strandedAsConfigured - ErrorOf(strandedAsConfigured));
