@@ -8,7 +8,7 @@ public sealed class LocaleTests
 {
     [LinuxTheory]
     [NightlyData("report", "DIR", "--figure", "recovery")]
-    [NightlyData("analyze", "DIR", "--format", "md")]
+    [NightlyData("analyze", "DIR")]
     [InlineData("configs", "redis_backlog")]
     [InlineData("status", "größe")]
     [Heavy]

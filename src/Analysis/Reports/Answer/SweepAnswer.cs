@@ -127,7 +127,8 @@ internal sealed class SweepAnswer
             return [.. above, "", .. DecidingSection.Lines(deciding, rows, width, isTerminal), .. Wrap(legend), .. below];
         }
 
-        return Enumerable.Range(1, deciding.Rows.Count).Select(With).LastOrDefault(lines => lines.Count <= _mostLines) ?? With(0);
+        var fitting = Enumerable.Range(0, deciding.Rows.Count + 1).Select(With).LastOrDefault(lines => lines.Count <= _mostLines);
+        return fitting ?? With(0).FindAll(line => line.Length > 0);
     }
 
     /// <summary>The content of verdict.json.</summary>
