@@ -40,7 +40,8 @@ public sealed class ConcurrentReportTests : IDisposable
                 writer.Dispose();
             }
 
-            Assert.Equal(expected, TemporaryFolder.HashesOf(_folder["out"]));
+            var found = TemporaryFolder.HashesOf(_folder["out"]);
+            Assert.Empty(expected.Except(found).Concat(found.Except(expected)).Select(file => file.Key));
         }
     }
 

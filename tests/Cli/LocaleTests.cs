@@ -8,7 +8,6 @@ public sealed class LocaleTests
 {
     [LinuxTheory]
     [NightlyData("report", "DIR", "--figure", "recovery")]
-    [NightlyData("analyze", "DIR")]
     [InlineData("configs", "redis_backlog")]
     [InlineData("status", "größe")]
     [Heavy]

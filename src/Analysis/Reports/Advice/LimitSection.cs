@@ -29,7 +29,8 @@ internal static class LimitSection
         }
 
         var section = overview.Summary.Slide() is { } slide ? ReportSection.Of(Id, slide) : new(Id, Question);
-        string[] lifts = [.. V2Limit.Abort.Lift.Settings.Keys.SelectMany(setting => new[] { "--set", $"{setting.Key}=none" })];
+        var budgets = V2Limit.Abort.Lift.Settings.Keys.Select(setting => setting.Key).Order(StringComparer.Ordinal);
+        string[] lifts = [.. budgets.SelectMany(key => new[] { "--set", $"{key}=none" })];
         var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{study.Scenarios}"]);
         return section with
         {
