@@ -36,8 +36,7 @@ internal sealed class TrialTally
 
     public int Count { get; private set; }
 
-    public static bool CanMerge(Experiment experiment) =>
-        experiment.KeptPerTrial is null && !experiment.Measures.Contains(TrialMeasures.SlowestTail);
+    public static bool CanMerge(Experiment experiment) => experiment.KeptPerTrial is null;
 
     public void Add(FinishedTrial trial)
     {
@@ -77,6 +76,7 @@ internal sealed class TrialTally
             histogram.Merge(more);
         }
 
+        _slowestS?.Merge(later._slowestS!);
         _mostWalBytes = Math.Max(_mostWalBytes, later._mostWalBytes);
         _losesPrimary |= later._losesPrimary;
         _hasUnsettled |= later._hasUnsettled;
@@ -94,7 +94,7 @@ internal sealed class TrialTally
         if (_slowestS is not null)
         {
             measures.Add(TrialMeasures.SlowestTail);
-            estimates.Add(_slowestS.Result);
+            estimates.Add(_slowestS.Finish());
         }
 
         if (_kept?.RecoveryQuantiles() is var (median, tail))

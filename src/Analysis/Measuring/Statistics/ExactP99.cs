@@ -6,14 +6,10 @@ internal sealed class ExactP99(int count)
     private const int _perMille = 990;
 
     private readonly QuantileRanks _ends = QuantileRanks.Of(count, _perMille);
-    private List<double> _largest = [];
+    private readonly List<double> _largest = [];
 
     /// <summary>Enough values are at least this large, so a smaller one cannot matter.</summary>
     private double _floor = double.NegativeInfinity;
-    private int _added;
-
-    /// <summary>Set once all values are added. An end of the interval is NaN if there are too few.</summary>
-    public Measured Result { get; private set; }
 
     private int Needed => (int)(count + 1 - Math.Max(1, _ends.Low));
 
@@ -28,14 +24,16 @@ internal sealed class ExactP99(int count)
                 DropSmallest();
             }
         }
+    }
 
-        _added++;
-        if (_added == count)
-        {
-            DropSmallest();
-            Result = new(ValueAt(QuantileRanks.Nearest(count, _perMille)), new(ValueAt(_ends.Low), ValueAt(_ends.High)));
-            _largest = [];
-        }
+    /// <summary>Adds the values that another thread collected.</summary>
+    public void Merge(ExactP99 other) => other._largest.ForEach(Add);
+
+    /// <summary>Call it once all values are added. An end of the interval is NaN if there are too few.</summary>
+    public Measured Finish()
+    {
+        DropSmallest();
+        return new(ValueAt(QuantileRanks.Nearest(count, _perMille)), new(ValueAt(_ends.Low), ValueAt(_ends.High)));
     }
 
     private double ValueAt(long rank) => rank < 1 || rank > count ? double.NaN : _largest[^(int)(count + 1 - rank)];

@@ -30,7 +30,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         SweepAnswer? answer = null;
         if (findings.Scenarios > 0)
         {
-            AtOnce([Limits], [Versions, Rows, Promises], [Maps], [MapOfCluster]);
+            AtOnce([Limits], [Versions, Promises, Rows], [Maps], [MapOfCluster]);
             AtOnce([Choices], [EffectsOfLimits]);
             AtOnce([() => answer = Answer(), () => Steps(answer!)], [LimitCharts], [MapOfChoices]);
             findings.RightChoice = findings.RightChoice?.WithSweepOf(findings.LimitEvidence);

@@ -14,10 +14,15 @@ public sealed class ExactP99Tests
         double Draw(int _) => random.Next(500) == 0 ? double.PositiveInfinity : random.Next(distinct);
         var values = Enumerable.Range(0, count).Select(Draw).ToList();
         var p99 = new ExactP99(count);
-        values.ForEach(p99.Add);
+        foreach (var block in values.Chunk(3_000))
+        {
+            var ofBlock = new ExactP99(count);
+            Array.ForEach(block, ofBlock.Add);
+            p99.Merge(ofBlock);
+        }
 
         double[] byRank = [double.NaN, .. values.Order(), double.NaN];
         var ends = QuantileRanks.Of(count, 990);
-        Assert.Equal(new(byRank[(int)Math.Ceiling(0.99m * count)], new(byRank[ends.Low], byRank[ends.High])), p99.Result);
+        Assert.Equal(new(byRank[(int)Math.Ceiling(0.99m * count)], new(byRank[ends.Low], byRank[ends.High])), p99.Finish());
     }
 }
