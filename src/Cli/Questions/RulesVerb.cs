@@ -50,7 +50,7 @@ internal sealed class RulesVerb : Verb
             var question = QuestionOf(config.Load(call, streams), call.GetValue(from), call.GetValue(to));
             AnswerFolder.Require(call.GetValue(folder), _svg, _png, _table, _design, _leftOut, _details);
             var answer = Answer(
-                question with { Faults = call.GetValue(faults) ?? question.Faults },
+                question with { Faults = call.GetValue(faults) ?? question.Faults, AsksForLimits = call.GetValue(json) },
                 SweepArguments.OrAllProcessors(call.GetValue(threads)),
                 streams);
             streams.Give(call.GetValue(json) ? [RulesFiles.Json(answer)] : Lines(answer, call.GetValue(folder), streams));

@@ -14,10 +14,21 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
 
     private ScenarioSet Failovers => _own.WithFailingPrimary();
 
-    public BothResults this[Design design] => new(Run(design, _own), Run(design, Failovers));
+    public BothResults this[Design design]
+    {
+        get
+        {
+            Prepare([design]);
+            return new(Run(design, _own), Run(design, Failovers));
+        }
+    }
 
-    /// <summary>Simulates several designs at once.</summary>
-    public void Prepare(IEnumerable<Design> designs) => InParallel.Map([.. designs.Distinct()], design => this[design], runner.Stop);
+    /// <summary>Simulates several designs at once. The slower set comes first, so that the threads end together.</summary>
+    public void Prepare(IEnumerable<Design> designs)
+    {
+        var runs = from set in new[] { Failovers, _own }.Distinct() from design in designs.Distinct() select (Design: design, Set: set);
+        InParallel.Map([.. runs], run => Run(run.Design, run.Set), runner.Stop);
+    }
 
     /// <summary>The share of scenarios that break a promise: with a failing primary, if it is a promise of safety.</summary>
     public double ShareThatBreaks(Design design, Promise promise) => this[design][ShareOf(promise)];

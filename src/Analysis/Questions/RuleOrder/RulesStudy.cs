@@ -30,6 +30,9 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
     /// <inheritdoc cref="Scripted"/>
     public SweepConfig? Extremes { get; init; }
 
+    /// <summary>Only the JSON has the best values of V2's limits. People get them from a report.</summary>
+    public bool AsksForLimits { get; init; }
+
     public List<Change> Changes { get; init; } = Design.Of(From) == Design.Of(To) ? [] : Change.Between(From, To);
 
     public bool CanBeSafe => Config.Durability.Modes.Any(mode => mode != Durability.BestEffort);
@@ -53,7 +56,7 @@ internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<Rou
 
     public List<Trap> Traps { get; init; } = [];
 
-    /// <summary>Only for the JSON, which has always had them. People get them from a report.</summary>
+    /// <summary>Empty unless the question <see cref="RulesQuestion.AsksForLimits"/>.</summary>
     public List<(ParameterDefinition Setting, SettingChange? Best, Effect? Effect)> Limits { get; init; } = [];
 
     /// <summary>1 if the first step is the smallest safe change, else 0.</summary>
@@ -122,7 +125,7 @@ internal sealed class RulesStudy
         {
             LeftOut = FindLeftOut(start, steps[^1].Design, route),
             Traps = FindTraps(steps[..(1 + answer.SafetySteps)], route),
-            Limits = FindLimits(),
+            Limits = _question.AsksForLimits ? FindLimits() : [],
         };
     }
 
