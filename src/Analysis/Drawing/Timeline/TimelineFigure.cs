@@ -39,7 +39,7 @@ internal sealed class TimelineFigure : Figure
                 canvas => DrawFaults(canvas, scale, positions, behind),
             ],
             behind.Bottom + 46,
-            [.. Swatches().Chunk(100), .. content.Notes.Select(note => (LegendItem[])[ItemOf(note)])]);
+            [.. SwatchesOf(content.Lanes).Chunk(100), .. content.Notes.Select(note => (LegendItem[])[ItemOf(note)])]);
     }
 
     /// <summary>Lays the figure of a trial out.</summary>
@@ -76,8 +76,8 @@ internal sealed class TimelineFigure : Figure
     }
 
     /// <summary>A legend item for each kind of band that occurs. Write rates appear in the bands themselves.</summary>
-    private IEnumerable<LegendItem> Swatches() =>
-        from alike in _content.Lanes.SelectMany(lane => lane.Bands.Concat(lane.Outages)).GroupBy(band => band.Kind)
+    internal static IEnumerable<LegendItem> SwatchesOf(IEnumerable<TimelineLane> lanes) =>
+        from alike in lanes.SelectMany(lane => lane.Bands.Concat(lane.Outages)).GroupBy(band => band.Kind)
         let text = alike.Key.Meaning ?? string.Join(", ", alike.Select(band => band.Label).Distinct())
         select new LegendItem(
             text, 14,

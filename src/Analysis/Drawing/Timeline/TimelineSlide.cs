@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
 
@@ -16,7 +15,7 @@ internal sealed class TimelineSlide : Figure
     private readonly TimelineContent _content;
 
     private TimelineSlide(TimelineContent content)
-        : base(content.Name, DisplayText.Capital(content.Title), content.Subtitle, widthPx: 640, mostTitleLines: 2, mostSubtitleLines: 1)
+        : base(content.Name, content.Title, content.Subtitle, widthPx: 640, mostTitleLines: 2, mostSubtitleLines: 1)
     {
         _content = content;
         var scale = new TimeScale(content.TimesS, WidthPx - _leftPx - _rightPx);
@@ -25,13 +24,15 @@ internal sealed class TimelineSlide : Figure
         var lanes = new TimelineLanes(content, shown.Select(lane => lane.Lane), scale, _leftPx, TopPx, hasMarks: false);
         List<TimelineCurve> curves =
             [.. content.Curves.Where(curve => curve.Kind == TimelineCurveKind.Node && shown.Exists(lane => lane.Node == curve.Node))];
-        var plot = new BoxPx(_leftPx, lanes.BottomPx + 22, scale.LengthPx, Math.Max(100, 292 - lanes.BottomPx));
+        LegendItem[][] legend = [[.. TimelineFigure.SwatchesOf(shown.Select(lane => lane.Lane))]];
+        var plotPx = 276 - lanes.BottomPx - new Legend(legend, InnerPx).HeightPx;
+        var plot = new BoxPx(_leftPx, lanes.BottomPx + 22, scale.LengthPx, Math.Max(100, plotPx));
         Show(
             [
                 lanes.Draw,
                 TimelinePlot.Of(
                     curves, scale, plot, "entries behind the head", point => point.BehindEntries, hasTime: true, isDistance: true).Draw,
-            ], plot.Bottom + 46 - MarginPx, []);
+            ], plot.Bottom + 46, legend);
     }
 
     public override string Description => $"{Subtitle}. {_content.Describe()}";
