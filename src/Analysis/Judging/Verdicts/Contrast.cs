@@ -17,16 +17,13 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// <summary>The durability modes that the values cover, in words; empty if a sentence need not name them.</summary>
     internal string Modes { get; init; } = "";
 
-    /// <summary>Whether a sentence names the scenarios in which the alternative does worse, even if it does better in more.</summary>
-    internal bool IsCatch { get; init; }
-
     /// <summary>Whether either mean leaves out trials that never settle.</summary>
     internal bool OmitsTrials { get; init; }
 
     /// <summary>The measure's name in JSON. It says if a mean leaves trials out.</summary>
     internal string Name => OmitsTrials ? $"{Measure.Name}_settled" : Measure.Name;
 
-    internal bool IsGain => Value < RivalValue && !IsCatch;
+    internal bool IsGain => Value < RivalValue;
 
     /// <summary>Two values that people would see as equal never differ.</summary>
     internal Weight Weight
