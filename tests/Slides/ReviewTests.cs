@@ -17,11 +17,12 @@ public sealed class ReviewTests
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "We simulated 20,000 scenarios…\nV1.5 as built loses writes in 0.…\n"
-                + "V2 recovers every replica; our changes raise its catch-ups from 6…\n"
-                + "V2 catches up while outage × write rate fits the 1 GiB…\n"
-                + "V2's three limits cap…\nWith … of retention, V2 catches up in …\n"
+                + "Only V2 recovers every replica; a patched V1.5 strands 0.…\n"
+                + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
+                + "V2 needs its limits: they cut disk use, write stalls and endless replays by over …\n"
+                + "With … of retention, V2 catches up in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"
-                + "Build V2 with three changes",
+                + "Build V2 with three changes…",
             string.Join('\n', deck.Select(slide => slide.Title)));
         Assert.Equal(9, pages.Count);
         Assert.All(deck.Zip(pages), one => MessageAssert.Names(one.Second, Packed(one.First.Title), Packed(one.First.Line)));

@@ -67,7 +67,7 @@ public sealed class StorySlideTests
     public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
     {
         static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("V2 recovers every replica; our changes raise its catch-ups from … to …", TitleOf(_rounds));
+        MessageAssert.Fits("Only V2 recovers every replica; a patched V1.5 strands …", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
@@ -82,10 +82,10 @@ public sealed class StorySlideTests
         var losses = findings.LossesOfV15!;
         var slide = LossSection.Of(findings)!.Slide!;
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label);
-        Assert.Equal((losses.AsBuilt, losses.WithoutGates), (bars["V1.5 as built"].Share, bars["V1.5, no lag limit"].Share));
+        Assert.Equal((losses.AsBuilt, losses.WithoutGates), (bars["V1.5 as built"].Share, bars["V1.5 without its lag limit"].Share));
         MessageAssert.Names(slide.Line, $"never resumes writes in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}");
-        MessageAssert.Fits($"V1.5 as built loses writes in {LossesOfV15.ShareText(losses.AsBuilt)} of failovers; V2 waits…", slide.Title);
-        MessageAssert.Names(slide.Line, "V2 can still lose writes if a disk dies");
+        MessageAssert.Fits($"V1.5 as built loses writes in {LossesOfV15.ShareText(losses.AsBuilt)} of failovers; …", slide.Title);
+        Assert.EndsWith("V2 loses none, unless a disk dies", slide.Title, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class StorySlideTests
     [Fact]
     public void The_choices_say_what_to_build_only_if_the_answer_recommends_it()
     {
-        MessageAssert.Fits("Build V2 with three changes", ChangesOf(_rounds.Value.Report).Title);
+        MessageAssert.Fits("Build V2 with three changes: two make it safer, and one faster", ChangesOf(_rounds.Value.Report).Title);
         var unsound = ChangesOf(_wan.Value.Report);
         Assert.Equal("Four changes to V2 that we do not advise here", unsound.Title);
         MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
@@ -134,11 +134,11 @@ public sealed class StorySlideTests
             }
             """).EndingAt(2000);
         var slide = ChaseSection.Of(new SimulatedFindings(config, 2000).Findings.WithLimits())!.Slide!;
-        var ofV2 = strandedOnSharedLink > 0 ? "rebuilds, if its link has room" : "aborts and rebuilds";
+        var ofV2 = strandedOnSharedLink > 0 ? "recovers if its rebuild has its own link" : "aborts and rebuilds";
         Assert.Equal($"When writes outrun catch-up, V1.5 never recovers; V2 {ofV2}", slide.Title);
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
-        Assert.Equal(["V1.5", "V1.5 patched", "V2", "V2 on a shared link"], bars.Keys);
-        Assert.Equal(strandedOnSharedLink, bars["V2 on a shared link"]);
+        Assert.Equal(["V1.5", "V1.5 patched, own link", "V2, own link", "V2, shared link"], bars.Keys);
+        Assert.Equal(strandedOnSharedLink, bars["V2, shared link"]);
     }
 
     [Fact]

@@ -44,10 +44,10 @@ public sealed class OneNumberTests : IDisposable
             AssertIn([terminal, page], shares + TableMeasure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
         }
 
-        // The slide of outcomes has the same shares.
+        // The slide of outcomes has the same shares. It leaves V2 recommended to the last slide.
         var stranded = NumberText.RarePercent(Share("v1_5", "not_recovered"));
         AssertIn([slides[2]], stranded);
-        Assert.All(versions, version => AssertIn([slides[2]], NumberText.Percent(Share(version, "caught_up"))));
+        Assert.All(versions[..2], version => AssertIn([slides[2]], NumberText.Percent(Share(version, "caught_up"))));
 
         // The safety test.
         var lost = Of("safety-test", "v1_5").Number("loss_share");

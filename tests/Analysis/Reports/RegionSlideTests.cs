@@ -50,7 +50,7 @@ public sealed class RegionSlideTests
     public void The_map_has_the_middle_retention_with_the_formula_and_the_timer_labelled()
     {
         var section = SectionOf(_fiveRetentions)!;
-        MessageAssert.Fits($"V2 {_rule} the 1 GiB that it retains", section.Heading);
+        MessageAssert.Fits($"V2 {_rule} its retained WAL (here 1 GiB)", section.Heading);
         Assert.All(section.Picture!.Shapes, figure =>
             MessageAssert.Names(TextOf(figure), "catches up", "rebuilds", "1 GiB missed", "V1.5 stops here"));
     }
@@ -74,7 +74,7 @@ public sealed class RegionSlideTests
         var panel = FirstMap.Of(findings)!.Panel;
         Assert.Equal(256, panel.Edge!.OutageSAt(1024));
         Assert.InRange(FormulaScore.Of(panel.Sampled).RightShare, 0.97, 1);
-        MessageAssert.Names(RegionSection.Of(findings)!.Heading, "the 1 GiB that it retains");
+        MessageAssert.Names(RegionSection.Of(findings)!.Heading, "its retained WAL (here 1 GiB)");
     }
 
     [Fact]

@@ -13,6 +13,8 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>From this share on, hopeless copies decide the traffic, and the retention's two sides refuse different ones.</summary>
     private const double _leastHopelessShare = 0.01;
 
+    private const double _leastLaterShare = 0.1;
+
     /// <summary>Stranded replicas come last, because the words for a limit name them beside any other cost.</summary>
     private static readonly CostKind[] _byImportance =
         [CostKind.WithoutWritesS, CostKind.RecoveryS, CostKind.PeakWalBytes, CostKind.SentBytes, CostKind.NotRecovered];
@@ -26,6 +28,8 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     internal PairedCost this[CostKind kind] => Costs[(int)kind];
 
     internal double AffectedShare => (double)Affected / Studied;
+
+    internal bool DelaysMany => LaterShare >= _leastLaterShare;
 
     internal static LimitEffect Of(V2Limit limit, LimitSums sums)
     {
@@ -53,6 +57,10 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
 
     /// <summary>The most important saving or cost; null if none is clear.</summary>
     internal PairedCost? Main(Impact impact) => _byImportance.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact);
+
+    /// <summary>The same among those that are steady enough to draw. A replica that never recovers matters more than any mean.</summary>
+    internal PairedCost? Drawn(Impact impact) => _byImportance.Prepend(CostKind.NotRecovered).Select(kind => this[kind])
+        .FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
 }
 
 internal enum CostKind

@@ -66,19 +66,24 @@ internal static class ChangeSection
     private static DeckSlide SlideOf(SweepFindings findings, OpenChoices choices, Row[] rows)
     {
         var notAdvised = $"{DisplayText.Capital(choices.Changes)} to V2 that we do not advise here";
-        var title = findings.RecommendsChoices ? choices.Advice : notAdvised;
+        var isFaster = choices.OfBreakEven.Before.IsWorseThan(choices.OfBreakEven.After, TrialMeasures.CountedMean);
+        var isSafer = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
+        var purpose = isSafer && isFaster && choices.WithStreaming is null ? ": two make it safer, and one faster" : "";
+        var title = findings.RecommendsChoices ? choices.Advice + purpose : notAdvised;
         var retention = findings.LimitStudy!.ChangesOf(V2Limit.Retention);
-        var otherLimits = findings.LimitStudy.SettingChanges.Count > 1 ? ", and raise V2's limits" : "";
+        var otherLimits = findings.LimitStudy.SettingChanges.Count > 1 ? ", and raise limits" : "";
         var remark = (choices.IsSound, findings.RecommendsChoices, retention) switch
         {
             (false, _, _) => Outcome(choices),
             (_, false, _) when findings.Scenarios < Sample.Least => "This sweep is too small to judge it.",
             (_, false, _) => "It is no safer or better in this sweep, or it does harm.",
-            (_, _, [var change]) => $"Until it ships, retain {LimitText.ValueOf(change)}{otherLimits}.",
+            (_, _, [var change]) => $"Until the last change ships, retain {LimitText.ValueOf(change)}{otherLimits}.",
             _ => "Its link must carry more than the write rate.",
         };
         var table = new WordTable(["change", "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
-        return new(Id, title, table, $"We call this {choices.Recommended.Label}. {remark}");
+        var isAdvised = choices.IsSound && findings.RecommendsChoices && retention.Count == 1;
+        var first = isAdvised && findings.NeedsOwnLink ? "Give rebuilds their own link." : $"We call this {choices.Recommended.Label}.";
+        return new(Id, title, table, $"{first} {remark}");
     }
 
     private static Row[] RowsOf(SweepFindings findings)
@@ -115,7 +120,7 @@ internal static class ChangeSection
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
             OnSlide:
             [
-                "Keep old data until a rebuild ends", Briefly(choices, RecommendedChanges.Beside, "a dead disk loses no writes"),
+                "Keep old data during a rebuild", Briefly(choices, RecommendedChanges.Beside, "safer if a disk dies"),
                 "room for a second copy",
             ]);
     }
@@ -141,7 +146,7 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Replicas confirm a new primary",
-                Briefly(choices, RecommendedChanges.Establish, "a second failover still works"),
+                Briefly(choices, RecommendedChanges.Establish, "safer in a second failover"),
                 afterS > beforeS && double.IsFinite(afterS)
                     ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer"
                     : "reads wait for the replicas",
@@ -174,9 +179,9 @@ internal static class ChangeSection
             ],
             OnSlide:
             [
-                "Keep missed WAL; rebuild only if faster",
-                before.IsWorseThan(after, TrialMeasures.CountedMean) ? "faster recovery, nothing to tune" : "no retention to tune",
-                $"{slower}up to {NumberText.Bytes(walBytes)} of WAL",
+                "Rebuild only if faster",
+                before.IsWorseThan(after, TrialMeasures.CountedMean) ? "faster recovery" : "no retention to tune",
+                $"{slower}keeps missed WAL, up\u00a0to\u00a0{NumberText.Bytes(walBytes)}",
             ]);
     }
 

@@ -18,13 +18,13 @@ internal static class ChaseSection
     /// <summary>Null if every replica recovers.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
-        if (NumbersOf(findings) is not { } numbers)
+        if (NumbersOf(findings) is null)
         {
             return null;
         }
 
         var chase = findings.LimitEvidence!.Chase!;
-        var bars = numbers.Rows.ConvertAll(row => new HarmBar(row.Label, row.Values[0].Number.Value, row.Values[0].Text));
+        var bars = DrawnOf(chase).ConvertAll(one => BarOf(chase, one));
         var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
         var slide = new DeckSlide(Id, title, new HarmBars(TableMeasure.NeverRecovers.Heading, bars), LineOf(findings, chase));
         var commands = findings.Commands;
@@ -53,8 +53,24 @@ internal static class ChaseSection
             return new(one.Version.Name, double.NaN, one.Version.Label, chase.Scenarios, [value]);
         }
 
-        List<ChasedVersion> drawn = [.. new[] { chase.Old, chase.Patched, chase.Own, chase.OnSharedLink }.OfType<ChasedVersion>()];
+        var drawn = DrawnOf(chase);
         return drawn.Exists(one => one.Stranded > 0) ? new("chase", "version", Changes: "", drawn.ConvertAll(RowOf)) : null;
+    }
+
+    private static List<ChasedVersion> DrawnOf(Chase chase) =>
+        [.. new[] { chase.Old, chase.Patched, chase.Own, chase.OnSharedLink }.OfType<ChasedVersion>()];
+
+    /// <summary>If one bar has a shared link, the other versions that stream name theirs too.</summary>
+    private static HarmBar BarOf(Chase chase, ChasedVersion one)
+    {
+        var label = one switch
+        {
+            _ when one == chase.OnSharedLink => $"{chase.Own.Version.Label}, shared link",
+            _ when one == chase.Old || chase.OnSharedLink is null => one.Version.Label,
+            _ => $"{one.Version.Label}, own link",
+        };
+        var share = ShareOf(chase, one);
+        return new(label, share, share == 0 ? "always recovers" : TextOf(share));
     }
 
     private static string SayOutcomes(Chase chase)
@@ -69,7 +85,7 @@ internal static class ChaseSection
         return chase switch
         {
             { Old.Stranded: 0, Own.Stranded: 0, OnSharedLink: { Stranded: > 0 } shared } => $"only {Say(shared, "recovers")}",
-            { OnSharedLink.Stranded: > 0 } => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "rebuilds, if its link has room")}",
+            { OnSharedLink.Stranded: > 0 } => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "recovers if its rebuild has its own link")}",
             _ => $"{Say(chase.Old, "recovers")}; {Say(chase.Own, "aborts and rebuilds")}",
         };
     }

@@ -17,25 +17,20 @@ internal sealed record CostWords(
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
 
-    private const double _leastLaterShare = 0.1;
-
-    private const string _nothingClear = "nothing clear";
-
     /// <summary>By <see cref="CostKind"/>.</summary>
     public static CostWords[] All { get; } =
     [
         new(CostKind.WithoutWritesS, "without_writes_s_mean", "write stall", "write stall", NumberText.CountedDuration, RoughTime)
-        { Less = "shorter write stalls", More = "longer write stalls" },
+        { More = "longer write stalls" },
         new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "peak WAL", NumberText.Bytes, NumberText.RoughBytes),
         new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", "traffic", NumberText.Bytes, NumberText.RoughBytes),
         new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", "recovery", NumberText.CountedDuration, RoughTime)
-        { Less = "faster recovery", More = "slower recovery" },
-        new(CostKind.NotRecovered, "not_recovered_share", "never recovers", "never recovers", NumberText.Percent, NumberText.Percent),
+        { More = "slower recovery" },
+        new(CostKind.NotRecovered, "not_recovered_share", "never recovers", "never recovers", NumberText.Percent, NumberText.Percent)
+        { More = "stranded replicas" },
     ];
 
-    /// <summary>The slide's words for a saving that it cannot put a number on.</summary>
-    public string Less { get; private init; } = $"less {Noun}";
-
+    /// <summary>The slide's words if a limit raises it.</summary>
     public string More { get; private init; } = $"more {Noun}";
 
     public static CostWords Of(PairedCost cost) => All[(int)cost.Kind];
@@ -44,25 +39,31 @@ internal sealed record CostWords(
     public static string SayCut(PairedCost cost) =>
         $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} ({FromTo(cost)})";
 
-    /// <summary>What a limit caps, for a title. Null if it saves nothing clear.</summary>
-    public static string? SayCapped(LimitEffect effect) => effect.Main(Impact.Better)?.Kind switch
+    /// <summary>Where a cost has no end, the bars compare how often that is so.</summary>
+    public static LimitPair PairOf(V2Limit limit, PairedCost cost)
     {
-        null => null,
-        CostKind.PeakWalBytes => "disk use",
-        CostKind.WithoutWritesS => "write stalls",
-        CostKind.SentBytes => "traffic",
-        _ => effect.Limit == V2Limit.Abort && effect[CostKind.NotRecovered].Impact == Impact.Better ? "endless replays" : "recovery time",
-    };
-
-    public static string SaySaving(LimitEffect effect) => Say(effect, Impact.Better) ?? _nothingClear;
-
-    /// <summary>A limit that helps on average can still delay many recoveries.</summary>
-    public static string SayCost(LimitEffect effect) => Say(effect, Impact.Worse) ?? SayLater(effect, "later") ?? _nothingClear;
+        var isEndless = cost.With.IsEndless || cost.Without.IsEndless;
+        LimitBar BarOf(MeanCost side) => new(isEndless ? side.EndlessShare : side.Mean, Of(cost).CellOf(side, isRough: true).Text);
+        var name = cost.Kind switch
+        {
+            CostKind.PeakWalBytes => "Disk use",
+            CostKind.WithoutWritesS => "Write stalls",
+            CostKind.SentBytes => "Traffic",
+            CostKind.RecoveryS => "Recovery time",
+            _ => limit == V2Limit.Abort && cost.Impact == Impact.Better ? "Endless replays" : "Stranded replicas",
+        };
+        var action = limit switch
+        {
+            _ when limit == V2Limit.Retention => "cap the WAL",
+            _ when limit == V2Limit.FullDevice => "drop the replica",
+            _ => "abort and rebuild",
+        };
+        return new(name, action, BarOf(cost.Without), BarOf(cost.With));
+    }
 
     /// <summary>Null if few recover later, or if the mean already says so.</summary>
-    public static string? SayLater(LimitEffect effect, string later = "at least a quarter later") =>
-        effect.LaterShare >= _leastLaterShare && effect[CostKind.RecoveryS].Impact != Impact.Worse
-        ? $"{NumberText.Percent(effect.LaterShare)} recover {later}"
+    public static string? SayLater(LimitEffect effect) => effect.DelaysMany && effect[CostKind.RecoveryS].Impact != Impact.Worse
+        ? $"{NumberText.Percent(effect.LaterShare)} recover at least a quarter later"
         : null;
 
     /// <summary>The first of two values drops the unit that they share, as in "40 → 15 GiB".</summary>
@@ -80,29 +81,6 @@ internal sealed record CostWords(
         { Mean: double.NaN } => new("–"),
         _ => EstimateCell.Of(side.Mean, isRough ? RoughFormat : Format),
     };
-
-    private static string? Say(LimitEffect effect, Impact impact)
-    {
-        if (effect.Main(impact) is not { } main)
-        {
-            return null;
-        }
-
-        // A replica that never recovers matters more than any mean.
-        var stranded = effect[CostKind.NotRecovered];
-        return SayChange(stranded.Impact == impact ? stranded : main);
-    }
-
-    private static string SayChange(PairedCost cost)
-    {
-        var words = Of(cost);
-        if (cost.IsUnsteady)
-        {
-            return cost.Impact == Impact.Better ? words.Less : words.More;
-        }
-
-        return $"{words.Noun} {FromTo(cost)}";
-    }
 
     private static string FromTo(PairedCost cost)
     {

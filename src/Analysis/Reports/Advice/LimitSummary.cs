@@ -65,19 +65,24 @@ internal sealed class LimitSummary
         }
     }
 
-    /// <summary>The three groups in a few words. Null if none of them clearly saves or costs anything.</summary>
+    /// <summary>What each of the three groups saves most. A single saving leaves room for its cost. Null if there is no saving.</summary>
     public DeckSlide? Slide()
     {
-        var groups = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit));
-        if (groups.TrueForAll(effect => effect.Main(Impact.Better) is null && effect.Main(Impact.Worse) is null))
+        var saving = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit) && effect.Drawn(Impact.Better) is not null);
+        if (saving.Count == 0)
         {
             return null;
         }
 
-        string[] RowOf(LimitEffect effect) => [NameOf(effect.Limit), CostWords.SaySaving(effect), CostWords.SayCost(effect)];
-        var footnote = groups.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0If there is no retention." : "";
-        var table = new WordTable(["limit", "saves", "costs"], groups.ConvertAll(RowOf));
-        return new(LimitOverview.Name, TitleOf(groups), table, $"Without the limit → with it, in the outages that reach it.{footnote}");
+        var pairs = saving.ConvertAll(effect => CostWords.PairOf(effect.Limit, effect.Drawn(Impact.Better)!));
+        var title = saving is [var only] ? TitleOf(only) : TitleOf(pairs);
+        if (saving is [var single] && single.Drawn(Impact.Worse) is { } cost)
+        {
+            pairs.Add(CostWords.PairOf(single.Limit, cost));
+        }
+
+        var line = $"On average, where a limit is reached. {SayPrice(saving)}";
+        return new(LimitOverview.Name, title, new LimitBars(pairs), line) { FigureName = "limit-savings" };
     }
 
     /// <summary>A limit, with its value if the config has only one.</summary>
@@ -108,23 +113,35 @@ internal sealed class LimitSummary
         _ => DisplayText.Capital(limit.Label),
     };
 
-    /// <summary>A single saving leaves room for its numbers.</summary>
-    private string TitleOf(List<LimitEffect> groups)
+    /// <summary>Every clear cost of any limit. One that helps on average can still delay many recoveries.</summary>
+    private static string SayPrice(List<LimitEffect> effects)
     {
-        var owner = $"{_study.Version.Label}'s";
-        var saving = groups.FindAll(effect => effect.Main(Impact.Better) is not null);
-        if (saving is [var only] && only.Main(Impact.Better) is { IsUnsteady: false } cut)
+        var worse = effects.SelectMany(effect => effect.Costs).Where(cost => cost.Impact == Impact.Worse);
+        List<string> prices = [.. worse.OrderByDescending(cost => cost.Kind).Select(cost => CostWords.Of(cost).More).Distinct()];
+        if (effects.Where(effect => effect.DelaysMany).MaxBy(effect => effect.LaterShare) is { } slowest)
         {
-            var cost = only.Main(Impact.Worse) is { } worse ? $", at the cost of {CostWords.Of(worse).More}" : "";
-            return $"{owner} {(only.Limit == V2Limit.Retention ? "retention" : "limit")} cuts {CostWords.SayCut(cut)}{cost}";
+            prices.Remove(CostWords.All[(int)CostKind.RecoveryS].More);
+            prices.Add($"{(effects.Count > 1 ? "up to " : "")}{NumberText.Percent(slowest.LaterShare)} recover more slowly");
         }
-        var caps = DisplayText.Listed(saving.Select(CostWords.SayCapped).OfType<string>().Distinct());
-        return saving.Count switch
-        {
-            0 => $"{owner} limits save nothing clear here, but have a cost",
-            1 => $"{owner} limits cap {caps}",
-            _ => $"{owner} {(saving.Count == 2 ? "two" : "three")} limits cap {caps}",
-        };
+
+        return prices.Count == 0 ? "They show no clear cost." : $"The price: {string.Join("; ", prices)}.";
+    }
+
+    private string TitleOf(LimitEffect only)
+    {
+        var limit = only.Limit == V2Limit.Retention ? "retention" : "limit";
+        var cost = only.Drawn(Impact.Worse) is { } worse ? $", at the cost of {CostWords.Of(worse).More}" : "";
+        return $"{_study.Version.Label}'s {limit} cuts {CostWords.SayCut(only.Drawn(Impact.Better)!)}{cost}";
+    }
+
+    private string TitleOf(List<LimitPair> savings)
+    {
+        // The whole tenths that every pair exceeds.
+        var leastCut = savings.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
+        var tenths = Math.Ceiling(10 * leastCut) - 1;
+        var amount = tenths > 0 ? $" by over {NumberText.Percent(tenths / 10)}" : "";
+        var costs = DisplayText.Listed(savings.Select(pair => pair.Cost.ToLowerInvariant()).Distinct());
+        return $"{_study.Version.Label} needs its limits: they cut {costs}{amount}";
     }
 
     private bool Matters(LimitEffect effect)

@@ -32,15 +32,16 @@ internal static class RegionSection
     private static ReportSection OfSweep(SweepFindings findings, FirstMap map)
     {
         var (panel, cells) = (map.Panel, map.Panel.Cells);
+        var timed = TimedPanelOf(findings, panel);
         var picture = new OutcomeMap(cells.X, cells.Y, (column, row) => OutcomeRegions.Of(cells[column, row]))
         {
-            Curves = [.. FormulaCurve(panel), .. TimerCurve(findings, panel)],
+            Curves = [.. FormulaCurve(panel), .. TimerCurve(timed)],
             Texts = MapHoverTexts.Of(panel, findings.Commands.Replay),
         };
         var hasThirdRegion = picture.Regions.Contains(OutcomeRegion.NeverRecovers);
         var retention = SayRetention(panel);
-        var colours = hasThirdRegion ? "Red: over one in five never recover." : retention.Length > 0 ? "" : _colours;
-        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, $"{retention} {colours}".Trim());
+        var remark = hasThirdRegion ? "Red: over one in five never recover." : SayTimer(timed) ?? (retention.Length > 0 ? "" : _colours);
+        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, $"{retention} {remark}".Trim());
         return ReportSection.Of(Id, slide) with
         {
             Hint = MapHoverTexts.HasExamples(panel)
@@ -90,7 +91,7 @@ internal static class RegionSection
         var (version, outcomes) = (panel.Version.Label, panel.Cells.All);
         if (ShowsFormula(panel))
         {
-            var retention = IsOneRetention(panel) ? $"the {NumberText.Bytes(panel.KeptBytes)} that it retains" : "the retention";
+            var retention = IsOneRetention(panel) ? $"its retained WAL (here {NumberText.Bytes(panel.KeptBytes)})" : "the retention";
             var timer = panel.Timer is null ? "" : ", and its timer lasts";
             return $"{version} catches up while outage\u00a0×\u00a0write\u00a0rate fits {retention}{timer}";
         }
@@ -148,18 +149,21 @@ internal static class RegionSection
         yield return CurveOf(y, edge.OutageSAt, label + when, isDashed: false);
     }
 
-    /// <summary>Where V1.5's timer ends a catch-up that would have fitted.</summary>
-    private static IEnumerable<MapCurve> TimerCurve(SweepFindings findings, RegionPanel panel)
+    /// <summary>The map of the version whose timer ends a catch-up that would have fitted, usually V1.5. Null if there is none.</summary>
+    private static RegionPanel? TimedPanelOf(SweepFindings findings, RegionPanel panel)
     {
         var timed = panel.Timer is null
             ? (panel with { Version = ProtocolVersion.V15, Edge = null }).WithSample(findings.RegionSample)
             : panel;
-        if (panel.Edge is not null && timed is { Edge: { } edge, Timer: { } timer })
-        {
-            var label = $"{timed.Version.Label} stops here: its {(timer.IsFixed ? "" : "typical ")}timer";
-            yield return CurveOf(panel.Cells.Y, edge.TimedOutageSAt, label, isDashed: true);
-        }
+        return panel.Edge is not null && timed is { Edge: not null, Timer: not null } ? timed : null;
     }
+
+    private static MapCurve[] TimerCurve(RegionPanel? timed) =>
+        timed is null ? [] : [CurveOf(timed.Cells.Y, timed.Edge!.TimedOutageSAt, $"{timed.Version.Label} stops here", isDashed: true)];
+
+    private static string? SayTimer(RegionPanel? timed) => timed is { Timer: var (medianS, isFixed) }
+        ? $"{timed.Version.Label} {(isFixed ? "" : "typically ")}drops the WAL after {NumberText.RoughDuration(medianS)}."
+        : null;
 
     private static IEnumerable<string> Remarks(SweepFindings findings, FirstMap map)
     {

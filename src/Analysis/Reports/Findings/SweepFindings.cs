@@ -50,6 +50,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
     internal ScenarioSet ForLosses => SafetyTest is null && Deciding is not null ? Deciding.Scenarios : Failovers;
 
+    /// <summary>Whether V2 strands replicas if its rebuild shares a link with the writes.</summary>
+    internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink?.Result[Measure.NotRecovered] > 0;
+
     internal RegionSample? RegionSample { get; set; }
 
     internal ClusterView? ClusterView { get; set; }

@@ -38,6 +38,10 @@ internal static class OutcomeSection
         var older = rows.Find(row => row.Label == ProtocolVersion.V15.Label)?.Result;
         var stallsSaved = older?[TrialMeasures.LongStop] - main.Result?[TrialMeasures.LongStop];
         var further = ownHarm ?? (stallsSaved >= _strikingStalls ? TableMeasure.WriteStall : null);
+
+        // Our own design comes on the last slide. It gets a bar here only if it has a harm of V2 to cure.
+        var isV2Harmless = findings.MainVersion.Base == ProtocolVersion.V2 && main.Stranded == 0 && ownHarm is null;
+        rows.RemoveAll(row => isV2Harmless && row.Label == findings.Choices?.Recommended.Label);
         OutcomeBar BarOf(Row row) =>
             new(row.Label, row.CaughtUp, further is null ? [row.Stranded] : [row.Stranded, further.ValueIn(row.Result!)]);
         List<string> headings = [.. new[] { TableMeasure.NeverRecovers, further }.OfType<TableMeasure>().Select(harm => harm.Heading)];
@@ -70,7 +74,12 @@ internal static class OutcomeSection
             // A long sweep can strand a replica beyond the table's scenarios, and "none" must not hide that.
             var stranded = row.Result[Measure.NotRecovered];
             var isSwept = row.Kind == RowRole.AsConfigured && findings.Versions.Contains(row.Version);
-            var label = row.Kind == RowRole.SharedLink ? $"{row.Version.Label}, shared link" : row.Version.Label;
+            var label = row.Kind switch
+            {
+                RowRole.SharedLink => $"{row.Version.Label}, shared link",
+                RowRole.Reference => $"{row.Version.Label} with V2's failover and rebuild",
+                _ => row.Version.Label,
+            };
             var shown = stranded == 0 && isSwept ? Counted(row.Version).Stranded : stranded;
             return new(label, row.Kind, 1 - row.Result[Measure.CaughtUp], shown, row.Result);
         }
@@ -104,10 +113,9 @@ internal static class OutcomeSection
             return $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}";
         }
 
-        var ours = findings.RecommendsChoices ? rows.Find(row => row.Label == findings.Choices!.Recommended.Label) : null;
-        return ours?.CaughtUp - main.CaughtUp >= Margins.InPicture.LeastChange
-            ? $"{main.Label} recovers every replica; our changes raise its catch-ups from {NumberText.Percent(main.CaughtUp)} "
-                + $"to {NumberText.Percent(ours!.CaughtUp)}"
+        var othersStrand = rows.TrueForAll(row => row == main || row.Stranded > 0);
+        return othersStrand && rows.Find(row => row.Role == RowRole.Reference) is { } patched
+            ? $"Only {main.Label} recovers every replica; a patched V1.5 strands {NumberText.RarePercent(patched.Stranded)}"
             : $"{main.Label} recovers every replica, and {catchesUp} {all}";
     }
 
@@ -118,13 +126,9 @@ internal static class OutcomeSection
             return "Only the first recovery counts here. Many replicas are rebuilt later, after another fault.";
         }
 
-        if (!rows.Exists(row => row.Role == RowRole.Reference))
-        {
-            return "A replica catches up by replaying WAL. A rebuild copies the volume.";
-        }
-
-        var needsLink = findings.Deciding!.WorseOnSharedLink?.Result[Measure.NotRecovered] > 0;
-        return $"{(needsLink ? "V2 needs spare bandwidth for this. " : "")}Patched: with V2's failover and rebuild.";
+        return findings.NeedsOwnLink
+            ? "V2's rebuild needs its own link, or it strands replicas."
+            : "A replica catches up by replaying WAL. A rebuild copies the volume.";
     }
 
     /// <summary><c>Result</c> is null if the report could not simulate the version.</summary>

@@ -54,7 +54,7 @@ internal static class LossSection
 
         return
         [
-            new("V1.5, no lag limit", share, LossesOfV15.ShareText(share)),
+            new("V1.5 without its lag limit", share, LossesOfV15.ShareText(share)),
             new("V1.5 as built", losses.AsBuilt, LossesOfV15.ShareText(losses.AsBuilt)),
         ];
     }
@@ -78,8 +78,14 @@ internal static class LossSection
             return ofRival ?? $"{main.Label} loses writes in {Share(main)} {all}";
         }
 
-        var waits = main == ProtocolVersion.V2 && ShareOf(findings, main) == 0 && findings.LossesOfV15 is not { AsBuilt: 0 };
-        return waits ? $"{ofRival}; V2 waits for a replica that has them" : $"{ofRival}; {main.Label} loses them in {Share(main)}";
+        var ofMain = findings.Keeps(main, Promise.Lost) switch
+        {
+            _ when ShareOf(findings, main) > 0 => $"loses them in {Share(main)}",
+            Kept.UnlessDiskDies => "loses none, unless a disk dies",
+            Kept.No => "loses none here, but can in other faults",
+            _ => "loses none",
+        };
+        return $"{ofRival}; {main.Label} {ofMain}";
     }
 
     private static string LineOf(SweepFindings findings)
@@ -92,13 +98,7 @@ internal static class LossSection
             { SafetyTest: null } => "The primary fails in this sweep.",
             _ => "Outages in which the primary fails too.",
         };
-        var flaw = findings.Keeps(main, Promise.Lost) switch
-        {
-            _ when ShareOf(findings, main) > 0 => "",
-            Kept.UnlessDiskDies => $" {main.Label} can still lose writes if a disk dies.",
-            Kept.No => $" Other faults can make {main.Label} lose writes.",
-            _ => "",
-        };
-        return scenarios + flaw;
+        var waits = main == ProtocolVersion.V2 && ShareOf(findings, main) == 0;
+        return waits ? $"{scenarios} V2 waits for a replica that has the writes." : scenarios;
     }
 }

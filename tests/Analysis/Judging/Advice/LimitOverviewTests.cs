@@ -13,6 +13,29 @@ public sealed class LimitOverviewTests
         MessageAssert.Fits(title, OverviewOf(sweep, count: 30_000).Summary.Title.Replace('\u00a0', ' '));
 
     [Fact]
+    public void The_slide_draws_what_each_limit_saves_and_names_the_price()
+    {
+        var summary = OverviewOf("boundaries", count: 30_000).Summary;
+        var slide = summary.Slide()!;
+        var pairs = ((LimitBars)slide.Picture).Pairs;
+        Assert.Equal(["Disk use", "Write stalls", "Endless replays"], pairs.Select(pair => pair.Cost));
+        var wal = summary.Rows[0][CostKind.PeakWalBytes];
+        Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
+        var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
+        MessageAssert.Names(slide.Title, leastCut > 0.9 ? "by over 90 %" : "by over 80 %");
+        MessageAssert.Names(slide.Line, $"up to {NumberText.Percent(summary.Rows.Max(row => row.LaterShare))} recover more slowly");
+    }
+
+    [Fact]
+    public void A_single_saving_is_drawn_with_its_cost()
+    {
+        var slide = OverviewOf("regions").Summary.Slide()!;
+        var pairs = ((LimitBars)slide.Picture).Pairs;
+        Assert.Equal([("Disk use", true), ("Recovery time", false)], pairs.Select(pair => (pair.Cost, pair.With.Size < pair.Without.Size)));
+        MessageAssert.Fits("V2's retention cuts peak WAL (…), at the cost of slower recovery", slide.Title);
+    }
+
+    [Fact]
     public void A_single_budget_is_only_in_the_file_unless_it_matters()
     {
         var overview = OverviewOf("boundaries", count: 30_000);

@@ -57,13 +57,9 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
         canvas.Rectangle(whole, DeckStyles.Rebuilds);
         canvas.Rectangle(caughtUp, DeckStyles.CatchesUp);
         canvas.Rectangle(whole with { X = whole.Right - strandedPx, Width = strandedPx }, DeckStyles.Harm);
-        if (bar.CaughtUp == 0)
-        {
-            return;
-        }
 
         // The share goes into its own part, or else just after it.
-        var text = NumberText.Percent(bar.CaughtUp);
+        var text = bar.CaughtUp == 0 ? "no catch-up" : NumberText.Percent(bar.CaughtUp);
         var neededPx = DeckText.WidthPx(text, isBold: true) + _insetPx;
         var fitsInside = neededPx <= caughtUp.Width;
         var fitsOnSand = caughtUp.Width + neededPx <= whole.Width - strandedPx;

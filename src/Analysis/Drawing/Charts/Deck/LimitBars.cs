@@ -1,0 +1,46 @@
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>One side of a <see cref="LimitPair"/>: the size of its bar in any unit, and its value in words.</summary>
+internal sealed record LimitBar(double Size, string Text);
+
+/// <summary>A cost without a limit and with it.</summary>
+internal sealed record LimitPair(string Cost, string Limit, LimitBar Without, LimitBar With);
+
+/// <summary>Two bars for each cost. Each pair has its own unit, so its longer bar has the full length. That one is red.</summary>
+internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
+{
+    private const double _pairPx = 84, _barPx = 28, _shortestPx = 2;
+
+    /// <summary>The bars leave the rest of the room to their values.</summary>
+    private const double _barShare = 0.55;
+
+    public string Description =>
+        string.Join(' ', Pairs.Select(one => $"{one.Cost}: {one.Without.Text}, or {one.With.Text} ({one.Limit})."));
+
+    public double HeightPx => _pairPx * Pairs.Count;
+
+    public void Draw(ICanvas canvas, BoxPx box)
+    {
+        var namesPx = Pairs.Max(pair => Math.Max(DeckText.WidthPx(pair.Cost, isBold: true), DeckText.WidthPx($"({pair.Limit})")));
+        var leftPx = box.X + namesPx + BarRows.GapPx;
+        var roomPx = box.Right - leftPx - BarRows.GapPx;
+        void DrawBar(double topPx, LimitBar own, LimitBar other, string name)
+        {
+            var isWorse = own.Size > other.Size;
+            var share = isWorse ? 1 : own.Size / other.Size;
+            var bar = new BoxPx(leftPx, topPx, Math.Max(_shortestPx, share * _barShare * roomPx), _barPx);
+            var lines = DeckText.Wrap($"{name}: {own.Text}", roomPx - bar.Width, mostLines: 2, isBold: true);
+            canvas.Rectangle(bar, isWorse ? DeckStyles.Harm : DeckStyles.GoodDot);
+            DeckText.Draw(canvas, new(bar.Right + BarRows.GapPx, bar.Middle.Y), lines, isWorse ? DeckStyles.HarmText : DeckStyles.GoodText);
+        }
+
+        foreach (var (row, pair) in Pairs.Index())
+        {
+            var middlePx = box.Y + (box.Height * (row + 0.5) / Pairs.Count);
+            DeckText.Draw(canvas, new(box.X, middlePx - (DeckText.LinePx / 2)), [pair.Cost], DeckStyles.Strong);
+            DeckText.Draw(canvas, new(box.X, middlePx + (DeckText.LinePx / 2)), [$"({pair.Limit})"], DeckStyles.Muted);
+            DrawBar(middlePx - _barPx - 2, pair.Without, pair.With, "no\u00a0limit");
+            DrawBar(middlePx + 2, pair.With, pair.Without, "with\u00a0limit");
+        }
+    }
+}
