@@ -91,7 +91,7 @@ internal static class CommandLine
         };
         if (code == ExitCode.Internal ? MemoryLimit.IsCauseOf(failure) : failure.GetBaseException() is OutOfMemoryException)
         {
-            return MemoryLimit.Explain(errors);
+            return MemoryLimit.Explain(failure, errors);
         }
 
         errors.WriteLine(Words(failure, code));

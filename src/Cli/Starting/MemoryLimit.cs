@@ -34,7 +34,7 @@ internal static class MemoryLimit
         {
             if (unhandled.ExceptionObject is Exception failure && IsCauseOf(failure))
             {
-                Environment.Exit(Explain(errors));
+                Environment.Exit(Explain(failure, errors));
             }
         };
     }
@@ -48,7 +48,7 @@ internal static class MemoryLimit
     };
 
     /// <returns>The exit code.</returns>
-    public static int Explain(TextWriter errors)
+    public static int Explain(Exception failure, TextWriter errors)
     {
         var limit = _addressSpace ?? NumberText.Bytes(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
         lock (_gate)
@@ -57,6 +57,11 @@ internal static class MemoryLimit
             {
                 errors.WriteLine($"Out of memory: this process may use {limit}.");
                 errors.WriteLine("Give it more memory, or run a sweep with fewer --threads. Finished parts are kept.");
+                if (failure.GetBaseException() is not OutOfMemoryException)
+                {
+                    errors.WriteLine($"If it has enough, this is the cause: {failure.GetBaseException().Message.Trim()}");
+                }
+
                 _isExplained = _addressSpace is not null;
             }
         }
