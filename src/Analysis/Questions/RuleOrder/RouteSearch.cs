@@ -86,7 +86,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     {
         var without = start.With(steps.Except([step]).SelectMany(other => other.Changes));
         return without.Suits(specs) && !samples.EffectOf(steps[^1].Design, without).IsWorthIt
-            && (kept == 0 || flaws!.EarlyFlawOf(without, kept) is null);
+            && (kept == 0 || flaws!.FlawOf(without, kept) is null);
     });
 
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>

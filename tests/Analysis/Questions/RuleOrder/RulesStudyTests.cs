@@ -182,7 +182,8 @@ public sealed class RulesStudyTests
     [Nightly]
     public void The_answer_does_not_depend_on_the_threads()
     {
-        string Json(int threads) => RulesFiles.Json(new RulesStudy(_usual, new() { MaxDegreeOfParallelism = threads }).Run());
+        var question = _usual with { AsksForLimits = true };
+        string Json(int threads) => RulesFiles.Json(new RulesStudy(question, new() { MaxDegreeOfParallelism = threads }).Run());
         Assert.Equal(Json(1), Json(5));
     }
 
