@@ -60,6 +60,17 @@ public sealed class OneNumberTests : IDisposable
         AssertIn([page], $"→ {Measure.Mean.Text(Step("v2_recommended", "recovery_s_mean"))}");
     }
 
+    /// <summary>Most studies take 20,000 scenarios, and the table takes the whole sweep.</summary>
+    [Fact]
+    [Heavy]
+    public void Lost_writes_have_the_share_of_the_table_if_the_sweep_has_failovers()
+    {
+        var terminal = Run("failover", "--count", "22000", "--protocols", "v1_5", "--set", "durability=sync_quorum", "--no-slides");
+        var lost = LossesOfV15.ShareText(Of("deciding", "v1_5").Number("losses"));
+        AssertIn([terminal], $"Without its lag limit and lease, it loses writes in {lost}");
+        AssertIn([Page()], "of 22,000");
+    }
+
     /// <summary>The advised retention is none of the listed ones.</summary>
     [Fact]
     [Heavy]

@@ -85,6 +85,9 @@ internal static class RowRules
         return Harms.All(IsNear) && !IsWorse(row, best, Time);
     }
 
+    public static bool StrandsMore(ExperimentResult row, ExperimentResult than) =>
+        Gain(than, row, Measure.NotRecovered) > _mostNewlyStranded;
+
     private static bool Worsens(ExperimentResult row, ExperimentResult than, Measure harm) =>
-        IsWorse(row, than, harm) || (harm == Measure.NotRecovered && Gain(than, row, harm) > _mostNewlyStranded);
+        IsWorse(row, than, harm) || (harm == Measure.NotRecovered && StrandsMore(row, than));
 }

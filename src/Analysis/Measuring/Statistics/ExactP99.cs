@@ -1,6 +1,6 @@
 namespace WalSweep.Analysis.Statistics;
 
-/// <summary>The exact 99th percentile of a known number of values. It keeps only the largest, little more than one in a hundred.</summary>
+/// <summary>The exact 99th percentile of a known number of values. It keeps at most about two in a hundred of them.</summary>
 internal sealed class ExactP99(int count)
 {
     private const int _perMille = 990;

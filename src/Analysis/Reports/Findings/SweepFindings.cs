@@ -4,6 +4,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
@@ -48,10 +49,11 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal string[] CaveatOnV15 => LossesOfV15 is null ? [] : [LossesOfV15.Caveat];
 
     /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
-    internal ScenarioSet ForLosses => SafetyTest is null && Deciding is not null ? Deciding.Scenarios : Failovers;
+    internal ScenarioSet ForLosses { get; set; } = null!;
 
-    /// <summary>Whether V2 strands replicas if its rebuild shares a link with the writes.</summary>
-    internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink?.Result[Measure.NotRecovered] > 0;
+    /// <summary>Whether V2 strands clearly more replicas if its rebuild shares a link with the writes.</summary>
+    internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink is { } row && row.Version.Base == ProtocolVersion.V2
+        && RowRules.StrandsMore(row.Result, than: Deciding.ResultOf(row.Version)!);
 
     internal RegionSample? RegionSample { get; set; }
 

@@ -18,8 +18,8 @@ internal static class AnswerStudy
     internal static DecidingFindings? Run(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
     {
         var advised = DecidingStudy.AdvisedIn(sweep);
-        List<ProtocolVersion> versions = [.. sweep.Shown.Union([advised]).OrderBy(ProtocolList.ReadingPlaceOf)];
-        if (!versions.TrueForAll(sweep.CanRepeat))
+        var versions = VersionsOf(sweep);
+        if (!CanRun(sweep))
         {
             return null;
         }
@@ -53,6 +53,11 @@ internal static class AnswerStudy
             Where = FindWhere(study.Scenarios, ofAdvised[0], saved, stop),
         };
     }
+
+    internal static bool CanRun(SweepConfig sweep) => VersionsOf(sweep).TrueForAll(sweep.CanRepeat);
+
+    private static List<ProtocolVersion> VersionsOf(SweepConfig sweep) =>
+        [.. sweep.Shown.Union([DecidingStudy.AdvisedIn(sweep)]).OrderBy(ProtocolList.ReadingPlaceOf)];
 
     /// <summary>Empty unless the version streams on a link of its own.</summary>
     private static List<DecidingRow> OnSharedLink(DecidingStudy study, ProtocolVersion version) =>

@@ -45,6 +45,8 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     {
         findings.SafetyTest = findings.Summary.HasFailover ? null : SafetyTest.Of(_config, stop, _saved, swept: findings.Scenarios);
         findings.First = ScenarioSet.FirstOf(_config, findings.Scenarios, stop);
+        var countsInTable = findings.SafetyTest is null && AnswerStudy.CanRun(_done);
+        findings.ForLosses = countsInTable ? new DecidingStudy(_done, _saved, stop).Scenarios : findings.Failovers;
         findings.StoppedWrites = WriteStops.Find(_config, stop)?.Fact;
 
         foreach (var version in findings.Versions)
