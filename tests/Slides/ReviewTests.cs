@@ -17,7 +17,7 @@ public sealed class ReviewTests
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "We simulated 20,000 scenarios…\nV1.5 as built loses writes in 0.…\n"
-                + "Only V2 recovers every replica; a patched V1.5 strands 0.…\n"
+                + "V2 recovers every replica; even a patched V1.5 strands 0.…\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
                 + "V2 needs its limits: they cut disk use, write stalls and endless replays by over …\n"
                 + "With … of retention, V2 catches up in …\n"
@@ -101,7 +101,7 @@ public sealed class ReviewTests
         Assert.DoesNotContain("limit on lag", ReportOf("my-cluster", 2000).Findings().Safety.Loss!.Setting, StringComparison.Ordinal);
 
     /// <summary>Counts the words and measures the text as they are in the PDF. Numbers and their units are no words.</summary>
-    private static void CheckBrevity(SweepReport report)
+    internal static void CheckBrevity(SweepReport report)
     {
         const int MostWords = 70, SmallestTextPx = 36;
         var review = SlidesOf(report);

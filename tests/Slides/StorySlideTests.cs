@@ -67,7 +67,7 @@ public sealed class StorySlideTests
     public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
     {
         static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("Only V2 recovers every replica; a patched V1.5 strands …", TitleOf(_rounds));
+        MessageAssert.Fits("V2 recovers every replica; even a patched V1.5 strands …", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
@@ -102,8 +102,10 @@ public sealed class StorySlideTests
     {
         MessageAssert.Fits("Build V2 with three changes: two make it safer, and one faster", ChangesOf(_rounds.Value.Report).Title);
         var unsound = ChangesOf(_wan.Value.Report);
-        Assert.Equal("Four changes to V2 that we do not advise here", unsound.Title);
+        Assert.Equal("Four changes, not advised here", unsound.Title);
         MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
+        CheckBrevity(_wan.Value.Report);
+        CheckBrevity(_nvme.Value.Report);
     }
 
     [Fact]

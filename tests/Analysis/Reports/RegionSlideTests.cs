@@ -80,8 +80,8 @@ public sealed class RegionSlideTests
     [Fact]
     public void A_rare_retention_does_not_displace_the_commonest() => MessageAssert.Names(
         SectionOf(""" "retention_bytes": { "choice": { "values": ["8MiB", "64MiB", "1GiB", "4GiB"], "weights": [1, 1, 90, 1] } } """)!
-            .Slide!.Line,
-        "a retention of 1 GiB");
+            .Heading,
+        "(here 1 GiB)");
 
     [Fact]
     public void A_sample_draws_the_map_if_the_entry_size_varies()

@@ -15,7 +15,7 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
 
     private const double _leastLaterShare = 0.1;
 
-    /// <summary>Stranded replicas come last, because the words for a limit name them beside any other cost.</summary>
+    /// <summary>The page's chart always has a column of stranded replicas, so its title prefers the other costs.</summary>
     private static readonly CostKind[] _byImportance =
         [CostKind.WithoutWritesS, CostKind.RecoveryS, CostKind.PeakWalBytes, CostKind.SentBytes, CostKind.NotRecovered];
 

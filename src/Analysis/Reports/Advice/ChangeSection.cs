@@ -65,25 +65,38 @@ internal static class ChangeSection
 
     private static DeckSlide SlideOf(SweepFindings findings, OpenChoices choices, Row[] rows)
     {
-        var notAdvised = $"{DisplayText.Capital(choices.Changes)} to V2 that we do not advise here";
+        var table = new WordTable(["change", "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
+        if (!findings.RecommendsChoices)
+        {
+            return new(Id, $"{DisplayText.Capital(choices.Changes)}, not advised here", table, SayObjection(findings, choices));
+        }
+
         var isFaster = choices.OfBreakEven.Before.IsWorseThan(choices.OfBreakEven.After, TrialMeasures.CountedMean);
         var isSafer = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
         var purpose = isSafer && isFaster && choices.WithStreaming is null ? ": two make it safer, and one faster" : "";
-        var title = findings.RecommendsChoices ? choices.Advice + purpose : notAdvised;
-        var retention = findings.LimitStudy!.ChangesOf(V2Limit.Retention);
-        var otherLimits = findings.LimitStudy.SettingChanges.Count > 1 ? ", and raise limits" : "";
-        var remark = (choices.IsSound, findings.RecommendsChoices, retention) switch
+        return new(Id, choices.Advice + purpose, table, choices.IsSound ? SayAdvice(findings, choices) : SayObjection(findings, choices));
+    }
+
+    private static string SayObjection(SweepFindings findings, OpenChoices choices) => Promises.In(choices.Search.Broken).ToList() switch
+    {
+        [var worst, ..] => $"{choices.Recommended.Label} can still {CheckText.Harm(worst)}.",
+        _ when !choices.IsSound => "Their safety is not shown here.",
+        _ when findings.Scenarios < Sample.Least => "This sweep is too small to judge.",
+        _ => "They gain nothing here, or do harm.",
+    };
+
+    /// <summary>A fourth change leaves room for only one sentence.</summary>
+    private static string SayAdvice(SweepFindings findings, OpenChoices choices)
+    {
+        var name = choices.WithStreaming is null ? $"We call this {choices.Recommended.Label}. " : "";
+        if (findings.LimitStudy!.ChangesOf(V2Limit.Retention) is not [var retention])
         {
-            (false, _, _) => Outcome(choices),
-            (_, false, _) when findings.Scenarios < Sample.Least => "This sweep is too small to judge it.",
-            (_, false, _) => "It is no safer or better in this sweep, or it does harm.",
-            (_, _, [var change]) => $"Until the last change ships, retain {LimitText.ValueOf(change)}{otherLimits}.",
-            _ => "Its link must carry more than the write rate.",
-        };
-        var table = new WordTable(["change", "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
-        var isAdvised = choices.IsSound && findings.RecommendsChoices && retention.Count == 1;
-        var first = isAdvised && findings.NeedsOwnLink ? "Give rebuilds their own link." : $"We call this {choices.Recommended.Label}.";
-        return new(Id, title, table, $"{first} {remark}");
+            return $"{name}Its link must exceed the write rate.";
+        }
+
+        var otherLimits = findings.LimitStudy.SettingChanges.Count > 1 ? ", and raise limits" : "";
+        var first = findings.NeedsOwnLink ? "Give rebuilds their own link. " : name;
+        return $"{first}Until the last change ships, retain {LimitText.ValueOf(retention)}{otherLimits}.";
     }
 
     private static Row[] RowsOf(SweepFindings findings)
@@ -180,7 +193,7 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Rebuild only if faster",
-                before.IsWorseThan(after, TrialMeasures.CountedMean) ? "faster recovery" : "no retention to tune",
+                before.IsWorseThan(after, TrialMeasures.CountedMean) ? "faster recovery" : "nothing to tune",
                 $"{slower}keeps missed WAL, up\u00a0to\u00a0{NumberText.Bytes(walBytes)}",
             ]);
     }

@@ -39,11 +39,12 @@ internal sealed record CostWords(
     public static string SayCut(PairedCost cost) =>
         $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} ({FromTo(cost)})";
 
-    /// <summary>Where a cost has no end, the bars compare how often that is so.</summary>
     public static LimitPair PairOf(V2Limit limit, PairedCost cost)
     {
         var isEndless = cost.With.IsEndless || cost.Without.IsEndless;
-        LimitBar BarOf(MeanCost side) => new(isEndless ? side.EndlessShare : side.Mean, Of(cost).CellOf(side, isRough: true).Text);
+        LimitBar BarOf(MeanCost side) => isEndless
+            ? new(side.EndlessShare, $"no end in {NumberText.Percent(side.EndlessShare)}")
+            : new(side.Mean, Of(cost).RoughFormat(side.Mean));
         var name = cost.Kind switch
         {
             CostKind.PeakWalBytes => "Disk use",
@@ -55,10 +56,10 @@ internal sealed record CostWords(
         var action = limit switch
         {
             _ when limit == V2Limit.Retention => "cap the WAL",
-            _ when limit == V2Limit.FullDevice => "drop the replica",
+            _ when limit == V2Limit.FullDevice => "drop the replica*",
             _ => "abort and rebuild",
         };
-        return new(name, action, BarOf(cost.Without), BarOf(cost.With));
+        return new(name, action, BarOf(cost.Without), BarOf(cost.With), isEndless);
     }
 
     /// <summary>Null if few recover later, or if the mean already says so.</summary>

@@ -68,7 +68,8 @@ internal sealed class LimitSummary
     /// <summary>What each of the three groups saves most. A single saving leaves room for its cost. Null if there is no saving.</summary>
     public DeckSlide? Slide()
     {
-        var saving = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit) && effect.Drawn(Impact.Better) is not null);
+        var groups = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit));
+        var saving = groups.FindAll(effect => effect.Drawn(Impact.Better) is not null);
         if (saving.Count == 0)
         {
             return null;
@@ -81,7 +82,8 @@ internal sealed class LimitSummary
             pairs.Add(CostWords.PairOf(single.Limit, cost));
         }
 
-        var line = $"On average, where a limit is reached. {SayPrice(saving)}";
+        var footnote = saving.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0With no WAL cap." : "";
+        var line = $"Averages where reached. {SayPrice(groups)}{footnote}";
         return new(LimitOverview.Name, title, new LimitBars(pairs), line) { FigureName = "limit-savings" };
     }
 
@@ -124,7 +126,7 @@ internal sealed class LimitSummary
             prices.Add($"{(effects.Count > 1 ? "up to " : "")}{NumberText.Percent(slowest.LaterShare)} recover more slowly");
         }
 
-        return prices.Count == 0 ? "They show no clear cost." : $"The price: {string.Join("; ", prices)}.";
+        return prices.Count == 0 ? "No cost is clear." : $"The price: {string.Join("; ", prices)}.";
     }
 
     private string TitleOf(LimitEffect only)
@@ -139,7 +141,7 @@ internal sealed class LimitSummary
         // The whole tenths that every pair exceeds.
         var leastCut = savings.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
         var tenths = Math.Ceiling(10 * leastCut) - 1;
-        var amount = tenths > 0 ? $" by over {NumberText.Percent(tenths / 10)}" : "";
+        var amount = tenths > 0 && !savings.Exists(pair => pair.IsOfEndless) ? $" by over {NumberText.Percent(tenths / 10)}" : "";
         var costs = DisplayText.Listed(savings.Select(pair => pair.Cost.ToLowerInvariant()).Distinct());
         return $"{_study.Version.Label} needs its limits: they cut {costs}{amount}";
     }

@@ -40,8 +40,9 @@ internal static class RegionSection
         };
         var hasThirdRegion = picture.Regions.Contains(OutcomeRegion.NeverRecovers);
         var retention = SayRetention(panel);
-        var remark = hasThirdRegion ? "Red: over one in five never recover." : SayTimer(timed) ?? (retention.Length > 0 ? "" : _colours);
-        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, $"{retention} {remark}".Trim());
+        var colours = hasThirdRegion ? "Red: over one in five never recover." : "";
+        var line = string.Join(' ', new[] { retention, SayTimer(timed), colours }.Where(sentence => sentence.Length > 0));
+        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, line.Length > 0 ? line : _colours);
         return ReportSection.Of(Id, slide) with
         {
             Hint = MapHoverTexts.HasExamples(panel)
@@ -117,7 +118,7 @@ internal static class RegionSection
         return (axis, Between(0, QuarterOf(axis)), Between(axis.CellCount - QuarterOf(axis), axis.CellCount));
     }
 
-    /// <summary>Empty if the retention is an axis, or does not decide what the version keeps.</summary>
+    /// <summary>Empty if the retention is in the title or on an axis, or does not decide what the version keeps.</summary>
     private static string SayRetention(RegionPanel panel)
     {
         if (panel.Retention is not var (fromBytes, toBytes) || !RetainedWal.FollowsSetting(panel.Version))
@@ -126,7 +127,8 @@ internal static class RegionSection
         }
 
         var (from, to) = (NumberText.Bytes(fromBytes), NumberText.Bytes(toBytes));
-        return $"With a retention of {(from == to ? to : $"{from} to {to}")}.";
+        var isInTitle = ShowsFormula(panel) && IsOneRetention(panel) && to == NumberText.Bytes(panel.KeptBytes);
+        return isInTitle ? "" : $"With a retention of {(from == to ? to : $"{from} to {to}")}.";
     }
 
     private static MapCurve CurveOf(Axis y, Func<double, double> outageSAt, string label, bool isDashed)
@@ -161,9 +163,9 @@ internal static class RegionSection
     private static MapCurve[] TimerCurve(RegionPanel? timed) =>
         timed is null ? [] : [CurveOf(timed.Cells.Y, timed.Edge!.TimedOutageSAt, $"{timed.Version.Label} stops here", isDashed: true)];
 
-    private static string? SayTimer(RegionPanel? timed) => timed is { Timer: var (medianS, isFixed) }
+    private static string SayTimer(RegionPanel? timed) => timed is { Timer: var (medianS, isFixed) }
         ? $"{timed.Version.Label} {(isFixed ? "" : "typically ")}drops the WAL after {NumberText.RoughDuration(medianS)}."
-        : null;
+        : "";
 
     private static IEnumerable<string> Remarks(SweepFindings findings, FirstMap map)
     {

@@ -53,6 +53,7 @@ internal static class OutcomeSection
             [
                 findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table." : "The whole sweep.",
                 "\"Catches up\" is about a scenario's first recovery. The table's \"no rebuild\" covers its later outages too.",
+                .. rows.Where(row => row.Role == RowRole.Reference).Select(_ => "V1.5 patched also has no timer on its WAL."),
                 .. findings.CaveatOnV15,
             ],
             Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
@@ -113,9 +114,8 @@ internal static class OutcomeSection
             return $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}";
         }
 
-        var othersStrand = rows.TrueForAll(row => row == main || row.Stranded > 0);
-        return othersStrand && rows.Find(row => row.Role == RowRole.Reference) is { } patched
-            ? $"Only {main.Label} recovers every replica; a patched V1.5 strands {NumberText.RarePercent(patched.Stranded)}"
+        return rows.Find(row => row.Role == RowRole.Reference) is { Stranded: > 0 } patched
+            ? $"{main.Label} recovers every replica; even a patched V1.5 strands {NumberText.RarePercent(patched.Stranded)}"
             : $"{main.Label} recovers every replica, and {catchesUp} {all}";
     }
 

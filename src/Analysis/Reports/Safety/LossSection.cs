@@ -82,8 +82,9 @@ internal static class LossSection
         {
             _ when ShareOf(findings, main) > 0 => $"loses them in {Share(main)}",
             Kept.UnlessDiskDies => "loses none, unless a disk dies",
-            Kept.No => "loses none here, but can in other faults",
-            _ => "loses none",
+            Kept.No => "loses none here, but can with other faults",
+            Kept.Yes => "loses none",
+            _ => "loses none here",
         };
         return $"{ofRival}; {main.Label} {ofMain}";
     }

@@ -3,8 +3,8 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>One side of a <see cref="LimitPair"/>: the size of its bar in any unit, and its value in words.</summary>
 internal sealed record LimitBar(double Size, string Text);
 
-/// <summary>A cost without a limit and with it.</summary>
-internal sealed record LimitPair(string Cost, string Limit, LimitBar Without, LimitBar With);
+/// <summary>A cost without a limit and with it. If it often has no end, the bars are the shares in which it has none.</summary>
+internal sealed record LimitPair(string Cost, string Limit, LimitBar Without, LimitBar With, bool IsOfEndless);
 
 /// <summary>Two bars for each cost. Each pair has its own unit, so its longer bar has the full length. That one is red.</summary>
 internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
