@@ -67,7 +67,7 @@ public sealed class StorySlideTests
     public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
     {
         static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("V2 recovers every replica; even a patched V1.5 strands …", TitleOf(_rounds));
+        MessageAssert.Fits("V2 recovers every replica, and catches up in … of outages", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
@@ -89,6 +89,10 @@ public sealed class StorySlideTests
     }
 
     [Fact]
+    public void Lost_writes_under_best_effort_are_named_as_such() =>
+        MessageAssert.Names(LossSection.Of(_wan.Value.Report.Findings())!.Slide!.Line, "Under best effort");
+
+    [Fact]
     public void The_title_of_the_steps_quotes_the_two_versions_and_no_design_between_them()
     {
         var chart = _nvme.Value.Report.Findings().Steps!;
@@ -100,9 +104,9 @@ public sealed class StorySlideTests
     [Fact]
     public void The_choices_say_what_to_build_only_if_the_answer_recommends_it()
     {
-        MessageAssert.Fits("Build V2 with three changes: two make it safer, and one faster", ChangesOf(_rounds.Value.Report).Title);
+        MessageAssert.Fits("Build V2 with three changes: two for dead disks, one for speed", ChangesOf(_rounds.Value.Report).Title);
         var unsound = ChangesOf(_wan.Value.Report);
-        Assert.Equal("Four changes, not advised here", unsound.Title);
+        Assert.Equal("Four changes to V2, not advised here", unsound.Title);
         MessageAssert.Names(unsound.Line, "can still lose acknowledged writes");
         CheckBrevity(_wan.Value.Report);
         CheckBrevity(_nvme.Value.Report);

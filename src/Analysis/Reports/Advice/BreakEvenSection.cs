@@ -136,7 +136,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
 
         return IsFaster(Best)
             ? $"{retention} recovers {NumberText.Percent(-Excess(Best))} sooner than {_rule}"
-            : $"The best fixed retention recovers as fast as {_rule}, which needs no tuning";
+            : $"Without tuning, {_rule} recovers as fast as the best fixed retention";
     }
 
     /// <summary>How much longer recovery takes than at the break-even gap, as a share.</summary>

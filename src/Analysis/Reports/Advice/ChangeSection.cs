@@ -2,6 +2,7 @@ using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
@@ -68,12 +69,12 @@ internal static class ChangeSection
         var table = new WordTable(["change", "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
         if (!findings.RecommendsChoices)
         {
-            return new(Id, $"{DisplayText.Capital(choices.Changes)}, not advised here", table, SayObjection(findings, choices));
+            return new(Id, $"{DisplayText.Capital(choices.Changes)} to V2, not advised here", table, SayObjection(findings, choices));
         }
 
         var isFaster = choices.OfBreakEven.Before.IsWorseThan(choices.OfBreakEven.After, TrialMeasures.CountedMean);
-        var isSafer = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
-        var purpose = isSafer && isFaster && choices.WithStreaming is null ? ": two make it safer, and one faster" : "";
+        var survivesDisk = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
+        var purpose = survivesDisk && isFaster && choices.WithStreaming is null ? ": two for dead disks, one for speed" : "";
         return new(Id, choices.Advice + purpose, table, choices.IsSound ? SayAdvice(findings, choices) : SayObjection(findings, choices));
     }
 
@@ -89,7 +90,8 @@ internal static class ChangeSection
     private static string SayAdvice(SweepFindings findings, OpenChoices choices)
     {
         var name = choices.WithStreaming is null ? $"We call this {choices.Recommended.Label}. " : "";
-        if (findings.LimitStudy!.ChangesOf(V2Limit.Retention) is not [var retention])
+        var needsHardware = findings.Deciding?.Advice is { Kind: RowRole.Hardware };
+        if (needsHardware || findings.LimitStudy!.ChangesOf(V2Limit.Retention) is not [var retention])
         {
             return $"{name}Its link must exceed the write rate.";
         }
@@ -133,7 +135,7 @@ internal static class ChangeSection
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
             OnSlide:
             [
-                "Keep old data during a rebuild", Briefly(choices, RecommendedChanges.Beside, "safer if a disk dies"),
+                "Keep old data during a rebuild", Briefly(choices, RecommendedChanges.Beside, "writes survive a dead disk"),
                 "room for a second copy",
             ]);
     }
@@ -159,7 +161,7 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Replicas confirm a new primary",
-                Briefly(choices, RecommendedChanges.Establish, "safer in a second failover"),
+                Briefly(choices, RecommendedChanges.Establish, "failover survives a dead disk"),
                 afterS > beforeS && double.IsFinite(afterS)
                     ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer"
                     : "reads wait for the replicas",

@@ -47,17 +47,17 @@ internal sealed record CostWords(
             : new(side.Mean, Of(cost).RoughFormat(side.Mean));
         var name = cost.Kind switch
         {
-            CostKind.PeakWalBytes => "Disk use",
-            CostKind.WithoutWritesS => "Write stalls",
-            CostKind.SentBytes => "Traffic",
-            CostKind.RecoveryS => "Recovery time",
-            _ => limit == V2Limit.Abort && cost.Impact == Impact.Better ? "Endless replays" : "Stranded replicas",
+            CostKind.PeakWalBytes => "disk use",
+            CostKind.WithoutWritesS => "write stalls",
+            CostKind.SentBytes => "traffic",
+            CostKind.RecoveryS => "recovery time",
+            _ => limit == V2Limit.Abort && cost.Impact == Impact.Better ? "endless replays" : "stranded replicas",
         };
         var action = limit switch
         {
-            _ when limit == V2Limit.Retention => "cap the WAL",
-            _ when limit == V2Limit.FullDevice => "drop the replica*",
-            _ => "abort and rebuild",
+            _ when limit == V2Limit.Retention => "Cap the WAL",
+            _ when limit == V2Limit.FullDevice => "Drop the replica*",
+            _ => "Abort and rebuild",
         };
         return new(name, action, BarOf(cost.Without), BarOf(cost.With), isEndless);
     }

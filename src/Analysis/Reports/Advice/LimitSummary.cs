@@ -83,7 +83,10 @@ internal sealed class LimitSummary
         }
 
         var footnote = saving.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0With no WAL cap." : "";
-        var line = $"Averages where reached. {SayPrice(groups)}{footnote}";
+        var cases = saving.Count == 1
+            ? $"Averages of the {NumberText.RarePercent(saving[0].AffectedShare)} of outages that hit it."
+            : "Averages, if a limit is hit.";
+        var line = $"{cases} {SayPrice(groups)}{footnote}";
         return new(LimitOverview.Name, title, new LimitBars(pairs), line) { FigureName = "limit-savings" };
     }
 
@@ -142,8 +145,8 @@ internal sealed class LimitSummary
         var leastCut = savings.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
         var tenths = Math.Ceiling(10 * leastCut) - 1;
         var amount = tenths > 0 && !savings.Exists(pair => pair.IsOfEndless) ? $" by over {NumberText.Percent(tenths / 10)}" : "";
-        var costs = DisplayText.Listed(savings.Select(pair => pair.Cost.ToLowerInvariant()).Distinct());
-        return $"{_study.Version.Label} needs its limits: they cut {costs}{amount}";
+        var costs = DisplayText.Listed(savings.Select(pair => pair.Cost).Distinct());
+        return $"{_study.Version.Label} needs these {(savings.Count == 2 ? "two" : "three")} limits: they cut {costs}{amount}";
     }
 
     private bool Matters(LimitEffect effect)

@@ -135,7 +135,8 @@ internal static class RetentionSection
             _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(CaughtUp(best))}",
         };
         var share = NumberText.Percent(CaughtUp(chosen));
-        return $"With {SizeOf(chosen.At)} of retention, {study.Version.Label} catches up in {share} of outages; {more}";
+        var others = OtherChanges(study).Count > 0 ? " and raised limits" : "";
+        return $"With {SizeOf(chosen.At)} of retention{others}, {study.Version.Label} catches up in {share} of outages; {more}";
     }
 
     private static string LineOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best)

@@ -71,7 +71,8 @@ internal static class RegionSection
         MapCurve MarkOf(PointPx[] line) => new([.. line.Select(at => (x.ValueAt(at.X), y.ValueAt(at.Y)))], "this config", IsDashed: true);
         var picture = new OutcomeMap(x, y, (column, row) => regions[column, row]) { Curves = map.Part.Lines.ConvertAll(MarkOf) };
         var row0 = ClusterRow.Of(map, [panel], Id);
-        var line = map.Part.IsWhole ? "One typical cluster." : "One cluster. Only the white line is this config; the rest is \"what if\".";
+        var own = map.Part.Lines.Count == 1 ? "the white line" : "the crossing of the white lines";
+        var line = map.Part.IsWhole ? "One typical cluster." : $"One cluster. Only {own} is this config; the rest is \"what if\".";
         return ReportSection.Of(Id, new(Id, row0.Title, picture, line)) with { Remarks = [map.Description] };
     }
 

@@ -53,7 +53,6 @@ internal static class OutcomeSection
             [
                 findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table." : "The whole sweep.",
                 "\"Catches up\" is about a scenario's first recovery. The table's \"no rebuild\" covers its later outages too.",
-                .. rows.Where(row => row.Role == RowRole.Reference).Select(_ => "V1.5 patched also has no timer on its WAL."),
                 .. findings.CaveatOnV15,
             ],
             Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
@@ -78,7 +77,7 @@ internal static class OutcomeSection
             var label = row.Kind switch
             {
                 RowRole.SharedLink => $"{row.Version.Label}, shared link",
-                RowRole.Reference => $"{row.Version.Label} with V2's failover and rebuild",
+                RowRole.Reference => $"{row.Version.Label}: no timer, V2's failover and rebuild",
                 _ => row.Version.Label,
             };
             var shown = stranded == 0 && isSwept ? Counted(row.Version).Stranded : stranded;
@@ -106,7 +105,7 @@ internal static class OutcomeSection
 
         if (main.Stranded > 0)
         {
-            return $"{main.Label} {strands} {all}, and {catchesUp}";
+            return $"{main.Label} {strands} {all}{(main.CaughtUp > 0 ? $", and {catchesUp}" : "")}";
         }
 
         if (rows.Find(row => row.Role == RowRole.SharedLink) is { Stranded: > 0 } shared)
@@ -114,8 +113,9 @@ internal static class OutcomeSection
             return $"{main.Label} {catchesUp} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}";
         }
 
-        return rows.Find(row => row.Role == RowRole.Reference) is { Stranded: > 0 } patched
-            ? $"{main.Label} recovers every replica; even a patched V1.5 strands {NumberText.RarePercent(patched.Stranded)}"
+        var patched = rows.Find(row => row.Role == RowRole.Reference);
+        return patched is { Stranded: > 0 } && Math.Abs(patched.CaughtUp - main.CaughtUp) < Margins.InPicture.LeastChange
+            ? $"{main.Label} {catchesUp}, much like a patched V1.5; but it never strands a replica"
             : $"{main.Label} recovers every replica, and {catchesUp} {all}";
     }
 

@@ -99,7 +99,13 @@ internal static class LossSection
             { SafetyTest: null } => "The primary fails in this sweep.",
             _ => "Outages in which the primary fails too.",
         };
-        var waits = main == ProtocolVersion.V2 && ShareOf(findings, main) == 0;
-        return waits ? $"{scenarios} V2 waits for a replica that has the writes." : scenarios;
+        var remark = VersionMeasure.ModesOf(findings) switch
+        {
+            [Durability.BestEffort] => " Under best effort, every version can lose writes.",
+            _ when VersionMeasure.LeavesOutBestEffort(findings) => " Best effort, which promises nothing, is left out.",
+            _ when main == ProtocolVersion.V2 && ShareOf(findings, main) == 0 => " V2 waits for a replica that has the writes.",
+            _ => "",
+        };
+        return scenarios + remark;
     }
 }

@@ -13,7 +13,7 @@ public sealed class BreakEvenTests
     {
         var study = StudyOf("\"10000MiB\"");
         var slide = new BreakEvenSection(study).Slide();
-        MessageAssert.Fits("The best fixed retention recovers as fast as…", slide.Title);
+        MessageAssert.Fits("…recovers as fast as the best fixed retention", slide.Title);
         Assert.Equal(10, ((CurvePicture)slide.Picture).Dots[0].X / _gib, precision: 6);
         Assert.Equal(10, study.GapBytes / _gib, precision: 6);
     }
@@ -58,8 +58,8 @@ public sealed class BreakEvenTests
     [Theory]
     [InlineData(20, 5, 0, "The rule “rebuild only if that is faster” beats every fixed retention")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than…")]
-    [InlineData(1, 0.5, 0, "The best fixed retention recovers as fast as…")]
-    [InlineData(20, 30, 0, "The best fixed retention recovers as fast as…")]
+    [InlineData(1, 0.5, 0, "…recovers as fast as the best fixed retention")]
+    [InlineData(20, 30, 0, "…recovers as fast as the best fixed retention")]
     [InlineData(20, 5, 50, "A retention of 4 GiB strands 0 replicas here, and … strands 50")]
     public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
     {

@@ -18,7 +18,7 @@ public sealed class LimitOverviewTests
         var summary = OverviewOf("boundaries", count: 30_000).Summary;
         var slide = summary.Slide()!;
         var pairs = ((LimitBars)slide.Picture).Pairs;
-        Assert.Equal(["Disk use", "Write stalls", "Endless replays"], pairs.Select(pair => pair.Cost));
+        Assert.Equal(["disk use", "write stalls", "endless replays"], pairs.Select(pair => pair.Cost));
         var wal = summary.Rows[0][CostKind.PeakWalBytes];
         Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
         var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
@@ -31,7 +31,7 @@ public sealed class LimitOverviewTests
     {
         var slide = OverviewOf("regions").Summary.Slide()!;
         var pairs = ((LimitBars)slide.Picture).Pairs;
-        Assert.Equal([("Disk use", true), ("Recovery time", false)], pairs.Select(pair => (pair.Cost, pair.With.Size < pair.Without.Size)));
+        Assert.Equal([("disk use", true), ("recovery time", false)], pairs.Select(pair => (pair.Cost, pair.With.Size < pair.Without.Size)));
         MessageAssert.Fits("V2's retention cuts peak WAL (…), at the cost of slower recovery", slide.Title);
     }
 

@@ -9,6 +9,9 @@ internal sealed record CurveDot(double X, double Y, string Label, bool IsGood = 
 internal sealed record CurvePicture(ChartAxis X, ChartAxis Y, List<(double X, double Y)> Points, List<CurveDot> Dots) : IPicture
 {
     private const double _dotRadiusPx = 6;
+
+    /// <summary>A wider label would find no room beside a slope.</summary>
+    private const double _mostLabelShare = 0.6;
     private const int _cornersOfDot = 16;
 
     /// <summary>The height of a level line to compare the curve with, and its label. Null for none.</summary>
@@ -32,7 +35,7 @@ internal sealed record CurvePicture(ChartAxis X, ChartAxis Y, List<(double X, do
 
         void Label(PointPx near, string text, string style, Func<BoxPx, bool>? isAllowed)
         {
-            var lines = DeckText.Wrap(text, plot.Width - DeckText.SizePx, mostLines: 2, isBold: true);
+            var lines = DeckText.Wrap(text, _mostLabelShare * plot.Width, mostLines: 2, isBold: true);
             var widthPx = lines.Max(line => DeckText.WidthPx(line, isBold: true));
             if (room.TakeNear(near, widthPx, lines.Count * DeckText.LinePx, reachPx: plot.Width, isAllowed) is { } place)
             {

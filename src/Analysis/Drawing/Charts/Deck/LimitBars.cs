@@ -15,13 +15,13 @@ internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
     private const double _barShare = 0.55;
 
     public string Description =>
-        string.Join(' ', Pairs.Select(one => $"{one.Cost}: {one.Without.Text}, or {one.With.Text} ({one.Limit})."));
+        string.Join(' ', Pairs.Select(one => $"{one.Limit}: {one.Cost} {one.Without.Text} → {one.With.Text}."));
 
     public double HeightPx => _pairPx * Pairs.Count;
 
     public void Draw(ICanvas canvas, BoxPx box)
     {
-        var namesPx = Pairs.Max(pair => Math.Max(DeckText.WidthPx(pair.Cost, isBold: true), DeckText.WidthPx($"({pair.Limit})")));
+        var namesPx = Pairs.Max(pair => Math.Max(DeckText.WidthPx(pair.Limit, isBold: true), DeckText.WidthPx(pair.Cost)));
         var leftPx = box.X + namesPx + BarRows.GapPx;
         var roomPx = box.Right - leftPx - BarRows.GapPx;
         void DrawBar(double topPx, LimitBar own, LimitBar other, string name)
@@ -37,8 +37,8 @@ internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
         foreach (var (row, pair) in Pairs.Index())
         {
             var middlePx = box.Y + (box.Height * (row + 0.5) / Pairs.Count);
-            DeckText.Draw(canvas, new(box.X, middlePx - (DeckText.LinePx / 2)), [pair.Cost], DeckStyles.Strong);
-            DeckText.Draw(canvas, new(box.X, middlePx + (DeckText.LinePx / 2)), [$"({pair.Limit})"], DeckStyles.Muted);
+            DeckText.Draw(canvas, new(box.X, middlePx - (DeckText.LinePx / 2)), [pair.Limit], DeckStyles.Strong);
+            DeckText.Draw(canvas, new(box.X, middlePx + (DeckText.LinePx / 2)), [pair.Cost], DeckStyles.Plain);
             DrawBar(middlePx - _barPx - 2, pair.Without, pair.With, "no\u00a0limit");
             DrawBar(middlePx + 2, pair.With, pair.Without, "with\u00a0limit");
         }

@@ -63,6 +63,11 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
         var neededPx = DeckText.WidthPx(text, isBold: true) + _insetPx;
         var fitsInside = neededPx <= caughtUp.Width;
         var fitsOnSand = caughtUp.Width + neededPx <= whole.Width - strandedPx;
+        if (bar.CaughtUp == 0 && !fitsOnSand)
+        {
+            return;
+        }
+
         var ink = !fitsInside && fitsOnSand ? DeckStyles.OnLight : DeckStyles.OnDark;
         var leftPx = fitsInside ? whole.X : fitsOnSand ? caughtUp.Right : whole.Right - strandedPx;
         DeckText.Draw(canvas, new(leftPx + _insetPx, whole.Middle.Y), [text], $"{DeckStyles.Strong} {ink}");
