@@ -101,7 +101,7 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         var amount = isShare ? $"{Math.Round(100 * limit)}%" : $"{limit:F0}{(measure == "peak_wal" ? "B" : "s")}";
         var sweep = ConfigOf(json);
         var question = (GoalQuestion)GoalQuestion.Read(sweep, [key], [$"{measure}<{amount}"])!;
-        var row = GoalAnswer.Run(sweep, question, sweep.Count, new(default)).Rows[0];
+        var row = GoalAnswer.Run(sweep, question, sweep.Count, new(default)).Rows.First(one => one.Version == sweep.Protocols[0]);
         var context = $"{key}, {measure}<{amount}: {row.Answer}, in\n{json}";
         output.WriteLine(context.Split('\n')[0]);
 
