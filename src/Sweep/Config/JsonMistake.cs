@@ -16,7 +16,7 @@ internal static class JsonMistake
 
         // In a misspelt true, false or null, .NET points at the first wrong character, which may follow the word.
         var word = WordAround(text, Says("JSON literal") ? offset - 1 : offset);
-        var found = word.Length > 0 ? QuotedText.Of(word) : $"'{next}'";
+        var found = word.Length > 0 ? QuotedText.Of(word) : offset < text.Length ? $"'{next}'" : "the end of the file";
         return platformMessage switch
         {
             _ when Says("does not contain any JSON tokens") => "expected JSON, found an empty file",

@@ -16,6 +16,7 @@ public class HostileConfigTests
     [InlineData("{\"name\" \"x\"}", "c.json:1:9: …a colon (:) after the key…found '\"'")]
     [InlineData("{name: \"x\"}", "c.json:1:2: a key…quotes…\"name\"")]
     [InlineData("{'name': 'x'}", "c.json:1:2: …double quotes (\")…found a single quote (')")]
+    [InlineData("{\"name\": \"x\",\n", "c.json:2:1: …found the end of the file")]
     [InlineData("{,}", "c.json:1:2: …a key in double quotes…found ','")]
     [InlineData("{\"name\": }", "c.json:1:10: …a value…found '}'")]
     [InlineData("{\"näme\": tru}", "c.json:1:13: text…quotes…\"tru\"")]

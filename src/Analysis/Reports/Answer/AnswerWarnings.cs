@@ -41,7 +41,7 @@ internal static class AnswerWarnings
     {
         var keys = DisplayText.Listed(cutOff.Select(version => version.Key).Distinct());
         var roughly = cutOff.Count > 1 ? "up to" : "about";
-        var percent = NumberText.Percent(cutOff.Max(version => version.Share));
+        var percent = NumberText.RarePercent(cutOff.Max(version => version.Share));
         var versions = cutOff.Count > _mostNamedVersions
             ? $"{cutOff.Count} versions"
             : DisplayText.Listed(cutOff.Select(version => version.Label));
