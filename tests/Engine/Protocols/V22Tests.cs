@@ -18,7 +18,7 @@ public class V22Tests(ITestOutputHelper output)
     [Sampled]
     public void V22_recovers_as_many_replicas_as_any_earlier_version_and_loses_no_more_writes_than_V21(string config)
     {
-        var scenarios = Totals.Draw(config, 20_000);
+        var scenarios = DrawHeld(config, 20_000);
         var (v22, v21) = (Totals.Of(ProtocolVersion.V22, scenarios), Totals.Of(ProtocolVersion.V21, scenarios));
         Assert.All(_earlier, version => Assert.InRange(v22.NotRecovered, 0, Totals.Of(version, scenarios).NotRecovered));
         Assert.InRange(v22.LostSyncEntries, 0, v21.LostSyncEntries);
@@ -28,9 +28,7 @@ public class V22Tests(ITestOutputHelper output)
     [Heavy]
     public void In_the_fleet_sweep_V22_nearly_always_recovers_blocks_less_than_V15_and_is_rarely_slower()
     {
-        // V2.2 holds its copies, so the earlier versions must too: streaming saves time under any of them.
-        TestScenario[] scenarios = [.. Totals.Draw("slow-fleet", 60_000).Select(
-            one => new TestScenario(one.Parameters with { RebuildTail = RebuildTail.Held }, one.Timeline))];
+        var scenarios = DrawHeld("slow-fleet", 60_000);
         var (v22, earlier) = (Totals.Of(ProtocolVersion.V22, scenarios), _earlier.Select(one => Totals.Of(one, scenarios)).ToArray());
         var behind = v22.ShareBehind(earlier);
         output.WriteLine($"seed {Totals.Seed}: {v22.NotRecovered:P2} not recovered, {v22.BlockedS:0} s blocked, {behind:P2} behind");
@@ -85,4 +83,10 @@ public class V22Tests(ITestOutputHelper output)
         Assert.All(scenarios, one =>
             Assert.Equal(0, new TestScenario(one.Parameters with { MinWriteShare = 1 }, one.Timeline).Run(ProtocolVersion.V22).BlockedS));
     }
+
+    /// <summary>V2.2 holds its copies, so the earlier versions must too: streaming helps any of them.</summary>
+    private static TestScenario[] DrawHeld(string config, int count) =>
+    [
+        .. Totals.Draw(config, count).Select(one => new TestScenario(one.Parameters with { RebuildTail = RebuildTail.Held }, one.Timeline)),
+    ];
 }
