@@ -58,9 +58,15 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>The most important saving or cost; null if none is clear.</summary>
     internal PairedCost? Main(Impact impact) => _byImportance.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact);
 
-    /// <summary>The same among those that are steady enough to draw. A replica that never recovers matters more than any mean.</summary>
-    internal PairedCost? Drawn(Impact impact) => _byImportance.Prepend(CostKind.NotRecovered).Select(kind => this[kind])
-        .FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
+    /// <summary>The same among those that are steady enough to draw.</summary>
+    internal PairedCost? Drawn(Impact impact)
+    {
+        // A longer horizon can undo a saving in recovery, so the others come first. Among costs, stranded replicas are the worst.
+        CostKind[] first = impact == Impact.Better
+            ? [CostKind.WithoutWritesS, CostKind.PeakWalBytes, CostKind.SentBytes]
+            : [CostKind.NotRecovered];
+        return first.Union(_byImportance).Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
+    }
 }
 
 internal enum CostKind

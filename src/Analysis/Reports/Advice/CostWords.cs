@@ -51,13 +51,13 @@ internal sealed record CostWords(
             CostKind.WithoutWritesS => "write stalls",
             CostKind.SentBytes => "traffic",
             CostKind.RecoveryS => "recovery time",
-            _ => limit == V2Limit.Abort && cost.Impact == Impact.Better ? "endless replays" : "stranded replicas",
+            _ => "stranded replicas",
         };
         var action = limit switch
         {
             _ when limit == V2Limit.Retention => "Cap the WAL",
             _ when limit == V2Limit.FullDevice => "Drop the replica*",
-            _ => "Abort and rebuild",
+            _ => "Abort a slow replay",
         };
         return new(name, action, BarOf(cost.Without), BarOf(cost.With), isEndless);
     }

@@ -18,11 +18,11 @@ public sealed class LimitOverviewTests
         var summary = OverviewOf("boundaries", count: 30_000).Summary;
         var slide = summary.Slide()!;
         var pairs = ((LimitBars)slide.Picture).Pairs;
-        Assert.Equal(["disk use", "write stalls", "endless replays"], pairs.Select(pair => pair.Cost));
+        Assert.Equal(["disk use", "write stalls", "disk use"], pairs.Select(pair => pair.Cost));
         var wal = summary.Rows[0][CostKind.PeakWalBytes];
         Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
         var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
-        MessageAssert.Names(slide.Title, leastCut > 0.9 ? "by over 90 %" : "by over 80 %");
+        MessageAssert.Names(slide.Title, $"by over {Math.Floor(10 * leastCut)}0 %");
         MessageAssert.Names(slide.Line, $"up to {NumberText.Percent(summary.Rows.Max(row => row.LaterShare))} recover more slowly");
     }
 
