@@ -19,7 +19,7 @@ public sealed class ReviewTests
             "We simulated 20,000 scenarios…\nV1.5 as built loses writes in 0.…\n"
                 + "V2 catches up in 6…, much like a patched V1.5; but it never strands a replica\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
-                + "V2 needs these three limits: they cut disk use and write stalls by over …\n"
+                + "V2 needs these … limits: they cut disk use and write stalls by over …\n"
                 + "With … of retention, V2 catches up in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"
                 + "Build V2 with three changes…",

@@ -47,7 +47,10 @@ public sealed class StoredFolderTests
         Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
         string report = new ResultsLayout(folder.Path).ReportFolder;
         Assert.True(File.Exists(Path.Combine(report, "index.html")));
-        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "A map over");
+
+        // In that folder, every cell strands over a fifth. A map of one colour is left out.
+        var (picture, words) = name == Choices ? ("outcomes", "V2: catches up 32") : ("regions", "A map over");
+        MessageAssert.Names(File.ReadAllText(folder[$"report/{picture}.svg"]), words);
         Assert.Contains($"\n{line}", File.ReadAllText(Path.Combine(report, "summary.csv")), StringComparison.Ordinal);
     }
 

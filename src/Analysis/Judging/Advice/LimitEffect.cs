@@ -61,11 +61,11 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>The same among those that are steady enough to draw.</summary>
     internal PairedCost? Drawn(Impact impact)
     {
-        // A longer horizon can undo a saving in recovery, so the others come first. Among costs, stranded replicas are the worst.
-        CostKind[] first = impact == Impact.Better
+        // A longer horizon can undo a saving in recovery, so none is drawn. Among costs, stranded replicas are the worst.
+        CostKind[] kinds = impact == Impact.Better
             ? [CostKind.WithoutWritesS, CostKind.PeakWalBytes, CostKind.SentBytes]
-            : [CostKind.NotRecovered];
-        return first.Union(_byImportance).Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
+            : [CostKind.NotRecovered, .. _byImportance];
+        return kinds.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
     }
 }
 

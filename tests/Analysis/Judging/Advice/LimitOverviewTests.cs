@@ -18,7 +18,9 @@ public sealed class LimitOverviewTests
         var summary = OverviewOf("boundaries", count: 30_000).Summary;
         var slide = summary.Slide()!;
         var pairs = ((LimitBars)slide.Picture).Pairs;
-        Assert.Equal(["disk use", "write stalls", "disk use"], pairs.Select(pair => pair.Cost));
+
+        // A few long replays decide what aborting saves in so small a sample.
+        Assert.Equal(["disk use", "write stalls"], pairs.Select(pair => pair.Cost));
         var wal = summary.Rows[0][CostKind.PeakWalBytes];
         Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
         var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
