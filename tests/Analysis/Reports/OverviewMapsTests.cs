@@ -106,7 +106,7 @@ public sealed class OverviewMapsTests
         var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings.WithMaps();
         var section = RegionSection.Of(findings)!;
         MessageAssert.Names(section.Remarks[0], "of a sample");
-        MessageAssert.Names(section.Slide!.Line, "a retention of 256 MiB");
+        MessageAssert.Names(section.Slide!.Title, "(here 256 MiB)");
     }
 
     private static SweepConfig ConfigOf(string retention) => Configs.Parse($$"""
