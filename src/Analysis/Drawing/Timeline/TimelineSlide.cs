@@ -26,7 +26,7 @@ internal sealed class TimelineSlide : Figure
             [.. content.Curves.Where(curve => curve.Kind == TimelineCurveKind.Node && shown.Exists(lane => lane.Node == curve.Node))];
         LegendItem[][] legend = [[.. TimelineFigure.SwatchesOf(shown.Select(lane => lane.Lane))]];
         var plotPx = 276 - lanes.BottomPx - new Legend(legend, InnerPx).HeightPx;
-        var plot = new BoxPx(_leftPx, lanes.BottomPx + 22, scale.LengthPx, Math.Max(100, plotPx));
+        var plot = new BoxPx(_leftPx, lanes.BottomPx + 22, scale.LengthPx, Math.Max(70, plotPx));
         Show(
             [
                 lanes.Draw,
