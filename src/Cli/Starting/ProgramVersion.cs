@@ -8,7 +8,7 @@ namespace WalSweep.Cli;
 internal sealed class ProgramVersion(Streams streams) : SynchronousCommandLineAction
 {
     /// <summary>The last row of the releases in src/Sweep/Results/README.md.</summary>
-    internal const int LastRelease = 13;
+    internal const int LastRelease = 14;
 
     /// <inheritdoc/>
     public override bool ClearsParseErrors => true;

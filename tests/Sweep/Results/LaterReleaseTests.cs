@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Sweep.Results;
 
 /// <summary>
-/// Folders of Releases 3 to 13 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released).
+/// Folders of Releases 3 to 14 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released).
 /// </summary>
 public sealed class LaterReleaseTests
 {
@@ -19,7 +19,10 @@ public sealed class LaterReleaseTests
         ("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", [3, 4, 5, 6]),
         ("boundaries", "v2,100,73,25,0,2,99,4,0,0,0,0,98,2.265625,2496.462784104279,", [7, 8, 9, 10, 11, 12, 13]),
         ("boundaries", "v2_amended,100,90,10,0,0,100,0,0,0,0,0,100,2.171875,1336,", [7, 8, 9, 10, 11, 12, 13]),
-        ("boundaries", "v2_recommended,100,89,11,0,0,100,0,0,0,0,0,100,2.171875,1336,", [10, 11, 12, 13]),
+        ("boundaries", "v2_recommended,100,89,11,0,0,100,0,0,0,0,0,100,2.171875,1336,", [10, 11, 12, 13, 14]),
+        ("boundaries", "v2,100,73,27,0,0,100,4,0,0,0,0,100,2.296875,2128,", [14]),
+        ("deadlines", "v2,100,57,43,0,0,100,8,0,0,0,0,100,29.375,1896,", [14]),
+        ("deadlines", "v2_shared,100,57,43,0,0,100,8,0,0,0,0,100,29.375,1960,", [14]),
     ];
 
     public static TheoryData<int, string> Finished => new()
@@ -27,7 +30,7 @@ public sealed class LaterReleaseTests
         { 3, "overnight" }, { 3, "disks" }, { 3, "failover" }, { 4, "overnight" }, { 4, "disks" }, { 4, "failover" },
         { 5, "overnight" }, { 5, "disks" }, { 5, "failover" }, { 6, "overnight" }, { 6, "failover" }, { 7, "boundaries" },
         { 8, "boundaries" }, { 9, "boundaries" }, { 10, "boundaries" }, { 11, "boundaries" }, { 12, "boundaries" },
-        { 13, "boundaries" },
+        { 13, "boundaries" }, { 14, "boundaries" }, { 14, "deadlines" },
     };
 
     [Theory]
@@ -42,6 +45,7 @@ public sealed class LaterReleaseTests
     [InlineData(11, "boundaries")]
     [InlineData(12, "boundaries")]
     [InlineData(13, "boundaries")]
+    [InlineData(14, "boundaries")]
     [NightlyData(3, "overnight")]
     [NightlyData(3, "disks")]
     [NightlyData(4, "overnight")]
@@ -49,6 +53,7 @@ public sealed class LaterReleaseTests
     [NightlyData(5, "disks")]
     [NightlyData(5, "failover")]
     [NightlyData(6, "failover")]
+    [NightlyData(14, "deadlines")]
     [Heavy]
     [Sampled]
     public void The_report_on_a_released_folder_keeps_its_original_counts(int release, string name)
@@ -94,6 +99,7 @@ public sealed class LaterReleaseTests
     [InlineData(11, "boundaries", "v2_recommended")]
     [InlineData(12, "boundaries", "v2_recommended")]
     [InlineData(13, "boundaries", "v2_recommended")]
+    [InlineData(14, "boundaries", "v2_recommended")]
     public void A_variant_in_a_released_folder_replays_to_its_stored_row(int release, string name, string variant)
     {
         using var folder = CopyOf(release, name);
@@ -155,11 +161,13 @@ public sealed class LaterReleaseTests
 
     /// <summary>Each scenario expects the promise to break as it did in its release.</summary>
     [Theory]
-    [InlineData("v2-lost.json")]
-    [InlineData("v2-no_primary.json")]
-    [InlineData("v2-not_recovered.json")]
-    public void A_scenario_that_check_saved_still_meets_its_expectation(string file) =>
-        Succeed("compare", StoredFolder.PathOf($"release-13/saved/{file}"));
+    [InlineData(13, "v2-lost.json")]
+    [InlineData(13, "v2-no_primary.json")]
+    [InlineData(13, "v2-not_recovered.json")]
+    [InlineData(14, "v2-lost.json")]
+    [InlineData(14, "v2-no_primary.json")]
+    public void A_scenario_that_check_saved_still_meets_its_expectation(int release, string file) =>
+        Succeed("compare", StoredFolder.PathOf($"release-{release}/saved/{file}"));
 
     [Fact]
     public void A_config_that_a_release_saved_still_runs()
