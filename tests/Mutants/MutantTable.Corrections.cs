@@ -16,6 +16,7 @@ internal static partial class MutantTable
         OfLaws("limits-precede-slowing", "Simulator.Ties.cs", "? EventKind.WalSlow :", "? EventKind.None :"),
         OfLaws("limits-precede-a-full-device", "Simulator.Ties.cs", " || (!Reserves && limit == _s.CapacityEntries)", ""),
         OfLaws("stale-primaries-overfill", "Simulator.StalePrimary.cs", ": _s.UncommittedEntries;", ": _s.Parameters.InflightEntries;"),
+        new("streamed-rebuilds-have-no-deadline", "Simulator.Rebuild.cs", " || !_s.Parameters.HasUncorrectedDeadline", ""),
         new("amended-gives-replicas-up", "AmendedRules.cs", "=> ProtocolV23.GivesUpReplicas", "=> !ProtocolV23.GivesUpReplicas")
         {
             Tests = ["WalSweep.Tests.Analysis.Checking.SetbacksTests"],

@@ -18,9 +18,6 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
     private const int _mostThreadsForCells = 4;
 
-    private const string _mixedLink = "an earlier release stored results here, and simulated the shared link differently. "
-        + "The report may mix both, so run the sweep again into a new folder.";
-
     /// <summary>The page is written last.</summary>
     public string Page => Files!.Paths[^1];
 
@@ -41,11 +38,11 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         var (sweep, counted) = StoredSweep.Count(layout, streams, stop, request.Map);
-        var isMixed = request.Report && HasUncorrectedLink(sweep, stop);
-        streams.Say(isMixed ? [$"warning: {_mixedLink}"] : []);
+        var mixed = request.Report ? MixedResults.WarningsOn(sweep, stop) : [];
+        streams.Say(mixed.Select(warning => $"warning: {warning}"));
         var start = request.Start ?? (request.Report ? HeadStart.In(layout) : new());
         var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts)
-        { Stop = stop, Start = start, FolderWarnings = isMixed ? [DisplayText.Capital(_mixedLink)] : [] };
+        { Stop = stop, Start = start, FolderWarnings = [.. mixed.Select(DisplayText.Capital)] };
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => start.Saved.Running);
 
         // Page and slides each take a fraction of a second of CPU time, so build them while the cells are written.
@@ -73,25 +70,6 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         return new WrittenReport(sweep, files, written is null ? null : report.Answer());
-    }
-
-    /// <summary>Unlike other corrections, this one moves totals. A killed run leaves no record, so the first part is checked too.</summary>
-    private static bool HasUncorrectedLink(StoredSweep sweep, CancellationToken stop)
-    {
-        var config = sweep.Config;
-        if (config.SharesLink && RunRecord.WithUncorrectedLink(sweep.Layout).Length > 0)
-        {
-            return true;
-        }
-
-        var canSimulate = config.ModelVersion == Simulation.ModelVersion && config.Protocols.All(version => version.IsBuiltIn);
-        if (!canSimulate || !config.SharesLink || sweep.Audit.Finished is not [var first, ..])
-        {
-            return false;
-        }
-
-        SweepConfig[] withCorrectedLink = [config, .. config.EarlierReleasesWithCorrectedLink()];
-        return withCorrectedLink.All(one => PartSimulator.DigestOf(one, first.Range, sweep.Layout.Root, stop) != first.Sha256);
     }
 
     private static void Save(SavedTrials saved, ResultsLayout layout, Streams streams)

@@ -15,11 +15,15 @@ internal sealed class AutoRule
     /// <summary>The default snapshot_lag, as a multiple of checkpoint_window.</summary>
     public const double SnapshotOfCheckpoint = 1;
 
+    /// <summary>The default reservation_ttl is at least this, so that a small volume's replay survives a burst.</summary>
+    public const double LeastReservationS = 300;
+
     private const double _hour = 3600;
     private const double _day = 24 * _hour;
     private const double _leastInflightEntries = 1024;
     private const double _inflightOfPeakS = 0.1;
     private const double _inflightRoundTrips = 2;
+    private const double _mostReservationS = 365 * _day;
     private const double _leastHorizonS = 8 * _hour;
     private const double _horizonMargin = 10;
     private const double _mostHorizonS = 10 * 365 * _day;
@@ -37,6 +41,10 @@ internal sealed class AutoRule
             p.InflightEntries =
                 Math.Ceiling(Branchless.Max(_leastInflightEntries, Branchless.Max(_inflightOfPeakS * peakRatePerS, roundTrips)));
         });
+
+    public static readonly AutoRule ReservationTtl = new(
+        [$"volume_bytes ÷ rebuild_rate, at least {LeastReservationS / 60} min and at most {_mostReservationS / _day} d"],
+        static (ref ScenarioParameters p, in WeatherExtent _) => p.ReservationTtlS = ReservationS(p.VolumeBytes, p.RebuildRateBytesPerS));
 
     public static readonly AutoRule RebuildReservationBytes = new(
         [$"wal_capacity_bytes − checkpoint_window"],
@@ -73,6 +81,10 @@ internal sealed class AutoRule
 
     /// <summary>The default catchup_rate.</summary>
     public static double CatchupPerS(double writeRatePerS) => Math.Max(LeastCatchupPerS, writeRatePerS * CatchupOfWriteRate);
+
+    /// <summary>The default reservation_ttl. A replay may take as long as the copy that would replace it.</summary>
+    public static double ReservationS(double volumeBytes, double rebuildBytesPerS) =>
+        Branchless.Min(_mostReservationS, Branchless.Max(LeastReservationS, volumeBytes / rebuildBytesPerS));
 }
 
 /// <summary>What the rules need to know about the faults.</summary>

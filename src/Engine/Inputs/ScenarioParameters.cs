@@ -13,8 +13,8 @@ public struct ScenarioParameters
     public const int MaxReplicas = 4;
 
     /// <summary>
-    /// Creates the parameters with fixed defaults, which suit 1,000 writes per second. <see cref="For"/> adapts them to
-    /// what you set: with more writes, a catch-up needs a higher rate too.
+    /// Creates the parameters with fixed defaults, which suit 1,000 writes per second and 10 GiB. <see cref="For"/> adapts them to
+    /// what you set: with more writes, a catch-up needs a higher rate too, and with a larger volume it may take longer.
     /// </summary>
     public ScenarioParameters()
     {
@@ -23,7 +23,7 @@ public struct ScenarioParameters
     /// <summary>Creates the parameters of a scenario as a config does: you set what you know, and the rest follows from it.</summary>
     /// <remarks>
     /// Unless you set them, these follow from the others and from the faults, by the rules of docs/parameters.md:
-    /// <see cref="CatchupRatePerS"/>, <see cref="SnapshotLagBytes"/>, <see cref="InflightEntries"/>,
+    /// <see cref="CatchupRatePerS"/>, <see cref="SnapshotLagBytes"/>, <see cref="InflightEntries"/>, <see cref="ReservationTtlS"/>,
     /// <see cref="RebuildReservationBytes"/> and <see cref="HorizonS"/>. In <paramref name="set"/> they are still NaN.
     /// They do not follow later changes, so call this again to change anything.
     /// </remarks>
@@ -36,6 +36,7 @@ public struct ScenarioParameters
             CatchupRatePerS = double.NaN,
             SnapshotLagBytes = double.NaN,
             InflightEntries = double.NaN,
+            ReservationTtlS = double.NaN,
             RebuildReservationBytes = double.NaN,
             HorizonS = double.NaN,
         };
@@ -45,6 +46,7 @@ public struct ScenarioParameters
             double.IsNaN(p.SnapshotLagBytes) ? p.CheckpointWindowBytes * AutoRule.SnapshotOfCheckpoint : p.SnapshotLagBytes;
         var extent = WeatherExtent.Of(timeline, p.WriteRatePerS);
         Derive(AutoRule.InflightEntries, p.InflightEntries);
+        Derive(AutoRule.ReservationTtl, p.ReservationTtlS);
         Derive(AutoRule.RebuildReservationBytes, p.RebuildReservationBytes);
         Derive(AutoRule.Horizon, p.HorizonS);
         return p;
@@ -107,19 +109,19 @@ public struct ScenarioParameters
     public double WalCapacityBytes = 16.0 * 1024 * 1024 * 1024;
 
     /// <summary>How long a catch-up reservation lasts, from its grant to PromotionHold (V2), in seconds.</summary>
-    public double ReservationTtlS = 300;
+    public double ReservationTtlS = AutoRule.LeastReservationS;
 
     /// <summary>What one catch-up reservation may pin beyond the retained window (V2), in bytes.</summary>
     public double ReservationBytes = 1024.0 * 1024 * 1024;
 
-    /// <summary>How long a rebuild reservation lasts (V2), in seconds.</summary>
+    /// <summary>How long a rebuild may take (V2), in seconds, whether its WAL is held or streamed.</summary>
     public double RebuildReservationTtlS = double.PositiveInfinity;
 
     /// <summary>What one rebuild reservation may pin (V2), in bytes.</summary>
     public double RebuildReservationBytes = (16.0 * 1024 * 1024 * 1024) - (4.0 * 1024 * 1024);
 
     /// <summary>Rounds of a catch-up or replay after which V2 aborts it.</summary>
-    public double MaxRounds = 32;
+    public double MaxRounds = 256;
 
     /// <summary>Rounds in a row without a smaller remainder after which V2 aborts.</summary>
     public double NoProgressRounds = 2;
@@ -231,6 +233,9 @@ public struct ScenarioParameters
 
     /// <summary>Leaves out the correction that the first primary keeps its base when it is replaced.</summary>
     internal bool HasUncorrectedBase;
+
+    /// <summary>Leaves out the correction that a streamed rebuild has a deadline too.</summary>
+    internal bool HasUncorrectedDeadline;
 
     // Used only inside a trial with a shared link (docs/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
     // CopyEstimate is the believed rate of a copy, as a multiple of the true one.

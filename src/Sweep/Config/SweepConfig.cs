@@ -142,9 +142,30 @@ public sealed class SweepConfig
         return [.. earlier, Uncorrected()];
     }
 
-    /// <summary>The same sweep as Release 11 simulated it. Empty unless a version has <c>even_empty</c>: nothing else differs.</summary>
-    internal SweepConfig[] EarlierReleasesWithCorrectedLink() =>
-        Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty) ? [WithOnly(Corrections.AllButBase)] : [];
+    /// <summary>The same sweep as Releases 14 and 11 simulated it, if that can differ.</summary>
+    internal SweepConfig[] EarlierReleasesWithCorrectedLink()
+    {
+        List<SweepConfig> earlier = [];
+        if (WithoutDeadlineOfStreams() is { } withoutDeadline)
+        {
+            earlier.Add(withoutDeadline);
+        }
+
+        if (Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty))
+        {
+            earlier.Add(WithOnly(Corrections.AllButBase));
+        }
+
+        return [.. earlier];
+    }
+
+    /// <summary>The same sweep as Release 14 simulated it. Null unless a version streams, and has a rebuild_reservation_ttl.</summary>
+    internal SweepConfig? WithoutDeadlineOfStreams()
+    {
+        bool HasDeadline(ProtocolVersion version) =>
+            double.IsFinite(Specs.For(version).Support(RecoveryParameters.RebuildReservationTtl).Min);
+        return Protocols.Where(Specs.Streams).Any(HasDeadline) ? WithOnly(Corrections.AllButDeadline) : null;
+    }
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
     internal bool SharesLink => Protocols.Any(version => Specs.RebuildTailOf(version) == RebuildTail.Shared);

@@ -30,6 +30,8 @@ internal static class CorrectedMeanings
             "The least share of the offered writes that V2.3 admits while it slows them down for a recovery. At 1 it never slows them.",
         [Space.RecoveryParameters.RebuildAttempts.Meaning] =
             "Failed rebuilds after which a replica is given up. Rebuilds that a fault cuts off do not count.",
+        [Space.RecoveryParameters.RebuildReservationTtl.Meaning] =
+            "How long V2 reserves WAL for one rebuild. A rebuild that takes longer has failed.",
         [Space.RecoveryParameters.RebuildTail.Meaning] =
             "What happens to WAL that is written while a volume is copied. \"held\" keeps it for the replica. "
             + "\"rolling\" keeps only the retention under V1 and V1.5, so a copy that takes too long must start again. "

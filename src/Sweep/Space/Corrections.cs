@@ -1,14 +1,17 @@
 namespace WalSweep.Sweep.Space;
 
-/// <summary>Which corrections of docs/model.md §24 a trial has.</summary>
+/// <summary>Which corrections of docs/model.md §24 a trial has. Each value also lacks what those before it lack.</summary>
 internal enum Corrections
 {
     All,
 
+    /// <summary>As in Releases 12 to 14.</summary>
+    AllButDeadline,
+
     /// <summary>As in Release 11.</summary>
     AllButBase,
 
-    /// <summary>As in Releases 9 and 10, which also lack the correction of the base.</summary>
+    /// <summary>As in Releases 9 and 10.</summary>
     AllButSharedLink,
 
     /// <summary>As in Release 7 and earlier.</summary>

@@ -14,7 +14,8 @@ internal static class RecoveryParameters
 
     public static readonly ParameterDefinition ReservationTtl = _all.Add(
         16, "reservation_ttl", UnitKind.Duration, 1e-3, Year, new((ref p) => ref p.ReservationTtlS),
-        "How long V2 reserves WAL for one catch-up. If the catch-up takes longer, the replica is rebuilt.", allowsNone: true);
+        "How long V2 reserves WAL for one catch-up. If the catch-up takes longer, the replica is rebuilt.",
+        allowsNone: true, auto: AutoRule.ReservationTtl, storedDefault: new ConstantSpec(300));
 
     public static readonly ParameterDefinition ReservationBytes = _all.Add(
         17, "reservation_bytes", UnitKind.Size, 0, 64 * TiB, new((ref p) => ref p.ReservationBytes),
@@ -22,7 +23,8 @@ internal static class RecoveryParameters
 
     public static readonly ParameterDefinition RebuildReservationTtl = _all.Add(
         18, "rebuild_reservation_ttl", UnitKind.Duration, 1e-3, Year, new((ref p) => ref p.RebuildReservationTtlS),
-        "How long V2 reserves WAL for one rebuild. A rebuild that takes longer has failed.", allowsNone: true);
+        "How long V2 allows for one rebuild, whether it holds or streams the WAL. A rebuild that takes longer has failed.",
+        allowsNone: true);
 
     public static readonly ParameterDefinition RebuildReservationBytes = _all.Add(
         19, "rebuild_reservation_bytes", UnitKind.Size, 0, 64 * TiB, new((ref p) => ref p.RebuildReservationBytes),
@@ -31,7 +33,8 @@ internal static class RecoveryParameters
 
     public static readonly ParameterDefinition MaxRounds = _all.Add(
         20, "max_rounds", UnitKind.Count, 1, 1e6, new((ref p) => ref p.MaxRounds),
-        "Rounds after which V2 gives up replaying WAL. Each round replays what was written during the one before.", allowsNone: true);
+        "Rounds after which V2 gives up replaying WAL. Each round replays what was written during the one before.",
+        allowsNone: true, storedDefault: new ConstantSpec(32));
 
     public static readonly ParameterDefinition NoProgressRounds = _all.Add(
         21, "no_progress_rounds", UnitKind.Count, 1, 1e6, new((ref p) => ref p.NoProgressRounds),

@@ -45,7 +45,8 @@ public sealed class ScenarioSource
             Durability = durability.Modes[0],
             IsUncorrected = corrections == Corrections.None,
             HasUncorrectedLink = corrections == Corrections.AllButSharedLink,
-            HasUncorrectedBase = corrections != Corrections.All,
+            HasUncorrectedBase = corrections >= Corrections.AllButBase,
+            HasUncorrectedDeadline = corrections >= Corrections.AllButDeadline,
         };
         foreach (var definition in ParameterSpace.All)
         {

@@ -38,7 +38,7 @@ public sealed class SpaceSpecs
     /// <summary>The number of <see cref="Varied"/> parameters, plus one if the durability mode is drawn.</summary>
     public int VariedCount(DurabilitySpec durability) => Varied.Count + (durability.IsDrawn ? 1 : 0);
 
-    /// <summary>A value's bounds, rounded as its samples are. For "auto", 0 and infinity.</summary>
+    /// <summary>A value's bounds, rounded as its samples are. For an "auto" other than reservation_ttl's, 0 and infinity.</summary>
     /// <remarks>The specs must have no reference cycle (<see cref="EvaluationOrder"/>).</remarks>
     public (double Min, double Max) Support(ParameterDefinition definition)
     {
@@ -48,6 +48,9 @@ public sealed class SpaceSpecs
                 var (baseMin, baseMax) = Support(relative.BaseParameter);
                 var (ratioMin, ratioMax) = RatioSupport(relative);
                 return (relative.ValueAt(baseMin, ratioMin, definition.IsWhole), relative.ValueAt(baseMax, ratioMax, definition.IsWhole));
+            case AutoSpec when definition == RecoveryParameters.ReservationTtl:
+                var (volume, rate) = (Support(RecoveryParameters.VolumeBytes), Support(RecoveryParameters.RebuildRate));
+                return (AutoRule.ReservationS(volume.Min, rate.Max), AutoRule.ReservationS(volume.Max, rate.Min));
             case AutoSpec:
                 return (0, double.PositiveInfinity);
             default:
@@ -70,6 +73,13 @@ public sealed class SpaceSpecs
 
     /// <summary>The specs of one version: these, unless it is a variant.</summary>
     internal SpaceSpecs For(ProtocolVersion version) => version is Variant variant ? With(variant.Settings) : this;
+
+    /// <summary>False if a limit is <c>none</c>, or is the "auto" rebuild_reservation_bytes, which only follows the device.</summary>
+    internal bool HasLimit(ParameterDefinition limit)
+    {
+        var followsDevice = limit == RecoveryParameters.RebuildReservationBytes && this[limit] is AutoSpec;
+        return !followsDevice && double.IsFinite(Support(limit).Min);
+    }
 
     /// <summary>A version's own rebuild_tail, which is never "auto". To ask whether it streams, use <see cref="Streams"/>.</summary>
     internal RebuildTail RebuildTailOf(ProtocolVersion version) =>

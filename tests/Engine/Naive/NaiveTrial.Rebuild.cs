@@ -177,12 +177,11 @@ internal sealed partial class NaiveTrial
         r.HeadAtCopyStart = _volume.Head;
         r.WriteLimit = _p.PacesCopiesByEstimate ? LimitOfCopy(r)!.Value : _noLimit;
         r.Copying = true;
-        if (_p.StreamsBesideCopies)
+        if (!_p.StreamsBesideCopies)
         {
-            return;
+            StartPin(r);
         }
 
-        StartPin(r);
         r.PinExpires = _p.Reserves && _p.RebuildReservationTtl != Grid.Never ? _now + _p.RebuildReservationTtl : Grid.Never;
     }
 
@@ -291,16 +290,16 @@ internal sealed partial class NaiveTrial
             _measures.Words.Add("only changed blocks");
         }
 
+        if (_p.AsksWhetherToGoOn || _p.ReservesFromTheBreak)
+        {
+            r.PinExpires = Grid.Never;
+        }
+
         if (_p.StreamsBesideCopies)
         {
             NoteStreamedCopy(r);
             StartBarrier(r);
             return;
-        }
-
-        if (_p.AsksWhetherToGoOn || _p.ReservesFromTheBreak)
-        {
-            r.PinExpires = Grid.Never;
         }
 
         var gap = Gap(r);

@@ -202,10 +202,10 @@ internal sealed partial class NaiveTrial
 
     /// <summary>
     /// Whether its reservation has run out: by the clock or, where a replay is judged by what it gains, by the time in which it gained
-    /// nothing.
+    /// nothing. A streamed rebuild has no pin, but the same deadline.
     /// </summary>
     private bool ExpiryIsDue(Replica r) =>
-        r.HasPin
+        (r.HasPin || r.Rebuilds)
         && (r.PinExpires <= _now
             || (_p.Reserves && _p.AsksWhetherToGoOn && r.Replaying && r.FruitlessTicks >= _p.ReservationTtl
                 && _volume.Admitted >= ReplayRate(r)));

@@ -18,7 +18,7 @@ internal static class StoredFolder
 
     public static string LockOf(string name) => new ResultsLayout(PathOf(name)).ConfigLockPath;
 
-    /// <summary>The path of a folder's config, after the changelog's step that keeps the defaults of Release 13.</summary>
+    /// <summary>The path of a folder's config, after the changelog's steps that keep the defaults of Release 13.</summary>
     public static string ConfigOf(string name) => _configs.GetOrAdd(name, _ => new(() => WriteUpgradedConfig(name))).Value;
 
     public static void Copy(string name, string to) => CopyFiles(PathOf(name), to);
@@ -62,6 +62,8 @@ internal static class StoredFolder
         var parameters = config["parameters"] ??= new JsonObject();
         parameters["rebuild_tail"] ??= "held";
         parameters["catchup_rate"] ??= new JsonObject { ["of"] = "write_rate", ["times"] = 5 };
+        parameters["reservation_ttl"] ??= "5min";
+        parameters["max_rounds"] ??= 32;
         var folder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "upgraded-configs"));
         var path = Path.Combine(folder.FullName, $"{name}.json");
         File.WriteAllText(path, config.ToJsonString(new() { WriteIndented = true }));

@@ -57,9 +57,8 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     /// <summary>Whether the config has this limit, and allows both sides of the comparison.</summary>
     public bool CanCompare(V2Limit limit)
     {
-        // A number that is "auto" or "none" leaves nothing to lift.
         var setting = limit.Setting;
-        var isSet = setting is null || (_specs[setting] is not AutoSpec && double.IsFinite(_specs.Support(setting).Min));
+        var isSet = setting is null || _specs.HasLimit(setting);
         var hasManyAttempts = setting == RebuildAttempts && _specs.Support(RebuildAttempts).Max >= _manyAttempts;
         var sides = SidesOf(limit, study);
         return isSet && !hasManyAttempts && CanRun(sides.With) && CanRun(sides.Without);

@@ -77,6 +77,8 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
 
     private static readonly Threshold _copyIsFaster = new(RebuildRate, "replay time = copy time", "a copy is faster");
 
+    private static readonly EdgeWords _outlastsCopy = new("replay outlasts a copy", "the replay takes longer than a copy");
+
     private static readonly Threshold _foundLate =
         new(RetentionBytes, "replica found too late", "the WAL is gone before the replica is found");
 
@@ -190,6 +192,12 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
     private Threshold WithValue(Threshold threshold, MapPoint at)
     {
         var settings = at.Settings;
+        if (threshold.Setting == ReservationTtl && settings.ReservationTtlS == settings.VolumeBytes / settings.RebuildRateBytesPerS)
+        {
+            // This is "auto", and its value can change along the edge.
+            return threshold with { Label = _outlastsCopy.Label, Clause = _outlastsCopy.Clause };
+        }
+
         var value = axes.Contains(threshold.Setting)
             ? threshold.Setting.Key
             : MapAxis.Text(threshold.Setting.Field!.Value.Get(ref settings), threshold.Setting.Unit);

@@ -30,6 +30,6 @@ internal sealed record Allowance(ParameterDefinition Setting, string Words, Caus
         new(WalSlowBytes, "of WAL at full speed", Cause.WalFull),
     ];
 
-    /// <summary>False if it is <c>none</c> already, or <c>auto</c>, which only follows the device.</summary>
-    public bool IsSetIn(SpaceSpecs specs) => specs[Setting] is not (AutoSpec or ConstantSpec { Value: double.PositiveInfinity });
+    /// <inheritdoc cref="SpaceSpecs.HasLimit"/>
+    public bool IsSetIn(SpaceSpecs specs) => specs.HasLimit(Setting);
 }

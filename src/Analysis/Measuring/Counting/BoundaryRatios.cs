@@ -40,7 +40,7 @@ internal readonly record struct BoundaryRatios(
     internal const double MinReplayHeadroom = 0.1;
 
     /// <summary>
-    /// Above this load V2 runs out of rounds. Replays are long there too, so the reservation chart would show the wrong boundary.
+    /// Above this load V2 can run out of rounds. Replays are long there too, so the reservation chart could show the wrong boundary.
     /// </summary>
     internal const double MaxLoadForReservationChart = 0.7;
 
@@ -118,6 +118,7 @@ internal sealed class BatchRatios
     private readonly HashSet<int> _read = [];
     private readonly SpaceSpecs _specs;
     private readonly List<ParameterDefinition> _varied;
+    private readonly bool _derivesReservation;
     private ScenarioParameters _parameters = new();
 
     internal BatchRatios(SweepConfig config)
@@ -136,7 +137,9 @@ internal sealed class BatchRatios
 
         List<(EngineField Field, int VariedIndex)> drawn = [];
         List<(EngineField Field, Func<TrialBatch, int, double> ValueIn)> multiples = [];
-        foreach (var parameter in BoundaryRatios.Parameters.Except(config.OwnParameters))
+        var shared = BoundaryRatios.Parameters.Except(config.OwnParameters).ToList();
+        _derivesReservation = specs[RecoveryParameters.ReservationTtl] is AutoSpec && shared.Remove(RecoveryParameters.ReservationTtl);
+        foreach (var parameter in shared)
         {
             var field = parameter.Field!.Value;
             var (least, most) = specs.Support(parameter);
@@ -182,6 +185,11 @@ internal sealed class BatchRatios
         foreach (var (field, valueIn) in _multiples)
         {
             field.Set(ref _parameters, valueIn(batch, scenario));
+        }
+
+        if (_derivesReservation)
+        {
+            _parameters.ReservationTtlS = AutoRule.ReservationS(_parameters.VolumeBytes, _parameters.RebuildRateBytesPerS);
         }
 
         return BoundaryRatios.Of(in _parameters, backlogEntries);

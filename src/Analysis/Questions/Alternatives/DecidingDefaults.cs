@@ -53,7 +53,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     }
 
     private static bool IsSetByDefault(Allowance allowance) =>
-        allowance.Setting.Default is ConstantSpec { Value: < double.PositiveInfinity };
+        allowance.IsSetIn(new(new Dictionary<ParameterDefinition, ParameterSpec>()));
 
     /// <summary>A mean that is left out counts as no change.</summary>
     private static bool DifferClearly(ComparedRow one, ComparedRow other)
@@ -200,7 +200,9 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     {
         public static Lift Of(Allowance allowance) => new(allowance.Setting, double.PositiveInfinity, allowance.Words);
 
-        public string DefaultText => SpecText.AsWritten(((ConstantSpec)Parameter.Default).Value, Parameter.Unit);
+        public string DefaultText => Parameter == RecoveryParameters.ReservationTtl
+            ? $"the time of a copy (at least {SpecText.AsWritten(AutoRule.LeastReservationS, Parameter.Unit)})"
+            : SpecText.AsWritten(((ConstantSpec)Parameter.Default).Value, Parameter.Unit);
 
         public string[] Options => ["--set", $"{Parameter.Path}={Units.Format(Value, Parameter.Unit)}"];
     }

@@ -47,6 +47,11 @@ internal static class ServerAssumptions
 
     private static string ValueOf(SpaceSpecs specs, ParameterDefinition parameter)
     {
+        if (specs[parameter] is AutoSpec)
+        {
+            return SpecReader.Auto;
+        }
+
         // A distribution without an upper end is cut off at the parameter's limit, which says nothing about it.
         if (specs[parameter] is DrawnSpec { Distribution: var drawn } && drawn.Max == parameter.Max
             && parameter.Unit is not (UnitKind.RebuildTail or UnitKind.RebuildTarget))

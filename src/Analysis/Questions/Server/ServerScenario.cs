@@ -15,6 +15,9 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
     /// <summary>Whether the horizon is "auto", and so grows with the work of the whole server.</summary>
     public bool ExtendsHorizon { get; init; } = true;
 
+    /// <summary>Whether reservation_ttl is "auto", and so grows if the link slows a copy down.</summary>
+    public bool ExtendsReservations { get; init; }
+
     /// <summary>Returns a thread-safe function that draws a config's scenarios by number, with a variant's settings if given.</summary>
     public static Func<long, ServerScenario> SourceOf(SweepConfig config, Variant? variant = null)
     {
@@ -24,7 +27,11 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
         ScenarioSource[] sources = [.. config.Server.Volumes.Select(specs => bySpecs[specs])];
         var nodeLosses = config.Specs.Support(WeatherParameters.DiskLossProbability).Max > 0 ? NodeLossesOf(config) : null;
         var isHorizonAuto = Own(config.Specs)[RecoveryParameters.Horizon] is AutoSpec;
-        return scenario => Draw(sources, scenario, isHorizonAuto).WithLostDisk(nodeLosses, scenario);
+        var isReservationAuto = Own(config.Specs)[RecoveryParameters.ReservationTtl] is AutoSpec;
+        return scenario => Draw(sources, scenario, isHorizonAuto).WithLostDisk(nodeLosses, scenario) with
+        {
+            ExtendsReservations = isReservationAuto,
+        };
     }
 
     /// <summary>Caps each volume's rates at the link's bandwidth, and gives all volumes one horizon.</summary>
@@ -35,6 +42,14 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
             CatchupRatePerS = Math.Min(own.CatchupRatePerS, bandwidthBytesPerS / own.EntryBytes),
             RebuildRateBytesPerS = Math.Min(own.RebuildRateBytesPerS, bandwidthBytesPerS),
         });
+        if (ExtendsReservations)
+        {
+            foreach (ref var own in volumes.AsSpan())
+            {
+                own.ReservationTtlS = AutoRule.ReservationS(own.VolumeBytes, own.RebuildRateBytesPerS);
+            }
+        }
+
         var copiesS = ExtendsHorizon ? Back.TimeS + (_horizonCopies * volumes.Sum(own => own.VolumeBytes / own.RebuildRateBytesPerS)) : 0;
         var horizonS = Math.Max(copiesS, volumes.Max(own => own.HorizonS));
         return this with { Volumes = Array.ConvertAll(volumes, own => own with { HorizonS = horizonS }) };

@@ -76,8 +76,8 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
     }
 
     /// <summary>
-    /// If the copy fails too, the trial's reason only says how it ended. Rerunning with a streamed copy, which cannot fail, shows why
-    /// the copy was needed.
+    /// If the copy fails too, the trial's reason only says how it ended. Rerunning with a copy that cannot fail shows why the copy was
+    /// needed.
     /// </summary>
     private Cause FindObstacle(ReadOnlySpan<Fault> timeline)
     {
@@ -88,6 +88,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         }
 
         _parameters.RebuildTail = RebuildTail.Streamed;
+        _parameters.RebuildReservationTtlS = double.PositiveInfinity;
         var isCopied = !IsEnough(MostBytes, timeline) && _state.Result.Ended == Ending.Completed;
         return isCopied && _state.Result.Reason != Cause.CopyingFaster ? _state.Result.Reason : reason;
     }
@@ -124,7 +125,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
     public bool GetsThrough(in ScenarioParameters parameters, ReadOnlySpan<Fault> timeline) =>
         CaughtUp(in Simulation.Run(version.Base, new Scenario(in parameters, timeline), ref _state));
 
-    /// <summary>Removes the limits that could end a catch-up before the retention does, such as the default 5 min timeouts.</summary>
+    /// <summary>Removes the limits that could end a catch-up before the retention does, such as the timers.</summary>
     internal static ScenarioParameters Unlimited(in ScenarioParameters parameters)
     {
         var unlimited = parameters;

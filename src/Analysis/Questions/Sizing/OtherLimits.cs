@@ -81,20 +81,21 @@ internal static class OtherLimits
     {
         var (version, defaults) = (trials.Cluster.Version, new ScenarioParameters());
         var awayS = outage.LengthS + trials.ReconnectS;
-        static NeededSetting Time(ParameterDefinition limit, double neededS, double defaultS) =>
-            new(limit.Key, SizeText.TimeInConfig(_margin * neededS).Text, Units.Format(defaultS, UnitKind.Duration));
+        var reservationS = AutoRule.ReservationS(trials.Parameters.VolumeBytes, trials.Parameters.RebuildRateBytesPerS);
+        static NeededSetting Time(ParameterDefinition limit, double neededS, string before) =>
+            new(limit.Key, SizeText.TimeInConfig(_margin * neededS).Text, before);
 
         // V2.1 counts only the time in which replay makes no progress.
         var mayStall = trials.Cluster.History?.Peak.BytesPerS >= trials.ReplayBytesPerS;
         if (version.Retention == RetentionRule.Holds && awayS > (today?.TimeS ?? (defaults.RetentionTimeS / _margin)))
         {
-            var setting = Time(VolumeParameters.RetentionTime, awayS, defaults.RetentionTimeS);
+            var setting = Time(VolumeParameters.RetentionTime, awayS, Units.Format(defaults.RetentionTimeS, UnitKind.Duration));
             yield return today?.TimeS is null ? setting : setting with { Before = today.Text, IsKnown = true };
         }
         else if (version.Retention == RetentionRule.WindowAndReservations && (version != ProtocolVersion.V21 || mayStall)
-            && _margin * outage.CatchUpS > defaults.ReservationTtlS)
+            && _margin * outage.CatchUpS > reservationS)
         {
-            yield return Time(RecoveryParameters.ReservationTtl, outage.CatchUpS, defaults.ReservationTtlS);
+            yield return Time(RecoveryParameters.ReservationTtl, outage.CatchUpS, "auto");
         }
 
         // The device holds at least the size that is kept today.

@@ -17,7 +17,7 @@ public readonly record struct RebuildView(double TailEntries, double Reservation
     /// <summary>The highest write rate at which the WAL of the copy fits both its reservation and the device; +∞ if none is kept.</summary>
     public double FittingRatePerS { get; init; }
 
-    /// <summary>Whether the copy takes longer than <c>rebuild_reservation_ttl</c>, so that a reservation would expire first.</summary>
+    /// <summary>Whether the copy takes longer than <c>rebuild_reservation_ttl</c>, so that the rebuild would be aborted.</summary>
     public bool OutlastsReservation { get; init; }
 
     /// <summary>How long the copy would take, in seconds. On a shared link, this assumes the usual writes.</summary>
@@ -55,7 +55,7 @@ public readonly record struct RebuildView(double TailEntries, double Reservation
             OfferedRatePerS = offeredPerS,
             LeastRatePerS = p.MinWriteShare * offeredPerS,
             FittingRatePerS = isStreamed || (copyS == 0 && roomEntries == 0) ? double.PositiveInfinity : roomEntries / copyS,
-            OutlastsReservation = !isStreamed && copyS > p.RebuildReservationTtlS,
+            OutlastsReservation = copyS > p.RebuildReservationTtlS && !(isStreamed && p.HasUncorrectedDeadline),
             CopyS = copyS,
             IsStreamed = isStreamed,
             DeviceRoomEntries = isStreamed ? double.PositiveInfinity : (p.WalCapacityBytes / p.EntryBytes) - lagEntries,

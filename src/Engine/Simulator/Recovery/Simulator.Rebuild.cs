@@ -159,6 +159,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (!StreamsBesideCopy)
         {
             Pin(node, ref replica);
+        }
+
+        if (!StreamsBesideCopy || !_s.Parameters.HasUncorrectedDeadline)
+        {
             replica.PinExpiresS =
                 Reserves && Rules.LimitsRebuildReservations ? _s.NowS + _s.Parameters.RebuildReservationTtlS : double.PositiveInfinity;
         }

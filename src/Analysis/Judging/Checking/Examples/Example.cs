@@ -133,7 +133,8 @@ internal sealed record Example(
         var parameters = new JsonObject();
         foreach (var parameter in Set)
         {
-            parameters[parameter.Key] = ToJson(Values[parameter], parameter.Unit);
+            var value = Values[parameter];
+            parameters[parameter.Key] = double.IsNaN(value) ? SpecReader.Auto : ToJson(value, parameter.Unit);
         }
 
         return parameters;
@@ -156,11 +157,21 @@ internal sealed record Example(
     public static JsonNode ToJson(double value, UnitKind unit) =>
         Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.Format(value, unit) : JsonValue.Create(value);
 
-    /// <summary>The same with every default that a scenario file must state, because it means something else if left out.</summary>
+    /// <summary>
+    /// The same with every default that a scenario file must state, because it means something else if left out. NaN stands for "auto".
+    /// </summary>
     private Example WithChangedDefaults()
     {
         var resolved = Resolve();
-        var example = With(RecoveryParameters.RebuildTail, (double)resolved.RebuildTail);
+        var example = this;
+        foreach (var parameter in ScriptParameters.All.Except(Set))
+        {
+            if (parameter.Default != parameter.StoredDefault && parameter.Default is not RelativeSpec)
+            {
+                example = example.With(parameter, parameter.Default is ConstantSpec constant ? constant.Value : double.NaN);
+            }
+        }
+
         var isRaised = resolved.CatchupRatePerS != AutoRule.CatchupOfWriteRate * resolved.WriteRatePerS;
         return isRaised ? example.With(VolumeParameters.CatchupRate, resolved.CatchupRatePerS) : example;
     }
