@@ -45,19 +45,21 @@ public sealed class LongSweepTests
 
     [Fact]
     [Heavy]
-    public void Tables_of_blocked_writes_say_that_leases_survive_if_the_control_plane_fails()
+    public void Tables_of_blocked_writes_say_that_leases_survive_if_the_config_assumes_that()
     {
         using var folder = new TemporaryFolder();
-        bool[] Mentions(string probability)
+        bool[] Mentions(string probability, string renewal)
         {
-            var sweep = folder[probability];
-            string[] settings = ["--set", $"weather.control_outage_probability={probability}", "--protocols", "v1_5,v2"];
+            var sweep = folder[probability + renewal];
+            string[] settings =
+                ["--set", $"control_outage_probability={probability}", "--set", $"lease_renewal={renewal}", "--protocols", "v1_5,v2"];
             TestCli.Expect(ExitCode.Done, ["run", ConfigFiles.Write(folder, _sampled), .. settings, "--no-report", "--out", sweep]);
             var replies = new[] { TestCli.Run("analyze", sweep), TestCli.Run("diff", sweep, "v1_5", "v2") };
             return [.. replies.Select(reply => (reply.Output + reply.Errors).Contains("leases survive", StringComparison.Ordinal))];
         }
 
-        Assert.Equal([true, true, false, false], [.. Mentions("1"), .. Mentions("0")]);
+        Assert.Equal([true, true], Mentions("1", "assumed"));
+        Assert.Equal([false, false, false, false], [.. Mentions("0", "assumed"), .. Mentions("1", "required")]);
     }
 
     [Fact]

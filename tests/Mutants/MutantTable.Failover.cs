@@ -7,7 +7,13 @@ internal static partial class MutantTable
     [
         new("a-crashed-primary-loses-nothing", "Simulator.Primary.cs", "Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS))",
             "Math.Floor(HeadAt(_s.NowS))"),
-        new("leases-run-out-at-once", "Simulator.Primary.cs", "_s.Role.LostSinceS + _s.Parameters.LeaseTimeoutS", "_s.Role.LostSinceS"),
+        new("failovers-come-at-once", "Simulator.Primary.cs", "_s.Role.LostSinceS + _s.Parameters.LeaseTimeoutS", "_s.Role.LostSinceS"),
+        OfLeases("leases-run-out-at-once", "Simulator.Primary.cs", "UnrenewedSinceS + _s.Parameters.LeaseTimeoutS", "UnrenewedSinceS"),
+        OfLeases("leases-survive-the-control-plane", "Simulator.Faults.cs", "_s.Role.StopRenewing(_s.NowS);", ""),
+        OfLeases("lost-primaries-get-a-lease", "Simulator.Faults.cs", " && !_s.Role.IsLost", ""),
+        OfLeases("a-dead-control-plane-renews", "Simulator.Primary.cs", "_s.ControlPlaneDown && Lease", "!_s.ControlPlaneDown && Lease"),
+        OfLeases("a-second-cause-extends-the-lease", "PrimaryRole.cs", "Branchless.Min(UnrenewedSinceS, nowS)", "nowS"),
+        OfLeases("narrow-scopes-keep-the-lease", "Scope.cs", "fault.TimeS > expiresS", "fault.TimeS < expiresS"),
         new("epochs-without-a-registration", "Simulator.Primary.cs", "_s.Role.HeardSinceS + _s.Parameters.RegistrationDelayS",
             "_s.Role.HeardSinceS"),
         new("divergent-tails-stay", "Simulator.LogContent.cs", "content.Truncate(divergesAfterLsn);", ""),
@@ -78,4 +84,7 @@ internal static partial class MutantTable
             "_s.Stale[node].HeadAt(_s.NowS)"),
         new("replaced-primaries-are-not-measured", "Simulator.Failover.cs", "if (_s.FirstStreamEndedS >= lostSinceS)", "if (false)"),
     ];
+
+    private static Mutant OfLeases(string name, string file, string original, string replacement) =>
+        new(name, file, original, replacement) { Tests = ["WalSweep.Tests.Engine.LeaseTests"] };
 }

@@ -66,6 +66,7 @@ internal static class ParameterRanges
         check.RequireWord(
             (int)p.RebuildTail, nameof(p.RebuildTail), "rebuild_tail", (int)RebuildTail.Auto, "held, rolling, streamed, shared or auto");
         check.RequireWord((int)p.RebuildTarget, nameof(p.RebuildTarget), "rebuild_target", (int)RebuildTarget.Beside, "in_place or beside");
+        check.RequireWord((int)p.LeaseRenewal, nameof(p.LeaseRenewal), "lease_renewal", (int)LeaseRenewal.Assumed, "required or assumed");
 
         // Valid only if finite, because the retained WAL is measured.
         check.Require(p.RetentionBytes, nameof(p.RetentionBytes), "retention_bytes",

@@ -186,6 +186,9 @@ public struct ScenarioParameters
     /// <summary>Whether a rebuild overwrites the replica's data.</summary>
     public RebuildTarget RebuildTarget = RebuildTarget.InPlace;
 
+    /// <summary>Whether a lease ends while the control plane is down.</summary>
+    public LeaseRenewal LeaseRenewal = LeaseRenewal.Required;
+
     /// <summary>
     /// Share of the missed writes that went to different blocks. A rebuild then copies only these blocks. +∞ copies the
     /// whole volume.
@@ -350,4 +353,14 @@ public enum RebuildTarget
 
     /// <summary>Beside the replica's data. The replica keeps that data, and can be promoted on it, until the rebuild has ended.</summary>
     Beside,
+}
+
+/// <summary>What an outage of the control plane does to the primary's lease (docs/model.md §12).</summary>
+public enum LeaseRenewal
+{
+    /// <summary>Nobody renews the lease, so a primary that fences itself stops serving until the control plane is back.</summary>
+    Required,
+
+    /// <summary>The lease counts as renewed, so the primary goes on serving.</summary>
+    Assumed,
 }

@@ -92,6 +92,9 @@ public struct Outcome
     /// <summary>When the trial ended. Not a column; for traces and tests.</summary>
     public double EndS;
 
+    /// <summary>Time without a serving primary, or with blocked writes.</summary>
+    internal readonly double WithoutWritesS => UnavailableS + BlockedS;
+
     /// <summary>Whether the trial has promotions, lost or leaked entries, or unavailable time. Most sweeps have no such trial.</summary>
     internal readonly bool ShowsFailover
     {

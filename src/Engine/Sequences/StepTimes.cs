@@ -62,7 +62,7 @@ internal static class StepTimes
         var othersAreDue = trial.PrimaryAtS < double.PositiveInfinity || trial.NextOfNodesS < double.PositiveInfinity;
         var onlySyncs = !othersAreDue && trial.VolumeAtS == trial.NextSyncS;
         var isSettled = trial.Role.Serves && trial.LiveInSync + trial.FailedReplicas == trial.ReplicaCount
-            && !trial.Role.IsLost && trial.NextOfNodesS == double.PositiveInfinity;
+            && trial.Role.IsRenewed && trial.NextOfNodesS == double.PositiveInfinity;
         return isSettled || trial.NextEventS > space.Parameters.HorizonS || (onlySyncs && trial.NowS > lastChangeS + space.WaitS);
     }
 

@@ -54,7 +54,7 @@ public partial struct TrialState
         print.Add(VolumeAtS, VolumeAtS < double.PositiveInfinity ? VolumeRank : 0);
         print.Add(PrimaryAtS, PrimaryAtS < double.PositiveInfinity ? PrimaryRank : 0);
         print.Add(Branchless.Max(Role.LostSinceS + Parameters.LeaseTimeoutS, atS), TimerStartS(atS));
-        print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, 0);
+        print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, Branchless.Max(Role.UnrenewedSinceS + Parameters.LeaseTimeoutS, atS));
         print.Add((Wal.Pins >> Engine.Replicas.Commit & 1) != 0 ? Replicas[Engine.Replicas.Commit].Position.Value : 0, NextSyncS);
         var waits = Fingerprint.Flags(AbsentAreNeeded, Role.EpochIsNew, Role.IsEstablishing, HadTwoPrimaries);
         print.Add(double.IsNaN(HeartbeatLsn) ? 0 : HeartbeatLsnAt(atS), waits);

@@ -23,7 +23,7 @@ internal interface IScope
     static abstract bool Pauses { get; }
 }
 
-/// <summary>Outages of one replica and of the control plane, write rate changes, and harmless spikes on other replicas.</summary>
+/// <summary>Outages of one replica, write rate changes, harmless spikes on other replicas, and control outages within a lease.</summary>
 internal readonly struct OneFaultyReplicaScope : IScope
 {
     public static bool OneFaultyReplica => true;
@@ -47,7 +47,7 @@ internal readonly struct TwoReplicasScope : IScope
     public static bool Pauses => false;
 }
 
-/// <summary>Adds faults of the primary, lost disks and lost payloads, for any volume.</summary>
+/// <summary>Adds faults of the primary, ended leases, lost disks and lost payloads, for any volume.</summary>
 internal readonly struct FailoverScope : IScope
 {
     public static bool OneFaultyReplica => false;
@@ -145,7 +145,8 @@ internal static class Scopes
         }
 
         const int Primary = 1 << 0, FirstReplica = 1 << 1;
-        return (kinds & ofFailovers) != 0 || (nodes & Primary) != 0 ? Scope.Failover
+        var mayEndLease = (kinds & Bit(FaultKind.ControlPlaneDown)) != 0 && ControlOutageEndsLease(in scenario);
+        return (kinds & ofFailovers) != 0 || (nodes & Primary) != 0 || mayEndLease ? Scope.Failover
             : OthersCommit(in p) && (kinds & spikes) == 0 && (nodes & ~FirstReplica) == 0 ? Scope.OneFaultyReplica
             : p.Replicas == 2 ? Scope.TwoReplicas
             : Scope.Failover;
@@ -165,6 +166,35 @@ internal static class Scopes
         return scope == Scope.TwoReplicas && OthersCommit(in scenario.Parameters) && OthersHaveOnlyHarmlessSpikes(in scenario)
             ? Scope.OneFaultyReplica
             : scope;
+    }
+
+    /// <summary>Whether the control plane is down for longer than a lease that it must renew.</summary>
+    public static bool ControlOutageEndsLease(in Scenario scenario)
+    {
+        ref readonly var p = ref scenario.Parameters;
+        if (p.LeaseRenewal != LeaseRenewal.Required)
+        {
+            return false;
+        }
+
+        var expiresS = double.PositiveInfinity;
+        foreach (ref readonly var fault in scenario.Timeline)
+        {
+            if (fault.Kind == FaultKind.ControlPlaneDown)
+            {
+                expiresS = fault.TimeS + p.LeaseTimeoutS;
+            }
+            else if (fault.Kind == FaultKind.ControlPlaneUp && fault.TimeS > expiresS)
+            {
+                return true;
+            }
+            else if (fault.Kind == FaultKind.ControlPlaneUp)
+            {
+                expiresS = double.PositiveInfinity;
+            }
+        }
+
+        return expiresS < double.PositiveInfinity;
     }
 
     /// <summary>Whether writes commit without replica 1.</summary>

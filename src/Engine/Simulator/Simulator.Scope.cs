@@ -32,7 +32,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         get => !TScope.Failovers || _s.Role.Serves;
     }
 
-    private readonly bool HoldsLease => !TScope.Failovers || !_s.Role.IsLost;
+    private readonly bool HoldsLease => !TScope.Failovers || _s.Role.IsRenewed;
 
     private readonly bool IsLaterTerm
     {

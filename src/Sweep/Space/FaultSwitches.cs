@@ -14,7 +14,7 @@ internal static class FaultSwitches
         new(CorrelatedProbability, 0, CorrelatedDelay),
         new(BurstProbability, 0, BurstFactor, BurstDelay, BurstDuration),
         new(SpikeProbability, 0, SpikeLatency, SpikeDelay, SpikeDuration),
-        new(ControlOutageProbability, 0, ControlOutage),
+        new(ControlOutageProbability, 0, ControlOutage, RecoveryParameters.LeaseRenewal),
         new(PrimaryLosses, 0, PrimaryLossDelay, PrimaryLoss, PrimaryLossGap),
         new(PrimaryLosses, 0, IsolationProbability, PartitionProbability, DiskLossProbability),
         new(PrimaryLosses, 0, RecoveryParameters.LeaseTimeout, RecoveryParameters.StaleClientShare),
@@ -31,8 +31,9 @@ internal static class FaultSwitches
     {
         var isUsedByOthers = ParameterSpace.All.Any(other => specs[other] is RelativeSpec multiple && multiple.BaseParameter == key);
         var restartsAfterLoss = key == AddressChangeProbability && specs.Support(PrimaryLosses).Max > 0;
+        var endsLeases = key == RecoveryParameters.LeaseTimeout && specs.LosesControlPlaneWith(LeaseRenewal.Required);
         var off = Array.Find(_switches, one => one.Keys.Contains(key) && specs.Support(one.Parameter) == (one.OffAt, one.OffAt));
-        return off is null || isUsedByOthers || restartsAfterLoss ? null : $"{off.Parameter.Path} is {off.OffAt}";
+        return off is null || isUsedByOthers || restartsAfterLoss || endsLeases ? null : $"{off.Parameter.Path} is {off.OffAt}";
     }
 
     /// <summary>A warning for each switch that leaves weather idle. Parameters get none, because the safety test still uses them.</summary>

@@ -75,7 +75,7 @@ internal sealed class OneCluster
 
     /// <summary>A probability decides nothing in a single scenario, and words have no order.</summary>
     public static bool CanBeAxis(ParameterDefinition parameter) =>
-        parameter != OutageStart && parameter.Unit is not (UnitKind.Probability or UnitKind.RebuildTail or UnitKind.RebuildTarget);
+        parameter != OutageStart && parameter.Unit != UnitKind.Probability && !Units.IsWord(parameter.Unit);
 
     /// <summary>The same version, with the middle values of any settings of its own.</summary>
     public static ProtocolVersion Fixed(ProtocolVersion version) => version is Variant own

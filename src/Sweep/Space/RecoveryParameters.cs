@@ -139,6 +139,12 @@ internal static class RecoveryParameters
         35, "lease_timeout", UnitKind.Duration, 1e-3, Hour, new((ref p) => ref p.LeaseTimeoutS),
         "How long a primary may be silent before the control plane replaces it. Under V2 it also stops serving then.");
 
+    internal static readonly ParameterDefinition LeaseRenewal = _all.Add(
+        100, "lease_renewal", UnitKind.LeaseRenewal, new((ref p) => ref Unsafe.As<LeaseRenewal, int>(ref p.LeaseRenewal)),
+        "Whether a lease needs the control plane. With \"required\", V2's primary stops serving lease_timeout after the control plane "
+        + "fails, until it is back. With \"assumed\", it goes on.",
+        storedDefault: new ConstantSpec((double)Engine.LeaseRenewal.Assumed));
+
     internal static readonly ParameterDefinition LagLimitEntries = _all.Add(
         96, "lag_limit_entries", UnitKind.Count, 0, 1e15, new((ref p) => ref p.LagLimitEntries),
         "How far a replica may be behind the primary's last heartbeat, and still be promoted by the rule lag_limit.", allowsNone: true);

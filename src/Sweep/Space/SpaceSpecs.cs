@@ -91,6 +91,10 @@ public sealed class SpaceSpecs
 
     internal bool StreamsOnOwnLink(ProtocolVersion version) => Streams(version) && RebuildTailOf(version) != RebuildTail.Shared;
 
+    /// <summary>Whether the control plane can fail, and leases are renewed in this way then.</summary>
+    internal bool LosesControlPlaneWith(LeaseRenewal renewal) =>
+        Support(WeatherParameters.ControlOutageProbability).Max > 0 && Support(RecoveryParameters.LeaseRenewal).Min == (double)renewal;
+
     /// <summary>The parameters in dependency order.</summary>
     /// <param name="circular">Those left out because they are in a reference cycle or depend on one.</param>
     internal List<ParameterDefinition> EvaluationOrder(out List<ParameterDefinition> circular)

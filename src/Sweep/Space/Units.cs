@@ -38,6 +38,8 @@ internal static class Units
 
     private static readonly string[] _rebuildTargets = [.. Enum.GetValues<RebuildTarget>().Select(Spelling.Of)];
 
+    private static readonly string[] _leaseRenewals = [.. Enum.GetValues<LeaseRenewal>().Select(Spelling.Of)];
+
     /// <summary>Each kind's name, example and units, largest first.</summary>
     private static readonly Dictionary<UnitKind, (string Name, string Example, Unit[] Units)> _kinds = new()
     {
@@ -49,8 +51,9 @@ internal static class Units
         [UnitKind.Count] = ("a whole number", " such as 3 or \"10k\" (k, M, G)", _counts),
         [UnitKind.Probability] = ("a probability from 0 to 1", "", _pure),
         [UnitKind.Ratio] = ("a number", "", _pure),
-        [UnitKind.RebuildTail] = ($"\"{string.Join("\", \"", _rebuildTails[..^1])}\" or \"{_rebuildTails[^1]}\"", "", _pure),
-        [UnitKind.RebuildTarget] = ($"\"{_rebuildTargets[0]}\" or \"{_rebuildTargets[1]}\"", "", _pure),
+        [UnitKind.RebuildTail] = (OneOf(_rebuildTails), "", _pure),
+        [UnitKind.RebuildTarget] = (OneOf(_rebuildTargets), "", _pure),
+        [UnitKind.LeaseRenewal] = (OneOf(_leaseRenewals), "", _pure),
     };
 
     private readonly record struct Unit(string Suffix, double Size, int PowerOfTen = 0);
@@ -66,8 +69,14 @@ internal static class Units
     {
         UnitKind.RebuildTail => _rebuildTails,
         UnitKind.RebuildTarget => _rebuildTargets,
+        UnitKind.LeaseRenewal => _leaseRenewals,
         _ => [],
     };
+
+    /// <summary>Whether the values of a kind are words, and not numbers.</summary>
+    internal static bool IsWord(UnitKind kind) => Words(kind).Length > 0;
+
+    private static string OneOf(string[] words) => $"\"{string.Join("\", \"", words[..^1])}\" or \"{words[^1]}\"";
 
     /// <summary>The same without "auto", which only stands for one of the others. It comes last, so the numbers are the same.</summary>
     internal static string[] ResolvedWords(UnitKind kind) =>
@@ -205,4 +214,7 @@ public enum UnitKind
 
     /// <summary>A word for a value of <see cref="Engine.RebuildTarget"/>.</summary>
     RebuildTarget,
+
+    /// <summary>A word for a value of <see cref="Engine.LeaseRenewal"/>.</summary>
+    LeaseRenewal,
 }

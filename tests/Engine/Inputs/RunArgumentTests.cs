@@ -45,6 +45,7 @@ public class RunArgumentTests
         ("Durability… 3", _usual with { Durability = Enum.GetValues<Durability>().Max() + 1 }),
         ("RebuildTail ", _usual with { RebuildTail = Enum.GetValues<RebuildTail>().Max() + 1 }),
         ("RebuildTail ", _usual with { RebuildTail = (RebuildTail)(-1) }),
+        ("LeaseRenewal ", _usual with { LeaseRenewal = LeaseRenewal.Assumed + 1 }),
         ("RebuildTarget ", _usual with { RebuildTarget = RebuildTarget.Beside + 1 }),
         ("EntryBytes…positive and finite", _usual with { EntryBytes = 0 }),
         ("CatchupRatePerS…finite", _usual with { CatchupRatePerS = _infinity }),

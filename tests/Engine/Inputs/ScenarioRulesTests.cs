@@ -60,6 +60,7 @@ public class ScenarioRulesTests
         (Inflight, (ref p) => p.InflightEntries = 5),
         ("durability…best_effort, sync_quorum or sync_all", (ref p) => p.Durability = (Durability)3),
         ("rebuild_tail…held, rolling, streamed, shared or auto", (ref p) => p.RebuildTail = (RebuildTail)(-1)),
+        ("lease_renewal…required or assumed", (ref p) => p.LeaseRenewal = (LeaseRenewal)(-1)),
         ("rebuild_target…in_place or beside", (ref p) => p.RebuildTarget = (RebuildTarget)(-1)),
         ("changed_fraction must be 0 or more", (ref p) => p.ChangedFraction = double.NaN),
         ("restart_notice must be 0 or more", (ref p) => p.RestartNoticeS = -1),

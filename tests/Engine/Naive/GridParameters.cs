@@ -29,6 +29,7 @@ internal sealed class GridParameters
         PlanDelay = grid.Ticks(p.PlanDelayS, "plan_delay");
         RebuildBackoff = grid.Ticks(p.RebuildBackoffS, "rebuild_backoff");
         LeaseTimeout = grid.Ticks(p.LeaseTimeoutS, "lease_timeout");
+        LeaseNeedsControlPlane = p.LeaseRenewal == LeaseRenewal.Required;
         RestartNotice = grid.Ticks(p.RestartNoticeS, "restart_notice");
         SyncInterval = grid.Ticks(p.SyncIntervalS, "sync_interval");
         HeartbeatInterval = LimitsLag ? grid.Ticks(p.HeartbeatIntervalS, "heartbeat_interval") : Grid.Never;
@@ -225,6 +226,8 @@ internal sealed class GridParameters
     public long RebuildBackoff { get; }
 
     public long LeaseTimeout { get; }
+
+    public bool LeaseNeedsControlPlane { get; }
 
     /// <summary>A process that was down for less has restarted without the control plane noticing.</summary>
     public long RestartNotice { get; }

@@ -180,6 +180,7 @@ internal sealed partial class NaiveTrial
                 break;
             case Happening.Fence:
                 _measures.Words.Add("fenced");
+                Note(_primary.Heard, "fenced without a control plane");
                 CeaseServing();
                 break;
             case Happening.Resume:

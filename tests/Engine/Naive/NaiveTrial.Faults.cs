@@ -18,9 +18,11 @@ internal sealed partial class NaiveTrial
                 break;
             case FaultKind.ControlPlaneDown:
                 _controlPlaneUp = false;
+                TendLease();
                 break;
             case FaultKind.ControlPlaneUp:
                 _controlPlaneUp = true;
+                TendLease();
                 break;
             case FaultKind.PayloadLoss:
                 LosePayloads();
@@ -170,6 +172,7 @@ internal sealed partial class NaiveTrial
         }
 
         node.Heard = heard;
+        TendLease();
         if (!heard)
         {
             node.LostSince = _now;
@@ -179,13 +182,6 @@ internal sealed partial class NaiveTrial
         node.HeardSince = _now;
         if (node == _primary)
         {
-            if (_fenced)
-            {
-                _measures.Words.Add("served again");
-                (_leads, _fenced) = (true, false);
-                _inSyncMembers = 0;
-            }
-
             return false;
         }
 

@@ -15,6 +15,11 @@ internal sealed partial class NaiveTrial
     private bool _awaitingResume;
     private bool _mayAskForPrimary = true;
 
+    /// <summary>The tick at which the lease runs out; never while it is renewed.</summary>
+    private long _leaseEnds = Grid.Never;
+
+    private bool IsLeaseRenewed => _primary.Heard && (_controlPlaneUp || !_p.LeaseNeedsControlPlane);
+
     private Replica ReplicaOf(Node node) => Array.Find(_replicas, r => r.Node == node)!;
 
     /// <summary>
@@ -66,9 +71,21 @@ internal sealed partial class NaiveTrial
         }
     }
 
+    /// <summary>After anything that can begin or end the renewals.</summary>
+    private void TendLease()
+    {
+        _leaseEnds = IsLeaseRenewed ? Grid.Never : Math.Min(_leaseEnds, _now + _p.LeaseTimeout);
+        if (IsLeaseRenewed && _fenced)
+        {
+            _measures.Words.Add("served again");
+            (_leads, _fenced) = (true, false);
+            _inSyncMembers = 0;
+        }
+    }
+
     private Happening? PrimaryTimerDue()
     {
-        if (_p.FencesItself && _leads && !_primary.Heard && _now >= _primary.LostSince + _p.LeaseTimeout)
+        if (_p.FencesItself && _leads && _now >= _leaseEnds)
         {
             return Happening.Fence;
         }

@@ -142,6 +142,7 @@ internal sealed partial class NaiveTrial
         _primary.Epoch = epoch;
         _leads = true;
         _fenced = false;
+        TendLease();
         _awaitingResume = false;
         _mayAskForPrimary = true;
         _inSyncMembers = 0;

@@ -147,7 +147,7 @@ internal sealed partial class NaiveTrial
 
     private bool IsOver()
     {
-        if (_nextFault < _timeline.Count || !Serves || !_primary.Heard)
+        if (_nextFault < _timeline.Count || !Serves || !_primary.Heard || (_p.FencesItself && !IsLeaseRenewed))
         {
             return false;
         }

@@ -271,7 +271,7 @@ internal static class SchemaWriter
             UnitKind.Count => AnyOf(new JsonObject { ["type"] = "integer", ["minimum"] = 0 }, text),
             UnitKind.Probability => new() { ["type"] = "number", ["minimum"] = 0, ["maximum"] = 1 },
             UnitKind.Ratio => new() { ["type"] = "number", ["minimum"] = 0 },
-            UnitKind.RebuildTail or UnitKind.RebuildTarget => OneOf(Units.Words(unit)),
+            _ when Units.IsWord(unit) => OneOf(Units.Words(unit)),
             _ => text,
         };
     }

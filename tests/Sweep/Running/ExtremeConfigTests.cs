@@ -100,7 +100,7 @@ public sealed class ExtremeConfigTests(ITestOutputHelper output)
                 _ when most <= 4 && one.Unit != UnitKind.Duration => one.Min + (Next() * (most - one.Min)),
                 _ => least * Math.Pow(most / least, Next()),
             };
-            value = one.IsWhole || one.Unit is UnitKind.RebuildTail or UnitKind.RebuildTarget ? Math.Round(value) : value;
+            value = one.IsWhole || Units.IsWord(one.Unit) ? Math.Round(value) : value;
             config[one.SectionKey]![one.Key] = JsonNode.Parse(ConfigLock.Write(new ConstantSpec(value), one.Unit));
         }
 

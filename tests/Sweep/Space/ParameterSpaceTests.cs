@@ -15,7 +15,7 @@ public class ParameterSpaceTests
         25 promotion_hold, 26 reconnect_interval, 89 probe_from_rate,
         27 control_cycle, 28 heartbeat_delay, 90 restart_notice, 29 registration_delay, 30 plan_delay, 31 volume_bytes, 32 rebuild_rate,
         33 rebuild_attempts, 34 rebuild_backoff, 40 rebuild_tail, 98 rebuild_target, 88 changed_fraction,
-        35 lease_timeout, 96 lag_limit_entries,
+        35 lease_timeout, 100 lease_renewal, 96 lag_limit_entries,
         97 heartbeat_interval, 38 stale_client_share,
         36 horizon, 37 event_budget, 41 outages, 42 outage, 43 outage_gap, 44 outage_start, 45 restart_probability,
         46 address_change_probability, 47 correlated_probability, 48 correlated_delay, 49 burst_probability, 50 burst_factor,

@@ -21,7 +21,7 @@ internal sealed class MapAxis(ParameterRange range, double? entryBytes)
     internal static string Text(double value, UnitKind unit, double? entryBytes = null) => unit switch
     {
         _ when entryBytes is { } bytes => NumberText.Value(value * bytes, AxisUnit.BytesPerSecond),
-        UnitKind.RebuildTail or UnitKind.RebuildTarget => Units.Format(value, unit),
+        _ when Units.IsWord(unit) => Units.Format(value, unit),
         UnitKind.ByteRate => NumberText.Value(value, AxisUnit.BytesPerSecond),
         _ => NumberText.Value(value, MapPlan.UnitOf(unit)),
     };

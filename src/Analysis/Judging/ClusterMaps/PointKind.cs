@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.ClusterMaps;
 
 /// <summary>
 /// The kinds of regions on the map of one cluster. Each outcome has two: an even one if writes went on at full speed, and the next
-/// if they were slowed or blocked.
+/// if they were slowed or blocked, or had no primary.
 /// </summary>
 internal static class PointKind
 {
@@ -22,7 +22,8 @@ internal static class PointKind
     internal static int Of(in Outcome outcome)
     {
         var outcomeKind = OutcomeKinds.Of(outcome.Ended, outcome.Path, outcome.Explicit);
-        var isSecond = outcomeKind == OutcomeKind.NotRecovered ? outcome.Ended == Ending.EventBudget : outcome.BlockedS >= _leastBlockedS;
+        var isHeldUp = outcome.WithoutWritesS >= _leastBlockedS;
+        var isSecond = outcomeKind == OutcomeKind.NotRecovered ? outcome.Ended == Ending.EventBudget : isHeldUp;
         return (2 * (int)outcomeKind) + (isSecond ? 1 : 0);
     }
 

@@ -44,7 +44,7 @@ internal sealed record PointerTexts(List<int[]> Panels, List<string> Rows, List<
             kind < PointKind.NotRecovered && !isUnnoticed ? NumberText.Duration(outcome.RecoveryS) : "",
             isUnnoticed ? "stayed in sync" : PointKind.LabelOf(PointKind.SlowsWrites(kind) ? kind - 1 : kind),
             outcome.Reason == Cause.Recovered ? "" : CauseWords.Of(outcome.Reason),
-            outcome.BlockedS > 0 ? NumberText.Duration(outcome.BlockedS) : "",
+            outcome.WithoutWritesS > 0 ? NumberText.Duration(outcome.WithoutWritesS) : "",
         ];
     }
 }

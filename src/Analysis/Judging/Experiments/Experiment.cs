@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Experiments;
 /// <summary>A version or variant on a set of scenarios, and what to measure there.</summary>
 internal sealed record Experiment(ProtocolVersion Version, ScenarioSet Scenarios, IReadOnlyList<Measure> Measures)
 {
-    private static readonly Measure[] _usualPairs = [Measure.Mean, Measure.Blocked];
+    private static readonly Measure[] _usualPairs = [Measure.Mean, Measure.Blocked, Measure.WithoutWrites];
 
     /// <summary>The means whose value in each trial is kept, for <see cref="ExperimentResult.Trials"/>. Null keeps no trial.</summary>
     public IReadOnlyList<Measure>? KeptPerTrial { get; init; }

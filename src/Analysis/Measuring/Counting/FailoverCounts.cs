@@ -6,8 +6,8 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>
-/// What a <see cref="SafetyTest"/> knows of its trials, for a sweep in which primaries fail: the time without writes, and the scenarios
-/// in which two versions do the same harm. So a report and the run of its safety test come to the same result.
+/// What a <see cref="SafetyTest"/> knows of its trials, for a sweep in which primaries fail or lose their lease: the time without
+/// writes, and the scenarios in which two versions do the same harm. So a report and the run of its safety test come to the same result.
 /// </summary>
 internal sealed class FailoverCounts(int protocolCount) : CountGroup, IAddedCounts
 {

@@ -111,13 +111,17 @@ internal sealed class SweepTally : ITally
         12 =>
         [
             new VerdictCounts(config.Protocols.Count),
-            .. CanLosePrimary(config) ? [new FailoverCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
+            .. CanStopServing(config) ? [new FailoverCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
         ],
         13 => [new RareCounts(config.Protocols.Count)],
         _ => [],
     };
 
     internal static bool CanLosePrimary(SweepConfig config) => config.Specs.Support(WeatherParameters.PrimaryLosses).Max > 0;
+
+    /// <summary>Whether a volume can be without a serving primary: because it fails, or because nobody renews its lease.</summary>
+    internal static bool CanStopServing(SweepConfig config) => CanLosePrimary(config)
+        || config.Protocols.Any(version => config.Specs.For(version).LosesControlPlaneWith(LeaseRenewal.Required));
 
     /// <summary>Only a node loss that is a crash can destroy a disk.</summary>
     internal static bool CanLoseDisk(SweepConfig config) =>

@@ -33,7 +33,7 @@ internal sealed class FinishedTrial
 
     public bool ReachesHorizon => Outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
 
-    public double WithoutWritesS => Outcome.UnavailableS + Outcome.BlockedS;
+    public double WithoutWritesS => Outcome.WithoutWritesS;
 
     /// <summary>The longest recovery of any replica. It is 0 if none fell behind, and infinite if one never recovers.</summary>
     public double SlowestRecoveryS =>
@@ -65,7 +65,7 @@ internal sealed class FinishedTrial
     }
 
     /// <summary>Whether a trial went without writes for over a minute.</summary>
-    public static bool StopsLong(in Outcome outcome) => outcome.UnavailableS + outcome.BlockedS >= LongStopS;
+    public static bool StopsLong(in Outcome outcome) => outcome.WithoutWritesS >= LongStopS;
 
     /// <summary>See <see cref="HeldBackAtEnd"/>. A trial that ran out of events stopped at a random moment, so it gets 0.</summary>
     public static double HeldBackIn(in TrialState trial)

@@ -34,7 +34,7 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
     {
         ref readonly var p = ref scenario.Parameters;
         var needsEveryReplica = p.Durability == Durability.SyncAll || (p.Durability == Durability.SyncQuorum && p.Replicas == 1);
-        if (needsEveryReplica || OnlyOutage(scenario.Timeline) is not var (down, backS))
+        if (needsEveryReplica || Scopes.ControlOutageEndsLease(in scenario) || OnlyOutage(scenario.Timeline) is not var (down, backS))
         {
             return null;
         }

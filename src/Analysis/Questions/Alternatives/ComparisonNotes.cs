@@ -149,6 +149,12 @@ internal static class ComparisonNotes
             yield return $"To time a failover, run the sweep with --set {losses.Path}=1 --set {outages.Path}=0";
         }
 
+        var controlOutages = WeatherParameters.ControlOutageProbability;
+        if (keys.Contains(RecoveryParameters.LeaseTimeout) && IsOff(controlOutages))
+        {
+            yield return $"A lease also ends while the control plane is down. To see that, add --set {controlOutages.Path}=1";
+        }
+
         static bool ShipsBeforeAck(SpaceSpecs specs) =>
             specs.Support(VolumeParameters.Latency).Min <= specs.Support(VolumeParameters.Fsync).Max;
         if (ComparedCluster.HasBestEffort(comparison.Sweep, comparison.Question) && ofRows.Exists(ShipsBeforeAck))
@@ -168,7 +174,7 @@ internal static class ComparisonNotes
             yield return "The table leaves out the latency of a commit. A commit that waits for a replica takes 2 × latency + fsync.";
         }
 
-        if (keys.Contains(RecoveryParameters.LeaseTimeout.Key) || ofRows.Exists(TableCaveats.LosesControlPlane))
+        if (ofRows.TrueForAll(TableCaveats.AssumesLeases))
         {
             yield return $"We assume that {TableCaveats.Leases}. If yours do not, V2 stops writes when its lease ends.";
         }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -42,10 +43,16 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
     public IEnumerable<Contrast> Compare(BothResults own, BothResults rival)
     {
         Measure[] twins = Failovers.IsSafetyTest
-            ? [Measure.Lost, Measure.Leaked, Measure.WithoutWrites]
-            : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest, Measure.Blocked];
-        return Measure.All.Except([.. twins, Measure.TwoPrimariesPossible, Measure.Mean])
-            .Select(measure => own.For(measure).Against(rival.For(measure), measure));
+            ? [Measure.Lost, Measure.Leaked]
+            : [Measure.LostInTest, Measure.LeakedInTest, Measure.StuckInTest, Measure.WithoutWritesInTest];
+        var otherStall = SweepTally.CanStopServing(_own.Config) ? Measure.Blocked : Measure.WithoutWrites;
+
+        // The safety test has a twin of its own for the time without writes.
+        ExperimentResult For(BothResults results, Measure measure) =>
+            measure == Measure.WithoutWrites ? results.AsSwept : results.For(measure);
+
+        return Measure.All.Except([.. twins, otherStall, Measure.TwoPrimariesPossible, Measure.Mean])
+            .Select(measure => For(own, measure).Against(For(rival, measure), measure));
     }
 
     /// <summary>What a design gains and pays against the one before it.</summary>

@@ -43,7 +43,7 @@ internal sealed class FairChance(IReadOnlyList<NamedScenario> scenarios, DesignJ
         (one, other) => one.LostEntries == 0 && other.LostEntries > 0 ? "no acknowledged write is lost" : null,
         (one, other) => one.LeakedEntries == 0 && other.LeakedEntries > 0 ? "no discarded write comes back" : null,
         (one, other) => one.Ended == Ending.Completed && other.Ended != Ending.Completed ? "the volume recovers at all" : null,
-        (one, other) => Shorter("writes stop for", one.BlockedS + one.UnavailableS, other.BlockedS + other.UnavailableS),
+        (one, other) => Shorter("writes stop for", one.WithoutWritesS, other.WithoutWritesS),
         (one, other) => Shorter("the recovery takes", one.WorstRecoveryS, other.WorstRecoveryS),
         (one, other) => Shorter("writes have too few copies for", one.ExposedS, other.ExposedS),
         (one, other) =>

@@ -54,7 +54,7 @@ internal static class ServerAssumptions
 
         // A distribution without an upper end is cut off at the parameter's limit, which says nothing about it.
         if (specs[parameter] is DrawnSpec { Distribution: var drawn } && drawn.Max == parameter.Max
-            && parameter.Unit is not (UnitKind.RebuildTail or UnitKind.RebuildTarget))
+            && !Units.IsWord(parameter.Unit))
         {
             return $"around {Units.Format(NumberText.TwoDigits(drawn.Sample(0.5)), parameter.Unit)}";
         }

@@ -53,9 +53,9 @@ internal static class VersionMeasure
     internal static SafetyCounts Tested(SweepFindings findings, ProtocolVersion version) =>
         findings.Tested.GetOrAdd(version, _ => findings.SafetyTest?.CountsOf(version, ModesOf(findings)) ?? new());
 
-    /// <summary>Whether primaries fail in the sweep, and its counts have the time without one.</summary>
-    internal static bool HasFailovers(SweepFindings findings) =>
-        findings.Counts.Find<UnavailableCounts>() is not null && findings.Summary.TellsSafety;
+    /// <summary>Whether primaries can stop serving in the sweep, and its counts have that time.</summary>
+    private static bool CountsTimeWithoutPrimary(SweepFindings findings) =>
+        findings.Counts.Find<FailoverCounts>() is not null || findings.Counts.Find<UnavailableCounts>() is not null;
 
     internal static Measured Of(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
@@ -197,7 +197,7 @@ internal static class VersionMeasure
             return null;
         }
 
-        var unused = HasFailovers(findings) ? Measure.Blocked : Measure.WithoutWrites;
+        var unused = CountsTimeWithoutPrimary(findings) ? Measure.Blocked : Measure.WithoutWrites;
         if (measure == unused || (measure.IsOfSafetyTest && Tested(findings, version).Scenarios == 0))
         {
             return ExperimentResult.Empty;

@@ -168,7 +168,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.Primary = node;
         _s.FirstNode = 0;
         DueOf(node).AtS = double.PositiveInfinity;
-        _s.Role.RenewLease(_s.NowS);
+        _s.Role.RegainContact(_s.NowS);
+        _s.Role.RenewLease();
         _s.Outcome.Promotions++;
     }
 

@@ -52,17 +52,18 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         var atS = double.PositiveInfinity;
         var rank = 0;
+        if (Rules.Fencing == FencingRule.AtLeaseExpiry && !_s.Role.IsRenewed && _s.Role.Runs && !_s.Role.IsFenced)
+        {
+            // A primary can restart after its lease has run out.
+            var fenceS = Branchless.Max(_s.Role.UnrenewedSinceS + _s.Parameters.LeaseTimeoutS, _s.NowS);
+            Consider(fenceS, EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
+        }
+
         if (_s.Role.IsLost)
         {
-            var expiresS = _s.Role.LostSinceS + _s.Parameters.LeaseTimeoutS;
-            if (Rules.Fencing == FencingRule.AtLeaseExpiry && _s.Role.Runs && !_s.Role.IsFenced)
-            {
-                // A primary can restart after its lease has run out.
-                Consider(Branchless.Max(expiresS, _s.NowS), EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
-            }
-
             if (_s.Role.AskFromS < double.PositiveInfinity)
             {
+                var expiresS = _s.Role.LostSinceS + _s.Parameters.LeaseTimeoutS;
                 Consider(FirstCycleS(Branchless.Max(expiresS, _s.Role.AskFromS)), EventOrder.TimerRank(EventKind.Failover, Primary),
                     ref atS, ref rank);
             }
@@ -295,8 +296,24 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             return;
         }
 
+        _s.Role.RegainContact(_s.NowS);
+        if (!(_s.ControlPlaneDown && LeaseNeedsControlPlane))
+        {
+            RenewLease();
+        }
+    }
+
+    /// <summary>A narrow scope has only those outages of the control plane that the lease outlasts.</summary>
+    private readonly bool LeaseNeedsControlPlane
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.Failovers && Rules.Fencing == FencingRule.AtLeaseExpiry && _s.Parameters.LeaseRenewal == LeaseRenewal.Required;
+    }
+
+    private void RenewLease()
+    {
         var resumesWrites = _s.Role.IsFenced && !_s.Role.IsEstablishing;
-        _s.Role.RenewLease(_s.NowS);
+        _s.Role.RenewLease();
         if (resumesWrites)
         {
             // Writes resume before the replicas are measured.

@@ -45,12 +45,22 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             case FaultKind.ControlPlaneDown:
                 NoteHeartbeat();
                 _s.ControlPlaneDown = true;
+                if (LeaseNeedsControlPlane)
+                {
+                    _s.Role.StopRenewing(_s.NowS);
+                }
+
                 Touch(AllReplicas);
                 TouchPrimary();
                 return;
             case FaultKind.ControlPlaneUp:
                 _s.ControlPlaneDown = false;
                 _s.ControlPlaneSinceS = _s.NowS;
+                if (LeaseNeedsControlPlane && !_s.Role.IsLost)
+                {
+                    RenewLease();
+                }
+
                 Touch(AllReplicas);
                 TouchPrimary();
                 return;

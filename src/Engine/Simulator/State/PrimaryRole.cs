@@ -4,7 +4,7 @@ namespace WalSweep.Engine;
 
 /// <summary>
 /// Whether the primary serves, and its lease with the control plane (docs/model.md §12 and §23). Every pause in serving is timed. A
-/// fence ends with a crash, or when the control plane hears a primary again.
+/// fence ends with a crash, or when the control plane renews the lease.
 /// </summary>
 internal struct PrimaryRole
 {
@@ -29,10 +29,15 @@ internal struct PrimaryRole
 
     public double HeardSinceS { get; private set; }
 
+    /// <summary>When the lease ceased to be renewed; +∞ while it is. It is never after <see cref="LostSinceS"/>.</summary>
+    public double UnrenewedSinceS { get; private set; }
+
     /// <summary>While the primary is lost: the earliest time for a failover; +∞ if another try would find nobody again.</summary>
     public double AskFromS { get; private set; }
 
     public readonly bool IsLost => LostSinceS < double.PositiveInfinity;
+
+    public readonly bool IsRenewed => UnrenewedSinceS == double.PositiveInfinity;
 
     /// <summary>Whether the primary has begun its term and has not crashed since. It may still be fenced, or wait for replicas.</summary>
     public readonly bool Runs => Serves || IsFenced || IsEstablishing;
@@ -43,6 +48,7 @@ internal struct PrimaryRole
         Serves = true;
         IsFenced = EpochIsNew = IsEstablishing = FoundNobody = false;
         (LostSinceS, HeardSinceS) = (double.PositiveInfinity, double.NegativeInfinity);
+        UnrenewedSinceS = double.PositiveInfinity;
     }
 
     /// <summary>The length of the present pause in serving; 0 if there is none.</summary>
@@ -66,10 +72,18 @@ internal struct PrimaryRole
     /// <summary>The process has ended. An epoch that was not established stays so.</summary>
     public void Crash() => IsFenced = IsEstablishing = false;
 
-    public void LoseContact(double nowS) => (LostSinceS, AskFromS) = (nowS, double.NegativeInfinity);
+    public void LoseContact(double nowS)
+    {
+        (LostSinceS, AskFromS) = (nowS, double.NegativeInfinity);
+        StopRenewing(nowS);
+    }
 
     /// <summary>The control plane hears the primary again, or has promoted another node.</summary>
-    public void RenewLease(double nowS) => (LostSinceS, HeardSinceS, IsFenced) = (double.PositiveInfinity, nowS, false);
+    public void RegainContact(double nowS) => (LostSinceS, HeardSinceS) = (double.PositiveInfinity, nowS);
+
+    public void StopRenewing(double nowS) => UnrenewedSinceS = Branchless.Min(UnrenewedSinceS, nowS);
+
+    public void RenewLease() => (UnrenewedSinceS, IsFenced) = (double.PositiveInfinity, false);
 
     public void NoteNoCandidate() => (FoundNobody, AskFromS) = (true, double.PositiveInfinity);
 

@@ -30,8 +30,9 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         ["recovery_s_median"] = Quantile(rows, 0.5),
         ["recovery_s_p99"] = Quantile(rows, 0.99),
 
-        // A verdict may name blocked writes alone only where there always is a primary.
-        [testRows.Count > 0 ? "blocked_s_mean" : "without_writes_s_mean"] = WithoutWrites(testRows.Count > 0 ? rows : Promising(rows)),
+        // A verdict may name blocked writes alone only where there always is a primary, so both are checked against the sum.
+        ["blocked_s_mean"] = WithoutWrites(rows),
+        ["without_writes_s_mean"] = WithoutWrites(Promising(rows)),
         ["test_without_writes_s_mean"] = WithoutWrites(Promising(testRows)),
         ["writes_stuck"] = Share(rows, row => row.ContainsKey(Stuck)),
         ["test_writes_stuck"] = Share(testRows, row => row.ContainsKey(Stuck)),

@@ -171,8 +171,7 @@ public sealed class UnseenDefaultsTests
         MessageAssert.Names(NotesOf(Compare(words, "protocols=['v2']")), $"change nothing in these scenarios{cause}\n");
 
     [Theory]
-    [InlineData("lease_timeout=2s,20s", "leases survive")]
-    [InlineData("control_outage_probability=0,1", "leases survive")]
+    [InlineData("lease_timeout=2s,20s", "A lease also ends while the control plane is down")]
     [InlineData("barrier_timeout=1s,20s", "spike_probability")]
     [InlineData("rebuild_tail=held,streamed", "\"shared\" puts them on the copy's link")]
     public void An_assumption_of_the_model_is_named_where_it_matters(string words, string assumption)
