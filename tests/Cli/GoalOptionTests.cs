@@ -74,13 +74,13 @@ public sealed class GoalOptionTests : IDisposable
 
     [Fact]
     [Heavy]
-    public void A_goal_on_lost_writes_gives_V1_5_as_built_first_and_calls_no_key_of_the_safety_test_idle()
+    public void A_goal_on_lost_writes_adds_no_version_and_calls_no_key_of_the_safety_test_idle()
     {
         string[] goal = ["--compare", "lease_timeout", "--goal", "lost_writes<5%", "--no-slides"];
         string[] run = ["run", "regions", "--count", "300", "--protocols", "v1_5", "--out", _folder["out"]];
         var output = TestCli.Expect(ExitCode.Done, [.. run, .. goal]).Output;
 
-        MessageAssert.InOrder(output, "\nV1.5 as built ", "\nV1.5  ", "without its lag limit and lease");
+        Assert.Single(output.Split('\n'), line => line.StartsWith("V1.5 ", StringComparison.Ordinal));
         Assert.DoesNotContain("changes nothing", output, StringComparison.Ordinal);
     }
 }

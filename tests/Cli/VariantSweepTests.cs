@@ -71,7 +71,7 @@ public sealed class VariantSweepTests : IDisposable
         Run("verify", _folder["out"]);
         MessageAssert.Names(
             File.ReadAllText(_folder["out/report/index.html"]),
-            "V1.5 as built also stops a primary whose lease has run out, and promotes no replica that lags far.");
+            "V1.5 with a lag limit also stops a primary whose lease has run out, and promotes no replica that lags far.");
         MessageAssert.Names(
             Run("replay", _folder["out/report/safety-test.json"], "--scenario", "0", "--protocol", "v1_5_built"), "heartbeat_lsn");
     }
@@ -102,12 +102,12 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    public void Size_and_compare_take_V1_5_as_built()
+    public void Size_and_compare_take_V1_5_with_a_lag_limit()
     {
         string Size(string version) =>
             Run("size", "--write-rate", "10MB/s", "--outage", "10min", "--catchup-rate", "5MB/s", "--protocol", version);
-        MessageAssert.Names(Size("v1_5_built"), "V1.5 as built", "It never catches up.");
-        MessageAssert.Names(Run("compare", "zombie_primary", "--protocols", "v1_5,v1_5_built"), "no primary for 1 s under V1.5 as built");
+        MessageAssert.Names(Size("v1_5_built"), "V1.5 with a lag limit", "It never catches up.");
+        MessageAssert.Names(Run("compare", "zombie_primary", "--protocols", "v1_5,v1_5_built"), "no primary for 1 s under V1.5 with a lag limit");
     }
 
     [Fact]

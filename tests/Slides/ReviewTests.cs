@@ -16,7 +16,7 @@ public sealed class ReviewTests
         var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "We simulated 20,000 scenarios…\nV1.5 as built loses writes in 0.…\n"
+            "We simulated 20,000 scenarios…\nV1.5 loses writes in 3.…\n"
                 + "V2 catches up in 6…, much like a patched V1.5; but it never strands a replica\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
                 + "V2 needs these … limits: they cut disk use and write stalls by over …\n"
@@ -93,12 +93,6 @@ public sealed class ReviewTests
             Packed(string.Concat(report.Answer().Lines(300, isTerminal: false))),
             [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
     }
-
-    /// <summary>SeaweedFS's V1.5 loses these writes too, because no replica lags.</summary>
-    [Fact]
-    [Heavy]
-    public void A_loss_that_a_limit_on_lag_would_not_prevent_has_no_note_on_it() =>
-        Assert.DoesNotContain("limit on lag", ReportOf("my-cluster", 2000).Findings().Safety.Loss!.Setting, StringComparison.Ordinal);
 
     /// <summary>Counts the words and measures the text as they are in the PDF. Numbers and their units are no words.</summary>
     internal static void CheckBrevity(SweepReport report)

@@ -76,15 +76,22 @@ public sealed class StorySlideTests
     }
 
     [Fact]
-    public void V1_5s_lost_writes_come_with_its_share_as_built()
+    public void V1_5_leads_the_lost_writes_and_the_lag_limit_is_one_bar_with_its_cost_and_date()
     {
         var findings = ReportOf("regions", 3000).Findings();
-        var losses = findings.LossesOfV15!;
+        var test = SafetyTest.ConfigOf(findings.Config.With([ProtocolVersion.V15, Variant.V15WithLagLimit]));
+        double Share(ProtocolVersion version, Func<FinishedTrial, bool> isHarmed) =>
+            new VersionTrials(test, version, default).FinishRange(0, 3000).Average(trial => isHarmed(trial) ? 1 : 0);
+        double Lost(ProtocolVersion version) => Share(version, trial => trial.Outcome.LostEntries > 0);
+        var neverResume = NumberText.RarePercent(Share(Variant.V15WithLagLimit, trial => trial.HeldBackAtEnd == 1));
+
         var slide = LossSection.Of(findings)!.Slide!;
-        var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label);
-        Assert.Equal((losses.AsBuilt, losses.WithoutGates), (bars["V1.5 as built"].Share, bars["V1.5 without its lag limit"].Share));
-        MessageAssert.Names(slide.Line, $"never resumes writes in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}");
-        MessageAssert.Fits($"V1.5 as built loses writes in {LossesOfV15.ShareText(losses.AsBuilt)} of failovers; …", slide.Title);
+
+        Assert.Equal(
+            [("V1.5", Lost(ProtocolVersion.V15)), ("V1.5 with a lag limit", Lost(Variant.V15WithLagLimit)), ("V2", 0)],
+            ((HarmBars)slide.Picture).Bars.Skip(1).Select(bar => (bar.Label, bar.Share)));
+        MessageAssert.Names(slide.Line, "2 April 2026", $"writes never resume in {neverResume}");
+        MessageAssert.Fits($"V1.5 loses writes in {NumberText.RarePercent(Lost(ProtocolVersion.V15))} of failovers; …", slide.Title);
         Assert.EndsWith("V2 loses none, unless a disk dies", slide.Title, StringComparison.Ordinal);
     }
 

@@ -9,9 +9,10 @@ internal sealed class Variant(
     string name, string label, ProtocolVersion of, RuleSet? rules, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> settings)
     : ProtocolVersion(name, label, comparedWith: of)
 {
-    /// <summary>V1.5 with the two gates that SeaweedFS built for it (docs/other-versions.md).</summary>
-    public static readonly Variant V15AsBuilt =
-        new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
+    /// <summary>SeaweedFS's failover until 2 April 2026, which also has a lease (docs/other-versions.md).</summary>
+    public static readonly Variant V15WithLagLimit = new(
+        "v1_5_built", "V1.5 with a lag limit", V15,
+        V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
     public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List);
 
@@ -25,7 +26,7 @@ internal sealed class Variant(
     }
 
     /// <summary>What can be named without being defined: the built-in versions, and the variants that WalSweep ships.</summary>
-    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt, V2Amended];
+    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15WithLagLimit, V2Amended];
 
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
 

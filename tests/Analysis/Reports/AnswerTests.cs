@@ -6,7 +6,7 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>The sentences around the answer's table: where the harm begins, the link, the design, and V1.5 as built.</summary>
+/// <summary>The sentences around the answer's table: where the harm begins, the link and the design.</summary>
 [Heavy]
 public sealed class AnswerTests
 {
@@ -60,7 +60,6 @@ public sealed class AnswerTests
         MessageAssert.InOrder(sweep.Answer, facts);
         Assert.Equal(facts.Length > 1, sweep.Answer.Contains("link", StringComparison.Ordinal));
         MessageAssert.InOrder(sweep.Text, "\nV1.5 patched", "\non a shared link");
-        Assert.DoesNotContain("patched", sweep.Answer, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -79,24 +78,6 @@ public sealed class AnswerTests
         Assert.Equal(advice is not null, answer.Contains("To change the design", StringComparison.Ordinal));
         Assert.Equal(
             advice is not null, answer.Contains("safe under V2 recommended if at most one disk is lost", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public void The_share_of_V1_5_as_built_comes_first_and_equals_that_of_its_own_sweep()
-    {
-        string[] options = ["--count", "3000", "--set", "durability=sync_quorum", "--set", "disk_loss_probability=0.3"];
-        using var sweep = new JudgedSweep("failover", [.. options, "--protocols", "v1_5,v2"]);
-        using var built = new JudgedSweep("failover", [.. options, "--protocols", "v1_5_built"]);
-        static double LostShare(JudgedSweep one, string version) =>
-            one.StoredRowsOf(version).Average(row => row["lost_entries"] == "0" ? 0 : 1);
-
-        var losses = sweep.Findings.LossesOfV15!;
-        Assert.Equal((LostShare(built, "v1_5_built"), LostShare(sweep, "v1_5")), (losses.AsBuilt, losses.WithoutGates));
-        var unrecovered = built.StoredRowsOf("v1_5_built").Average(row => row["ended"] == "completed" ? 0 : 1);
-        Assert.InRange(losses.NeverResumeAsBuilt, 0.001, unrecovered);
-        MessageAssert.InOrder(
-            sweep.Answer, "V1.5 as SeaweedFS built it", "writes never resume in", "Without its lag limit and lease, it loses writes in",
-            "and V2 in");
     }
 
     [Theory]

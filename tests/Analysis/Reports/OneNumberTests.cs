@@ -52,8 +52,8 @@ public sealed class OneNumberTests : IDisposable
         // The safety test.
         var lost = Of("safety-test", "v1_5").Number("loss_share");
         Assert.Equal(lost, Step("v1_5", "test_losses"));
-        AssertIn([slides[1]], LossesOfV15.ShareText(lost));
-        AssertIn([page], $"Without its lag limit and lease, it loses writes in {Measure.Lost.Text(lost)}");
+        AssertIn([slides[1]], TableMeasure.LostWrites.Format(lost));
+        AssertIn([page], $"lost if the primary fails too{Measure.Lost.Text(lost)}");
 
         // The first scenarios: the table of changes repeats the steps.
         AssertIn([page], $"The first {first} scenarios. We assume");
@@ -66,8 +66,8 @@ public sealed class OneNumberTests : IDisposable
     public void Lost_writes_have_the_share_of_the_table_if_the_sweep_has_failovers()
     {
         var terminal = Run("failover", "--count", "22000", "--protocols", "v1_5", "--set", "durability=sync_quorum", "--no-slides");
-        var lost = LossesOfV15.ShareText(Of("deciding", "v1_5").Number("losses"));
-        AssertIn([terminal], $"Without its lag limit and lease, it loses writes in {lost}");
+        var lost = TableMeasure.LostWrites.Format(Of("deciding", "v1_5").Number("losses"));
+        AssertIn([terminal], $"and loses writes in {lost}");
         AssertIn([Page()], "of 22,000");
     }
 

@@ -65,7 +65,7 @@ public sealed class SafetyTestTests : IDisposable
     public void The_first_table_shows_it_and_each_listed_example_replays_its_loss()
     {
         Run($"\"weather\": {{ {_bothFail} }}");
-        Assert.Matches(@"lost if the primary fails too [\d.]+.% [\d.]+.% as built .* none in 2,000 ", PageText());
+        Assert.Matches(@"lost if the primary fails too [\d.]+.% [\d.]+.% none in 2,000 ", PageText());
 
         var lines = StoredRows.OfCsv(File.ReadAllText(_folder["out/report/safety-test.csv"]));
         var config = _folder["out/report/safety-test.json"];
@@ -141,7 +141,7 @@ public sealed class SafetyTestTests : IDisposable
     {
         Run($"\"weather\": {{ {_bothFail} }}");
         string output = TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"]).Output;
-        MessageAssert.InOrder(output, "V1.5 as SeaweedFS built it loses writes in", "and V2 in none", "lost writes");
+        MessageAssert.InOrder(output, "V1.5 loses writes in", "and V2 in none", "lost writes");
         Assert.Equal("v2", ChoiceIn("test"));
     }
 

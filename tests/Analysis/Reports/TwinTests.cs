@@ -131,9 +131,7 @@ public sealed class TwinTests
     private static List<string> FirstTable(DecidedSweep sweep)
     {
         var table = AnswerTable.Build(sweep.Findings);
-
-        // Only V1.5 itself also gets its share as built, so cells are compared by value.
-        return [.. table.Columns.Zip(table.Rows[0].Cells, (column, cell) => $"{column.Heading}: {cell.Value}").Skip(1)];
+        return [.. table.Columns.Zip(table.Rows[0].Cells, (column, cell) => $"{column.Heading}: {cell.Text} {cell.Value}").Skip(1)];
     }
 
     private static List<Kept> PromisesOf(DecidedSweep sweep) =>

@@ -26,16 +26,14 @@ public sealed class ResultTablesTests
             var version = ProtocolVersion.Find(name, sweep.Protocols)!;
             var trials = new VersionTrials(sweep, version, default).FinishRange(0, WorkBudget.Scenarios)
                 .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd == 1)).ToList();
-            var label = version == ProtocolVersion.V15 ? "V1.5 without its lag limit and lease" : version.Label;
-            return [label, Percent(trials.Select(trial => trial.Loses)), Percent(trials.Select(trial => trial.Stops))];
+            return [version.Label, Percent(trials.Select(trial => trial.Loses)), Percent(trials.Select(trial => trial.Stops))];
         }
 
-        var rows = Array.ConvertAll(["v1", "v1_5_built", "v1_5", "patched", "v2", "v2_recommended"], RowOf);
+        var rows = Array.ConvertAll(["v1", "v1_5", "v1_5_built", "patched", "v2", "v2_recommended"], RowOf);
 
         CheckTable("### Its failover is safe", ["loses acknowledged writes", "writes never resume"], rows);
-        AssertSays($"as SeaweedFS built it loses some in {rows[1][1]} of", "README.md");
-        AssertSays($"its writes never resume in {rows[1][2]}", "README.md");
-        AssertSays($"Without its lag limit and lease, it loses some in {rows[2][1]}", "README.md");
+        AssertSays($"V1.5 loses some in {rows[1][1]} of", "README.md");
+        AssertSays($"A lag limit cuts that to {rows[2][1]}, but then writes never resume in {rows[2][2]}", "README.md");
     }
 
     [Fact]

@@ -64,10 +64,10 @@ public sealed class VariantReaderTests
         ConfigLock.ToJson((Variant)Parse("""{ "name": "mine", "of": "v2", "rules": {} }""").Protocols[1], withLabel: false).ToJsonString());
 
     [Fact]
-    public void V1_5_as_built_can_be_named_started_from_and_redefined()
+    public void V1_5_with_a_lag_limit_can_be_named_started_from_and_redefined()
     {
-        var built = Variant.V15AsBuilt.Rules;
-        Assert.Equal(built, Parse("\"V1.5 as built\"").Protocols[1].Rules);
+        var built = Variant.V15WithLagLimit.Rules;
+        Assert.Equal(built, Parse("\"V1.5 with a lag limit\"").Protocols[1].Rules);
         var tuned = Parse("""{ "name": "mine", "of": "v1_5_built", "parameters": { "lag_limit_entries": 5 } }""").Protocols[1];
         Assert.Equal((built, ProtocolVersion.V15), (tuned.Rules, tuned.ComparedWith));
 

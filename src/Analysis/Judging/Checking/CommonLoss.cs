@@ -15,9 +15,6 @@ internal sealed record LossCounts(int Trials, int Losses, int Avoided, int RuleI
 {
     /// <summary>A rival or a rule avoids most of the losses if it avoids more than this share.</summary>
     internal const double MostShare = 0.5;
-
-    /// <summary>Null unless the version is V1.5.</summary>
-    public LossesOfV15? OfV15 { get; init; }
 }
 
 /// <summary>Finds the commonest way in which a version loses writes, and makes one such scenario simple enough to draw.</summary>
@@ -94,8 +91,7 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
         var trials = (int)runner.Run(loser, set).CountOf(TrialMeasures.Lost).Trials;
         var avoided = rival is null ? 0 : CountAvoided(rival, losses);
         var rule = FindMainRule(rival, [.. losses.Take(_mostSorted)]);
-        var counts = new LossCounts(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1);
-        return loser == ProtocolVersion.V15 ? counts with { OfV15 = LossesOfV15.Simulate(set, runner) } : counts;
+        return new(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1);
     }
 
     /// <summary>How many of some scenarios lose no write under a version.</summary>

@@ -9,17 +9,11 @@ namespace WalSweep.Analysis.Checking;
 /// <summary>A sequence in which a version loses acknowledged writes, and the same faults under a rival, if any.</summary>
 internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, SequenceStory? Rival)
 {
-    private static readonly Variant _v15WithLagLimit =
-        Design.Of(ProtocolVersion.V15).With(Change.Of(Rule.Promotion, Behaviour.LagLimit)).AsVariant();
-
     /// <summary>The losses in a sample. Null if the story is the shortest that a search found.</summary>
     public LossCounts? Counts { get; init; }
 
     /// <summary>Where the <see cref="Counts"/> come from.</summary>
     public ScenarioSet? Scenarios { get; init; }
-
-    /// <summary>Whether the loser is V1.5, and the real one's limit on lag would prevent this loss.</summary>
-    private bool LacksLagLimit { get; init; }
 
     /// <summary>How often the version loses writes.</summary>
     public string Caption => Counts is { } counts
@@ -67,7 +61,6 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         get
         {
             var parameters = Sequence.Space.Parameters;
-            var lag = LacksLagLimit ? "Unlike SeaweedFS's, this V1.5 has no limit on lag. " : "";
             var rate = NumberText.Rate(parameters.WriteRatePerS);
             var source = Scenarios switch
             {
@@ -75,7 +68,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
                 { IsSafetyTest: true } => "A simplified scenario. In the sweep itself, no primary fails.",
                 _ => "A simplified scenario.",
             };
-            return $"{lag}Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {source}";
+            return $"Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {source}";
         }
     }
 
@@ -108,7 +101,6 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         SequenceStory SimulateUnder(ProtocolVersion version) => new(version, spaceOf(version), sequence.Timeline);
 
         var loser = SimulateUnder(sequence.Version);
-        var lacksLagLimit = sequence.Version == ProtocolVersion.V15 && SimulateUnder(_v15WithLagLimit).LostWrites == 0;
         var newestFirst = versions.Except([sequence.Version]).Reverse();
         SequenceStory? firstRival = null;
         foreach (var candidate in newestFirst.OrderBy(version => version != ProtocolVersion.V2))
@@ -116,13 +108,13 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
             var rival = SimulateUnder(candidate);
             if (rival.LostWrites == 0)
             {
-                return new(sequence, loser, rival) { LacksLagLimit = lacksLagLimit };
+                return new(sequence, loser, rival);
             }
 
             firstRival ??= rival;
         }
 
-        return new(sequence, loser, firstRival) { LacksLagLimit = lacksLagLimit };
+        return new(sequence, loser, firstRival);
     }
 
     /// <summary>The phases that both stories share. The last one stands for the end of the trial.</summary>
@@ -172,7 +164,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         var scenarios = NumberText.Counted(counts.Trials, "scenario");
         var condition = Scenarios!.IsSafetyTest ? $"If {SafetyTest.Fault}, " : "";
         var share = NumberText.RarePercent((double)counts.Losses / counts.Trials);
-        return counts.OfV15?.Say(scenarios) ?? $"{condition}{Loser.Version.Label} loses writes in {share} of {scenarios}.";
+        return $"{condition}{Loser.Version.Label} loses writes in {share} of {scenarios}.";
     }
 
     /// <summary>Empty without a rival.</summary>

@@ -61,7 +61,7 @@ internal sealed class HarmBoundary
         var formula = FormulasFor(scenarios.Config, version, harm).FirstOrDefault(survey.Explains);
         if (formula is not null)
         {
-            return $"{question.Text} when {formula.Text}{survey.ThresholdOf(formula)}.";
+            return $"{question.Text} {When(survey.IsSharp(formula))} {formula.Text}{survey.ThresholdOf(formula)}.";
         }
 
         var patterns =
@@ -71,8 +71,12 @@ internal sealed class HarmBoundary
             return "";
         }
 
-        return $"{question.Text} {(first.Precision < _leastPrecision ? "almost only when" : "when")} {first.Text}.";
+        var isSharp = first.Precision >= _leastPrecision && Edge.AreSharp(first.Edges, survey._isCase);
+        return $"{question.Text} {When(isSharp)} {first.Text}.";
     }
+
+    /// <summary>A bare "when" reads as a threshold.</summary>
+    private static string When(bool isSharp) => isSharp ? "when" : "mostly when";
 
     private static Feature OfCluster(string key, UnitKind unit, ClusterValue valueOf) =>
         new(key, unit, (mixer, _) => valueOf(in mixer.Scenario.Parameters));
@@ -116,6 +120,15 @@ internal sealed class HarmBoundary
         var explained = beyond.Count(scenario => _isCase[scenario]);
         return explained > 0 && explained >= _leastCoverage * _isCase.Count(isCase => isCase)
             && explained >= _leastPrecision * beyond.Count;
+    }
+
+    private bool IsSharp(Formula formula)
+    {
+        double ShareOfLimit(int scenario) => ProductIn(scenario, formula.Factors) / _values[formula.Limit][scenario];
+        double[] shares = [.. Enumerable.Range(0, _isCase.Length).Select(ShareOfLimit)];
+
+        // Reaching the limit is enough, as when the writes exactly fill the link.
+        return Edge.AreSharp([new(shares, Math.BitDecrement(1.0), IsLower: true)], _isCase);
     }
 
     /// <summary>Solves the formula for the one input that varies. If none does, it takes the outage, or else the limit.</summary>

@@ -7,7 +7,10 @@ namespace WalSweep.Analysis.Why;
 /// <param name="Text">Its conditions.</param>
 /// <param name="Coverage">The share of all cases that it covers.</param>
 /// <param name="Precision">The share of its scenarios that are cases.</param>
-internal sealed record Pattern(string Text, double Coverage, double Precision);
+internal sealed record Pattern(string Text, double Coverage, double Precision)
+{
+    public List<Edge> Edges { get; init; } = [];
+}
 
 /// <summary>
 /// Finds up to three patterns for where an event happens. Each is learned from the uncovered cases in the first half of the scenarios, and
@@ -56,7 +59,8 @@ internal sealed class PatternFinder
             if (IsConfirmed(added: uncoveredTest.Matching(conditions)))
             {
                 var matched = _test.Matching(conditions);
-                patterns.Add(new(TextOf(conditions), (double)matched.Cases.Length / _test.Cases.Length, matched.CaseShare));
+                var coverage = (double)matched.Cases.Length / _test.Cases.Length;
+                patterns.Add(PatternOf(conditions, coverage, matched.CaseShare));
                 uncoveredTest = uncoveredTest.NotMatching(conditions);
             }
 
@@ -68,9 +72,14 @@ internal sealed class PatternFinder
     }
 
     /// <summary>Conditions on the same feature are merged into one.</summary>
-    private static string TextOf(List<Condition> conditions) => string.Join(", and ", conditions
-        .GroupBy(condition => condition.Feature).OrderBy(same => same.Key.Position)
-        .Select(same => same.Key.Text(same.Max(condition => condition.First), same.Min(condition => condition.Last))));
+    private static Pattern PatternOf(List<Condition> conditions, double coverage, double precision)
+    {
+        var merged = conditions.GroupBy(condition => condition.Feature).OrderBy(same => same.Key.Position)
+            .Select(same => new Condition(same.Key, same.Max(condition => condition.First), same.Min(condition => condition.Last)))
+            .ToList();
+        var text = string.Join(", and ", merged.Select(one => one.Feature.Text(one.First, one.Last)));
+        return new(text, coverage, precision) { Edges = [.. merged.SelectMany(one => one.Feature.Edges(one.First, one.Last))] };
+    }
 
     /// <summary>Judges a pattern by the test scenarios that it adds to those of the earlier patterns.</summary>
     private bool IsConfirmed(Sample added) =>

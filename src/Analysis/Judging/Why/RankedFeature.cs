@@ -18,12 +18,12 @@ internal readonly record struct Condition(RankedFeature Feature, int First, int 
 /// <summary>A feature cut at round thresholds, so that one pass over the scenarios scores all conditions on it.</summary>
 internal sealed class RankedFeature
 {
-    private readonly double[] _thresholds;
+    private readonly double[] _values, _thresholds;
 
     /// <summary>The thresholds are the values of the scenarios in <paramref name="sample"/>, rounded to two digits.</summary>
     public RankedFeature(Feature feature, int position, double[] values, int[] sample)
     {
-        (Feature, Position) = (feature, position);
+        (Feature, Position, _values) = (feature, position, values);
         _thresholds =
             [.. sample.Select(at => values[at]).Where(double.IsFinite).Select(value => Shrinker.Rounded(value, feature.Unit, 2))
                 .Distinct().Order()];
@@ -53,6 +53,20 @@ internal sealed class RankedFeature
 
     public string Text(int first, int last) =>
         Feature.Text(over: first == 0 ? null : _thresholds[first - 1], atMost: last == TopRank ? null : _thresholds[last]);
+
+    /// <summary>The thresholds that <see cref="Text"/> names.</summary>
+    public IEnumerable<Edge> Edges(int first, int last)
+    {
+        if (first > 0)
+        {
+            yield return new(_values, _thresholds[first - 1], IsLower: true);
+        }
+
+        if (last < TopRank)
+        {
+            yield return new(_values, _thresholds[last], IsLower: false);
+        }
+    }
 
     public Histogram Count(int[] cases, int[] others)
     {

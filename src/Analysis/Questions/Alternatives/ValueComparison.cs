@@ -83,9 +83,7 @@ internal sealed record ValueComparison(
 
         var rows = InParallel.Map(planned, Finish, stop);
         var safety = search.GetAwaiter().GetResult().ConvertAll(finding => finding.WithLossesIn(rows));
-        var losing = planned.Where((row, index) => row.Own.Version == ProtocolVersion.V15 && rows[index][TableMeasure.LostWrites] > 0);
-        var asBuilt = ComparedAsBuilt.Notices(losing.Select(row => row.WithFailingPrimary!.Scenarios), stop);
-        return new(sweep, question, rows, safety) { Defaults = [.. defaults, .. asBuilt] };
+        return new(sweep, question, rows, safety) { Defaults = defaults };
     }
 
     /// <summary>Roughly how long <see cref="Run"/> takes for a finished sweep.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
@@ -31,8 +30,6 @@ internal sealed class GrowingSample
 
     private readonly bool _losesPrimary;
     private SafetyTest? _safetyTest;
-    private LossesOfV15? _lossesOfV15;
-    private bool _isComplete;
 
     /// <summary>Takes over the counters of <paramref name="earlier"/>, which are large.</summary>
     internal GrowingSample(SweepConfig config, GrowingSample? earlier)
@@ -104,27 +101,14 @@ internal sealed class GrowingSample
         yield return ("writes lost", LostWrites(version));
     }
 
-    /// <summary>Runs the report's safety test and V1.5 as built, once. They take too long to follow a slider.</summary>
-    internal void Complete(CancellationToken stop)
-    {
-        _safetyTest ??= SafetyTest.Of(Config, stop);
-        if (!_isComplete && Config.Protocols.Contains(ProtocolVersion.V15))
-        {
-            var scenarios = new ScenarioSet(Config, Count) { SkipsBestEffort = Config.Durability.Modes.Count > 1 };
-            _lossesOfV15 = LossesOfV15.Simulate(scenarios.WithFailingPrimary(_safetyTest), new(stop));
-        }
-
-        _isComplete = true;
-    }
+    /// <summary>Runs the report's safety test, once. It takes too long to follow a slider.</summary>
+    internal void Complete(CancellationToken stop) => _safetyTest ??= SafetyTest.Of(Config, stop);
 
     /// <summary>Says what "writes lost" counts.</summary>
     internal string AboutLostWrites()
     {
         var modes = VersionMeasure.ModesText(VersionMeasure.ModesOf(Config, _totals[0]));
-        var ofV15 = _lossesOfV15 is not { } losses ? ""
-            : $" As SeaweedFS built it, V1.5 never resumes writes in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}. "
-                + $"Without {LossesOfV15.Gates}, it loses them in {LossesOfV15.ShareText(losses.WithoutGates)}.";
-        return $"“Writes lost” is a share under {modes}{(_losesPrimary ? "" : ", if the primary fails too")}.{ofV15}";
+        return $"“Writes lost” is a share under {modes}{(_losesPrimary ? "" : ", if the primary fails too")}.";
     }
 
     /// <summary>One scenario, without counting it: its dot, and a sentence on how each version fared.</summary>
@@ -152,12 +136,6 @@ internal sealed class GrowingSample
 
     private string LostWrites(int version)
     {
-        // Our V1.5's share must not come before the one as built.
-        if (Config.Protocols[version] == ProtocolVersion.V15 && (!_isComplete || _lossesOfV15 is not null))
-        {
-            return _lossesOfV15 is null ? "…" : $"{LossesOfV15.ShareText(_lossesOfV15.AsBuilt)} as built";
-        }
-
         var (totals, modes) = (_totals[version], VersionMeasure.ModesOf(Config, _totals[version]));
         var test = _safetyTest?.CountsOf(Config.Protocols[version], modes);
         return _losesPrimary ? TableCells.Harm((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text

@@ -89,13 +89,6 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             sweep = sweep.With([.. sweep.Protocols, ProtocolVersion.V2Recommended]);
         }
 
-        // Our V1.5 loses far more writes than the one that SeaweedFS built, so that one's row comes first.
-        if (question.Goals.Exists(goal => goal.Measure == TableMeasure.LostWrites) && !sweep.Protocols.Contains(Variant.V15AsBuilt))
-        {
-            static ProtocolVersion[] WithAsBuilt(ProtocolVersion one) => one == ProtocolVersion.V15 ? [Variant.V15AsBuilt, one] : [one];
-            sweep = sweep.With([.. sweep.Protocols.SelectMany(WithAsBuilt)]);
-        }
-
         var scenarios = question.SizeFor(sweep, swept);
         var rows = InParallel.Map(sweep.Protocols, version => GoalRow.Of(sweep.With([version]), question, scenarios, runner), runner.Stop);
         var answer = new GoalAnswer(sweep, question, scenarios, [.. rows.SelectMany(some => some)]);
@@ -188,11 +181,6 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         else if (!SweepTally.CanLosePrimary(Sweep))
         {
             yield return "Lost writes come from a second run, in which the primary fails too.";
-        }
-
-        if (Sweep.Protocols.Contains(ProtocolVersion.V15))
-        {
-            yield return $"Plain V1.5 is without {LossesOfV15.Gates}. With them, as SeaweedFS built it, writes may never resume.";
         }
 
         yield return "No loss in a sample does not mean safe. To search for worse faults, use walsweep check.";

@@ -53,7 +53,7 @@ internal static class AnswerTable
         {
             { new ReportColumn("protocol", corner, IsNumber: false), TableCells.Version },
             { "safe", "Are acknowledged writes safe?", Keeps(Promise.Lost) },
-            { lost.Name, lostHeading, version => LostCell(findings, lost, version) },
+            { lost.Name, lostHeading, version => VersionMeasure.Cell(findings, lost, version) },
             { "stays_out", "Do discarded writes stay out?", Keeps(Promise.CameBack) },
             { "one_primary", IfBroken(Promise.TwoPrimaries, "Is there only one primary?"), Keeps(Promise.TwoPrimaries) },
             { "finds_primary", IfBroken(Promise.NoPrimary, "Does failover find a primary?"), Keeps(Promise.NoPrimary) },
@@ -63,12 +63,6 @@ internal static class AnswerTable
             { "explicit", "Is the outcome explicit?", Share(totals => totals.ExplicitCount) },
         };
     }
-
-    /// <summary>For V1.5, the notes below the table go on from the share as built.</summary>
-    private static ReportCell LostCell(SweepFindings findings, Measure lost, ProtocolVersion version) =>
-        version == ProtocolVersion.V15 && findings.LossesOfV15 is { IsOfSafetyTest: true } losses && lost.IsOfSafetyTest
-            ? new($"{LossesOfV15.ShareText(losses.AsBuilt)} as built (see below)", "")
-            : VersionMeasure.Cell(findings, lost, version);
 
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {

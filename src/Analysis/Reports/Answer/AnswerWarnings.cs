@@ -50,11 +50,6 @@ internal static class AnswerWarnings
 
     internal static IEnumerable<string> Assumptions(SweepFindings findings)
     {
-        if (findings.LossesOfV15 is { IsOfSafetyTest: true } losses)
-        {
-            yield return losses.Say($"{findings.Noun}s");
-        }
-
         yield return "The answers on safety come from a search for harmful faults with at most one lost disk. "
             + "\"Yes\" means that it found none.";
         string?[] notes = [WarnOfLuck(findings), SayLaterStalls(findings), TableCaveats.For(findings.Config.Specs)];

@@ -13,7 +13,11 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Plural">The same for two versions.</param>
 internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string Verb, string Plural)
 {
+    private const double _leastNotableShare = 0.01;
+
     internal Measure Measure => Column.Counted;
+
+    internal bool IsOfLosses => Column == TableMeasure.LostWrites;
 
     internal bool IsOfCatchups { get; private init; }
 
@@ -25,6 +29,9 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
         new(findings, TableMeasure.WriteStall, "stalls writes for over a minute", "stall writes for over a minute"),
         Rebuilds(findings),
     ];
+
+    /// <summary>Whether a share of a harm is worth a sentence. Any lost write is.</summary>
+    internal static bool IsNotable(Measure harm, double share) => harm == TrialMeasures.Lost ? share > 0 : share >= _leastNotableShare;
 
     /// <summary>A replica can catch up, and be rebuilt after a later outage. "Catches up" would then have two numbers.</summary>
     internal static Harm Rebuilds(SweepFindings findings)
@@ -46,7 +53,7 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
             return result[Measure];
         }
 
-        var counted = Column == TableMeasure.LostWrites ? Measure.Lost : Column == TableMeasure.NoRebuild ? Measure.CaughtUp : Measure;
+        var counted = IsOfLosses ? Measure.Lost : Column == TableMeasure.NoRebuild ? Measure.CaughtUp : Measure;
         return Column == TableMeasure.WriteStall ? double.NaN : VersionMeasure.Of(Findings, counted, version).Value;
     }
 
@@ -60,16 +67,11 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {
         var (first, second) = Measure.Shown(ShareOf(other)) > Measure.Shown(ShareOf(one)) ? (other, one) : (one, other);
-        var noun = $"{Findings.Noun}s";
-        var ofSecond = $"{second.Label} in {TextOf(second)}";
-        if (Column == TableMeasure.LostWrites && first == ProtocolVersion.V15 && Findings.LossesOfV15 is { IsOfSafetyTest: false } losses)
-        {
-            return losses.Say(noun, ofSecond);
-        }
-
-        var share = namesScenarios ? $"{TextOf(first)} of {noun}" : TextOf(first);
+        var share = namesScenarios ? $"{TextOf(first)} of {Findings.Noun}s" : TextOf(first);
         var both = namesScenarios ? $"{first.Label} and {second.Label} both" : "Both";
-        return TextOf(first) == TextOf(second) ? $"{both} {Plural} in {share}." : $"{first.Label} {Verb} in {share}, and {ofSecond}.";
+        return TextOf(first) == TextOf(second)
+            ? $"{both} {Plural} in {share}."
+            : $"{first.Label} {Verb} in {share}, and {second.Label} in {TextOf(second)}.";
     }
 
     /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
@@ -77,7 +79,7 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
     {
         var scenarios = Math.Min(Findings.Scenarios, WorkBudget.Scenarios);
         var (low, high) = (ShareOf(better), ShareOf(worse));
-        if (Column == TableMeasure.LostWrites)
+        if (IsOfLosses)
         {
             // A rare loss matters too, so losses are weighed as in a verdict.
             return high > low && VersionMeasure.Compare(Findings, Measure.Lost, better, worse).Weight > Weight.None;

@@ -10,9 +10,6 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The first sentences of an answer. Each names the versions that it is about.</summary>
 internal static class Headline
 {
-    private const double _leastSharedHarm = 0.05;
-
-
     /// <summary>Null unless the sweep is too small, or its trials too short, to advise anything.</summary>
     internal static string? IfUntrustworthy(SweepFindings findings)
     {
@@ -31,19 +28,19 @@ internal static class Headline
         return isCutOff ? $"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep." : null;
     }
 
-    /// <summary>The worst harm in which the two versions differ, and how often they catch up.</summary>
+    /// <summary>A sentence for each of <see cref="HeadlinePair.Named"/>, unless there is nothing to compare.</summary>
     internal static List<string> Of(SweepFindings findings, HeadlinePair? pair)
     {
         var all = VerdictText.Either(findings.Versions.Select(version => version.Label));
         var totals = findings.Versions.ConvertAll(findings.TotalsOf);
-        var (harms, rebuilds) = (Harm.In(findings), Harm.Rebuilds(findings));
-        var differsInSafety = pair?.Harm?.Measure == harms[0].Measure;
-        if (!differsInSafety && totals.TrueForAll(one => one.CountOf(OutcomeKind.NotRecovered) == one.TrialCount))
+        var harms = Harm.In(findings);
+        var namesLosses = pair is null ? harms[0].ShareOf(findings.Versions[0]) > 0 : pair.Named(findings)[0].IsOfLosses;
+        if (!namesLosses && totals.TrueForAll(one => one.CountOf(OutcomeKind.NotRecovered) == one.TrialCount))
         {
             return [$"No replica recovers under {all}."];
         }
 
-        if (!differsInSafety && findings.Versions.TrueForAll(findings.IsCalm))
+        if (!namesLosses && findings.Versions.TrueForAll(findings.IsCalm))
         {
             return [$"No replica falls behind under {all}."];
         }
@@ -53,23 +50,14 @@ internal static class Headline
             return [OfOneVersion(findings, findings.Versions[0], harms)];
         }
 
-        // What tells the two apart comes first. A severe harm that they share is named too.
-        var shared = Array.Find(harms[..^1], harm => harm.ShareOf(pair.Subject) >= _leastSharedHarm);
-        Harm?[] named = pair.Harm?.Column == rebuilds.Column ? [rebuilds, shared] : [pair.Harm ?? shared, rebuilds];
-        return [.. named.OfType<Harm>().Select((harm, place) => harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0))];
+        return [.. pair.Named(findings).Select((harm, place) => harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0))];
     }
 
     /// <summary>How often it catches up, and its worst other harm.</summary>
     private static string OfOneVersion(SweepFindings findings, ProtocolVersion version, Harm[] harms)
     {
-        var noun = $"{findings.Noun}s";
-        var catchesUp = $"{version.Label} {harms[^1].Verb} in {harms[^1].TextOf(version)} of {noun}";
+        var catchesUp = $"{version.Label} {harms[^1].Verb} in {harms[^1].TextOf(version)} of {findings.Noun}s";
         var worst = Array.Find(harms[..^1], harm => harm.ShareOf(version) > 0);
-        if (worst?.Column == harms[0].Column && findings.LossesOfV15 is { IsOfSafetyTest: false } losses)
-        {
-            return $"{losses.Say(noun)} {catchesUp}.";
-        }
-
         return worst is null ? $"{catchesUp}." : $"{catchesUp}, and {worst.Verb} in {worst.TextOf(version)}.";
     }
 }

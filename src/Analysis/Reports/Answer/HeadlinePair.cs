@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Steps;
 
 namespace WalSweep.Analysis.Reports;
@@ -9,6 +10,9 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Plan">The steps that the report shows; null if a program defines one of the two versions.</param>
 internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Rival, Harm? Harm, StepPlan? Plan)
 {
+    /// <summary>V1.5 patched is shown if it makes up this share of a difference.</summary>
+    private const double _leastPatchedShare = 0.5;
+
     /// <summary>Compares the best V2 with the best V1.5 if the verdict has both, and otherwise its choice with the rivals.</summary>
     internal static HeadlinePair Find(SweepFindings findings, VersionVerdict verdict)
     {
@@ -22,6 +26,36 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
 
         var runnerUp = verdict.RunnerUp;
         return FindWorstGap(findings, verdict.Choice, usualRival: runnerUp, rivals: [.. verdict.Rivals.Union([runnerUp])]);
+    }
+
+    /// <summary>
+    /// The headline's harms: what tells the two apart, the subject's own worst harm, and rebuilds. Lost writes always come first.
+    /// </summary>
+    internal List<Harm> Named(SweepFindings findings)
+    {
+        var harms = Harm.In(findings);
+        var own = Array.Find(harms[..^1], harm => Harm.IsNotable(harm.Measure, harm.ShareOf(Subject)));
+        Harm?[] named = [Harm, own, harms[^1]];
+        return [.. named.OfType<Harm>().DistinctBy(harm => harm.Column).OrderByDescending(harm => harm.IsOfLosses)];
+    }
+
+    /// <summary>The row of V1.5 patched, if it makes up half of a clear difference that the headline names. Otherwise null.</summary>
+    internal DecidingRow? PatchWorthShowing(SweepFindings findings)
+    {
+        var patched = findings.Deciding?.Rows.Find(row => row.Kind == RowRole.Reference);
+        if (patched is null || Rival.Origin != ProtocolVersion.V15)
+        {
+            return null;
+        }
+
+        bool IsMadeUp(Harm harm)
+        {
+            var difference = harm.ShareOf(Rival) - harm.ShareOf(Subject);
+            var ofPatch = harm.ShareOf(Rival) - patched.Result[harm.Measure];
+            return ofPatch / difference >= _leastPatchedShare;
+        }
+
+        return Named(findings).Exists(harm => harm.Separates(Subject, Rival) && IsMadeUp(harm)) ? patched : null;
     }
 
     /// <summary>

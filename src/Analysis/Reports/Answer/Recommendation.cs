@@ -3,11 +3,12 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>A design to build, and why. The table has its row, so the sentence needs no numbers.</summary>
+/// <summary>A design to build, why, and what it costs.</summary>
 internal sealed record Recommendation(ProtocolVersion Design, string Text)
 {
     /// <summary>The verdict's choice, or else V2 recommended. Null unless one is safer or clearly better here, and does no harm.</summary>
@@ -69,7 +70,7 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
             : null;
     }
 
-    /// <summary>A setting is cheaper than a new design, so "better" means better than the advice.</summary>
+    /// <summary>A setting is cheaper than a new design, so its gains and costs are those against the tuned version.</summary>
     private static Recommendation? Compare(SweepFindings findings, ProtocolVersion design, ProtocolVersion today)
     {
         var deciding = findings.Deciding!;
@@ -78,9 +79,9 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
             return null;
         }
 
-        var tuned = today.Equals(deciding.Advised) && deciding.Advice is { Kind: RowRole.Settings } advice ? advice.Result : asConfigured;
+        var tuned = deciding.Tuned(today);
         var isSafer = Promises.In(Promises.OfSafety).Any(promise => findings.Keeps(today, promise) is Kept.No or Kept.UnlessDiskDies);
-        var isBetter = RowRules.Helps(result, tuned) && !RowRules.DoesHarm(result, tuned);
+        var isBetter = RowRules.Helps(result, tuned.Result) && !RowRules.DoesHarm(result, tuned.Result);
         var doesHarm = RowRules.Harms[..^1].Any(harm => RowRules.IsWorse(result, asConfigured, harm));
         if (doesHarm || !(isSafer || isBetter))
         {
@@ -93,8 +94,23 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
             (true, false) => $"safer than {today.Label}",
             _ => $"clearly better than {today.Label} here",
         };
-        var rebuildsMore = RowRules.IsWorse(result, asConfigured, TrialMeasures.NoRebuild) ? " It rebuilds more often." : "";
-        var cost = RowRules.IsWorse(result, asConfigured, RowRules.Time) ? " It recovers more slowly." : rebuildsMore;
-        return new(design, $"To change the design: build {design.Label}, which is {reason}.{cost}");
+        var rebuildsMore = RowRules.IsWorse(result, tuned.Result, TrialMeasures.NoRebuild) ? " It rebuilds more often." : "";
+        var cost = RowRules.IsWorse(result, tuned.Result, RowRules.Time) ? " Its slowest recoveries take longer." : rebuildsMore;
+        var numbers = SayTimeAndWal(result, tuned.Result, deciding.NameOf(tuned));
+        return new(design, $"To change the design: build {design.Label}, which is {reason}.{cost}{numbers}");
+    }
+
+    /// <summary>Empty if the two read the same, or if one has no recovery to time.</summary>
+    private static string SayTimeAndWal(ExperimentResult design, ExperimentResult tuned, string nameOfTuned)
+    {
+        static (string Time, string Wal) TextsOf(ExperimentResult result) =>
+            (Measure.Mean.Text(result[Measure.Mean]), TableMeasure.PeakWal.TextIn(result));
+
+        var own = TextsOf(design);
+        var other = TextsOf(tuned);
+        var areTimed = double.IsFinite(design[Measure.Mean]) && double.IsFinite(tuned[Measure.Mean]);
+        return areTimed && own != other
+            ? $" It recovers in a mean of {own.Time} with up to {own.Wal} of WAL; {nameOfTuned} takes {other.Time} and {other.Wal}."
+            : "";
     }
 }

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 
@@ -14,6 +13,8 @@ internal sealed class SweepAnswer
     /// <summary>With the lines that a run prints around them, they fit a terminal of 24.</summary>
     private const int _mostLines = 19;
 
+    private const string _aboutPatch = "V1.5 patched has a safe failover, streaming, and no timer on its WAL.";
+
     private readonly SweepFindings _findings;
     private readonly bool _isTrustworthy;
 
@@ -26,12 +27,6 @@ internal sealed class SweepAnswer
         var verdict = VersionVerdict.For(findings);
         var pair = verdict is null ? null : HeadlinePair.Find(findings, verdict);
         Sentences = [.. Present(distrust), .. Headline.Of(findings, pair)];
-        if (findings.LossesOfV15 is { IsOfSafetyTest: false } losses && !string.Concat(Sentences).Contains(LossesOfV15.Gates))
-        {
-            // The table has our share, so the share as built must come before it.
-            Sentences.Add(losses.Say($"{findings.Noun}s"));
-        }
-
         Pair = _isTrustworthy ? pair : null;
         Verdict = _isTrustworthy ? verdict : null;
         ToBuild = _isTrustworthy ? Recommendation.ToBuild(findings, verdict, pair) : null;
@@ -120,10 +115,13 @@ internal sealed class SweepAnswer
             return [.. above, "", .. AnswerTable.Lines(Measures, width, isTerminal), "", .. below];
         }
 
+        var patched = Pair?.PatchWorthShowing(_findings);
         List<string> With(int furtherChanges)
         {
-            var rows = DecidingSection.MainRows(deciding, furtherChanges);
-            var legend = rows.Exists(row => deciding.WorseIn(row).Any()) ? DecidingSection.AboutWorse : "";
+            var main = DecidingSection.MainRows(deciding, furtherChanges);
+            var rows = deciding.Rows.FindAll(row => row == patched || main.Contains(row));
+            var aboutWorse = rows.Exists(row => deciding.WorseIn(row).Any()) ? DecidingSection.AboutWorse : null;
+            var legend = string.Join(' ', Present(aboutWorse, patched is null ? null : _aboutPatch));
             return [.. above, "", .. DecidingSection.Lines(deciding, rows, width, isTerminal), .. Wrap(legend), .. below];
         }
 

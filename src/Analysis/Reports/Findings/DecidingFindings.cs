@@ -21,6 +21,21 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
     /// <summary>The version as configured; null if the table lacks it.</summary>
     internal ExperimentResult? ResultOf(ProtocolVersion version) => Rows.Find(row => row.Version.Equals(version))?.Result;
 
+    /// <summary>What a new design must beat: the version with its best settings, on the same hardware.</summary>
+    internal DecidingRow Tuned(ProtocolVersion version)
+    {
+        var rows = Rows.FindAll(row => row.Version.Equals(version));
+        return DecidingStudy.BestOf(rows, RowRole.Settings) ?? rows[0];
+    }
+
+    /// <summary>The name of a <see cref="Tuned"/> row in a sentence, such as "V2 as advised".</summary>
+    internal string NameOf(DecidingRow tuned) => tuned switch
+    {
+        { Changes: [] } => tuned.Version.Label,
+        _ when tuned == Advice => $"{tuned.Version.Label} as advised",
+        _ => $"{tuned.Version.Label} with its best settings",
+    };
+
     /// <summary>The numbers that are worse than those of the row's version as configured.</summary>
     internal IEnumerable<TableMeasure> WorseIn(DecidingRow row) => TableMeasure.OfAnswer
         .Where(measure => measure != TableMeasure.PeakWal && RowRules.IsWorse(row.Result, ResultOf(row.Version)!, measure.Counted));

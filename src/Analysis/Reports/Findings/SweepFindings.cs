@@ -42,11 +42,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The answer's table. Null if this program cannot simulate one of the versions.</summary>
     internal DecidingFindings? Deciding { get; set; }
 
-    /// <summary>Null unless the sweep has V1.5, and that loses writes if the primary fails.</summary>
-    internal LossesOfV15? LossesOfV15 { get; set; }
-
-    /// <summary>For every section that has V1.5's share of lost writes. Empty if it loses none.</summary>
-    internal string[] CaveatOnV15 => LossesOfV15 is null ? [] : [LossesOfV15.Caveat];
+    /// <summary>V1.5 with a lag limit on <see cref="ForLosses"/>, for the slide of lost writes. Null unless V1.5 loses some.</summary>
+    internal ExperimentResult? WithLagLimit { get; set; }
 
     /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
     internal ScenarioSet ForLosses { get; set; } = null!;

@@ -32,7 +32,7 @@ internal static class VariantText
                 : $"{variant.Label} is V2 with four rules changed. This sweep lacks the fifth, rebuild_retries.";
         }
 
-        if (variant.Equals(Variant.V15AsBuilt) && Design.Of(variant) == Design.Of(Variant.V15AsBuilt))
+        if (variant.Equals(Variant.V15WithLagLimit) && Design.Of(variant) == Design.Of(Variant.V15WithLagLimit))
         {
             return $"{variant.Label} also stops a primary whose lease has run out, and promotes no replica that lags far.";
         }

@@ -53,7 +53,6 @@ internal static class OutcomeSection
             [
                 findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table." : "The whole sweep.",
                 "\"Catches up\" is about a scenario's first recovery. The table's \"no rebuild\" covers its later outages too.",
-                .. findings.CaveatOnV15,
             ],
             Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
         };

@@ -3,14 +3,19 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The slide on lost writes: a bar for each version, and one for V1.5 as SeaweedFS built it.</summary>
+/// <summary>The slide on lost writes: a bar for each version, and one for V1.5 with a lag limit.</summary>
 internal static class LossSection
 {
     internal const string Id = "losses";
+
+    private const string _aboutLagLimit = "V1.5 with a lag limit is SeaweedFS's failover of 28 March 2026. It also has a lease, and "
+        + "promotes no replica that lags far. SeaweedFS dropped that limit for a dead primary on 2 April.";
 
     /// <summary>Null if no version loses a write.</summary>
     internal static ReportSection? Of(SweepFindings findings)
@@ -25,7 +30,7 @@ internal static class LossSection
             return null;
         }
 
-        var picture = new HarmBars("loses acknowledged writes", [.. versions.SelectMany(version => BarsOf(findings, version))]);
+        var picture = new HarmBars("loses acknowledged writes", BarsOf(findings, versions));
         var slide = new DeckSlide("lost-writes", TitleOf(findings, versions), picture, LineOf(findings)) { FigureName = Id };
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -33,7 +38,7 @@ internal static class LossSection
             Remarks =
             [
                 $"{DisplayText.Capital(findings.ForLosses.Name)}, under {VersionMeasure.ModesText(findings)}.",
-                .. findings.CaveatOnV15,
+                .. findings.WithLagLimit is null ? Array.Empty<string>() : [_aboutLagLimit],
                 "\"None\" covers only these scenarios. \"Is it safe?\" below searches for worse faults, and shows how a write is lost.",
             ],
             Commands = [commands.Of("Try every sequence of up to four steps", "check", commands.Lock, "--out", commands.Beside("found"))],
@@ -44,38 +49,32 @@ internal static class LossSection
         ? findings.Deciding?.ResultOf(version)?[TrialMeasures.Lost] ?? VersionMeasure.Of(findings, Measure.Lost, version).Value
         : VersionMeasure.Of(findings, Measure.LostInTest, version).Value;
 
-    private static HarmBar[] BarsOf(SweepFindings findings, ProtocolVersion version)
+    private static string ShareText(double share) => TableMeasure.LostWrites.Format(share);
+
+    private static List<HarmBar> BarsOf(SweepFindings findings, List<ProtocolVersion> versions)
     {
-        var share = ShareOf(findings, version);
-        if (version != ProtocolVersion.V15 || findings.LossesOfV15 is not { } losses)
+        static HarmBar BarOf(ProtocolVersion version, double share) => new(version.Label, share, ShareText(share));
+
+        var bars = versions.ConvertAll(version => BarOf(version, ShareOf(findings, version)));
+        var hasOwnBar = versions.Exists(version => version.IsBuiltIn && Design.Of(version) == Design.Of(Variant.V15WithLagLimit));
+        if (findings.WithLagLimit is { } result && !hasOwnBar)
         {
-            return [new(version.Label, share, LossesOfV15.ShareText(share))];
+            bars.Insert(versions.IndexOf(ProtocolVersion.V15) + 1, BarOf(Variant.V15WithLagLimit, result[TrialMeasures.Lost]));
         }
 
-        return
-        [
-            new("V1.5 without its lag limit", share, LossesOfV15.ShareText(share)),
-            new("V1.5 as built", losses.AsBuilt, LossesOfV15.ShareText(losses.AsBuilt)),
-        ];
+        return bars;
     }
 
     private static string TitleOf(SweepFindings findings, List<ProtocolVersion> versions)
     {
         var (main, all) = (findings.MainVersion, findings.SafetyTest is null ? $"of {findings.Noun}s" : "of failovers");
-        string Share(ProtocolVersion version) => LossesOfV15.ShareText(ShareOf(findings, version));
+        string Share(ProtocolVersion version) => ShareText(ShareOf(findings, version));
         var losers = versions.FindAll(version => version != main && ShareOf(findings, version) > 0);
         var rival = losers.Find(version => version == ProtocolVersion.V15) ?? losers.MaxBy(version => ShareOf(findings, version));
-        var ofRival = (rival, findings.LossesOfV15) switch
+        if (rival is null || main == ProtocolVersion.V15)
         {
-            (_, { AsBuilt: > 0 } losses) => $"V1.5 as built loses writes in {LossesOfV15.ShareText(losses.AsBuilt)} {all}",
-            (_, { WithoutGates: > 0 } losses) =>
-                $"Without its lag limit, V1.5 loses writes in {LossesOfV15.ShareText(losses.WithoutGates)} {all}",
-            ({ } other, _) => $"{other.Label} loses writes in {Share(other)} {all}",
-            _ => null,
-        };
-        if (ofRival is null || main == ProtocolVersion.V15)
-        {
-            return ofRival ?? $"{main.Label} loses writes in {Share(main)} {all}";
+            var named = ShareOf(findings, main) > 0 ? main : rival!;
+            return $"{named.Label} loses writes in {Share(named)} {all}";
         }
 
         var ofMain = findings.Keeps(main, Promise.Lost) switch
@@ -86,7 +85,7 @@ internal static class LossSection
             Kept.Yes => "loses none",
             _ => "loses none here",
         };
-        return $"{ofRival}; {main.Label} {ofMain}";
+        return $"{rival.Label} loses writes in {Share(rival)} {all}; {main.Label} {ofMain}";
     }
 
     private static string LineOf(SweepFindings findings)
@@ -94,8 +93,7 @@ internal static class LossSection
         var main = findings.MainVersion;
         var scenarios = findings switch
         {
-            { LossesOfV15: { NeverResumeAsBuilt: > 0 } losses } =>
-                $"As built, V1.5 never resumes writes in {LossesOfV15.ShareText(losses.NeverResumeAsBuilt)}.",
+            { WithLagLimit: { } result } => SayLagLimit(result),
             { SafetyTest: null } => "The primary fails in this sweep.",
             _ => "Outages in which the primary fails too.",
         };
@@ -103,9 +101,18 @@ internal static class LossSection
         {
             [Durability.BestEffort] => " Under best effort, every version can lose writes.",
             _ when VersionMeasure.LeavesOutBestEffort(findings) => " Best effort, which promises nothing, is left out.",
+            _ when findings.WithLagLimit is not null => "",
             _ when main == ProtocolVersion.V2 && ShareOf(findings, main) == 0 => " V2 waits for a replica that has the writes.",
             _ => "",
         };
         return scenarios + remark;
+    }
+
+    /// <summary>A version that promotes nobody loses nothing, so the bar comes with its cost, on the same scenarios.</summary>
+    private static string SayLagLimit(ExperimentResult result)
+    {
+        var neverResume = (double)result.CountOf(TrialMeasures.NeverResumes).Count / result.CountOf(TrialMeasures.Lost).Trials;
+        var cost = neverResume > 0 ? $" With it, writes never resume in {ShareText(neverResume)}." : "";
+        return $"SeaweedFS dropped the lag limit on 2 April 2026.{cost}";
     }
 }

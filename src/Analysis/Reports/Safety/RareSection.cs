@@ -32,7 +32,7 @@ internal static class RareSection
         var finding = rare.Featured is { } featured ? Finding(featured, rare.Lines) : "No failure here is rarer than 1 in 1,000.";
         var replayable = found.Where(line => line.Version.IsBuiltIn && line.Cases.Worst is not null).OrderBy(line => !line.IsRare);
         List<string> paragraphs = isCounted ? [finding] : rare.Featured is null ? [_notCounted] : [finding, _notCounted];
-        List<string> remarks = [.. Remarks(findings, rare), .. findings.CaveatOnV15];
+        List<string> remarks = [.. Remarks(findings, rare)];
         return new(Id, "Rare failures")
         {
             Paragraphs = paragraphs,

@@ -49,7 +49,6 @@ internal static class SafetySection
                     select (mode, version.Item, findings.Counts.TotalsOf(version.Index));
         return new ReportSection(Id, "What is lost with a primary")
         {
-            Paragraphs = findings.CaveatOnV15,
             Tables = [columns.Of(Id, "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name)],
         };
     }

@@ -25,7 +25,7 @@ internal static class SafetyTestSection
         }
 
         var file = ReportConfig.Of(Id, test.Config);
-        return section with { Paragraphs = findings.CaveatOnV15, Tables = [Table(test)], Configs = file is null ? [] : [file] };
+        return section with { Tables = [Table(test)], Configs = file is null ? [] : [file] };
     }
 
     private static ReportTable Table(SafetyTest test)

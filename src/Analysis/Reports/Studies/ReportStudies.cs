@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Advice;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
@@ -11,6 +10,7 @@ using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -66,7 +66,11 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     internal void Promises()
     {
         findings.Safety = new SafetyStudy(findings, _runner).Run();
-        findings.LossesOfV15 = findings.Versions.Contains(ProtocolVersion.V15) ? LossesOfV15.Simulate(findings.ForLosses, _runner) : null;
+        var hasV15 = findings.Versions.Contains(ProtocolVersion.V15);
+        if (hasV15 && _runner.Run(ProtocolVersion.V15, findings.ForLosses)[TrialMeasures.Lost] > 0)
+        {
+            findings.WithLagLimit = _runner.Run(Variant.V15WithLagLimit, findings.ForLosses);
+        }
     }
 
     internal void Maps() => findings.RegionSample = RegionSample.Simulate(_done, findings.MainVersion, _saved, stop);
@@ -92,8 +96,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
             var after = findings.Choices?.Version == plan.To ? findings.Choices.Steps() : [];
             var table = StepTable.Simulate(plan, findings.First, findings.Failovers, _runner, before, after);
             var headline = answer.Pair.Harm is { } harm ? (harm.IsOfCatchups ? Measure.CaughtUp : harm.Measure) : null;
-            var ofV15 = plan.From == ProtocolVersion.V15 ? LossesOfV15.Simulate(findings.Failovers, _runner) : null;
-            findings.Steps = new(table, headline) { LossesOfV15 = ofV15 };
+            findings.Steps = new(table, headline);
         }
     }
 

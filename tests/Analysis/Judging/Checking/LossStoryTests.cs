@@ -104,13 +104,11 @@ public sealed class LossStoryTests
         var test = new ScenarioSet(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")), 20_000).WithFailingPrimary();
         var story = new CommonLoss(test, _v15, [_v1, _v15, _v2], new(default, new())).Find([Durability.SyncQuorum])!;
         Assert.Equal((691, 691), (story.Counts!.Losses, story.Counts.Avoided));
-        MessageAssert.InOrder(
-            story.Caption, "If the primary fails during an outage, V1.5 as SeaweedFS built it loses writes in 0.5 % of 20,000 scenarios",
-            "Without its lag limit and lease, it loses writes in 3.5 %");
+        MessageAssert.Fits("If the primary fails during an outage, V1.5 loses writes in 3.5 % of 20,000 scenarios.", story.Caption);
         Assert.Equal("V2 avoids all of these losses, and its promotion rule alone avoids most.", story.Remedy);
         Assert.Equal([1, 2, 0], story.Sequence.Steps.Where(step => step.Kind is FaultKind.LinkDown or FaultKind.Crash)
             .Select(step => step.Node));
-        MessageAssert.Names(story.Setting, "In the sweep itself, no primary fails", "no limit on lag");
+        MessageAssert.Names(story.Setting, "In the sweep itself, no primary fails");
         Assert.Equal((true, 0), (story.Loser.LostWrites > 0, story.Rival!.LostWrites));
         Assert.Equal("No replica is promoted, so writes wait for node 0.", story.Rival.Reason());
     }
@@ -124,7 +122,7 @@ public sealed class LossStoryTests
             """);
         var story = new CommonLoss(new(config, (int)config.Count), _v15, [_v15], new(default)).Find([Durability.BestEffort])!;
         Assert.Equal(FaultKind.Crash, story.Sequence.Steps[0].Kind);
-        MessageAssert.Fits("V1.5 as SeaweedFS built it loses writes in … of 10 scenarios. Without …", story.Caption);
+        MessageAssert.Fits("V1.5 loses writes in … of 10 scenarios.", story.Caption);
     }
 
     /// <summary>V2 keeps the pictured writes. But under best_effort, most crashes lose writes under any version.</summary>
@@ -148,13 +146,9 @@ public sealed class LossStoryTests
 
         var losses = LossesOf(_v15);
         var avoided = losses.Except(LossesOf(_v2)).Count();
-        var asBuilt = NumberText.Percent((double)LossesOf(Variant.V15AsBuilt).Count / Scenarios);
         MessageAssert.Names(story.Title, $"V2 avoids only {NumberText.Percent((double)avoided / losses.Count)} of V1.5's losses");
-        MessageAssert.InOrder(story.Caption, $"as SeaweedFS built it loses writes in {asBuilt}", "writes never resume");
+        MessageAssert.Names(story.Caption, $"V1.5 loses writes in {NumberText.RarePercent((double)losses.Count / Scenarios)}");
         MessageAssert.Names(story.Remedy, $"V2 avoids {avoided} of V1.5's {losses.Count} losses.");
-
-        // SeaweedFS's V1.5 keeps the pictured writes because of its lease, not because of its limit on lag.
-        Assert.DoesNotContain("limit on lag", story.Setting, StringComparison.Ordinal);
     }
 
     [Fact]

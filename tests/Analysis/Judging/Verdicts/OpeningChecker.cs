@@ -91,10 +91,9 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             yield break;
         }
 
-        var plain = Regex.Replace(Answer, @"V1\.5 as SeaweedFS built it .*? Without its lag limit and lease, it", "V1.5");
         var differing = $"^(?<label>.+?) {_verb} in {_share}, and (?<label>.+?) in {_share}$";
         var alike = $"^(?:(?<label>.+?) and (?<label>.+?) both|Both) {_verb} in {_share}$";
-        var sentences = plain.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)
+        var sentences = Answer.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)
             .Select(sentence => Regex.Match(sentence, $"{differing}|{alike}")).Where(sentence => sentence.Success).ToList();
         var labels = sentences.SelectMany(sentence => sentence.Groups["label"].Captures).Select(label => label.Value).Distinct().ToList();
         if (labels.ConvertAll(Named) is not [{ } first, { } second])
@@ -108,6 +107,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         yield return (verbs.Exists(IsOfCatchups), "the headline lacks the catch-up shares");
         var differInHarm = IsFarWorse(first, second) || IsFarWorse(second, first);
         yield return (!IsOfCatchups(verbs[0]) || !differInHarm, "the headline leaves out a harm");
+        var bothLose = ShareOf(first, "loses writes") > 0 && ShareOf(second, "loses writes") > 0;
+        yield return (!bothLose || Regex.IsMatch(verbs[0], _loses), "the headline does not begin with the lost writes");
         foreach (var (sentence, verb) in sentences.Zip(verbs))
         {
             var named = sentence.Groups["label"].Captures.Select(label => label.Value).ToList() is [_, _] own ? own : labels;
@@ -175,10 +176,6 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         },
         "one_primary" => text == recount.AnswerOn(Promise.TwoPrimaries) && (text != "yes" || !recount.LacksLease),
         "finds_primary" => text == recount.AnswerOn(Promise.NoPrimary),
-
-        // AsBuiltTests holds that share against a sweep of its own.
-        "test_losses" when text.Contains("as built", StringComparison.Ordinal) =>
-            recount.Label == "V1.5" && recount.Measures[name].Value > 0,
         "test_losses" when text.StartsWith("none in ", StringComparison.Ordinal) =>
             recount.Measures[name].Value == 0 && text == FormattableString.Invariant($"none in {recount.Tested:#,0}"),
         _ when text is "cut off" or "not tested" => !double.IsFinite(recount.Measures[name].Value) || recount.OftenEnds("event_budget"),

@@ -20,14 +20,14 @@ public sealed class UnseenDefaultsTests
             "Two defaults decide this table: V1.5 drops WAL after 5\u00a0min, and V2 ends a replay after 5\u00a0min.",
             "To lift them, add --set parameters.retention_time=none --set parameters.reservation_ttl=none",
         ],
-        OnSettings(Compare("retention_bytes=8GiB,64GiB", _longOutage)).SelectMany(notice => notice.Lines));
+        Compare("retention_bytes=8GiB,64GiB", _longOutage).Defaults.SelectMany(notice => notice.Lines));
 
     [Fact]
     public void Only_defaults_that_matter_are_named()
     {
         var ofV2 = Compare("retention_bytes=8GiB,64GiB", [.. _longOutage, "parameters.wal_capacity_bytes=1TiB", "protocols=['v2']"]);
         Assert.Equal(["--set", "parameters.reservation_ttl=none"], Assert.Single(ofV2.Defaults).Options);
-        Assert.Empty(OnSettings(Compare("catchup_rate=5k/s,9k/s", "weather.outage=3s")));
+        Assert.Empty(Compare("catchup_rate=5k/s,9k/s", "weather.outage=3s").Defaults);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class UnseenDefaultsTests
                 "A default decides this table: V1.5 drops WAL after 5\u00a0min.",
                 "To lift both versions' timers, add --set parameters.retention_time=none --set parameters.reservation_ttl=none",
             ],
-            Assert.Single(OnSettings(comparison)).Lines);
+            Assert.Single(comparison.Defaults).Lines);
         MessageAssert.Names(ComparisonPage.Write(comparison, slideSvg: null), "run the sweep with --set parameters.retention_time=none");
     }
 
@@ -240,9 +240,6 @@ public sealed class UnseenDefaultsTests
         string InFolder(string word) => word.StartsWith("results", StringComparison.Ordinal) ? folder[word] : word;
         Assert.All(commands, words => TestCli.Expect(ExitCode.Done, [.. words.Select(InFolder)]));
     }
-
-    private static IEnumerable<DefaultNotice> OnSettings(ValueComparison comparison) =>
-        comparison.Defaults.Where(notice => !IsAboutV15AsBuilt(notice));
 
     private static List<string[]> CommandsIn(string text) =>
     [

@@ -16,19 +16,12 @@ public sealed class ValueComparisonTests
     internal const string Held = "parameters.rebuild_tail=held";
 
     [Fact]
-    public void The_losses_of_V1_5_as_built_precede_the_table_and_equal_those_of_its_own_rows()
+    public void V1_5_has_one_share_of_lost_writes_for_each_value()
     {
-        const string Keys = "durability=sync_quorum,best_effort";
-        string[] cluster = ["weather.correlated_probability=1", "parameters.latency=9ms"];
-        var comparison = Compare(Keys, cluster);
-        var shares = Compare(Keys, [.. cluster, "protocols=['v1_5_built']"]).Rows.Select(row => row[TableMeasure.LostWrites]).Order();
+        var comparison = Compare("durability=sync_quorum,best_effort", "weather.correlated_probability=1", "parameters.latency=9ms");
 
-        Assert.All(shares, share => Assert.InRange(share, 0.001, 1));
-        MessageAssert.InOrder(
-            ComparisonPage.Write(comparison, slideSvg: null),
-            $"As SeaweedFS built it, V1.5 loses writes in {string.Join(" to ", shares.Select(TableMeasure.LostWrites.Format))}, and",
-            "never resume", "without its lag limit and lease", "<table");
-        Assert.DoesNotContain(Compare(Keys, [.. cluster, "protocols=['v2']"]).Defaults, IsAboutV15AsBuilt);
+        Assert.All(comparison.Rows.Where(row => row.Version == ProtocolVersion.V15), row => Assert.True(row[TableMeasure.LostWrites] > 0));
+        Assert.DoesNotMatch("built|lag limit", ComparisonPage.Write(comparison, slideSvg: null).Replace("rebuilt", ""));
     }
 
     [Fact]
@@ -176,8 +169,6 @@ public sealed class ValueComparisonTests
         var sweep = Changed(settings);
         return ValueComparison.Run(sweep, ComparisonReader.Read(sweep, words.Split(' '))!, sweep.Count, new(default), default);
     }
-
-    internal static bool IsAboutV15AsBuilt(DefaultNotice notice) => notice.Text.Contains("SeaweedFS built", StringComparison.Ordinal);
 
     internal static string CsvOf(ValueComparison comparison) =>
         Encoding.UTF8.GetString(OutputFile.BytesOf(comparison.ForFile.WriteCsv));

@@ -222,9 +222,6 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         // The answer's table has the write stalls.
         var answer = StoredRows.OfCsv(File.ReadAllText(folder["out/report/deciding.csv"])).FindAll(line => line["change"] == "");
         double Share(int version, string column) => answer.Single(line => line["protocol"] == keys[version - 1].Value).Number(column);
-        string asBuilt = Regex.Match(WebUtility.HtmlDecode(report), @"built it(?:, V1\.5)? loses writes in ([\d.]+\s%)").Groups[1].Value;
-        MessageAssert.InOrder(
-            await page.InnerTextAsync("#lost"), "As SeaweedFS built it", "never resumes", "Without its lag limit and lease");
 
         // Neither table has times over all scenarios, so these come from the stored counts.
         var (sweep, counted) =
@@ -238,7 +235,6 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
             "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),
             "not recovered" => NumberText.Percent(Count(version, "not_recovered") / 3000),
             "write stall" => NumberText.Percent(Share(version, "no_writes_over_a_minute")),
-            "· lost" when keys[version - 1].Value == "v1_5" => $"{asBuilt} as built",
             "· lost" when config == "failover" => VersionMeasure.Cell(findings, Measure.Lost, findings.Versions[version - 1]).Text,
             _ => rows.First(row => row[0].StartsWith(name, StringComparison.OrdinalIgnoreCase))[version],
         };

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
@@ -26,11 +25,6 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
     /// <summary>A title credits a step that makes more than this share of the difference.</summary>
     private const double _mainStepShare = 0.5;
 
-    /// <summary>
-    /// Null unless the chart has V1.5's lost writes. A title has no room for its share as built, so it names another gain.
-    /// </summary>
-    internal LossesOfV15? LossesOfV15 { get; init; }
-
     /// <summary>The first clear difference between the two versions, and the step behind it. It quotes no design in between.</summary>
     internal string Title => MainFinding is { } finding
         ? Describe(finding)
@@ -41,8 +35,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         get
         {
             var starred = Table.HasSafetyTest ? $"If {SafetyTest.Fault}" : "Only scenarios with a failover";
-            var guide = HasFootnote ? $"{Guide} *\u00a0{starred}." : Guide;
-            return LossesOfV15 is null ? guide : $"{guide} {LossesOfV15.Caveat}";
+            return HasFootnote ? $"{Guide} *\u00a0{starred}." : Guide;
         }
     }
 
@@ -94,8 +87,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             var (older, newer) = (Table.Start, Table.PlannedRows[^1]);
             var differing = Columns.Where(column => StepTable.ClearChange(older.Results, newer.Results, column.Measure) != 0);
             var findings = differing.Select(column => new Finding(column, older[column.Measure], newer[column.Measure]));
-            bool NeedsCaveat(Finding finding) => LossesOfV15 is not null && finding.Column.Measure == TrialMeasures.Lost;
-            return findings.OrderBy(NeedsCaveat).ThenBy(finding => !finding.IsLarge).FirstOrDefault();
+            return findings.OrderBy(finding => !finding.IsLarge).FirstOrDefault();
         }
     }
 

@@ -70,7 +70,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
         await page.Keyboard.PressAsync("Escape");
         Assert.Equal(0, await page.Locator(".card, .point").CountAsync());
 
-        // V1.5 and V1.5 as built share a panel, which goes only when both are switched off.
+        // V1.5 and V1.5 with a lag limit share a panel, which goes only when both are switched off.
         var panels = await frames.CountAsync();
         await page.Locator("input[name=version][value=v1_5]").UncheckAsync();
         Assert.Equal(panels, await frames.CountAsync());
