@@ -147,6 +147,23 @@ public sealed class FailOnTests : IDisposable
         Assert.Equal(printed, At("60d"));
     }
 
+    /// <summary>The replay takes 20 s or more. The changed blocks take under a second, and V1.5 copies them by accident.</summary>
+    [Theory]
+    [InlineData("v2")]
+    [InlineData("v1_5")]
+    public void A_copy_that_is_clearly_faster_than_the_replay_is_no_harm(string version)
+    {
+        string With(string settings) => $"'of': '{version}', 'parameters': {{ 'catchup_rate': '4k/s'{settings} }}";
+        var diff = DiffOfTwo(_outages, With(""), With(", 'retention_bytes': '8MiB', 'changed_fraction': 0.3, 'rebuild_tail': 'shared'"));
+
+        var (printed, _) = Expect(ExitCode.Done, [.. diff, "--fail-on", "any", "--csv", _folder["list.csv"]]);
+        MessageAssert.InOrder(printed, "0 got worse, 50 better", "recovers clearly sooner", "rebuilt");
+        Assert.All(File.ReadLines(_folder["list.csv"]).Skip(1), line => MessageAssert.InOrder(line, "caught_up", ",rebuilt", ",better,"));
+
+        var (reversed, _) = Expect(ExitCode.Unequal, "diff", diff[2], diff[1], "new", "new", "--fail-on", "slower_recovery");
+        MessageAssert.InOrder(reversed, "50 got worse, 0 better", "recovers clearly later");
+    }
+
     [Fact]
     public void An_example_fits_one_screen_and_names_the_command_for_the_rest()
     {

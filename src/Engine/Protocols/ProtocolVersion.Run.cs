@@ -130,7 +130,13 @@ public abstract partial class ProtocolVersion
                     break;
                 default:
                     Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
-                    break;
+                    return;
+            }
+
+            // Only the full scope measures the WAL in flight. That seldom makes the peak, so it is cheapest to run those trials again.
+            if (state.InFlight.MostEntries(in scenario.Parameters) * scenario.Parameters.EntryBytes > state.Outcome.WalPeakBytes)
+            {
+                Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
             }
         }
 

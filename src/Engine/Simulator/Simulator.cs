@@ -138,6 +138,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.FirstReplica = -1;
         _s.FirstIsOver = _s.FirstCaughtUp = _s.FirstRebuilt = _s.FirstHasRebuildCause = _s.NeedlessIfRebuilt = false;
         _s.Outcome.BacklogEntries = _s.Outcome.RecoveryS = _s.Outcome.HoldS = _s.Outcome.WorstRecoveryS = double.NaN;
+        _s.InFlight.Begin(in _s.Parameters);
         if (TScope.AllRules)
         {
             BeginInFlight();
@@ -364,6 +365,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (Scopes.Measures<TScope>() && CommitsCanRest && _s.Live + PrimaryCopies < _s.PromisedCopies)
         {
             _s.Outcome.ExposedS += Committing ? lengthS : ExposedSeconds(lengthS);
+        }
+
+        if (TScope.AllRules)
+        {
+            MeasureInFlight(untilS);
         }
 
         _s.NowS = untilS;

@@ -36,8 +36,20 @@ internal sealed partial class NaiveTrial
     {
         var needed = _volume.Head + _volume.Admitted - _p.Capacity;
         var isNear = _volume.Admitted > 0 && Array.Exists(_replicas, r => r.Live && Acknowledged(r) < needed);
-        return isNear && WaitsForReplicas && Required > _replicas.Count(r => CountsAsInSync(r)
-            && (r.Live ? _volume.HeadAt(r.Node.Link.AcknowledgedSoon) : r.AcknowledgedFrozen) >= needed);
+        return isNear && WaitsForReplicas && Required > _replicas.Count(r => CountsAsInSync(r) && AcknowledgedSoon(r) >= needed);
+    }
+
+    private double AcknowledgedSoon(Replica r) => r.Live ? _volume.HeadAt(r.Node.Link.AcknowledgedSoon) : r.AcknowledgedFrozen;
+
+    /// <summary>The peak counts what is in flight at this tick, and just before the next (docs/model.md §7).</summary>
+    private void MeasureInFlight()
+    {
+        if (_volume.Admitted > 0 && WaitsForReplicas)
+        {
+            var soon = _replicas.Where(CountsAsInSync).Select(AcknowledgedSoon).OrderDescending().ElementAt(Required - 1);
+            var inFlight = Math.Max(_volume.Head - AcknowledgedByEnough(), _volume.Head + _volume.Admitted - soon);
+            _measures.NoteRetained(Math.Min(inFlight, _p.Capacity));
+        }
     }
 
     private bool InFlightEventIsDue() => _drainsSince is { } since

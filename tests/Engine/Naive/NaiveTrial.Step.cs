@@ -18,6 +18,7 @@ internal sealed partial class NaiveTrial
 
         CheckPace();
         Require(!InFlightWouldOverflow(), "in flight full");
+        MeasureInFlight();
         AddTimes();
         Watch(1);
         _now++;

@@ -55,6 +55,33 @@ public class WalDeviceTests
     public void Writes_are_held_back_only_if_a_round_trip_of_them_exceeds_the_device(int entries, bool isHeldBack) =>
         Assert.Equal(isHeldBack, Spike(entries).Run(ProtocolVersion.V2).BlockedS > 0);
 
+    /// <summary>A round trip in the spike takes 2.003 s, at 1,000 writes per second.</summary>
+    [Theory]
+    [InlineData(500, 500)]
+    [InlineData(100_000, 2003)]
+    public void The_peak_counts_the_writes_in_flight(int entries, double peakEntries) =>
+        Assert.Equal(peakEntries, Spike(entries).Run(ProtocolVersion.V15).WalPeakBytes / 4096, tolerance: 1e-6);
+
+    /// <summary>The spike is over before its first write arrives, so no acknowledgement is delayed twice.</summary>
+    [Fact]
+    public void A_short_spike_holds_up_only_one_way_of_writes()
+    {
+        Fault[] timeline = [new(1, FaultKind.SpikeStart, 1, 1), new(1.5, FaultKind.SpikeEnd, 1), new(9, FaultKind.ControlPlaneDown)];
+        var outcome = new TestScenario(Spike(entries: 100_000).Parameters, timeline).Run(ProtocolVersion.V15);
+        Assert.Equal(1003, outcome.WalPeakBytes / 4096, tolerance: 1e-6);
+    }
+
+    /// <summary>A quorum needs only the faster replica, and best effort waits for neither.</summary>
+    [Theory]
+    [InlineData(Durability.SyncQuorum, 3)]
+    [InlineData(Durability.BestEffort, 1)]
+    public void A_spike_that_no_write_waits_for_fills_nothing(Durability durability, double peakEntries)
+    {
+        var spike = Spike(entries: 100_000);
+        var scenario = spike with { Parameters = spike.Parameters with { Durability = durability } };
+        Assert.Equal(peakEntries, scenario.Run(ProtocolVersion.V15).WalPeakBytes / 4096, tolerance: 1e-6);
+    }
+
     [Fact]
     public void Usual_writes_that_exceed_the_device_are_limited_from_the_start()
     {

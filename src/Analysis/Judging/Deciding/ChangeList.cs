@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -14,6 +15,9 @@ internal sealed class ChangeList
     private const double _timesRate = 2, _timesTimeout = 10, _partOfLatency = 0.1;
     private const int _replicasForQuorum = 2;
 
+    /// <summary>Clients give up after about this long, so a primary gains nothing by waiting longer.</summary>
+    private const double _longestTimeoutS = 30;
+
     /// <summary>Every kind of fault besides the outage. A special case comes before its general kind.</summary>
     private static readonly ParameterDefinition[] _faults =
     [
@@ -21,6 +25,8 @@ internal sealed class ChangeList
         DiskLossProbability, PartitionProbability, IsolationProbability, PrimaryLosses, PayloadLossProbability, BaseNewerProbability,
     ];
 
+    /// <param name="sweep">With all its versions, because they decide the link.</param>
+    /// <param name="version">The one to change.</param>
     public ChangeList(SweepConfig sweep, ProtocolVersion version)
     {
         Sweep = sweep.With([version]);
@@ -29,7 +35,9 @@ internal sealed class ChangeList
         var allowances = Allowance.Timers.Concat(Allowance.Budgets).Where(allowance => allowance.IsSetIn(Specs));
         Lifts = Valid(allowances.Select(allowance => To(allowance.Setting, double.PositiveInfinity)));
         Retention = MostRetention();
-        OtherSettings = Valid(ListOtherSettings());
+        OtherSettings = Valid([sweep.Specs.Streams(version) ? null : StreamingIn(sweep), LongerTimeout(), IfOther(RestartNotice, 0)]);
+        var mayOverwrite = SweepTally.CanLosePrimary(sweep) && !version.CopiesLive;
+        Beside = mayOverwrite ? IfOther(RecoveryParameters.RebuildTarget, (double)Engine.RebuildTarget.Beside) : null;
         Hardware = Valid(ListHardware());
         Causes = Valid(ListCauses());
     }
@@ -39,6 +47,8 @@ internal sealed class ChangeList
         new("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
 
     public static ComparedValue SharedLink { get; } = To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
+
+    public static ComparedValue OwnLink { get; } = To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Streamed);
 
     /// <summary>The sweep of this version alone.</summary>
     public SweepConfig Sweep { get; }
@@ -56,13 +66,29 @@ internal sealed class ChangeList
 
     public List<ComparedValue> OtherSettings { get; }
 
+    /// <summary>Keeps a replica's old data during a copy. Null if the version does that already, or no primary fails.</summary>
+    public ComparedValue? Beside { get; }
+
     /// <summary>A quorum, faster links and a larger device: what takes more than an edit of a setting.</summary>
     public List<ComparedValue> Hardware { get; }
 
     /// <summary>Each removes something that nobody chooses: a kind of fault, or the latency.</summary>
     public List<ComparedValue> Causes { get; }
 
-    public List<ComparedValue> All => [.. Lifts, .. Retention is null ? [] : new[] { Retention }, .. OtherSettings, .. Hardware, .. Causes];
+    public List<ComparedValue> All => [.. Lifts, .. IfAny(Retention), .. OtherSettings, .. IfAny(Beside), .. Hardware, .. Causes];
+
+    /// <summary>
+    /// How a row streams if its version does not: on the same kind of link as V2, or else as any version that streams. If none does,
+    /// the config has no second link to offer.
+    /// </summary>
+    public static ComparedValue StreamingIn(SweepConfig sweep)
+    {
+        // V2 recommended streams even where V2 does not, and the table has it beside every V2.
+        bool SetsLink(ProtocolVersion version) => version.Base == ProtocolVersion.V2 || sweep.Specs.Streams(version);
+
+        var model = sweep.Shown.Prepend(DecidingStudy.AdvisedIn(sweep)).FirstOrDefault(SetsLink);
+        return model is null || sweep.Specs.RebuildTailOf(model) == Engine.RebuildTail.Shared ? SharedLink : OwnLink;
+    }
 
     /// <summary>Whether a version is a variant with a value of its own for this setting.</summary>
     public static bool HasOwnValue(ProtocolVersion version, ComparedValue change) =>
@@ -98,6 +124,8 @@ internal sealed class ChangeList
         return SpaceRules.Check(changed.Specs).Count == 0 && SpaceRules.Check(changed.Specs.For(changed.Protocols[0])).Count == 0;
     }
 
+    private static ComparedValue[] IfAny(ComparedValue? change) => change is null ? [] : [change];
+
     private List<ComparedValue> Valid(IEnumerable<ComparedValue?> changes) => [.. changes.OfType<ComparedValue>().Where(IsValid)];
 
     /// <summary>The config must stay valid. And no fault or write rate may be defined as a multiple of the changed setting.</summary>
@@ -124,13 +152,6 @@ internal sealed class ChangeList
         var (least, most) = Specs.With(RetentionBytes, MostOfDevice.Spec).Support(RetentionBytes);
         var fitsAll = Specs[WalCapacityBytes] is not RelativeSpec && least > Specs.Support(RetentionBytes).Min;
         return least == most || fitsAll ? To(RetentionBytes, least) : MostOfDevice;
-    }
-
-    private IEnumerable<ComparedValue?> ListOtherSettings()
-    {
-        yield return Sweep.Specs.Streams(Version) ? null : SharedLink;
-        yield return LongerTimeout();
-        yield return IfOther(RestartNotice, 0);
     }
 
     private IEnumerable<ComparedValue?> ListHardware()
@@ -169,13 +190,20 @@ internal sealed class ChangeList
             : Multiplied(rate, _timesRate, "doubled");
     }
 
-    /// <summary>Ten times as long, or longer if it takes that to sit out the longest latency spike.</summary>
+    /// <summary>Ten times as long, or longer if it takes that to sit out the longest latency spike. At most 30 s.</summary>
     private ComparedValue? LongerTimeout()
     {
         var spikeS = Specs.Support(SpikeProbability).Max > 0 ? Specs.Support(SpikeLatency).Max : 0;
-        var beyondSpikesS = Math.Min(Math.Floor(2 * spikeS) + 1, BarrierTimeout.Max);
-        var outlastsSpikes = spikeS > 0 && beyondSpikesS > _timesTimeout * Specs.Support(BarrierTimeout).Max;
-        return outlastsSpikes ? To(BarrierTimeout, beyondSpikesS) : Multiplied(BarrierTimeout, _timesTimeout, "ten times as long");
+        var beyondSpikesS = spikeS > 0 ? Math.Floor(2 * spikeS) + 1 : 0;
+        var ownS = Specs.Support(BarrierTimeout).Max;
+        var tenfoldS = _timesTimeout * ownS;
+        if (Math.Max(beyondSpikesS, tenfoldS) > _longestTimeoutS)
+        {
+            return ownS < _longestTimeoutS ? To(BarrierTimeout, _longestTimeoutS) : null;
+        }
+
+        var needsMore = beyondSpikesS > tenfoldS;
+        return needsMore ? To(BarrierTimeout, beyondSpikesS) : Multiplied(BarrierTimeout, _timesTimeout, "ten times as long");
     }
 
     private ComparedValue? IfOther(ParameterDefinition setting, double value) =>

@@ -46,7 +46,10 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
     private const int _usualRows = 12, _usualExperiments = 200;
 
     private static readonly Measure[] _measures =
-        [.. TableMeasure.CountedFor(TableMeasure.OfAnswer), Measure.CaughtUp, Measure.Mean, TrialMeasures.LongerStop];
+    [
+        .. TableMeasure.CountedFor(TableMeasure.OfAnswer), Measure.CaughtUp, Measure.Mean, TrialMeasures.LongerStop,
+        .. CheapCopies.Measures,
+    ];
 
     /// <summary>The whole sweep, or its first 200,000 scenarios. They are fewer if trials take thousands of events.</summary>
     public ScenarioSet Scenarios { get; } =
@@ -98,9 +101,31 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         List<List<SavedChange>> Search() => new RowSearch(list, searched, stop).Find().ConvertAll(row => row.ConvertAll(Save));
 
         var found = sweep.Count < Sample.Least ? [] : saved.GetOrSimulate(key, Search);
-        List<List<ComparedValue>> rows = [[], .. found.Select(row => row.ConvertAll(change => Restore(change, list)))];
-        return [.. InParallel.Map(rows, changes => Simulate(version, KindOf(changes, list), changes), stop)];
+        List<List<ComparedValue>> listed = [[], .. found.Select(row => row.ConvertAll(change => Restore(change, list)))];
+        List<DecidingRow> rows = [.. InParallel.Map(listed, changes => Simulate(version, KindOf(changes, list), changes), stop)];
+        if (sweep.Count > searched.Count)
+        {
+            StopRareLoss(rows, list);
+        }
+
+        return rows;
     }
+
+    /// <summary>The <c>rebuild_rate</c> at which a row strands no more replicas if it shares its link. Null if none is enough.</summary>
+    public string? FindSharedLink(DecidingRow own)
+    {
+        var config = ChangeList.With(sweep, own.Version, OnSharedLink(own));
+        var mostStranded = own.Result.CountOf(Measure.NotRecovered).Count;
+        var key = new SavedKey(Study.SharedLink, config, Scenarios.Count, config.Protocols[0]) { Options = [mostStranded] };
+        string Search() => new LinkSearch(new(config, config.Protocols[0]), mostStranded, stop).Find(Scenarios.Count)?.Text ?? "";
+
+        var found = saved.GetOrSimulate(key, Search);
+        return found.Length > 0 ? found : null;
+    }
+
+    /// <summary>A row's changes, but with a shared link.</summary>
+    public static List<ComparedValue> OnSharedLink(DecidingRow row) =>
+        [.. row.Changes.Where(change => change.Key != ChangeList.SharedLink.Key), ChangeList.SharedLink];
 
     public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes)
     {
@@ -132,6 +157,31 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         }
 
         return HasAnyOf(list.Hardware) ? RowRole.Hardware : RowRole.Settings;
+    }
+
+    /// <summary>The search can miss a rare loss. If the best row has one that keeping the old data stops, it gets that change.</summary>
+    private void StopRareLoss(List<DecidingRow> rows, ChangeList list)
+    {
+        var best = AdviceAmong(rows) ?? rows[0];
+        var losesWrites = best.Result[TrialMeasures.Lost] > 0;
+        if (list.Beside is not { } beside || !losesWrites || best.Changes.Exists(change => change.Key == beside.Key))
+        {
+            return;
+        }
+
+        List<ComparedValue> changes = [.. best.Changes, beside];
+        var safer = Simulate(best.Version, KindOf(changes, list), changes);
+        var isNew = !rows.Exists(row => row.Changes.Select(change => change.Key).SequenceEqual(changes.Select(change => change.Key)));
+        if (!isNew || !RowRules.LosesLess(safer.Result, best.Result) || RowRules.DoesHarm(safer.Result, best.Result))
+        {
+            return;
+        }
+
+        rows.Insert(rows.IndexOf(best) + 1, safer);
+        if (best.Kind != RowRole.AsConfigured)
+        {
+            rows.Remove(best);
+        }
     }
 
     /// <summary>Long trials shrink the search as much as they shrink the table.</summary>

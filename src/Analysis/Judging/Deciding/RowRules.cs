@@ -25,20 +25,24 @@ internal static class RowRules
 
     public static Measure Time => TrialMeasures.SlowestTail;
 
-    /// <summary>By how much a row lowers the time, or the share of scenarios that have a harm.</summary>
-    public static double Gain(ExperimentResult row, ExperimentResult than, Measure measure) =>
-        Math.Round(than[measure] - row[measure], _digitsOfShare);
+    /// <summary>By how much a row lowers the time, or the share of scenarios that have a harm. A cheap copy is none.</summary>
+    public static double Gain(ExperimentResult row, ExperimentResult than, Measure measure)
+    {
+        var isNoHarm = measure == TrialMeasures.NoRebuild && CheapCopies.AreBetween(row, than);
+        return isNoHarm ? 0 : Math.Round(than[measure] - row[measure], _digitsOfShare);
+    }
 
     public static bool IsClear(ExperimentResult row, ExperimentResult than, Measure measure)
     {
-        var isHalved = row[measure] <= than[measure] / 2;
+        var gain = Gain(row, than, measure);
+        var isHalved = gain > 0 && row[measure] <= than[measure] / 2;
         if (measure == Time)
         {
-            return isHalved && Gain(row, than, Time) >= _clearTimeS;
+            return isHalved && gain >= _clearTimeS;
         }
 
         var cutsLosses = measure == TrialMeasures.Lost && IsWorse(than, row, measure);
-        return Gain(row, than, measure) >= _clearGain || (isHalved && than[measure] >= _leastHarmToHalve) || cutsLosses;
+        return gain >= _clearGain || (isHalved && than[measure] >= _leastHarmToHalve) || cutsLosses;
     }
 
     /// <summary>Whether a number gets the table's mark.</summary>
@@ -71,11 +75,11 @@ internal static class RowRules
     /// <summary>Whether it gains a point in any harm.</summary>
     public static bool AddsAPoint(ExperimentResult row, ExperimentResult than) => Harms.Any(harm => IsWorse(than, row, harm));
 
-    /// <summary>The worst harm in which the two differ decides.</summary>
+    /// <summary>The worst harm in which the two differ decides, or else a clear gain in time.</summary>
     public static bool IsBetter(ExperimentResult row, ExperimentResult than)
     {
         var deciding = Array.Find(Harms, harm => IsWorse(than, row, harm) || Worsens(row, than, harm));
-        return deciding is not null && row[deciding] < than[deciding];
+        return deciding is null ? IsClear(row, than, Time) : row[deciding] < than[deciding];
     }
 
     /// <summary>Whether it comes within half a point of the best row, and loses no more writes.</summary>
@@ -84,6 +88,9 @@ internal static class RowRules
         bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == TrialMeasures.Lost ? 0 : _point / 2);
         return Harms.All(IsNear) && !IsWorse(row, best, Time);
     }
+
+    /// <summary>Even one scenario counts: they are the same on both sides, and no loss is too rare to stop.</summary>
+    public static bool LosesLess(ExperimentResult row, ExperimentResult than) => row[TrialMeasures.Lost] < than[TrialMeasures.Lost];
 
     public static bool StrandsMore(ExperimentResult row, ExperimentResult than) =>
         Gain(than, row, Measure.NotRecovered) > _mostNewlyStranded;

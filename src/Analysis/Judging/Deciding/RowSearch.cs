@@ -16,6 +16,9 @@ internal sealed class RowSearch
     /// <summary>A full device holds a little more than its size, through rounding.</summary>
     private const double _outgrownDevices = 1.01;
 
+    /// <summary>The smallest retention to try. Less would turn the shortest disconnects into rebuilds.</summary>
+    private const double _leastRetentionBytes = 64 * Units.MiB;
+
     private readonly ChangeList _list;
     private readonly ScenarioSet _scenarios;
     private readonly ExperimentRunner _runner;
@@ -44,14 +47,17 @@ internal sealed class RowSearch
         var clear = alone.FindAll(row => CutsHarm(Simulate(row), _asConfigured));
         var rows = clear.FindAll(row => _list.Lifts.Contains(row[0]));
 
-        var settings = Combine(hardware: [], _list.Retention);
+        var fastest = FindFastestRetention();
+        var settings = Combine(hardware: [], fastest ?? _list.Retention);
         var addsToLifts = rows.TrueForAll(lift => AddsAPoint(Simulate(settings), Simulate(lift)));
-        if (addsToLifts && CutsHarm(Simulate(settings), _asConfigured))
+        var savesTime = settings.Exists(change => SavesTime(change, Simulate(settings), _asConfigured));
+        if (savesTime || (addsToLifts && CutsHarm(Simulate(settings), _asConfigured)))
         {
             rows.AddRange([.. WithLessRetention(settings), settings]);
         }
 
-        rows.AddRange(FindHardware(alone, Simulate(settings)));
+        var ofLargerDevice = _list.Retention is null ? null : ChangeList.MostOfDevice;
+        rows.AddRange(FindHardware(alone, Simulate(settings), fastest ?? ofLargerDevice));
 
         var causes = clear.FindAll(row => _list.Causes.Contains(row[0]));
         if (rows.Count == 0)
@@ -64,8 +70,56 @@ internal sealed class RowSearch
     }
 
     /// <summary>
-    /// A large retention can replay what a copy does faster. Then the largest one that does no such harm gets a row too, if it helps.
+    /// Halves the largest retention for as long as the copies that this adds are cheap. Null if the first ones are not. The limits are
+    /// lifted meanwhile, because they would end the replays.
     /// </summary>
+    private ComparedValue? FindFastestRetention()
+    {
+        if (_list.Retention is not { } largest || !_list.Allows([.. _list.Lifts, largest]))
+        {
+            return null;
+        }
+
+        ComparedValue? fastest = null;
+        var before = Simulate([.. _list.Lifts, largest]);
+        foreach (var smaller in RetentionsBelow(largest))
+        {
+            var result = Simulate([.. _list.Lifts, smaller]);
+            var isCheap = CheapCopies.Explain(result, before);
+            if (!isCheap && result[TrialMeasures.NoRebuild] > before[TrialMeasures.NoRebuild])
+            {
+                break;
+            }
+
+            fastest = isCheap || fastest is not null ? smaller : null;
+            before = result;
+        }
+
+        return fastest;
+    }
+
+    /// <summary>The powers of two that the config allows, in descending order.</summary>
+    private IEnumerable<ComparedValue> RetentionsBelow(ComparedValue largest)
+    {
+        var mostBytes = _list.Specs.With(RetentionBytes, largest.Spec).Support(RetentionBytes).Min;
+        for (var bytes = Math.ScaleB(1, Math.ILogB(Math.BitDecrement(mostBytes))); bytes >= _leastRetentionBytes; bytes /= 2)
+        {
+            var retention = ChangeList.To(RetentionBytes, bytes);
+            if (_list.Allows([.. _list.Lifts, retention]))
+            {
+                yield return retention;
+            }
+        }
+    }
+
+    /// <summary>A smaller retention cannot save rebuilds, so it is judged by time.</summary>
+    private bool SavesTime(ComparedValue change, ExperimentResult with, ExperimentResult without)
+    {
+        var isSmaller = change is { Spec: ConstantSpec } && change.Number < _list.Specs.Support(RetentionBytes).Max;
+        return change.Parameter == RetentionBytes && isSmaller && IsClear(with, without, Time);
+    }
+
+    /// <summary>If the row's retention slows the slowest recoveries, the largest one that does not gets a row too, if it helps.</summary>
     private List<List<ComparedValue>> WithLessRetention(List<ComparedValue> generous)
     {
         var others = generous.FindAll(change => change.Parameter != RetentionBytes);
@@ -89,12 +143,12 @@ internal sealed class RowSearch
     }
 
     /// <summary>The hardware that adds to the settings, and any that alone saves replicas: tuning often only works around it.</summary>
-    private List<List<ComparedValue>> FindHardware(List<List<ComparedValue>> alone, ExperimentResult withSettings)
+    private List<List<ComparedValue>> FindHardware(List<List<ComparedValue>> alone, ExperimentResult withSettings, ComparedValue? retention)
     {
         bool SavesReplicas(List<ComparedValue> row) => IsClear(Simulate(row), _asConfigured, Measure.NotRecovered) && !HasEndlessWal(row);
 
         var saving = alone.FindAll(row => _list.Hardware.Contains(row[0]) && SavesReplicas(row));
-        var combined = Combine(_list.Hardware, _list.Retention is null ? null : ChangeList.MostOfDevice);
+        var combined = Combine(_list.Hardware, retention);
         var result = Simulate(combined);
         var isNew = combined.Exists(_list.Hardware.Contains) && !saving.Exists(combined.SequenceEqual);
         var isWorthIt = CutsSevereHarm(result, _asConfigured) || (CutsHarm(result, _asConfigured) && !DoesHarm(result, _asConfigured));
@@ -103,12 +157,13 @@ internal sealed class RowSearch
 
     /// <summary>
     /// Limits hide each other, so all changes are made at once. Then each is taken back unless it pays: the hardware first, because a
-    /// setting is cheaper.
+    /// setting is cheaper. Keeping the old data comes last, because other settings may only make its loss rare.
     /// </summary>
     private List<ComparedValue> Combine(List<ComparedValue> hardware, ComparedValue? retention)
     {
         List<ComparedValue> row = [];
-        List<ComparedValue?> all = [.. hardware, .. _list.OtherSettings, .. Enumerable.Reverse(_list.Lifts), retention];
+        var beside = _asConfigured[TrialMeasures.Lost] > 0 ? _list.Beside : null;
+        List<ComparedValue?> all = [.. hardware, .. _list.OtherSettings, .. Enumerable.Reverse(_list.Lifts), retention, beside];
         foreach (var change in all.OfType<ComparedValue>().Where(change => _list.Allows([.. row, change])))
         {
             row.Add(change);
@@ -136,8 +191,14 @@ internal sealed class RowSearch
 
     private bool GainsAnything(ComparedValue change, ExperimentResult with, ExperimentResult without)
     {
+        if (change == _list.Beside)
+        {
+            return LosesLess(with, without);
+        }
+
         var avertsHarm = DoesHarm(without, _asConfigured) && !DoesHarm(with, _asConfigured);
-        return avertsHarm || (_list.Hardware.Contains(change) ? CutsHarm(with, without) : AddsAPoint(with, without));
+        var cutsHarm = _list.Hardware.Contains(change) ? CutsHarm(with, without) : AddsAPoint(with, without);
+        return avertsHarm || SavesTime(change, with, without) || cutsHarm;
     }
 
     private bool Pays(ComparedValue change, ExperimentResult with, ExperimentResult without)
@@ -154,7 +215,7 @@ internal sealed class RowSearch
             return harmsWithout;
         }
 
-        return GainsAnything(change, with, without) && IsBetter(with, without);
+        return GainsAnything(change, with, without) && (change == _list.Beside || IsBetter(with, without));
     }
 
     /// <summary>Gives each raised setting its smallest value. The retention comes first, and the hardware that it needs last.</summary>
@@ -212,7 +273,8 @@ internal sealed class RowSearch
     private ExperimentResult Simulate(List<ComparedValue> row)
     {
         var config = _list.With(row);
-        var experiment = new Experiment(config.Protocols[0], _scenarios with { Config = config }, [.. Harms, Time, _endlessWal]);
+        Measure[] measures = [.. Harms, Time, .. CheapCopies.Measures, _endlessWal];
+        var experiment = new Experiment(config.Protocols[0], _scenarios with { Config = config }, measures);
         return _results.GetOrAdd(ConfigLock.Digest(config), _ => _runner.SimulateAll([experiment])[0]);
     }
 }

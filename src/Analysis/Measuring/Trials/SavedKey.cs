@@ -24,6 +24,7 @@ internal enum Study
     MapOfChoices,
     DecidingSettings,
     RowsOfTheAnswer,
+    SharedLink,
     BoundaryOfTheHarm,
 }
 

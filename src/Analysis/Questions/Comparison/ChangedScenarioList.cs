@@ -27,10 +27,12 @@ internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write, Mark
         Flush();
     }
 
-    private static byte[] LineEnd(Marks before, Marks after, VersionPair pair)
+    /// <summary>All marks decide the direction, because the time can excuse a rebuild.</summary>
+    private byte[] LineEnd(Marks before, Marks after, VersionPair pair)
     {
-        var change = after > before ? "worse" : "better";
-        string[] fields = ["", TrialMarks.NameOf(before), TrialMarks.NameOf(after), change, pair.Before.Name, pair.After.Name];
+        var change = TrialMarks.GetsWorse(before, after) ? "worse" : "better";
+        var (old, now) = (TrialMarks.NameOf(before & listed), TrialMarks.NameOf(after & listed));
+        string[] fields = ["", old, now, change, pair.Before.Name, pair.After.Name];
         return Encoding.UTF8.GetBytes(CsvText.Line(fields));
     }
 
@@ -39,9 +41,9 @@ internal sealed class ChangedScenarioList(Action<ReadOnlySpan<byte>> write, Mark
         var lineEnds = _lineEnds[pair];
         for (var index = 0; index < range.Count; index++)
         {
-            var old = before[index].MarksAgainst(in after[index]) & listed;
-            var now = after[index].MarksAgainst(in before[index]) & listed;
-            if (old == now)
+            var old = before[index].MarksAgainst(in after[index]);
+            var now = after[index].MarksAgainst(in before[index]);
+            if ((old & listed) == (now & listed))
             {
                 continue;
             }

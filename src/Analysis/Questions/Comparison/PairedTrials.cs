@@ -28,10 +28,10 @@ internal sealed class PairedTrials(VersionPair versions)
     public long Scenarios => _counts.Sum();
 
     /// <summary>The gravest measure that differs decides whether a scenario got worse or better.</summary>
-    public long Worse => Count((before, after) => after > before);
+    public long Worse => Count(TrialMarks.GetsWorse);
 
     /// <inheritdoc cref="Worse"/>
-    public long Better => Count((before, after) => after < before);
+    public long Better => Count((before, after) => TrialMarks.GetsWorse(after, before));
 
     /// <summary>Whether every outcome column is equal in every scenario. While it is, <see cref="Add"/> needs hashes.</summary>
     public bool IsIdentical => FirstDifferent == long.MaxValue;
@@ -80,7 +80,13 @@ internal sealed class PairedTrials(VersionPair versions)
     /// <summary>The first scenario with a kind of change, and if possible with no graver one. There must be one.</summary>
     public long ExampleOf(KindOfChange kind)
     {
-        var isGravestIn = CellsWith((before, after) => kind.IsBetween(before, after) && (int)(before ^ after) < 2 * (int)kind.Mark);
+        bool IsGravest(Marks before, Marks after)
+        {
+            var judged = TrialMarks.AsJudged(before, after);
+            return kind.IsBetween(before, after) && (int)(judged.Before ^ judged.After) < 2 * (int)kind.Mark;
+        }
+
+        var isGravestIn = CellsWith(IsGravest);
         var cells = isGravestIn.Count > 0 ? isGravestIn : CellsWith(kind.IsBetween);
         return cells.Min(cell => _firstScenarios[cell]);
     }

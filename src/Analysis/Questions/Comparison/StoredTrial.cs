@@ -54,7 +54,8 @@ internal struct StoredTrial
     {
         var lost = HasGrown(old.LostEntries, LostEntries) ? Marks.LostWrites : Marks.None;
         var returned = HasGrown(old.ReturnedEntries, ReturnedEntries) ? Marks.ReturnedWrites : Marks.None;
-        var rebuilt = Rebuilds > old.Rebuilds && BothRecover(in this, in old) ? Marks.Rebuilt : Marks.None;
+        var rebuildsMore = Rebuilds > old.Rebuilds && BothRecover(in this, in old);
+        var rebuilt = rebuildsMore && !Margins.IsLonger(old.SlowestS, SlowestS) ? Marks.Rebuilt : Marks.None;
         var gained = Marks & ~old.Marks;
         return (lost | returned | rebuilt) & ~gained;
     }

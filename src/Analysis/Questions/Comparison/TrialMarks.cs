@@ -36,6 +36,8 @@ internal sealed record KindOfChange(Marks Mark, bool IsWorse, string Label)
 
     public bool IsBetween(Marks before, Marks after)
     {
+        (before, after) = TrialMarks.AsJudged(before, after);
+
         // A replica that does not recover has neither caught up nor been rebuilt.
         if (Mark == Marks.Rebuilt && (before | after).HasFlag(Marks.NotRecovered))
         {
@@ -70,6 +72,25 @@ internal static class TrialMarks
         new(Marks.LongerPause, IsWorse: false, "writes resume clearly sooner"),
         new(Marks.SlowerRecovery, IsWorse: false, "slowest replica recovers clearly sooner"),
     ];
+
+    /// <summary>
+    /// The marks that make one trial worse than the other. A rebuild is no harm if the other side's replay takes clearly longer. Then
+    /// it does not matter how the rebuild came about either.
+    /// </summary>
+    public static (Marks Before, Marks After) AsJudged(Marks before, Marks after)
+    {
+        static bool IsCheapCopy(Marks own, Marks other) =>
+            own.HasFlag(Marks.Rebuilt) && !other.HasFlag(Marks.Rebuilt) && other.HasFlag(Marks.SlowerRecovery);
+
+        var excused = IsCheapCopy(before, after) || IsCheapCopy(after, before) ? Marks.Rebuilt | Marks.Accidental : Marks.None;
+        return (before & ~excused, after & ~excused);
+    }
+
+    public static bool GetsWorse(Marks before, Marks after)
+    {
+        var judged = AsJudged(before, after);
+        return judged.After > judged.Before;
+    }
 
     public static List<KindOfChange> Worsenings(Marks marks) => Kinds.FindAll(kind => kind.IsWorse && marks.HasFlag(kind.Mark));
 

@@ -18,6 +18,8 @@ internal struct PinMeter
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Begin(double windowEntries) => (_untilS, PeakEntries, EntryS) = (0, windowEntries, 0);
 
+    public void RaisePeak(double entries) => PeakEntries = Branchless.Max(PeakEntries, entries);
+
     /// <summary>Adds the time since the last call, in which these pins were in place.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Advance<TScope>(in TrialState trial, int pins)

@@ -42,19 +42,22 @@ internal struct InFlight
         return CanFill(in scenario.Parameters, ratePerS, extraS);
     }
 
-    public void Begin(in ScenarioParameters p)
-    {
-        _highestRatePerS = _longestExtraS = 0;
-        Lift();
-        Expect(in p, p.WriteRatePerS, 0);
-    }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Begin(in ScenarioParameters p) => (_highestRatePerS, _longestExtraS) = (p.WriteRatePerS, 0);
 
     /// <summary>Takes note of a write rate or a spike.</summary>
-    public void Expect(in ScenarioParameters p, double ratePerS, double extraS)
-    {
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Expect(double ratePerS, double extraS) =>
         (_highestRatePerS, _longestExtraS) = (Branchless.Max(_highestRatePerS, ratePerS), Branchless.Max(_longestExtraS, extraS));
-        IsWatched = CanFill(in p, _highestRatePerS, _longestExtraS);
-    }
+
+    /// <summary>Decides whether to watch the device, after all that is noted.</summary>
+    public void Watch(in ScenarioParameters p) => IsWatched = CanFill(in p, _highestRatePerS, _longestExtraS);
+
+    /// <summary>An upper bound on the WAL in flight so far, as far as the peak counts it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly double MostEntries(in ScenarioParameters p) => p.Durability == Durability.BestEffort || p.IsUncorrected
+        ? 0
+        : _highestRatePerS * ScenarioParameters.RoundTripS(p.LatencyS + _longestExtraS, p.FsyncS);
 
     public void Stop(double atS) => (LimitPerS, StoppedAtS) = (0, atS);
 

@@ -18,6 +18,12 @@ internal struct KeptWal
     /// <summary>The tail is never before this. Only a new pin, a crash or a new term lowers it.</summary>
     public double FloorLsn { get; private set; }
 
+    /// <summary>The peak so far. It may lack what the pins have kept since they last changed.</summary>
+    public readonly double PeakEntries => _meter.PeakEntries;
+
+    /// <summary>Counts WAL that takes up the device without a pin.</summary>
+    public void RaisePeak(double entries) => _meter.RaisePeak(entries);
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Begin(ref TrialState trial, double ratePerS)
     {

@@ -1,8 +1,8 @@
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Finds when the WAL in flight fills the device, if no event comes first. Each acknowledged position follows the head's past through
-/// the replica's spike, so it is a chain of straight lines. The search goes from one corner of these chains to the next.
+/// Finds how large the WAL in flight gets, and when it fills the device, if no event comes first. Each acknowledged position follows the
+/// head's past through the replica's spike, so it is a chain of straight lines. A search goes from one corner of these chains to the next.
 /// </summary>
 internal static class InFlightForecast
 {
@@ -41,6 +41,64 @@ internal static class InFlightForecast
         }
 
         return double.PositiveInfinity;
+    }
+
+    /// <summary>The most entries in flight from now until then. At least the required replicas must be in sync.</summary>
+    public static double PeakEntries(in TrialState trial, int required, double untilS)
+    {
+        Span<Motion> lines = stackalloc Motion[ScenarioParameters.MaxReplicas + 1];
+        var peak = 0.0;
+        for (var fromS = trial.NowS; fromS < untilS;)
+        {
+            var (count, cornerS) = (0, untilS);
+            var insideS = fromS + (_pastCorner * (fromS + 1));
+            for (var node = 0; node <= trial.ReplicaCount; node++)
+            {
+                if (trial.Replicas[node].State == ReplicaState.InSync)
+                {
+                    lines[count++] = AcknowledgedLine(in trial, in trial.Replicas[node], insideS, ref cornerS);
+                }
+            }
+
+            var inSync = lines[..count];
+            cornerS = Branchless.Min(cornerS, FirstCrossingS(inSync, insideS));
+            peak = Branchless.Max(peak, EntriesAt(in trial, inSync, required, fromS));
+            peak = Branchless.Max(peak, EntriesAt(in trial, inSync, required, cornerS));
+            fromS = Branchless.Max(cornerS, insideS);
+        }
+
+        return peak;
+    }
+
+    private static double EntriesAt(in TrialState trial, ReadOnlySpan<Motion> acknowledged, int required, double atS)
+    {
+        var positions = new Ranking();
+        foreach (ref readonly var line in acknowledged)
+        {
+            positions.Include(line.At(atS));
+        }
+
+        return trial.HeadMotion.At(atS) - positions.NthLargest(required);
+    }
+
+    /// <summary>Where one replica overtakes another, the commit may go on at another rate.</summary>
+    private static double FirstCrossingS(ReadOnlySpan<Motion> lines, double afterS)
+    {
+        var firstS = double.PositiveInfinity;
+        foreach (ref readonly var faster in lines)
+        {
+            foreach (ref readonly var slower in lines)
+            {
+                var gainsPerS = faster.RatePerS - slower.RatePerS;
+                if (gainsPerS > 0)
+                {
+                    var crossesS = slower.SinceS + ((slower.Value - faster.At(slower.SinceS)) / gainsPerS);
+                    firstS = crossesS > afterS ? Branchless.Min(firstS, crossesS) : firstS;
+                }
+            }
+        }
+
+        return firstS;
     }
 
     /// <summary>The line of the acknowledged position at a time. Lowers <paramref name="cornerS"/> to the end of that line.</summary>

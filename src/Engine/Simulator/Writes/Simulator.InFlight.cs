@@ -23,7 +23,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>If even the usual writes do not fit, they were already limited before the trial.</summary>
     private void BeginInFlight()
     {
-        _s.InFlight.Begin(in _s.Parameters);
+        _s.InFlight.Lift();
+        _s.InFlight.Watch(in _s.Parameters);
         if (WatchesInFlight)
         {
             _s.OtherVolumeDue = new(_s.VolumeAtS, _s.VolumeRank);
@@ -36,10 +37,22 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ExpectInFlight(double ratePerS, double extraS)
     {
+        _s.InFlight.Expect(ratePerS, extraS);
         if (TScope.AllRules && !WatchesInFlight)
         {
             _s.OtherVolumeDue = new(_s.VolumeAtS, _s.VolumeRank);
-            _s.InFlight.Expect(in _s.Parameters, ratePerS, extraS);
+            _s.InFlight.Watch(in _s.Parameters);
+        }
+    }
+
+    /// <summary>Counts the WAL in flight from now until then in the peak (§7). The bound keeps rounding from raising that.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void MeasureInFlight(double untilS)
+    {
+        var boundEntries = Branchless.Min(_s.InFlight.MostEntries(in _s.Parameters), _s.CapacityEntries);
+        if (boundEntries > _s.Wal.PeakEntries && WaitsForReplicas && HeadRatePerS > 0)
+        {
+            _s.Wal.RaisePeak(Branchless.Min(boundEntries, InFlightForecast.PeakEntries(in _s, RequiredAcknowledgements, untilS)));
         }
     }
 

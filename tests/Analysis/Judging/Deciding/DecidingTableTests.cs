@@ -70,14 +70,13 @@ public sealed class DecidingTableTests
 
     /// <summary>A copy takes a second, and a replay of the missed WAL 150 s.</summary>
     [Fact]
-    public void A_change_that_avoids_rebuilds_but_recovers_more_slowly_is_shown_and_not_advised()
+    public void A_change_that_avoids_rebuilds_but_recovers_more_slowly_is_not_advised()
     {
         var sweep =
             DecidedSweep.Of(""" "parameters": { "write_rate": "1k/s", "volume_bytes": "1MiB" }, "weather": { "outage": "10min" } """, _v2);
 
-        Assert.Equal(["retention_bytes=2.3GiB"], sweep.ChangesOf("v2"));
-        Assert.Null(sweep.Advice);
-        MessageAssert.InOrder(sweep.Answer, "s !", "! marks", "No change that we tried clearly helps V2 without doing harm.");
+        Assert.Empty(sweep.ChangesOf("v2"));
+        MessageAssert.InOrder(sweep.Answer, "No change that we tried clearly helps V2 without doing harm.");
     }
 
     /// <summary>A copy takes 102 s. Replaying 14 GiB takes minutes, but a few GiB take no longer than the copy.</summary>

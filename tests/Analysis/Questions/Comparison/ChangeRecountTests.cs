@@ -44,8 +44,8 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         ("safe → loses writes", "loses writes → safe", "lost", "true"),
         ("discarded writes stay out → return", "discarded writes return → stay out", "back", "true"),
         ("recovered → not recovered", "not recovered → recovered", "failed", "true"),
-        ("caught up → rebuilt", "rebuilt → caught up", "rebuilt", _bothRecover),
-        ("explicit → accidental", "accidental → explicit", "accident", "true"),
+        ("caught up → rebuilt", "rebuilt → caught up", "rebuilt", $"{_bothRecover} and not {IsCheap()}"),
+        ("explicit → accidental", "accidental → explicit", "accident", $"not {IsCheap()}"),
     ];
 
     [NodeFact]
@@ -97,12 +97,15 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         return $"({isComparable} and {side}.{column} > 1.1 * {other}.{column} + 2)";
     }
 
-    private static string AllMarks(char side, char other) =>
-        $"({side}.marks || [{IsLonger("pause", side, other)}, {IsLonger("slowest", side, other)}])";
+    private static string IsCheap() =>
+        $"(a.rebuilt <> b.rebuilt and if(a.rebuilt, {IsLonger("slowest", 'b', 'a')}, {IsLonger("slowest", 'a', 'b')}))";
 
-    private static string ListOf(string before, string after) => $"""
-        coalesce(string_agg(scenario || if({after} > {before}, 'worse', 'better'), ' ' order by scenario) filter ({before} <> {after}), '')
+    private static string AllMarks(char side, char other) => $"""
+        (if({IsCheap()}, {side}.marks[1:3], {side}.marks) || [{IsLonger("pause", side, other)}, {IsLonger("slowest", side, other)}])
         """;
+
+    private static string ListOf(string isWorse, string isListed) =>
+        $"coalesce(string_agg(scenario || if({isWorse}, 'worse', 'better'), ' ' order by scenario) filter ({isListed}), '')";
 
     private static string QueryFor(int seed)
     {
@@ -110,14 +113,15 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         string[] conditions =
         [
             "true", $"{after} > {before}", $"{after} < {before}", _bothRecover,
-            $"{_bothRecover} and b.rebuilds > a.rebuilds and b.rebuilt <= a.rebuilt", "a.lost and b.lost_entries > 1.1 * a.lost_entries",
+            $"{_bothRecover} and b.rebuilds > a.rebuilds and b.rebuilt <= a.rebuilt and not {IsLonger("slowest", 'a', 'b')}",
+            "a.lost and b.lost_entries > 1.1 * a.lost_entries",
             .. _kinds.SelectMany(kind => "<>".Select(sign => $"a.{kind.Column} {sign} b.{kind.Column} and {kind.Among}")),
             .. _times.SelectMany(time => new[] { IsLonger(time.Column, 'b', 'a'), IsLonger(time.Column, 'a', 'b') }),
         ];
         return $"""
             select {string.Join(", ", _totals)},
               {string.Join(", ", conditions.Select(condition => $"(count(*) filter ({condition}))::varchar"))},
-              {ListOf("a.marks", "b.marks")}, {ListOf(before, after)}
+              {ListOf($"{after} > {before}", "a.marks <> b.marks")}, {ListOf($"{after} > {before}", $"{before} <> {after}")}
             from (select {_marks} from 'a{seed}/rows/*/*.parquet' where protocol <> 'v2_3') a
             join (select {_marks} from 'b{seed}/rows/*/*.parquet' where protocol <> 'v2_3') b using (scenario)
             """;

@@ -1,0 +1,78 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using static WalSweep.Sweep.Space.RecoveryParameters;
+
+namespace WalSweep.Analysis.Deciding;
+
+/// <summary>Finds the smallest shared link, to two digits, on which only so many scenarios strand a replica.</summary>
+/// <param name="shared">The changes that a sweep of one version on a shared link allows.</param>
+/// <param name="mostStranded">How many scenarios may strand one.</param>
+/// <param name="stop">Cancels the trials.</param>
+internal sealed class LinkSearch(ChangeList shared, long mostStranded, CancellationToken stop)
+{
+    private const int _blockScenarios = 2_500;
+
+    private readonly SettingSearch _search = new(shared.Sweep, shared.Version, RebuildRate);
+
+    /// <summary>Its <c>rebuild_rate</c>, which has passed in all these first scenarios. Null if no link is enough.</summary>
+    public ComparedValue? Find(int scenarios)
+    {
+        var configured = shared.Specs.Support(RebuildRate).Min;
+        var slowest = _search.Values.Find(value => value.Number >= configured);
+
+        // One block rules out most links cheaply.
+        var likely = scenarios > _blockScenarios ? Raise(slowest, _blockScenarios) : slowest;
+        return Raise(likely, scenarios);
+    }
+
+    private ComparedValue? Raise(ComparedValue? link, int scenarios)
+    {
+        while (link is not null)
+        {
+            var stranded = StrandedOn(link, scenarios);
+            if (stranded.Count <= mostStranded)
+            {
+                break;
+            }
+
+            link = SmallestThatSaves(stranded, link);
+        }
+
+        return link;
+    }
+
+    /// <summary>A faster link seldom strands other replicas, so only these scenarios are simulated.</summary>
+    private ComparedValue? SmallestThatSaves(List<long> stranded, ComparedValue tooSlow)
+    {
+        bool Saves(ComparedValue link)
+        {
+            var trials = TrialsOn(link);
+            var stillStranded = stranded.Where(scenario => IsStranded(trials.Finish(scenario)));
+            return !stillStranded.Skip((int)mostStranded).Any();
+        }
+
+        return _search.Smallest(link => link.Number > tooSlow.Number && Saves(link));
+    }
+
+    private List<long> StrandedOn(ComparedValue link, int scenarios)
+    {
+        List<long> InBlock(int start)
+        {
+            var trials = TrialsOn(link).FinishRange(start, Math.Min(_blockScenarios, scenarios - start));
+            return [.. trials.Index().Where(trial => IsStranded(trial.Item)).Select(trial => (long)start + trial.Index)];
+        }
+
+        List<int> starts = [.. Enumerable.Sequence(0, scenarios - 1, _blockScenarios)];
+        return [.. InParallel.Map(starts, InBlock, stop).SelectMany(block => block)];
+    }
+
+    private VersionTrials TrialsOn(ComparedValue link)
+    {
+        var config = shared.With([link]);
+        return new(config, config.Protocols[0], stop);
+    }
+
+    private static bool IsStranded(FinishedTrial trial) => trial.OutcomeKind == OutcomeKind.NotRecovered;
+}
