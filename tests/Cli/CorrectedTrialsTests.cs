@@ -9,7 +9,10 @@ namespace WalSweep.Tests.Cli;
 public sealed class CorrectedTrialsTests : IDisposable
 {
     /// <summary>The defaults of the releases whose digests these tests have.</summary>
-    private const string _oldDefaults = """ "rebuild_tail": "held", "catchup_rate": { "of": "write_rate", "times": 5 } """;
+    private const string _oldDefaults = """
+        "rebuild_tail": "held", "catchup_rate": { "of": "write_rate", "times": 5 }, "reservation_ttl": "5min", "max_rounds": 32,
+        "lease_renewal": "assumed"
+        """;
 
     private readonly TemporaryFolder _folder = new();
 
@@ -113,7 +116,8 @@ public sealed class CorrectedTrialsTests : IDisposable
         var config = Configs.Parse("""
             { "name": "far", "count": 8, "protocols": ["v2"], "weather": { "outage": { "uniform": ["1s", "9s"] } },
               "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB", "rebuild_tail": "shared",
-                              "catchup_rate": { "of": "write_rate", "times": 5 } } }
+                              "catchup_rate": { "of": "write_rate", "times": 5 }, "reservation_ttl": "5min", "max_rounds": 32,
+                              "lease_renewal": "assumed" } }
             """);
         var current = new ResultsLayout(Run("new", config));
         List<string> digests = [ReceiptOf(current).Sha256];
@@ -131,15 +135,15 @@ public sealed class CorrectedTrialsTests : IDisposable
             Assert.Equal(rows, File.ReadAllBytes(old.RowsPath(0)));
         }
 
-        Assert.Equal(3, digests.Distinct().Count());
-        Assert.Equal("326af014308f972f", digests[1][..16]);
+        Assert.Equal(4, digests.Distinct().Count());
+        Assert.Equal("326af014308f972f", digests[2][..16]);
     }
 
     /// <summary>In scenario 135, the primary resumes empty, is replaced, and is promoted again. The digest is that of Release 11.</summary>
     [Fact]
     public void Rows_in_which_the_first_primary_forgot_its_base_are_intact()
     {
-        var old = new ResultsLayout(Run("old", ResumingEmpty(_oldDefaults).AsInEarlierReleases()[0]));
+        var old = new ResultsLayout(Run("old", ResumingEmpty(_oldDefaults).WithOnly(Corrections.AllButBase)));
         Assert.Equal("0a045ec65927a4ef", ReceiptOf(old).Sha256[..16]);
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "verify", old.Root).Output, "corrects some of its trials");
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "replay", old.Root, "--scenario", "135").Output, "The stored row is intact");
@@ -150,7 +154,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     public void The_report_does_not_blame_the_shared_link_for_a_forgotten_base()
     {
         var config = ResumingEmpty(""" "rebuild_tail": "shared" """);
-        var old = new ResultsLayout(Run("old", config.AsInEarlierReleases()[0]));
+        var old = new ResultsLayout(Run("old", config.WithOnly(Corrections.AllButBase)));
         Assert.NotEqual(ReceiptOf(new(Run("new", config))).Sha256, ReceiptOf(old).Sha256);
         var errors = TestCli.Expect(ExitCode.Done, "report", old.Root, "--no-slides").Errors;
         Assert.DoesNotContain("shared link differently", errors, StringComparison.Ordinal);

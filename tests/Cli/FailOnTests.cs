@@ -158,7 +158,7 @@ public sealed class FailOnTests : IDisposable
 
         var (printed, _) = Expect(ExitCode.Done, [.. diff, "--fail-on", "any", "--csv", _folder["list.csv"]]);
         MessageAssert.InOrder(printed, "0 got worse, 50 better", "recovers clearly sooner", "rebuilt");
-        Assert.All(File.ReadLines(_folder["list.csv"]).Skip(1), line => MessageAssert.InOrder(line, "caught_up", ",rebuilt", ",better,"));
+        Assert.All(File.ReadLines(_folder["list.csv"]).Skip(1), line => MessageAssert.InOrder(line, ",caught_up+", ",rebuilt,better,"));
 
         var (reversed, _) = Expect(ExitCode.Unequal, "diff", diff[2], diff[1], "new", "new", "--fail-on", "slower_recovery");
         MessageAssert.InOrder(reversed, "50 got worse, 0 better", "recovers clearly later");
@@ -167,7 +167,7 @@ public sealed class FailOnTests : IDisposable
     [Fact]
     public void An_example_fits_one_screen_and_names_the_command_for_the_rest()
     {
-        const string Slow = "'of': 'v2', 'parameters': { 'catchup_rate': '2.1k/s', 'rebuild_tail': 'held' }";
+        const string Slow = "'of': 'v2', 'parameters': { 'catchup_rate': '2.1k/s', 'rebuild_tail': 'held', 'max_rounds': 32 }";
         string[] diff = ["diff", Sweep(_outages, Slow), "v2", "new", "--scenario", "3"];
         var brief = RunWith(streams => streams with { OutputIsTerminal = true, Width = 80 }, diff).Output;
         MessageAssert.InOrder(brief, "differ from", "V2: completed at", "-> InSync", "new: failed at", "-> NeedsRebuild", "-> Failed");

@@ -9,6 +9,7 @@ public sealed class SizeVerbTests
     private const string Then = "Then 783 MiB of WAL is enough for an outage of 40 s.";
     private const string Link = "Its rebuilds need a link that carries more than the write rate: see --volume.";
     private const string Margin = "Sizes include 1 s to reconnect.";
+    private const string Longer = "Also set reservation_ttl to 19.8min (default auto).";
     private const string Rebuilds = "The catch-up is aborted, and a rebuild follows.";
 
     [Fact]
@@ -26,14 +27,14 @@ public sealed class SizeVerbTests
     [Fact]
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         $"""
-        More WAL does not help V2. The replica replays 22 MB/s while 20 MB/s is written. {Rebuilds}
-        Raise max_rounds from 32 to 85. {Then} The catch-up takes 410 s. Also set reservation_ttl to 6.92min (default 5min).
-        With max_rounds at 32, replay has to reach 25.8 MB/s. {Then} The catch-up takes 142 s.
+        More WAL does not help V2. The replica replays 20.2 MB/s while 20 MB/s is written. {Rebuilds}
+        Raise max_rounds from 256 to 813. {Then} The catch-up takes 1.13 h. Also set reservation_ttl to 1.16h (default auto).
+        With max_rounds at 256, replay has to reach 20.7 MB/s. {Then} The catch-up takes 19.5 min. {Longer}
 
-        Assumed: steady writes of 20 MB/s (4.88k entries of 4 KiB a second). Replay runs at 22 MB/s. {Margin}
+        Assumed: steady writes of 20 MB/s (4.88k entries of 4 KiB a second). Replay runs at 20.2 MB/s. {Margin}
         This is for WalSweep's V2. {Link} For a real server, add --system postgres, redis, valkey or galera.
         """,
-        "--write-rate", "20MB/s", "--outage", "40s", "--catchup-rate", "22MB/s");
+        "--write-rate", "20MB/s", "--outage", "40s", "--catchup-rate", "20.2MB/s");
 
     [Fact]
     public void Units_are_read_as_in_files_and_configs() =>
@@ -140,10 +141,10 @@ public sealed class SizeVerbTests
     [Fact]
     public void The_reason_for_a_rebuild_is_the_one_for_the_outage_asked_about()
     {
-        string answer = Answer("--write-rate", "20MB/s", "--outage", "1h", "--catchup-rate", "26MB/s");
+        string answer = Answer("--write-rate", "20MB/s", "--outage", "1h", "--catchup-rate", "20.8MB/s");
         Assert.StartsWith(
-            "More WAL does not help V2. After an outage of more than 54.9 s it rebuilds, "
-                + "because the catch-up needs more rounds than max_rounds allows.\nRaise max_rounds from 32 to ",
+            "More WAL does not help V2. After an outage of more than 288 s it rebuilds, "
+                + "because the catch-up needs more rounds than max_rounds allows.\nRaise max_rounds from 256 to ",
             answer,
             StringComparison.Ordinal);
     }

@@ -107,7 +107,8 @@ public sealed class VariantSweepTests : IDisposable
         string Size(string version) =>
             Run("size", "--write-rate", "10MB/s", "--outage", "10min", "--catchup-rate", "5MB/s", "--protocol", version);
         MessageAssert.Names(Size("v1_5_built"), "V1.5 with a lag limit", "It never catches up.");
-        MessageAssert.Names(Run("compare", "zombie_primary", "--protocols", "v1_5,v1_5_built"), "no primary for 1 s under V1.5 with a lag limit");
+        var compared = Run("compare", "zombie_primary", "--protocols", "v1_5,v1_5_built");
+        MessageAssert.Names(compared, "no primary for 1 s under V1.5 with a lag limit");
     }
 
     [Fact]

@@ -11,11 +11,16 @@ public sealed class PublishedResultsTests
     private const string Outdated =
         "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 
+    /// <summary>The page's command names the settings in which the published sweep differs from the shipped config.</summary>
+    private static string[] Settings =>
+        [.. Regex.Matches(Golden.Read("results/README.md").Split("## The large sweep")[1], @"(?<=--set )\S+").Select(set => set.Value)];
+
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
         var published = SweepFolder.ReadLocked(new ResultsLayout(Golden.PathOf(Folder)))!;
-        var shipped = ConfigReader.Load(Golden.PathOf(Config));
+        var changes = Settings.Select(setting => setting.Split('=')).Select(setting => new ConfigChange("--set", setting[0], setting[1]));
+        var shipped = ConfigReader.LoadChanged(Golden.PathOf(Config), [.. changes]);
         Assert.True(ConfigLock.Digest(published) == ConfigLock.Digest(shipped), $"{Config} has changed. {Outdated}");
         Assert.True(published.ModelVersion == Simulation.ModelVersion, $"The model version has changed. {Outdated}");
         Assert.All(Table("summary.csv"), row => Assert.Equal("250000000", row["trials"]));
@@ -25,7 +30,8 @@ public sealed class PublishedResultsTests
     public void The_first_published_scenarios_still_give_the_same_outcomes()
     {
         using var folder = new TemporaryFolder();
-        TestCli.Expect(ExitCode.Done, ["run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report"]);
+        var options = Settings.SelectMany(setting => new[] { "--set", setting });
+        TestCli.Expect(ExitCode.Done, ["run", Golden.PathOf(Config), .. options, "--count", "2000", "--out", folder.Path, "--no-report"]);
         var today = TestCli.Run("analyze", folder.Path, "--table", "causes", "--format", "csv").Output;
         Assert.True(today == Golden.Read($"{Folder}/causes-of-first-2000.csv"), $"The simulator gives other outcomes. {Outdated}");
     }

@@ -42,17 +42,9 @@ internal static class MixedResults
         return CanSimulateFirstPart(sweep) && withCorrectedLink.All(one => FirstDigest(sweep, one, stop) != sweep.Audit.Finished[0].Sha256);
     }
 
-    /// <summary>Whether the first part differs from today's, and the deadline changes it.</summary>
-    private static bool HasUncorrectedDeadline(StoredSweep sweep, CancellationToken stop)
-    {
-        if (sweep.Config.WithoutDeadlineOfStreams() is not { } earlier || !CanSimulateFirstPart(sweep))
-        {
-            return false;
-        }
-
-        var today = FirstDigest(sweep, sweep.Config, stop);
-        return today != sweep.Audit.Finished[0].Sha256 && today != FirstDigest(sweep, earlier, stop);
-    }
+    /// <summary>A first part that differs from today's is of an earlier release, and none of those had the deadline.</summary>
+    private static bool HasUncorrectedDeadline(StoredSweep sweep, CancellationToken stop) => sweep.Config.HasDeadlineOfStreams
+        && CanSimulateFirstPart(sweep) && FirstDigest(sweep, sweep.Config, stop) != sweep.Audit.Finished[0].Sha256;
 
     private static bool CanSimulateFirstPart(StoredSweep sweep) => sweep.Config.ModelVersion == Simulation.ModelVersion
         && sweep.Config.Protocols.All(version => version.IsBuiltIn) && sweep.Audit.Finished.Count > 0;

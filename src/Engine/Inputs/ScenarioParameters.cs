@@ -240,6 +240,9 @@ public struct ScenarioParameters
     /// <summary>Leaves out the correction that a streamed rebuild has a deadline too.</summary>
     internal bool HasUncorrectedDeadline;
 
+    /// <summary>Leaves out the correction that the peak counts the WAL in flight.</summary>
+    internal bool HasUncorrectedPeak;
+
     // Used only inside a trial with a shared link (docs/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
     // CopyEstimate is the believed rate of a copy, as a multiple of the true one.
     internal bool SharesLink;

@@ -142,35 +142,23 @@ public sealed class SweepConfig
         return [.. earlier, Uncorrected()];
     }
 
-    /// <summary>The same sweep as Releases 14 and 11 simulated it, if that can differ.</summary>
+    /// <summary>The same sweep as Release 14 simulated it, and as Release 11 did if a version has <c>even_empty</c>.</summary>
     internal SweepConfig[] EarlierReleasesWithCorrectedLink()
     {
-        List<SweepConfig> earlier = [];
-        if (WithoutDeadlineOfStreams() is { } withoutDeadline)
-        {
-            earlier.Add(withoutDeadline);
-        }
-
-        if (Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty))
-        {
-            earlier.Add(WithOnly(Corrections.AllButBase));
-        }
-
-        return [.. earlier];
+        var release14 = WithOnly(Corrections.AllButDeadlineAndPeak);
+        var resumesEmpty = Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty);
+        return resumesEmpty ? [release14, WithOnly(Corrections.AllButBase)] : [release14];
     }
 
-    /// <summary>The same sweep as Release 14 simulated it. Null unless a version streams, and has a rebuild_reservation_ttl.</summary>
-    internal SweepConfig? WithoutDeadlineOfStreams()
-    {
-        bool HasDeadline(ProtocolVersion version) =>
-            double.IsFinite(Specs.For(version).Support(RecoveryParameters.RebuildReservationTtl).Min);
-        return Protocols.Where(Specs.Streams).Any(HasDeadline) ? WithOnly(Corrections.AllButDeadline) : null;
-    }
+    /// <summary>Whether any version streams, and has a <c>rebuild_reservation_ttl</c>.</summary>
+    internal bool HasDeadlineOfStreams =>
+        Protocols.Where(Specs.Streams).Any(version => Specs.For(version).HasLimit(RecoveryParameters.RebuildReservationTtl));
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
     internal bool SharesLink => Protocols.Any(version => Specs.RebuildTailOf(version) == RebuildTail.Shared);
 
-    private SweepConfig WithOnly(Corrections corrections)
+    /// <summary>The same sweep with only some of the corrections of docs/model.md §24.</summary>
+    internal SweepConfig WithOnly(Corrections corrections)
     {
         var copy = (SweepConfig)MemberwiseClone();
         copy._corrections = corrections;

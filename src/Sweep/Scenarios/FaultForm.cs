@@ -40,7 +40,7 @@ internal sealed record FaultForm(FaultKind Kind, string Meaning, ParameterDefini
             FaultKind.RebuildRate,
             "Rebuilds copy at this rate from now on, including those under way. Until then it is the parameter rebuild_rate.",
             RecoveryParameters.RebuildRate),
-        new(FaultKind.ControlPlaneDown, "The control plane stops: no cycles, registrations or orders."),
+        new(FaultKind.ControlPlaneDown, "The control plane stops: no cycles, registrations, orders or renewals of a required lease."),
         new(FaultKind.ControlPlaneUp, "The control plane works again."),
         new(FaultKind.IsolationStart, "The control plane and the node lose contact. Other nodes and clients still reach the node."),
         new(FaultKind.IsolationEnd, "The control plane and the node are in contact again."),

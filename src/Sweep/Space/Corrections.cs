@@ -6,7 +6,7 @@ internal enum Corrections
     All,
 
     /// <summary>As in Releases 12 to 14.</summary>
-    AllButDeadline,
+    AllButDeadlineAndPeak,
 
     /// <summary>As in Release 11.</summary>
     AllButBase,

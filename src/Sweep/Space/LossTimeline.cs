@@ -31,6 +31,7 @@ internal sealed record LossTimeline(string Name, Fault[] Faults, Func<ScenarioPa
             p => p with
             {
                 WriteRatePerS = 100, CatchupRatePerS = 150, VolumeBytes = 25 * Units.GiB, RebuildRateBytesPerS = 50 * Units.MiB,
+                ReservationTtlS = 300,
             }),
     ];
 

@@ -46,7 +46,8 @@ public sealed class ScenarioSource
             IsUncorrected = corrections == Corrections.None,
             HasUncorrectedLink = corrections == Corrections.AllButSharedLink,
             HasUncorrectedBase = corrections >= Corrections.AllButBase,
-            HasUncorrectedDeadline = corrections >= Corrections.AllButDeadline,
+            HasUncorrectedDeadline = corrections >= Corrections.AllButDeadlineAndPeak,
+            HasUncorrectedPeak = corrections >= Corrections.AllButDeadlineAndPeak,
         };
         foreach (var definition in ParameterSpace.All)
         {

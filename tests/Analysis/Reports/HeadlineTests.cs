@@ -40,7 +40,8 @@ public sealed class HeadlineTests
     /// <summary>V1.5's timer drops the WAL after 30 s. Both keep enough WAL for these outages.</summary>
     [Fact]
     public void The_terminal_shows_V1_5_patched_if_it_catches_up_as_often_as_V2() => MessageAssert.InOrder(
-        DecidedSweep.Of(""" "parameters": { "retention_bytes": "8GiB", "retention_time": "30s" }, "weather": { "outage": "2min" } """).Answer,
+        DecidedSweep.Of(""" "parameters": { "retention_bytes": "8GiB", "retention_time": "30s" }, "weather": { "outage": "2min" } """)
+            .Answer,
         "V2 catches up in 100 % of outages, and V1.5 in 0 %", "\nV1.5 patched 100 %", "\nV2 100 %", "V1.5 patched has a safe failover");
 
     /// <summary>The backlog stays within the retention for days, so the patched V1.5 never ends its chase either.</summary>
@@ -67,7 +68,7 @@ public sealed class HeadlineTests
         var settings = sweep.Advice!.Split(' ').Select(change => $"\"{change.Replace("=", "\": \"")}\",");
         var advised = DecidedSweep.Of(Members(string.Concat(settings)), "\"v2\"").Outcomes;
         var recommended = TrialsOf(sweep, ProtocolVersion.V2Recommended);
-        static string Time(List<Outcome> trials) => NumberText.Duration(trials.Average(trial => trial.RecoveryS));
+        static string Time(List<Outcome> trials) => NumberText.Duration(trials.Average(trial => trial.WorstRecoveryS));
         static string Wal(List<Outcome> trials) => NumberText.Bytes(trials.Max(trial => trial.WalPeakBytes));
 
         Assert.NotEqual(Time(sweep.Outcomes), Time(advised));

@@ -10,12 +10,16 @@ public sealed class NeverRecoversTests
 {
     private const int Scenarios = 3000;
 
-    /// <summary>A V2 that streams would recover from almost everything.</summary>
-    private static readonly ConfigChange _holdCopies = new("--set", "parameters.rebuild_tail", "held");
+    /// <summary>A V2 that streams, or has more rounds, would recover from most scenarios.</summary>
+    private static readonly ConfigChange[] _weakV2 =
+    [
+        new("--set", "parameters.rebuild_tail", "held"), new("--set", "parameters.max_rounds", "32"),
+        new("--set", "parameters.reservation_ttl", "5min"),
+    ];
 
     private static readonly SweepConfig _extremes = ConfigReader.LoadChanged(
         ShippedConfigs.PathOf("extremes"),
-        [new("--count", ConfigKeys.Count, $"{Scenarios}"), ConfigChange.OfVersions("v1,v1_5,v2"), _holdCopies]);
+        [new("--count", ConfigKeys.Count, $"{Scenarios}"), ConfigChange.OfVersions("v1,v1_5,v2"), .. _weakV2]);
 
     private static readonly Lazy<SimulatedFindings> _simulated = new(() => new SimulatedFindings(_extremes, Scenarios));
 
@@ -104,7 +108,7 @@ public sealed class NeverRecoversTests
     [Fact]
     public void The_warning_on_slow_replay_gives_the_share_of_affected_scenarios()
     {
-        var warnings = UnworkableClusters.Warnings(ConfigReader.LoadChanged(Golden.PathOf("configs/extremes.json"), [_holdCopies]));
+        var warnings = UnworkableClusters.Warnings(ConfigReader.LoadChanged(Golden.PathOf("configs/extremes.json"), _weakV2));
         Assert.Collection(
             warnings, first => MessageAssert.Names(first, "wal_capacity_bytes"), second => Assert.Matches("^In about 2[234].%", second));
         Assert.Empty(

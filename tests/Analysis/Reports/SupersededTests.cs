@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>People meet the proposal's three versions and V2.3. Files keep the versions that V2.3 replaces.</summary>
+/// <summary>People meet V2.1 to V2.3 only where those are the subject. Files keep the versions that V2.3 replaces.</summary>
 public sealed class SupersededTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -11,19 +12,14 @@ public sealed class SupersededTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Every_older_shipped_config_that_compares_generations_runs_V23_and_shows_no_earlier_proposal()
+    public void A_shipped_sweep_compares_V2_1_to_V2_3_only_if_they_are_its_subject()
     {
-        string[] paths =
-        [
-            .. ((string[])["configs", "configs/questions"]).SelectMany(folder => Directory.GetFiles(Golden.PathOf(folder), "*.json"))
-                .Where(path => Path.GetFileNameWithoutExtension(path)
-                    is not ("walsweep.schema" or "server" or "regions" or "boundaries" or "my-cluster")),
-        ];
-        var comparing = paths.Select(path => ConfigReader.Load(path))
-            .Where(config => config.Protocols.Count > 1 && !config.Name.StartsWith("ablations", StringComparison.Ordinal)).ToList();
-        Assert.InRange(comparing.Count, 8, 100);
-        Assert.All(comparing, config =>
-            Assert.Equal([ProtocolVersion.V23], config.Shown.Intersect(ProtocolVersion.Successors)));
+        string[] folders = ["configs", "configs/questions"];
+        var paths = folders.SelectMany(folder => Directory.GetFiles(Golden.PathOf(folder), "*.json"))
+            .Where(path => !path.EndsWith(".schema.json", StringComparison.Ordinal));
+        var comparing = paths.Where(path => Regex.IsMatch(File.ReadAllText(path), "\"v2_[123]"));
+
+        Assert.Equal(["write_share.json"], comparing.Select(Path.GetFileName));
     }
 
     [Fact]

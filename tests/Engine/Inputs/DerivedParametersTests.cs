@@ -32,13 +32,14 @@ public sealed class DerivedParametersTests
             compared++;
             var made = ScenarioParameters.For(timeline, p =>
             {
-                (p.Durability, p.RebuildTail) = (durability, RebuildTail.Held);
+                // A scenario file has five defaults of its own: these four, and catchup_rate.
+                (p.RebuildTail, p.ReservationTtlS, p.MaxRounds, p.LeaseRenewal) = (RebuildTail.Held, 300, 32, LeaseRenewal.Assumed);
+                p.Durability = durability;
                 foreach (var (definition, value) in settings)
                 {
                     definition.Field!.Value.Set(ref p, value);
                 }
 
-                // A scenario file has two defaults of its own.
                 return double.IsNaN(p.CatchupRatePerS) ? p with { CatchupRatePerS = 5 * p.WriteRatePerS } : p;
             });
             Assert.Equal(Text(scripted), Text(made));

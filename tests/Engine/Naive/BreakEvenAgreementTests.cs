@@ -40,7 +40,9 @@ public sealed class BreakEvenAgreementTests(ITestOutputHelper output)
     [Fact]
     public void A_replica_that_is_ahead_of_a_new_term_has_no_gap_whose_payloads_could_be_lost()
     {
-        var outcome = MixAgreementTests.Compare(GridMixes.DrawRecommended(735_702_262)).Outcome!.Value;
+        var (version, drawn) = GridMixes.DrawRecommended(735_702_262);
+        var scenario = drawn with { Parameters = drawn.Parameters with { LeaseRenewal = LeaseRenewal.Assumed } };
+        var outcome = MixAgreementTests.Compare((version, scenario)).Outcome!.Value;
         Assert.Equal((0, true), (outcome.BacklogEntries, outcome.NeedlessRebuild));
     }
 

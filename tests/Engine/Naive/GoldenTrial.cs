@@ -17,6 +17,7 @@ internal sealed record GoldenTrial(
         Durability = Durability.BestEffort,
         EntryBytes = 1,
         RebuildTail = RebuildTail.Held,
+        LeaseRenewal = LeaseRenewal.Assumed,
         WriteRatePerS = 10,
         CatchupRatePerS = 30,
         LatencyS = 1,

@@ -46,8 +46,13 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
 
     /// <summary>The limit on writes in flight would take this trial off the grid.</summary>
     [Fact]
-    public void Both_simulators_agree_when_a_fenced_primary_commits_again_at_once() =>
-        Assert.NotNull(Compare(90065, isUncorrected: true).Outcome);
+    public void Both_simulators_agree_when_a_fenced_primary_commits_again_at_once()
+    {
+        var (version, drawn) = GridMixes.Draw(90065);
+        var uncorrected = drawn.Parameters with { IsUncorrected = true, HasUncorrectedPeak = true, LeaseRenewal = LeaseRenewal.Assumed };
+
+        Assert.NotNull(Compare((version, drawn with { Parameters = uncorrected })).Outcome);
+    }
 
     [Fact]
     public void Both_simulators_skip_a_rate_that_lasts_for_no_time_before_the_replica_leaves_sync()
@@ -74,11 +79,7 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
         Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= leastCount, $"too few compared trials: {word}"));
     }
 
-    private static NaiveResult Compare(ulong seed, bool isUncorrected = false)
-    {
-        var (version, scenario) = GridMixes.Draw(seed);
-        return Compare((version, scenario with { Parameters = scenario.Parameters with { IsUncorrected = isUncorrected } }));
-    }
+    private static NaiveResult Compare(ulong seed) => Compare(GridMixes.Draw(seed));
 
     internal static NaiveResult Compare((ProtocolVersion Version, GridScenario Scenario) trial)
     {

@@ -44,7 +44,7 @@ internal sealed partial class NaiveTrial
     /// <summary>The peak counts what is in flight at this tick, and just before the next (docs/model.md §7).</summary>
     private void MeasureInFlight()
     {
-        if (_volume.Admitted > 0 && WaitsForReplicas)
+        if (_volume.Admitted > 0 && WaitsForReplicas && !_p.IsUncorrected)
         {
             var soon = _replicas.Where(CountsAsInSync).Select(AcknowledgedSoon).OrderDescending().ElementAt(Required - 1);
             var inFlight = Math.Max(_volume.Head - AcknowledgedByEnough(), _volume.Head + _volume.Admitted - soon);

@@ -12,8 +12,9 @@ public sealed class RecommendedTests
     /// <summary>The calculations leave out round trips and the final barrier.</summary>
     private const double _toleranceS = 0.03, _toleranceEntries = 10;
 
+    /// <summary>Writes go on while the control plane is down, so that a gap can grow while no copy may start.</summary>
     private static readonly ScenarioParameters _cluster =
-        new() { VolumeBytes = 200_000 * _entryBytes, RebuildRateBytesPerS = 2_000 * _entryBytes };
+        new() { VolumeBytes = 200_000 * _entryBytes, RebuildRateBytesPerS = 2_000 * _entryBytes, LeaseRenewal = LeaseRenewal.Assumed };
 
     [Theory]
     [InlineData(0.5, 202)]

@@ -62,13 +62,13 @@ public class WalDeviceTests
     public void The_peak_counts_the_writes_in_flight(int entries, double peakEntries) =>
         Assert.Equal(peakEntries, Spike(entries).Run(ProtocolVersion.V15).WalPeakBytes / 4096, tolerance: 1e-6);
 
-    /// <summary>The spike is over before its first write arrives, so no acknowledgement is delayed twice.</summary>
+    /// <summary>The acknowledgement that is sent as the spike ends takes until 2.5 s, and covers only the writes before the spike.</summary>
     [Fact]
-    public void A_short_spike_holds_up_only_one_way_of_writes()
+    public void A_short_spike_holds_up_the_writes_of_its_length_and_one_delay()
     {
-        Fault[] timeline = [new(1, FaultKind.SpikeStart, 1, 1), new(1.5, FaultKind.SpikeEnd, 1), new(9, FaultKind.ControlPlaneDown)];
+        Fault[] timeline = [new(1, FaultKind.SpikeStart, 1, 1), new(1.5, FaultKind.SpikeEnd, 1), new(9, FaultKind.BaseNewerStart)];
         var outcome = new TestScenario(Spike(entries: 100_000).Parameters, timeline).Run(ProtocolVersion.V15);
-        Assert.Equal(1003, outcome.WalPeakBytes / 4096, tolerance: 1e-6);
+        Assert.Equal(1501, outcome.WalPeakBytes / 4096, tolerance: 1e-6);
     }
 
     /// <summary>A quorum needs only the faster replica, and best effort waits for neither.</summary>
@@ -78,14 +78,14 @@ public class WalDeviceTests
     public void A_spike_that_no_write_waits_for_fills_nothing(Durability durability, double peakEntries)
     {
         var spike = Spike(entries: 100_000);
-        var scenario = spike with { Parameters = spike.Parameters with { Durability = durability } };
+        var scenario = new TestScenario(spike.Parameters with { Durability = durability }, [.. spike.Timeline]);
         Assert.Equal(peakEntries, scenario.Run(ProtocolVersion.V15).WalPeakBytes / 4096, tolerance: 1e-6);
     }
 
     [Fact]
     public void Usual_writes_that_exceed_the_device_are_limited_from_the_start()
     {
-        Fault[] timeline = [new(10, FaultKind.ControlPlaneDown)];
+        Fault[] timeline = [new(10, FaultKind.BaseNewerStart)];
         var outcome = new TestScenario(Spike(entries: 2).Parameters, timeline).Run(ProtocolVersion.V2);
         Assert.Equal(10 * (1 - (1023.0 / 1024 * 2 / 3)), outcome.BlockedS, tolerance: 1e-9);
     }

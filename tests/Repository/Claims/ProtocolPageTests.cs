@@ -7,7 +7,7 @@ public sealed class ProtocolPageTests
 {
     private const string _page = "docs/protocol.md", _checks = "spec/README.md";
     private const int _scenarios = 200_000;
-    private const double _longStopS = 60;
+    private const double _longStopS = 60.5;
 
     [Fact]
     public void Each_checked_rule_has_a_switch_and_a_search_that_must_fail_without_it()
@@ -22,25 +22,22 @@ public sealed class ProtocolPageTests
     [Heavy]
     public void The_price_of_a_lease_has_the_simulated_numbers()
     {
-        const double ControlOutageShare = 0.05;
-        string[] outage = ["weather.control_outage_probability=1"];
-        string[] leaseEnds =
-        [
-            .. outage, "weather.primary_losses=1", "weather.isolation_probability=1", "weather.primary_loss_delay=0s",
-            """weather.primary_loss={"of":"control_outage","times":1}""",
-        ];
-        static double Stopped(string version, params string[] changes) =>
-            Share("boundaries", version, changes, (outcome, _) => outcome.BlockedS + outcome.UnavailableS > _longStopS);
+        static string Row(string label, string version, params string[] changes)
+        {
+            string Stopped(params string[] more) =>
+                Percent(Share("boundaries", version, [.. changes, .. more], (outcome, _) => outcome.WithoutWritesS >= _longStopS));
+            return $"| {label} | {Stopped()} | {Stopped("weather.control_outage_probability=1")} |".Replace('\u00a0', ' ');
+        }
 
-        var usual = Stopped("v2_recommended");
-        var surviving = Stopped("v2_recommended", outage);
-        var ending = Stopped("v2_recommended", leaseEnds);
-        Assert.Equal(ending, Stopped("v2", leaseEnds), tolerance: 0.02);
-        MessageAssert.Names(
-            Golden.Read("results/README.md"),
-            $"its lease | {Percent(Stopped("v1_5"))} | {Percent(Stopped("v1_5", leaseEnds))} |",
-            $"survive | {Percent(usual)} | {Percent(surviving)} |",
-            $"end | {Percent(usual + (ControlOutageShare * (ending - surviving)))} | {Percent(ending)} |");
+        DerivedTable.Check("results/README.md", "### The price of a lease",
+        [
+            "| design | all scenarios | if the control plane always fails |",
+            "|---|--:|--:|",
+            Row("V1.5, which ignores its lease", "v1_5"),
+            Row("V2", "v2"),
+            Row("V2 recommended", "v2_recommended"),
+            Row("V2 recommended, if leases survive", "v2_recommended", "parameters.lease_renewal=assumed"),
+        ]);
     }
 
     [Fact]

@@ -47,27 +47,29 @@ public sealed class ResultTablesTests
             var trials = Enumerable.Range(0, Scenarios).Select(scenario => (
                 source.Run(scenario).Result, IsOutrun: source.Parameters.WriteRatePerS >= source.Parameters.CatchupRatePerS)).ToList();
             static OutcomeKind KindOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
-            var meanS = trials.Select(trial => trial.Result.RecoveryS).Where(double.IsFinite).Average();
+            var recovered = trials.Where(trial => KindOf(trial.Result) != OutcomeKind.NotRecovered);
+            var meanS = recovered.Select(trial => trial.Result.WorstRecoveryS).Where(double.IsFinite).Average();
             return
             [
                 version.Label, Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.CaughtUp)),
                 Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
                 Percent(trials.Where(trial => trial.IsOutrun).Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
-                FormattableString.Invariant($"{meanS:0} s"), NumberText.Bytes(trials.Average(trial => trial.Result.WalPeakBytes)),
+                NumberText.Duration(meanS), NumberText.Bytes(trials.Max(trial => trial.Result.WalPeakBytes)),
             ];
         }
 
-        string[] names = ["v1", "v1_5", "patched", "v2", "shared", "held", "v2_recommended"];
+        string[] names = ["v1", "v1_5", "patched", "v2", "shared", "held", "advised", "v2_recommended"];
         var rows = names.ToDictionary(name => name, RowOf);
 
-        string[] headings = ["catches up", "never recovers", "the same if writes outrun the catch-up", "recovery, mean", "peak WAL, mean"];
+        string[] headings = ["catches up", "never recovers", "the same if writes outrun the catch-up", "mean recovery", "peak WAL"];
         CheckTable("### Every replica recovers", headings, rows.Values);
         Assert.Equal("none", rows["v2"][2]);
         AssertSays($"V1.5 strands {rows["v1_5"][2]}", "README.md");
         AssertSays($"V2 strands {rows["shared"][2]} on a shared link", "README.md");
         AssertSays($"V1.5 only {rows["patched"][2]}", "README.md");
         AssertSays($"catches up in {rows["v2"][1]} of outages, against V1.5's {rows["v1_5"][1]}", "README.md");
-        AssertSays($"recovers in {rows["v2_recommended"][4]} on average, against V2's {rows["v2"][4]}", "README.md");
+        AssertSays($"a mean of {rows["v2_recommended"][4]}, and V2 as advised in {rows["advised"][4]}", "README.md");
+        AssertSays($"up to {rows["v2_recommended"][5]} of WAL, against {rows["advised"][5]}", "README.md");
     }
 
     [Fact]
@@ -126,11 +128,13 @@ public sealed class ResultTablesTests
     {
         const double MinuteS = 60, HourS = 3600, DayS = 86_400;
         var stopsS = Compare(command: 1, "without_writes_s_mean");
-        AssertSays($"writes stop for | {stopsS[0] / MinuteS:0} min | {stopsS[1] / HourS:0} h |");
-        var recoveriesS = Compare(command: 2, "slowest_s_mean");
-        AssertSays($"recovers in | {recoveriesS[0] / DayS:0.0} d | {recoveriesS[1] / MinuteS:0} min |");
-        Assert.Equal([1, 0, 0, 0], Compare(command: 3, "not_recovered"));
-        Assert.Equal([1, 0], Compare(command: 3, "rebuilt")[2..]);
+        AssertSays($"writes stop for | {stopsS[0] / MinuteS:0} min | {stopsS[1] / MinuteS:0} min | {stopsS[2] / HourS:0} h |");
+        var largeS = Compare(command: 2, "slowest_s_mean");
+        AssertSays($"recovers in | {largeS[0] / DayS:0.0} d | {largeS[1] / MinuteS:0} min | {largeS[2] / MinuteS:0} min |");
+        var slowS = Compare(command: 3, "slowest_s_mean");
+        AssertSays($"recovers in | {slowS[0] / MinuteS:0} min | {slowS[1] / MinuteS:0} min | {slowS[2] / MinuteS:0} min |");
+        Assert.Equal([1, 0, 0, 0], Compare(command: 4, "not_recovered"));
+        Assert.Equal([1, 0], Compare(command: 4, "rebuilt")[2..]);
     }
 
     private static List<double> Compare(int command, string column)

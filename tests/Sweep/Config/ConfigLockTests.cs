@@ -82,13 +82,16 @@ public class ConfigLockTests
     private static string NewKeys =>
         string.Join('|', ParameterSpace.All.Where(definition => definition.IsNew).Select(definition => definition.Key));
 
+    /// <summary>The other new parameters get the values that a lock without them has.</summary>
+    private static string WithTail(string tail) => $$""" "parameters": { "rebuild_tail": "{{tail}}", "lease_renewal": "assumed" } """;
+
     /// <summary>The digest must match that of a release without the parameter.</summary>
     [Fact]
     public void A_new_parameter_at_its_default_does_not_change_the_digest()
     {
         static string Digest(SweepConfig config) =>
             ConfigLock.Digest(config, definition => definition.IsNew || definition == RecoveryParameters.PromotionHold);
-        var config = Configs.With("\"parameters\": {\"rebuild_tail\": \"held\"}");
+        var config = Configs.With(WithTail("held"));
         var known = Encoding.UTF8.GetString(ConfigLock.Write(config)).Split('\n')
             .Where(line => !Regex.IsMatch(line, $"^  \"(name|title|note|count)\"|\"(promotion_hold|{NewKeys})\""));
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', known)))), Digest(config));
@@ -101,8 +104,7 @@ public class ConfigLockTests
     [Fact]
     public void A_held_rebuild_tail_changes_neither_digest_nor_metadata()
     {
-        var (before, same, other) = (Configs.With("\"seed\": 1"), Configs.With("\"parameters\": {\"rebuild_tail\": \"held\"}"),
-            Configs.With("\"parameters\": {\"rebuild_tail\": \"rolling\"}"));
+        var (before, same, other) = (Configs.With("\"seed\": 1"), Configs.With(WithTail("held")), Configs.With(WithTail("rolling")));
         var text = string.Join('\n', Encoding.UTF8.GetString(ConfigLock.Write(before)).Split('\n')
             .Where(line => !Regex.IsMatch(line, $"^  \"(name|title|note|count)\"|\"({NewKeys})\"")));
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text))), ConfigLock.Digest(same));

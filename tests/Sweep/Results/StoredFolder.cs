@@ -64,6 +64,7 @@ internal static class StoredFolder
         parameters["catchup_rate"] ??= new JsonObject { ["of"] = "write_rate", ["times"] = 5 };
         parameters["reservation_ttl"] ??= "5min";
         parameters["max_rounds"] ??= 32;
+        parameters["lease_renewal"] ??= "assumed";
         var folder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "upgraded-configs"));
         var path = Path.Combine(folder.FullName, $"{name}.json");
         File.WriteAllText(path, config.ToJsonString(new() { WriteIndented = true }));

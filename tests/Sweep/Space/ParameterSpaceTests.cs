@@ -109,6 +109,7 @@ public class ParameterSpaceTests
             ["snapshot_lag"] = "\"1MiB\"",
             ["inflight_entries"] = "\"1M\"",
             ["rebuild_reservation_bytes"] = "\"1GiB\"",
+            ["reservation_ttl"] = "\"5min\"",
             ["horizon"] = "\"10h\"",
         };
         var before = Draw(Section(values), out _);

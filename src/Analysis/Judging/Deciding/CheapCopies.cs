@@ -39,6 +39,8 @@ internal static class CheapCopies
     /// <summary>Whether time must decide between two results, and not how often they rebuild.</summary>
     public static bool AreBetween(ExperimentResult one, ExperimentResult other) => Explain(one, other) || Explain(other, one);
 
+    public static string MeanIn(ExperimentResult result) => Measure.Mean.Text(result[RecoveredS]);
+
     private static double TimeIfRecovered(FinishedTrial trial) =>
         trial.OutcomeKind == OutcomeKind.NotRecovered ? double.NaN : trial.SlowestRecoveryS;
 }

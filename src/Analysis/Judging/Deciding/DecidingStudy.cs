@@ -111,21 +111,15 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         return rows;
     }
 
-    /// <summary>The <c>rebuild_rate</c> at which a row strands no more replicas if it shares its link. Null if none is enough.</summary>
-    public string? FindSharedLink(DecidingRow own)
+    /// <summary>The <c>rebuild_rate</c> at which a version strands no more replicas on a shared link. Empty if none is enough.</summary>
+    public string FindSharedLink(DecidingRow onOwnLink)
     {
-        var config = ChangeList.With(sweep, own.Version, OnSharedLink(own));
-        var mostStranded = own.Result.CountOf(Measure.NotRecovered).Count;
+        var config = ChangeList.With(sweep, onOwnLink.Version, [ChangeList.SharedLink]);
+        var mostStranded = onOwnLink.Result.CountOf(Measure.NotRecovered).Count;
         var key = new SavedKey(Study.SharedLink, config, Scenarios.Count, config.Protocols[0]) { Options = [mostStranded] };
-        string Search() => new LinkSearch(new(config, config.Protocols[0]), mostStranded, stop).Find(Scenarios.Count)?.Text ?? "";
-
-        var found = saved.GetOrSimulate(key, Search);
-        return found.Length > 0 ? found : null;
+        var search = new LinkSearch(new(config, config.Protocols[0]), mostStranded, stop);
+        return saved.GetOrSimulate(key, () => search.Find(Scenarios.Count)?.Text ?? "");
     }
-
-    /// <summary>A row's changes, but with a shared link.</summary>
-    public static List<ComparedValue> OnSharedLink(DecidingRow row) =>
-        [.. row.Changes.Where(change => change.Key != ChangeList.SharedLink.Key), ChangeList.SharedLink];
 
     public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes)
     {

@@ -12,12 +12,6 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     /// <summary>A replay barely faster than the writes takes impractically long: more than this multiple of the outage.</summary>
     private const double _longestCatchUp = 100;
 
-    /// <summary>The multiple of the write rate that is tried with more rounds. A catch-up then takes ten times the outage.</summary>
-    private const double _modestReplayFactor = 1.1;
-
-    /// <summary>More rounds are worth a line if replay then needs at most this part of the rate.</summary>
-    private const double _clearlySlower = 0.9;
-
     private readonly OutageTrials _trials = advice.Trials;
 
     /// <summary>The outage after which a version that reserves WAL by itself prefers a copy; null if there is none.</summary>
@@ -59,16 +53,8 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
             return [result];
         }
 
-        // Today's rounds can be all that asks for a high rate. So more rounds are tried at today's rate, and then at a modest one.
         var neededPerS = LeastReplayRate(outage);
-        var modestPerS = advice.RoundRateUp(_modestReplayFactor * BusiestBytesPerS);
-        var withRounds = MoreRounds(_trials, outage, "Raise");
-        if (withRounds is null && modestPerS <= _clearlySlower * neededPerS)
-        {
-            var start = $"A replay of {advice.LogRate(modestPerS)} is enough if you also raise";
-            withRounds = MoreRounds(ReplayingAt(modestPerS), outage, start);
-        }
-
+        var withRounds = MoreRounds(outage);
         var replay = withRounds is null ? Replay : $"With max_rounds at {(long)_trials.Parameters.MaxRounds}, replay";
         var withRate = neededPerS is { } perS ? Cure($"{replay} has to reach {advice.LogRate(perS)}.", ReplayingAt(perS), outage) : null;
         return new[] { result, withRounds, withRate }.OfType<string>();
@@ -109,14 +95,14 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         return $"The replica replays {replayed} while {written} is written. {ending}";
     }
 
-    /// <summary>The least max_rounds with which some size helps, as advice that begins with these words; null if there is none.</summary>
-    private string? MoreRounds(OutageTrials trials, SizedOutage outage, string start)
+    /// <summary>The least max_rounds with which some size helps, as advice; null if there is none.</summary>
+    private string? MoreRounds(SizedOutage outage)
     {
-        OutageTrials With(double rounds) => trials.With(parameters => parameters with { MaxRounds = Math.Floor(rounds) });
+        OutageTrials With(double rounds) => _trials.With(parameters => parameters with { MaxRounds = Math.Floor(rounds) });
         bool Helps(double rounds) => double.IsFinite(Worst(With(rounds), outage).Bytes) && HasRoundsToSpare(With(rounds), outage);
-        var (today, most) = (trials.Parameters.MaxRounds, RecoveryParameters.MaxRounds.Max);
+        var (today, most) = (_trials.Parameters.MaxRounds, RecoveryParameters.MaxRounds.Max);
         var least = Helps(most) ? ClusterAdvice.Least(today, most, Helps) : today;
-        return least > today ? Cure($"{start} max_rounds from {(long)today} to {(long)least}.", With(least), outage) : null;
+        return least > today ? Cure($"Raise max_rounds from {(long)today} to {(long)least}.", With(least), outage) : null;
     }
 
     /// <summary>A change, and the size that is enough with it. Null if the catch-up would be slower than today's rebuild.</summary>

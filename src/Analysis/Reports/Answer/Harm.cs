@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -61,7 +62,23 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
         ? Column.TextIn(result)
         : Column.Format(Measure.Shown(ShareOf(version)));
 
-    internal bool Separates(ProtocolVersion one, ProtocolVersion other) => IsClearGap(one, other) || IsClearGap(other, one);
+    internal bool Separates(ProtocolVersion one, ProtocolVersion other) =>
+        SayCheapCopies(one, other) is null && (IsClearGap(one, other) || IsClearGap(other, one));
+
+    /// <summary>Null unless this is about rebuilds, and one version's copies are clearly faster than the other's replays.</summary>
+    internal string? SayCheapCopies(ProtocolVersion one, ProtocolVersion other)
+    {
+        string? Say(ProtocolVersion copying, ProtocolVersion replaying)
+        {
+            var (faster, slower) = (Findings.Deciding?.ResultOf(copying), Findings.Deciding?.ResultOf(replaying));
+            return faster is not null && slower is not null && CheapCopies.Explain(faster, slower) && IsClearGap(replaying, copying)
+                ? $"{copying.Label} rebuilds more often than {replaying.Label}, but recovers sooner: "
+                    + $"in a mean of {CheapCopies.MeanIn(faster)}, against {CheapCopies.MeanIn(slower)}."
+                : null;
+        }
+
+        return Column == TableMeasure.NoRebuild ? Say(one, other) ?? Say(other, one) : null;
+    }
 
     /// <summary>The larger share comes first, as in "V2 catches up in 60 % of outages, and V1.5 in 40 %."</summary>
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)

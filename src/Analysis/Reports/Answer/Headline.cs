@@ -50,7 +50,9 @@ internal static class Headline
             return [OfOneVersion(findings, findings.Versions[0], harms)];
         }
 
-        return [.. pair.Named(findings).Select((harm, place) => harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0))];
+        string Say(Harm harm, int place) =>
+            harm.SayCheapCopies(pair.Subject, pair.Rival) ?? harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0);
+        return [.. pair.Named(findings).Select(Say)];
     }
 
     /// <summary>How often it catches up, and its worst other harm.</summary>

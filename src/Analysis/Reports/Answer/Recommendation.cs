@@ -1,10 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -36,30 +32,13 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
         return sound.Select(Judge).FirstOrDefault(found => found is not null);
     }
 
-    /// <summary>Null unless a shared link is clearly worse than the link of its own that streaming assumes.</summary>
-    internal static string? NameLink(DecidingFindings deciding)
+    /// <summary>Null unless a shared link strands clearly more replicas than the link of its own that streaming assumes.</summary>
+    internal static string? NameLink(DecidingFindings deciding) => deciding.SharedLink switch
     {
-        if (deciding.WorseOnSharedLink?.Version is not { } version)
-        {
-            return null;
-        }
-
-        var drawn = new ScenarioBuffer(deciding.Scenarios.Config.With([version]).CreateSource(version));
-        (double Writes, double Copy) RatesIn(int scenario)
-        {
-            ref readonly var cluster = ref drawn.Draw(scenario).Parameters;
-            return (cluster.WriteRatePerS * cluster.EntryBytes, cluster.RebuildRateBytesPerS);
-        }
-
-        static string Rate(double bytesPerS) => SpecText.Brief(bytesPerS, UnitKind.ByteRate);
-
-        var rates = Enumerable.Range(0, Math.Min(deciding.Scenarios.Count, WorkBudget.Scenarios)).Select(RatesIn).Distinct().ToList();
-        var mostWrites = rates.Max(rate => rate.Writes);
-        var upTo = rates.Exists(rate => rate.Writes < mostWrites) ? "up to " : "";
-        return rates is [var (writes, copy)]
-            ? $"{version.Label} needs a link of {Rate(writes + copy)}: {Rate(writes)} for the writes, and {Rate(copy)} for the copy."
-            : $"{version.Label} needs a link that carries {upTo}{Rate(mostWrites)} of writes on top of rebuild_rate.";
-    }
+        null => null,
+        "" => $"On a shared link, {deciding.Advised.Label} strands more replicas at any rebuild_rate.",
+        var rate => $"On a shared link, {deciding.Advised.Label} needs rebuild_rate={rate} to strand no more replicas.",
+    };
 
     /// <summary>Null unless the advice gives up sync_all. No column shows that cost, because the model does not know sites.</summary>
     internal static string? NameWeakerPromise(DecidingFindings deciding)
@@ -104,11 +83,11 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
     private static string SayTimeAndWal(ExperimentResult design, ExperimentResult tuned, string nameOfTuned)
     {
         static (string Time, string Wal) TextsOf(ExperimentResult result) =>
-            (Measure.Mean.Text(result[Measure.Mean]), TableMeasure.PeakWal.TextIn(result));
+            (CheapCopies.MeanIn(result), TableMeasure.PeakWal.TextIn(result));
 
         var own = TextsOf(design);
         var other = TextsOf(tuned);
-        var areTimed = double.IsFinite(design[Measure.Mean]) && double.IsFinite(tuned[Measure.Mean]);
+        var areTimed = double.IsFinite(design[CheapCopies.RecoveredS]) && double.IsFinite(tuned[CheapCopies.RecoveredS]);
         return areTimed && own != other
             ? $" It recovers in a mean of {own.Time} with up to {own.Wal} of WAL; {nameOfTuned} takes {other.Time} and {other.Wal}."
             : "";

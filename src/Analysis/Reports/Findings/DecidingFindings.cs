@@ -15,8 +15,12 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
     /// <summary>Where the advised version has its worst harm, as a sentence. Null if no finding explains that.</summary>
     internal string? Where { get; init; }
 
+    /// <summary>The rebuild_rate that a shared link needs; empty if none is enough. Null unless the config's strands more.</summary>
+    internal string? SharedLink { get; init; }
+
     /// <summary>The row of a shared link, if that is clearly worse.</summary>
-    internal DecidingRow? WorseOnSharedLink => Rows.Find(row => row.Kind == RowRole.SharedLink && WorseIn(row).Any());
+    internal DecidingRow? WorseOnSharedLink =>
+        Rows.Find(row => row.Kind == RowRole.SharedLink && (SharedLink is not null || WorseIn(row).Any()));
 
     /// <summary>The version as configured; null if the table lacks it.</summary>
     internal ExperimentResult? ResultOf(ProtocolVersion version) => Rows.Find(row => row.Version.Equals(version))?.Result;

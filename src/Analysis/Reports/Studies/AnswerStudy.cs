@@ -11,9 +11,6 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Puts the answer's table together: every version, the changes that help V1.5 and V2, and the rows for comparison.</summary>
 internal static class AnswerStudy
 {
-    /// <summary>A rarer harm gets no sentence, unless it is lost writes.</summary>
-    private const double _leastHarm = 0.01;
-
     /// <summary>The sweep must end where it has got to. Null if this program cannot simulate one of its versions.</summary>
     internal static DecidingFindings? Run(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
     {
@@ -47,8 +44,11 @@ internal static class AnswerStudy
 
         var byVersion = InParallel.Map(versions, RowsOf, stop);
         var ofAdvised = byVersion[versions.IndexOf(advised)];
+        var shared = ofAdvised.Find(row => row.Kind == RowRole.SharedLink);
+        var strandsMore = shared is not null && RowRules.StrandsMore(shared.Result, ofAdvised[0].Result);
         return new(study.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
         {
+            SharedLink = strandsMore ? study.FindSharedLink(ofAdvised[0]) : null,
             Advice = DecidingStudy.AdviceAmong(ofAdvised),
             Where = FindWhere(study.Scenarios, ofAdvised[0], saved, stop),
         };
@@ -68,7 +68,7 @@ internal static class AnswerStudy
 
     private static string? FindWhere(ScenarioSet scenarios, DecidingRow row, SavedTrials saved, CancellationToken stop)
     {
-        var worst = Array.Find(RowRules.Harms, harm => harm == TrialMeasures.Lost ? row.Result[harm] > 0 : row.Result[harm] >= _leastHarm);
+        var worst = Array.Find(RowRules.Harms, harm => Harm.IsNotable(harm, row.Result[harm]));
         if (worst is null || scenarios.Count < Statistics.Sample.Least)
         {
             return null;

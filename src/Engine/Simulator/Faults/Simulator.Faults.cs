@@ -44,25 +44,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 return;
             case FaultKind.ControlPlaneDown:
                 NoteHeartbeat();
-                _s.ControlPlaneDown = true;
-                if (LeaseNeedsControlPlane)
-                {
-                    _s.Role.StopRenewing(_s.NowS);
-                }
-
-                Touch(AllReplicas);
-                TouchPrimary();
+                SetControlPlane(isDown: true);
                 return;
             case FaultKind.ControlPlaneUp:
-                _s.ControlPlaneDown = false;
                 _s.ControlPlaneSinceS = _s.NowS;
-                if (LeaseNeedsControlPlane && !_s.Role.IsLost)
-                {
-                    RenewLease();
-                }
-
-                Touch(AllReplicas);
-                TouchPrimary();
+                SetControlPlane(isDown: false);
                 return;
             case FaultKind.PayloadLoss:
                 LosePayloads();
@@ -79,6 +65,23 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 ChangeBase(fault.Kind == FaultKind.BaseNewerStart);
                 return;
         }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void SetControlPlane(bool isDown)
+    {
+        _s.ControlPlaneDown = isDown;
+        if (LeaseNeedsControlPlane && isDown)
+        {
+            _s.Role.StopRenewing(_s.NowS);
+        }
+        else if (LeaseNeedsControlPlane && !_s.Role.IsLost)
+        {
+            RenewLease();
+        }
+
+        Touch(AllReplicas);
+        TouchPrimary();
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

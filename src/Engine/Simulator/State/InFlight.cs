@@ -55,7 +55,7 @@ internal struct InFlight
 
     /// <summary>An upper bound on the WAL in flight so far, as far as the peak counts it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public readonly double MostEntries(in ScenarioParameters p) => p.Durability == Durability.BestEffort || p.IsUncorrected
+    public readonly double MostEntries(in ScenarioParameters p) => p.Durability == Durability.BestEffort || p.HasUncorrectedPeak
         ? 0
         : _highestRatePerS * ScenarioParameters.RoundTripS(p.LatencyS + _longestExtraS, p.FsyncS);
 

@@ -27,7 +27,8 @@ public sealed class ClusterViewTests
         var config = Small(""" "v1", "v1_5", "v1_5_built" """, """ "restart_probability": 0, "retention_bytes": "1GiB" """);
         var section = ClusterSection.Of(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster, all.Maps]));
         var svg = Drawn.ForPage(section.Figures[0].Wide);
-        MessageAssert.InOrder(svg, "1 GiB retention", "is disconnected", "v1_5|v1_5_built", "V1.5, V1.5 with a lag limit", "V1: always rebuilt");
+        MessageAssert.InOrder(
+            svg, "1 GiB retention", "is disconnected", "v1_5|v1_5_built", "V1.5, V1.5 with a lag limit", "V1: always rebuilt");
     }
 
     [Fact]

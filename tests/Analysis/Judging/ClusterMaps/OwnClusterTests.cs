@@ -78,7 +78,7 @@ public sealed class OwnClusterTests
     {
         const string Settings = """
             "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB",
-            "rebuild_rate": "200MiB/s", "rebuild_tail": "held"
+            "rebuild_rate": "200MiB/s", "rebuild_tail": "held", "max_rounds": 32
             """;
         var panel = ClusterView.Simulate(Configs.Parse(Json(Settings, "15min")), new(), default).Panels[^1];
         Assert.Contains(panel.NamedEdges, edge => !edge.EndsCatchup && edge.Words.Label == "replay takes 32 rounds");

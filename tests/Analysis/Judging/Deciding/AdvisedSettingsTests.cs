@@ -34,7 +34,8 @@ public sealed class AdvisedSettingsTests
         var rows = sweep.Rows;
         var tuned = rows.Single(row => row["protocol"] == "v1_5" && row["change"] == "rebuild_tail=streamed");
         string StrandedUnder(string version) => rows.First(row => row["protocol"] == version)["not_recovered"];
-        Assert.Equal(["1", "0", "0", "0"], [StrandedUnder("v1_5"), tuned["not_recovered"], StrandedUnder("v1_5_patched"), StrandedUnder("v2")]);
+        Assert.Equal(
+            ["1", "0", "0", "0"], [StrandedUnder("v1_5"), tuned["not_recovered"], StrandedUnder("v1_5_patched"), StrandedUnder("v2")]);
     }
 
     [Theory]

@@ -35,13 +35,14 @@ public sealed class LinkSearchTests
     public void The_link_is_the_smallest_that_strands_no_more_than_a_link_of_its_own(string members, int ownMiB, int count)
     {
         SweepConfig On(string tail, double mib) => Configs.Parse($$"""
-            { "name": "x", "count": {{count}}, "protocols": ["v2"], {{members}}, "rebuild_tail": "{{tail}}", "rebuild_rate": "{{mib}}MiB/s" } }
+            { "name": "x", "count": {{count}}, "protocols": ["v2"], {{members}},
+              "rebuild_tail": "{{tail}}", "rebuild_rate": "{{mib}}MiB/s" } }
             """);
         int Stranded(string tail, double mib) =>
             new SimulatedFindings(On(tail, mib), count).Trials.Count(trial => trial.Outcome.Ended != Ending.Completed);
 
         var study = new DecidingStudy(On("streamed", ownMiB), new(), default);
-        var link = study.FindSharedLink(study.Simulate(ProtocolVersion.V2, RowRole.AsConfigured))!;
+        var link = study.FindSharedLink(study.Simulate(ProtocolVersion.V2, RowRole.AsConfigured));
 
         var isGiB = link.EndsWith("GiB/s", StringComparison.Ordinal);
         var number = double.Parse(link[..^"MiB/s".Length], CultureInfo.InvariantCulture);

@@ -31,7 +31,7 @@ public sealed class StepPlanTests
     [InlineData(""" "v2", "v2_amended" """, "", "rebuild_tail reservations tail_chasing lineage")]
     [InlineData(""" "v2", "v2_recommended" """, "", "reservations tail_chasing lineage")]
     [InlineData(""" "v1_5", "v1_5_built" """, "", "lineage")]
-    [InlineData(""" "v2", { "name": "x", "of": "v2", "parameters": { "max_rounds": 32 } } """, "", "")]
+    [InlineData(""" "v2", { "name": "x", "of": "v2", "parameters": { "max_rounds": 256 } } """, "", "")]
     [InlineData(
         """
         "v2", { "name": "x", "of": "v2", "rules": { "turns": "v2_3" }, "parameters": { "max_rounds": 9, "retention_bytes": "1GiB" } }

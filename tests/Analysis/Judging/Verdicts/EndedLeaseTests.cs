@@ -38,9 +38,8 @@ public sealed class EndedLeaseTests
         using var folder = new TemporaryFolder();
         var config = ConfigFiles.Write(folder, _config);
         var reply = TestCli.Run("run", config, "--protocols", "v2", "--compare", "lease_timeout=10s,20min", "--out", folder["out"]);
-        var rows = reply.Output.Split('\n').Select(line => line.Replace('\u00a0', ' ')).ToList();
 
-        Assert.Matches(@" (4[5-9]|5[0-5]) % ", rows.First(line => line.TrimStart().StartsWith("10 s", StringComparison.Ordinal)));
+        Assert.Matches(@"(?s)mean write stall.*\nV2 +10s .*\b(4\.[5-9]|5(\.[0-5])?)\smin.*\n +20min .*\b0\ss", reply.Output);
         Assert.DoesNotContain("no effect", reply.Output + reply.Errors, StringComparison.Ordinal);
     }
 }

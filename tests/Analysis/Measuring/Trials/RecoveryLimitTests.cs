@@ -33,7 +33,11 @@ public sealed class RecoveryLimitTests
 
     [Fact]
     public void Retention_and_the_control_plane_do_not_matter() => AssertLimit(
-        99 + 2, _cluster with { RetentionBytes = 1, ReservationBytes = 0, ControlCycleS = 1000, PlanDelayS = 1000 },
+        99 + 2,
+        _cluster with
+        {
+            RetentionBytes = 1, ReservationBytes = 0, ControlCycleS = 1000, PlanDelayS = 1000, LeaseRenewal = LeaseRenewal.Assumed,
+        },
         new(10, FaultKind.ControlPlaneDown), new(5000, FaultKind.ControlPlaneUp));
 
     [Fact]

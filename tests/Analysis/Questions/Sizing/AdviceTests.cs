@@ -65,13 +65,13 @@ public sealed class AdviceTests
     [InlineData("--write-rate 1MB/s --retention 10GB", "Today's 10 GB covers an outage of up to 2.77 h.")]
     [InlineData("--write-rate 100GB/day --outage 6h --retention 3d", "Only 6.01 h is needed")]
     [InlineData("--write-rate 8Mbit/s --outage 98s --retention 1GB", "Only 99.1 MB is needed")]
-    [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s", "Also set reservation_ttl to 1.03h")]
+    [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s", "Also set reservation_ttl to 2.53h")]
     [InlineData("--write-rate 3.6GB/h --outage 98s --retention 1GB", "Only 99.1 MB is needed")]
     [InlineData("--write-rate 0.5/s --entry-size 350B --outage 3h --retention 3000", "from 3,000 entries to 5,40")]
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "today's 9,000 entries is enough")]
-    [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default 5min)")]
+    [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default auto)")]
     [InlineData("--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "would instead need 55 GB on the WAL device")]
-    [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s",
+    [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 52MB/s",
         "because the catch-up needs more rounds than max_rounds allows.")]
     public void The_answer_states_sizes_times_and_settings_in_the_units_of_the_question(string options, string expected)
     {

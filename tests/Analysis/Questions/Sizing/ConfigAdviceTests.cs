@@ -72,7 +72,8 @@ public sealed class ConfigAdviceTests
     [Fact]
     public void A_reservation_that_expires_during_the_catch_up_is_raised() => MessageAssert.Names(
         Text("v2", """
-            "parameters": { "write_rate": "100/s", "catchup_rate": "200/s", "volume_bytes": "1TiB" }, "weather": { "outage": "10min" }
+            "parameters": { "write_rate": "100/s", "catchup_rate": "200/s", "volume_bytes": "1TiB", "reservation_ttl": "5min" },
+            "weather": { "outage": "10min" }
             """),
         " reservation_ttl=10min\n");
 

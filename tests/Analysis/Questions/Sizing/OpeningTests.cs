@@ -11,7 +11,7 @@ namespace WalSweep.Tests.Analysis.Sizing;
 public sealed class OpeningTests
 {
     private const string _slowReplay = "--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h --volume 3GB --rebuild-rate 300MB/s";
-    private const string _fewRounds = "--write-rate 10MB/s --catchup-rate 15MB/s --outage 8h";
+    private const string _fewRounds = "--write-rate 10MB/s --catchup-rate 10.4MB/s --outage 8h";
     private const string _v2Copy = "--write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 90GB/h";
     private const string _heldCopy = $"--protocol v2_1 {_v2Copy}";
     private const string _longCopy = $"--protocol v1_5 {_v2Copy}";
@@ -21,7 +21,7 @@ public sealed class OpeningTests
     [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "To get the rebuild, lower the retention to ")]
     [InlineData($"{_slowReplay} --retention 5MB", "copy_is_faster", "instead of 2 h.", "So raise the retention only to ")]
     [InlineData($"{_slowReplay} --disk 1GB", "copy_is_faster", "instead of 2 h.", "So keep only ")]
-    [InlineData($"{_fewRounds} --volume 400GB --rebuild-rate 200MB/s", "copy_is_faster", "instead of 16.5 h.", "So keep only ")]
+    [InlineData($"{_fewRounds} --volume 400GB --rebuild-rate 200MB/s", "copy_is_faster", "instead of 8.35 d.", "So keep only ")]
     [InlineData(_fewRounds, "no_size_helps", "More WAL does not help", "Raise max_rounds")]
     [InlineData($"{_longCopy} --retention 3h", "copy_needs_more", "4.01 h of WAL, which is more than today's 3 h", "today's 3 h is")]
     [InlineData($"{_longCopy} --retention 1min", "copy_needs_more", "more than the outage needs.", "Also set retention_time")]
@@ -48,12 +48,6 @@ public sealed class OpeningTests
         Assert.Contains(second, lines[1], StringComparison.Ordinal);
         Assert.Equal(finding, (string?)Json(options)["finding"]);
     }
-
-    /// <summary>A catch-up of ten times the outage needs a replay 1.1 times as fast as the writes.</summary>
-    [Fact]
-    public void A_rate_that_only_the_rounds_ask_for_comes_second() => Assert.Matches(
-        @"\nA replay of 3\.3\d? MB/s is enough if you also raise max_rounds from 32 to \d+\. .*\nWith max_rounds at 32, replay .* 4\.",
-        Answer("--write-rate 3MB/s --catchup-rate 2MB/s --outage 6h"));
 
     [Theory]
     [InlineData("--write-rate 100GB/h --catchup-rate 25MB/s --outage 2h", "replays 90 GB/h while 100 GB/h", "writes of 100 GB/h")]

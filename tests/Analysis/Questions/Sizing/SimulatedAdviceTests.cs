@@ -10,16 +10,16 @@ public sealed class SimulatedAdviceTests
 
     [Fact]
     public void A_held_copy_that_runs_out_of_rounds_is_not_promised() => MessageAssert.Names(
-        Answer("--write-rate 10MB/s --catchup-rate 11.5MB/s --outage 8min --volume 50GB"), "held) would never catch up");
+        Answer("--write-rate 10MB/s --catchup-rate 10.2MB/s --outage 8min --volume 50GB"), "held) would never catch up");
 
-    /// <summary>A replay of 33 MB/s takes 3.3 h. The rebuilds take 200 s and 14 h.</summary>
+    /// <summary>A replay of 31.5 MB/s takes 6.7 h. The rebuilds take 200 s and 14 h.</summary>
     [Theory]
     [InlineData("80GB", false)]
     [InlineData("20TB", true)]
     public void A_cure_is_offered_only_if_its_catch_up_beats_the_rebuild(string volume, bool isOffered) => Assert.Equal(
         isOffered,
         Answer($"--write-rate 30MB/s --catchup-rate 25MB/s --outage 20min --rebuild-rate 400MB/s --volume {volume}")
-            .Contains("A replay of 33 MB/s is enough", StringComparison.Ordinal));
+            .Contains("has to reach 31.5 MB/s", StringComparison.Ordinal));
 
     /// <summary>The copy takes 4 h, in which 28.8 GB is written.</summary>
     [Fact]
