@@ -71,7 +71,7 @@ internal sealed class MergeVerb : Verb
             PartMerger.RequireSameConfig(config, StoredSweep.ConfigOf(new ResultsLayout(other)), other);
         }
 
-        RequireSameRelease(known == root ? [root, .. others] : others);
+        RequireSameCells(known == root ? [root, .. others] : others);
 
         // Counting detects damaged tallies, which must not be copied.
         foreach (string other in others)
@@ -81,7 +81,7 @@ internal sealed class MergeVerb : Verb
 
         using (var folder = SweepFolder.Open(root, config))
         {
-            // A folder without parts adopts the tally format of its sources.
+            // A folder without parts adopts the cells of its sources.
             var counted = folder.Config.CountedAs(folder.Config.StoredTally
                 ?? others.Select(other => StoredSweep.ConfigOf(new ResultsLayout(other)).StoredTally).OfType<string>().FirstOrDefault());
             var runner =
@@ -106,18 +106,19 @@ internal sealed class MergeVerb : Verb
             : new WrittenComparison(results, question, request, streams).Write(open: false, stop);
     }
 
-    /// <summary>Counts of an earlier release cannot be added to today's.</summary>
-    private static void RequireSameRelease(string[] folders)
+    /// <summary>Releases 1 and 2 chose other cells for the maps, whose counts cannot be added to today's.</summary>
+    private static void RequireSameCells(string[] folders)
     {
         var counted = folders.Select(folder => (Folder: folder, Config: StoredSweep.ConfigOf(new ResultsLayout(folder))))
             .Where(found => found.Config.StoredTally is not null && found.Config.ModelVersion == Simulation.ModelVersion)
-            .GroupBy(found => SweepTally.VersionOf(found.Config), found => found.Folder)
-            .OrderBy(version => version.Key).Select(version => version.First()).ToList();
+            .DistinctBy(found => SweepTally.FormatOf(found.Config))
+            .OrderBy(found => SweepTally.FormatOf(found.Config) == SweepTally.FormatOf(found.Config.CountedAs(storedTally: null)))
+            .Select(found => found.Folder).ToList();
         if (counted is [var earlier, .., var later])
         {
             throw OtherSweepException.OfOtherVersion(
                 earlier,
-                [$"its counts cannot be added to those of {later}; run the missing shards with --out {ShellText.Quote(earlier)} instead"]);
+                [$"its maps have other cells than {later}; run the missing shards with --out {ShellText.Quote(earlier)} instead"]);
         }
     }
 }

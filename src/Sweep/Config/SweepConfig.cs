@@ -12,9 +12,6 @@ public sealed class SweepConfig
     /// <summary>The largest integer that every JSON reader represents exactly.</summary>
     public const long MaxSeed = (1L << 53) - 1;
 
-    /// <summary>The counts of Releases 1 and 2. Their folders keep this format when they are resumed or extended.</summary>
-    private const int _firstReleasedCounts = 9;
-
     private long _count;
     private Corrections _corrections;
 
@@ -59,13 +56,9 @@ public sealed class SweepConfig
     public int ModelVersion { get; private set; } = Simulation.ModelVersion;
 
     /// <summary>
-    /// The tally format of the sweep's stored parts; null if there are none. New parts use it too, so that all counts add up.
+    /// The tally format of the sweep's stored parts; null if there are none. New parts use its cells, so that all counts add up.
     /// </summary>
     public string? StoredTally { get; private set; }
-
-    /// <summary>Whether the sweep is from a folder that Release 1 or 2 began.</summary>
-    internal bool HasEarlierCounts => CountsVersionOf(StoredTally) == _firstReleasedCounts;
-
 
     /// <summary>What the sweep compares instead of writing a report; empty for a report.</summary>
     internal IReadOnlyList<CompareTerm> Compare { get; set; } = [];
@@ -115,10 +108,6 @@ public sealed class SweepConfig
             RecordedProtocol.Of(own, ProtocolChecksum.Of(this, own), LossTimeline.SpellLossesOf(own, Specs));
         return version.Record ?? (version.IsBuiltIn ? null : Records.GetOrAdd(version, Describe));
     }
-
-    /// <summary>The version in a tally format such as "counts 10, 3 maps"; null for other or unreleased formats.</summary>
-    internal static int? CountsVersionOf(string? tallyFormat) => tallyFormat?.Split(' ', ',') is ["counts", var number, ..]
-        && int.TryParse(number, CultureInfo.InvariantCulture, out int version) && version >= _firstReleasedCounts ? version : null;
 
     /// <summary>The scenarios of this sweep.</summary>
     public ScenarioSource CreateSource() => new(Specs, Durability, Seed, mix: null, _corrections);

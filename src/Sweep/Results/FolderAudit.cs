@@ -78,11 +78,11 @@ public sealed class FolderAudit
     /// <exception cref="StorageException">The folder cannot be read.</exception>
     public static FolderAudit Of(
         ResultsLayout layout, PartPlan plan, SweepIdentity sweep, int protocolCount, Action<PartReceipt>? visit = null) =>
-        Of(layout, plan, WithEarlierCounts(sweep, FindIdentity(layout)), protocolCount, Shard.Whole, visit);
+        Of(layout, plan, InCellsOf(FindIdentity(layout), sweep), protocolCount, Shard.Whole, visit);
 
-    /// <summary>Lets callers that pass the current tally format also find parts in an earlier one.</summary>
-    private static SweepIdentity WithEarlierCounts(SweepIdentity sweep, SweepIdentity? stored) =>
-        stored is not null && SweepConfig.CountsVersionOf(stored.TallyFormat) < SweepConfig.CountsVersionOf(sweep.TallyFormat)
+    /// <summary>An earlier release may have chosen other cells than today's, and a folder keeps them.</summary>
+    private static SweepIdentity InCellsOf(SweepIdentity? stored, SweepIdentity sweep) =>
+        stored is not null && CountsFormat.AreReadable(stored.TallyFormat, sweep.TallyFormat)
             ? sweep with { TallyFormat = stored.TallyFormat }
             : sweep;
 
@@ -94,7 +94,7 @@ public sealed class FolderAudit
     {
         plan = InFolder(layout, plan);
         var audit = new FolderAudit(plan, shard);
-        SweepIdentity? parts = null;
+        SweepIdentity? expected = null, latest = null;
         StorageException.Guard(layout.Root, () =>
         {
             layout.RequireFolders();
@@ -112,12 +112,14 @@ public sealed class FolderAudit
                     }
 
                     var found = receipts.Parts[0].Sweep;
-                    parts ??= AsStored(sweep, found);
-                    if (found != parts)
+                    expected ??= AsStored(sweep, found);
+                    if (!found.GoesWith(expected))
                     {
-                        throw OtherSweepException.Of(layout.Root, path, found, parts);
+                        throw OtherSweepException.Of(layout.Root, path, found, expected);
                     }
 
+                    // Equal identities share one object, because a sweep can have a million receipts.
+                    latest = found == latest ? latest : found;
                     var finished = new List<PartReceipt>();
                     for (var place = 0; place < receipts.Parts.Count; place++)
                     {
@@ -133,7 +135,7 @@ public sealed class FolderAudit
                         // A bundle still counts parts whose rows were lost. Those counts are valid, and the rows will be simulated
                         // again.
                         visit?.Invoke(receipts.Sum);
-                        audit._finished.AddRange(finished.Select(receipt => receipt with { Sweep = parts }));
+                        audit._finished.AddRange(finished.Select(receipt => receipt with { Sweep = latest }));
                     }
                 }
             }
@@ -256,7 +258,7 @@ public sealed class FolderAudit
     /// <exception cref="StorageException">The folder cannot be read.</exception>
     internal static PartPlan InFolder(ResultsLayout layout, PartPlan plan) => plan.CutAs(FindReceipt(layout, plan.IsWhole));
 
-    /// <summary>The identity of the folder's parts; null if it has no receipts.</summary>
+    /// <summary>The identity of the folder's first receipt; null if it has no receipts.</summary>
     /// <exception cref="StorageException">The folder cannot be read.</exception>
     internal static SweepIdentity? FindIdentity(ResultsLayout layout) => FindReceipt(layout, _ => true)?.Sweep;
 
@@ -277,16 +279,9 @@ public sealed class FolderAudit
                 .SelectMany(ReceiptFile.ReadAny).FirstOrDefault(isWanted)
             : null);
 
-    /// <summary>
-    /// The identity to expect of stored parts. An earlier release had another model, and may have used other cells (the text after the
-    /// tally format's first comma).
-    /// </summary>
+    /// <summary>The identity to expect of stored parts. An earlier release may have had another model.</summary>
     private static SweepIdentity AsStored(SweepIdentity sweep, SweepIdentity stored) =>
-        stored.ModelVersion == sweep.ModelVersion ? sweep : sweep with
-        {
-            ModelVersion = stored.ModelVersion,
-            TallyFormat = stored.TallyFormat.Split(',')[0] == sweep.TallyFormat.Split(',')[0] ? stored.TallyFormat : sweep.TallyFormat,
-        };
+        stored.ModelVersion == sweep.ModelVersion ? sweep : InCellsOf(stored, sweep) with { ModelVersion = stored.ModelVersion };
 
     /// <summary>Whether an earlier, smaller count ended within this part.</summary>
     private static bool IsCutShort(PartReceipt receipt, Part part) =>

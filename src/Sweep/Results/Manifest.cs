@@ -8,7 +8,7 @@ namespace WalSweep.Sweep.Results;
 /// </summary>
 internal sealed record Manifest
 {
-    /// <summary>What the rows depend on.</summary>
+    /// <summary>What the rows depend on. Its counts format is the newest of any part.</summary>
     public required SweepIdentity Sweep { get; init; }
 
     /// <summary>Whether all parts are finished.</summary>
@@ -30,12 +30,12 @@ internal sealed record Manifest
     public required IReadOnlyList<ManifestPart> Parts { get; init; }
 
     /// <summary>Makes the manifest from the receipts of the finished parts, in any order.</summary>
-    public static Manifest Of(SweepIdentity sweep, PartPlan plan, IEnumerable<PartReceipt> receipts)
+    public static Manifest Of(SweepIdentity sweep, PartPlan plan, IReadOnlyList<PartReceipt> receipts)
     {
         List<ManifestPart> parts = [.. receipts.OrderBy(receipt => receipt.Part).Select(ManifestPart.Of)];
         return new Manifest
         {
-            Sweep = sweep,
+            Sweep = receipts.Select(receipt => receipt.Sweep).Distinct().MaxBy(one => CountsFormat.VersionOf(one.TallyFormat)) ?? sweep,
             Complete = parts.Count == plan.PartCount && parts.Sum(part => part.Scenarios) >= plan.Count,
             Count = plan.Count,
             Scenarios = parts.Sum(part => part.Scenarios),

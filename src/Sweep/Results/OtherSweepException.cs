@@ -46,13 +46,14 @@ public sealed class OtherSweepException : ResultsFolderException
     /// <summary>For a receipt with another identity.</summary>
     internal static OtherSweepException Of(string folder, string receipt, SweepIdentity found, SweepIdentity expected)
     {
+        bool countsAddUp = CountsFormat.AddUp(found.TallyFormat, expected.TallyFormat);
         (string What, object Found, object Expected, bool IsVersion)[] facts =
         [
             ("config SHA-256", found.ConfigSha256, expected.ConfigSha256, false),
             ("seed", found.Seed, expected.Seed, false),
             ("model version", found.ModelVersion, expected.ModelVersion, true),
             ("schema version", found.SchemaVersion, expected.SchemaVersion, true),
-            ("counts", found.TallyFormat, expected.TallyFormat, true),
+            ("counts", found.TallyFormat, countsAddUp ? found.TallyFormat : expected.TallyFormat, true),
         ];
         var others = facts.Where(fact => !fact.Found.Equals(fact.Expected)).ToList();
         string[] changes = [.. others.Select(fact => string.Create(

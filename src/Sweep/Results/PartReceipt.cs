@@ -38,7 +38,7 @@ public sealed record PartReceipt
     internal Part Range => new(Part, FirstScenario, Scenarios);
 }
 
-/// <summary>Everything that a sweep's rows and counts depend on. Parts with another identity are rejected.</summary>
+/// <summary>Everything that a sweep's rows and counts depend on. Parts of another sweep are rejected.</summary>
 /// <param name="ConfigSha256">SHA-256 of the config without count, name, title and note.</param>
 /// <param name="Seed">The seed of all random draws.</param>
 /// <param name="ModelVersion">Goes up when the same scenario has another outcome.</param>
@@ -49,4 +49,8 @@ public sealed record SweepIdentity(string ConfigSha256, ulong Seed, int ModelVer
     /// <summary>The identity of the parts of a sweep.</summary>
     public static SweepIdentity Of(SweepConfig config, string tallyFormat) =>
         new(ConfigLock.Digest(config), config.Seed, config.ModelVersion, RowColumns.SchemaVersion, tallyFormat);
+
+    /// <summary>Whether parts with either identity can be in one folder. Only the version of their counts may differ.</summary>
+    internal bool GoesWith(SweepIdentity other) =>
+        CountsFormat.AddUp(TallyFormat, other.TallyFormat) && this with { TallyFormat = other.TallyFormat } == other;
 }

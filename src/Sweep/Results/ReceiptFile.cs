@@ -46,7 +46,11 @@ internal sealed record ReceiptFile(int First, IReadOnlyList<PartReceipt> Parts, 
     };
 
     /// <summary>Whether the bundle agrees with a part's own receipt.</summary>
-    public bool Describes(PartReceipt part) => Parts[part.Part - First] == part with { Tally = [] };
+    public bool Describes(PartReceipt part)
+    {
+        var own = Parts[part.Part - First];
+        return own.Sweep.GoesWith(part.Sweep) && own == part with { Sweep = own.Sweep, Tally = [] };
+    }
 
     /// <summary>The error for a bundle that contradicts a part.</summary>
     public DamagedResultsException Refuse(PartReceipt part, ResultsLayout layout) => new(

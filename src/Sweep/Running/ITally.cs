@@ -8,7 +8,7 @@ namespace WalSweep.Sweep.Running;
 /// </summary>
 internal interface ITally
 {
-    /// <summary>Names what is counted, and in which cells. Counts with another name cannot be added.</summary>
+    /// <summary>Names the version of the saved counts, and their cells. Counts with other cells cannot be added.</summary>
     string Format { get; }
 
     /// <summary>Sets all counts to zero.</summary>
@@ -24,7 +24,7 @@ internal interface ITally
     /// <exception cref="InvalidDataException">The saved counts are damaged.</exception>
     void AddSaved(byte[] saved);
 
-    /// <summary>A tally in the format of a stored folder, so that the folder can be extended.</summary>
+    /// <summary>A tally with the cells of a stored folder, so that the folder can be extended.</summary>
     ITally CountedAs(string storedFormat) => this;
 }
 

@@ -168,7 +168,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
     private static void RequireOwnReceipt(PartReceipt own, ResultsLayout layout)
     {
         if (ReceiptFile.Read(layout, own.Part, withTally: false)?.Parts[0] is { } found
-            && (found.Sweep, found.Sha256) != (own.Sweep, own.Sha256))
+            && (found.Sha256 != own.Sha256 || !found.Sweep.GoesWith(own.Sweep)))
         {
             string path = layout.ReceiptPath(own.Part);
             StorageException.Guard(path, () => BusyFile.Delete(path));
@@ -178,7 +178,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
 
     private static void RequireSame(PartReceipt own, PartReceipt other, ResultsLayout layout)
     {
-        if (other.Sweep != own.Sweep)
+        if (!other.Sweep.GoesWith(own.Sweep))
         {
             throw OtherSweepException.Of(layout.Root, layout.ReceiptPath(own.Part), other.Sweep, own.Sweep);
         }

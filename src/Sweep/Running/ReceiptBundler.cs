@@ -96,7 +96,7 @@ internal sealed class ReceiptBundler
         var parts = new List<ManifestPart>();
         foreach (int part in ReceiptBundle.PartsOf(bundle))
         {
-            if (ReceiptFile.Read(_layout, part, withTally: true) is not { } receipt || receipt.Parts[0].Sweep != _sweep
+            if (ReceiptFile.Read(_layout, part, withTally: true) is not { } receipt || !receipt.Parts[0].Sweep.GoesWith(_sweep)
                 || !TryAdd(receipt.Tally))
             {
                 return null;

@@ -17,7 +17,7 @@ public sealed class SweepRunner
         var tally = options.CreateTally();
         if (folder.Config.StoredTally is { } stored && stored != tally.Format)
         {
-            // Existing parts determine the tally format.
+            // Existing parts determine the cells of the maps.
             var create = options.CreateTally;
             options = options with { CreateTally = () => create().CountedAs(stored) };
             tally = options.CreateTally();
@@ -110,8 +110,8 @@ public sealed class SweepRunner
     }
 
     /// <summary>
-    /// The receipt of a short last part, if it is sound. With sampled rows a part is long, and a short run could spend all its time on
-    /// simulating that part again.
+    /// The receipt of a short last part, if it is sound and in today's format. With sampled rows a part is long, and a short run could
+    /// spend all its time on simulating that part again.
     /// </summary>
     private PartReceipt? FindCutPart()
     {

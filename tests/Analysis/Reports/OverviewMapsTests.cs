@@ -103,7 +103,10 @@ public sealed class OverviewMapsTests
     [Fact]
     public void Counts_that_mix_the_retentions_give_way_to_a_sample_and_the_map_says_so()
     {
-        var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings.WithMaps();
+        var config = ConfigOf(Choice);
+        var withoutFineMaps = new SweepAccumulator(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of(config.Protocols));
+        withoutFineMaps.AddSaved(new SimulatedFindings(config, 600).Findings.Counts.Save());
+        var findings = SimulatedFindings.In(withoutFineMaps, config, 600, hasFailover: false).WithMaps();
         var section = RegionSection.Of(findings)!;
         MessageAssert.Names(section.Remarks[0], "of a sample");
         MessageAssert.Names(section.Slide!.Title, "(here 256 MiB)");

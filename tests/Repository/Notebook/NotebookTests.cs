@@ -31,7 +31,7 @@ public sealed partial class NotebookTests(ITestOutputHelper output, NotebookSwee
         Golden.Check(Notebook, File.ReadAllText(ran), text => Picture().Replace(text, ""));
     }
 
-    /// <summary>The report counts outcomes and differences while the sweep runs, not from the rows.</summary>
+    /// <summary>The report counts outcomes while the sweep runs, not from the rows.</summary>
     [Fact]
     public void The_notebook_and_the_report_agree_on_the_lead_of_V2_over_V15()
     {
@@ -49,7 +49,10 @@ public sealed partial class NotebookTests(ITestOutputHelper output, NotebookSwee
             Assert.Equal(Stored(oldCopies, newCopies), lines.Sum(row => Number(row[3])));
         }
 
-        double difference = pair.DifferencesOf(PairedTime.Recovery).MeanS;
+        // Each scenario has a row of V1.5, and then one of V2.
+        var timesS = StoredRows.Of(sweep.Results, ["recovery_s"])
+            .Select(row => double.TryParse(row["recovery_s"], CultureInfo.InvariantCulture, out double timeS) ? timeS : double.NaN);
+        double difference = timesS.Chunk(2).Select(both => both[1] - both[0]).Where(double.IsFinite).Average();
         Assert.Equal(difference, answer.Sum(row => Number(row[5])), 0.005 * answer.Length);
     }
 

@@ -3,9 +3,7 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>
-/// Folders of Releases 3 to 14 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released).
-/// </summary>
+/// <summary>Folders of Releases 3 to 14 open, resume, extend and merge (tests/Sweep/Results/Released).</summary>
 public sealed class LaterReleaseTests
 {
     /// <summary>The counts that the releases reported.</summary>
@@ -110,19 +108,20 @@ public sealed class LaterReleaseTests
     [Theory]
     [MemberData(nameof(Finished))]
     [Heavy]
-    public void A_missing_part_is_rebuilt_with_the_same_bytes_as_in_its_release(int release, string name)
+    public void A_missing_part_is_rebuilt_with_the_rows_and_counts_of_its_release(int release, string name)
     {
         using var folder = CopyOf(release, name);
         File.Delete(new ResultsLayout(folder.Path).RowsPath(0));
         Assert.Equal(ExitCode.Incomplete, TestCli.Run("status", folder.Path).ExitCode);
         Resume(folder, "--no-report");
-        AssertSameParts(release, name, folder.Path);
+        StoredFolder.AssertSameParts($"release-{release}/{name}", folder.Path);
+        AssertSameSweep(release, name, folder.Path);
     }
 
     [Theory]
     [MemberData(nameof(Finished))]
     [Heavy]
-    public void A_larger_count_extends_a_released_folder_in_the_same_format(int release, string name)
+    public void A_larger_count_extends_a_released_folder_in_the_same_cells(int release, string name)
     {
         using var folder = CopyOf(release, name);
         var layout = new ResultsLayout(folder.Path);
@@ -131,7 +130,8 @@ public sealed class LaterReleaseTests
         Assert.StartsWith($"counts {counts},", before.TallyFormat, StringComparison.Ordinal);
         Resume(folder, "--count", "150", "--no-report");
         Assert.Contains("\nv2,150,", Succeed("analyze", folder.Path, "--table", "summary", "--format", "csv"), StringComparison.Ordinal);
-        Assert.Equal(before, FolderAudit.FindIdentity(layout));
+        string format = before.TallyFormat.Replace($"counts {counts},", "counts 14,", StringComparison.Ordinal);
+        Assert.Equal(before with { TallyFormat = format }, FolderAudit.FindIdentity(layout));
         Succeed("verify", folder.Path);
     }
 
@@ -177,22 +177,13 @@ public sealed class LaterReleaseTests
         MessageAssert.Names(Succeed("status", folder.Path), "my-cluster, 100 scenarios", "missing     nothing");
     }
 
-    /// <summary>The checksums are those of the part that the release writes for this shard.</summary>
+    /// <summary>The checksum is that of the rows that the release writes for this shard.</summary>
     [Theory]
-    [InlineData(
-        3,
-        "d855f2692e5519ac44495dca775353bdc3b8a3102849d66e0471b3ef05b90963",
-        "f7cca54e710f5186cc681b2a74bd404d5af4a279636fff9b078e8f845602b0cc")]
-    [InlineData(
-        4,
-        "696db9e066d3a2c091c723fd3ffe8cbb93f0f6d705a8bcc4e226f5c8af579fda",
-        "bb3614726df163598e9ed92801b64b67f40f8720130bd488059fd81e39d4f0e8")]
-    [InlineData(
-        5,
-        "60513ee1d28d1d799ea1d9495f6f70c5399913e466eaf85ad9bee6d233a0431a",
-        "5c38bb05dd5027a2694bd897772617215d7403af0649f4facbd4b296cab02d11")]
+    [InlineData(3, "d855f2692e5519ac44495dca775353bdc3b8a3102849d66e0471b3ef05b90963")]
+    [InlineData(4, "696db9e066d3a2c091c723fd3ffe8cbb93f0f6d705a8bcc4e226f5c8af579fda")]
+    [InlineData(5, "60513ee1d28d1d799ea1d9495f6f70c5399913e466eaf85ad9bee6d233a0431a")]
     [Heavy]
-    public void A_new_shard_finishes_a_released_quickstart_with_the_same_bytes(int release, string rows, string receipt)
+    public void A_new_shard_finishes_a_released_quickstart_with_the_same_rows(int release, string rows)
     {
         using var folder = CopyOf(release, "quickstart");
         var layout = new ResultsLayout(folder.Path);
@@ -202,7 +193,9 @@ public sealed class LaterReleaseTests
 
         static string Checksum(string path) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
         Assert.Equal(rows, Checksum(layout.RowsPath(0)));
-        Assert.Equal(receipt, Checksum(layout.ReceiptPath(0)));
+        Assert.Equal(Checksum(new ResultsLayout(StoredFolder.PathOf($"release-{release}/quickstart")).ReceiptPath(1)),
+            Checksum(layout.ReceiptPath(1)));
+        Succeed("analyze", folder.Path, "--rows", "--table", "summary");
         AssertSameSweep(release, "quickstart", folder.Path);
     }
 

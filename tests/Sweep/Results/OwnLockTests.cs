@@ -26,7 +26,7 @@ public sealed class OwnLockTests : IDisposable
     {
         var layout = new ResultsLayout(_folder["old"]);
         StoredFolder.Copy(name, layout.Root);
-        var identity = FolderAudit.FindIdentity(layout);
+        var identity = FolderAudit.FindIdentity(layout)!;
         long count = SweepFolder.ReadLocked(layout)!.Count + 10;
 
         string[] resume = [.. CommandIn(TestCli.Expect(ExitCode.OtherSweep, "run", "regions", "--out", layout.Root).Errors), "--no-report"];
@@ -35,7 +35,8 @@ public sealed class OwnLockTests : IDisposable
         TestCli.Expect(ExitCode.Done, [.. resume, "--count", FormattableString.Invariant($"{count}")]);
 
         TestCli.Expect(ExitCode.Done, "verify", layout.Root);
-        Assert.Equal((count, identity), (SweepFolder.ReadLocked(layout)!.Count, FolderAudit.FindIdentity(layout)));
+        Assert.Equal(count, SweepFolder.ReadLocked(layout)!.Count);
+        Assert.True(FolderAudit.FindIdentity(layout)!.GoesWith(identity));
     }
 
     [Fact]

@@ -24,22 +24,18 @@ public sealed class SecondReleaseTests
         MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "A map over");
     }
 
-    /// <summary>This lets machines with Release 2 and with this version share one sweep.</summary>
     [Theory]
     [InlineData(Single, 0)]
     [InlineData(Bundled, 64)]
-    public void A_missing_part_is_rebuilt_with_the_same_bytes_as_in_Release_2(string name, int part)
+    public void A_missing_part_is_rebuilt_with_the_rows_and_counts_of_Release_2(string name, int part)
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         var layout = new ResultsLayout(folder.Path);
-        (byte[] Rows, byte[] Receipt) Part() => (File.ReadAllBytes(layout.RowsPath(part)), File.ReadAllBytes(layout.ReceiptPath(part)));
-        var before = Part();
         File.Delete(layout.RowsPath(part));
         Assert.Equal(ExitCode.Incomplete, TestCli.Run("status", folder.Path).ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run("run", StoredFolder.ConfigOf(name), "--out", folder.Path, "--no-report").ExitCode);
-        Assert.Equal(before.Rows, Part().Rows);
-        Assert.Equal(before.Receipt, Part().Receipt);
+        StoredFolder.AssertSameParts(name, folder.Path);
     }
 
     [Theory]
@@ -69,7 +65,7 @@ public sealed class SecondReleaseTests
     }
 
     [Fact]
-    public void Merging_a_Release_2_folder_with_a_current_one_is_refused_and_names_the_old_one()
+    public void Merging_a_Release_2_folder_with_one_of_other_cells_is_refused_and_names_the_old_one()
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(Single, folder["old"]);
@@ -80,7 +76,7 @@ public sealed class SecondReleaseTests
         MessageAssert.Names(errors, "earlier version");
     }
 
-    /// <summary>Such a program knows only its config file, not the folder's counts format.</summary>
+    /// <summary>Such a program knows only its config file, not the folder's cells.</summary>
     [Fact]
     public void A_program_written_for_Release_2_can_extend_its_folder()
     {

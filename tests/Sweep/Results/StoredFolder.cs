@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;
 
@@ -20,6 +21,10 @@ internal static class StoredFolder
 
     /// <summary>The path of a folder's config, after the changelog's steps that keep the defaults of Release 13.</summary>
     public static string ConfigOf(string name) => _configs.GetOrAdd(name, _ => new(() => WriteUpgradedConfig(name))).Value;
+
+    /// <summary>The sweep of a folder, with another count.</summary>
+    public static SweepConfig ConfigOf(string name, long count) =>
+        ConfigReader.LoadChanged(LockOf(name), [new("--count", ConfigKeys.Count, $"{count}")]);
 
     public static void Copy(string name, string to) => CopyFiles(PathOf(name), to);
 
@@ -47,6 +52,23 @@ internal static class StoredFolder
         string text = File.ReadAllText(path);
         Xunit.Assert.Contains(was, text, StringComparison.Ordinal);
         File.WriteAllText(path, text.Replace(was, instead, StringComparison.Ordinal));
+    }
+
+    /// <summary>The sum of a folder's receipts.</summary>
+    public static SweepAccumulator CountsOf(string root)
+    {
+        var layout = new ResultsLayout(root);
+        var config = SweepFolder.ReadLocked(layout)!;
+        var counted = new ReceiptCounts(config, layout);
+        SweepTally.Audit(layout, config, counted.Add, CancellationToken.None);
+        return counted.Counts;
+    }
+
+    /// <summary>Checks that a folder has the rows of a stored one, and its counts in every block that both have.</summary>
+    public static void AssertSameParts(string name, string root)
+    {
+        Assert.Equal(TemporaryFolder.HashesOf(PathOf($"{name}/rows")), TemporaryFolder.HashesOf(Path.Combine(root, "rows")));
+        Assert.True(CountsOf(PathOf(name)).HasCountsOf(CountsOf(root)));
     }
 
     /// <summary>Every folder and file, the hidden ones too, with the bytes of the files.</summary>

@@ -115,7 +115,7 @@ public sealed class StoredFolderTests
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Contains("50 scenarios", TestCli.Run("status", folder["out"]).Output, StringComparison.Ordinal);
 
-        // An extended folder has the same rows as a new one, but keeps the counts format of its release.
+        // An extended folder has the same rows as a new one, but keeps the cells of its release.
         Assert.Equal(ExitCode.Done, TestCli.Run("run", folder["more.json"], "--out", folder["new"], "--no-report").ExitCode);
         Assert.Equal(TemporaryFolder.HashesOf(folder["new/rows"]), TemporaryFolder.HashesOf(folder["out/rows"]));
         string Table(string root, string table) => TestCli.Run("analyze", root, "--table", table, "--format", "csv").Output;
@@ -160,7 +160,7 @@ public sealed class StoredFolderTests
 
     /// <summary>Otherwise old and new counts could not be added up.</summary>
     [Fact]
-    public void Parts_added_to_an_old_folder_use_its_counts_format()
+    public void Parts_added_to_an_old_folder_use_its_cells()
     {
         using var folder = new TemporaryFolder();
         string text = File.ReadAllText(StoredFolder.ConfigOf(Choices));
@@ -180,8 +180,8 @@ public sealed class StoredFolderTests
         var plan = new PartPlan(config.Count, config.RowsEvery, SmallSweep.ScenariosPerPart);
         Assert.True(FolderAudit.Of(
             layout, plan, SweepIdentity.Of(config, SweepTally.FormatOf(config)), config.Protocols.Count, counted.Add).IsComplete);
-        Assert.Equal(ranges, SweepTally.FormatOf(config));
-        Assert.NotEqual(ranges, SweepTally.FormatOf(more));
+        Assert.True(CountsFormat.AddUp(ranges, SweepTally.FormatOf(config)));
+        Assert.False(CountsFormat.AddUp(ranges, SweepTally.FormatOf(more)));
         Assert.Equal(2000, counted.Counts.TotalsOf(0).TrialCount);
     }
 

@@ -9,10 +9,12 @@ namespace WalSweep.Tests.Sweep.Running;
 [Heavy]
 public sealed class KeptWorkTests : IDisposable
 {
-    private const int _partLength = 8;
+    private const string Older = "counts-10";
 
     private readonly TemporaryFolder _folder = new();
     private string _rows = "\"all\"";
+    private int _partLength = 8;
+    private bool _isOlder;
     private int _copies;
 
     public void Dispose() => _folder.Dispose();
@@ -79,6 +81,56 @@ public sealed class KeptWorkTests : IDisposable
         Assert.Equal(13, ScenariosIn(Merge(root, Raised("longer", 13), 20)));
     }
 
+    /// <summary>With longer parts, the stored one is replaced. Otherwise it stays beside the new ones.</summary>
+    [Theory]
+    [InlineData(100)]
+    [InlineData(128)]
+    public void A_killed_extension_or_merge_of_an_older_format_loses_nothing(int partLength)
+    {
+        var (extended, merged) = (CopyOlder(partLength, "extended"), CopyOlder(partLength, "merged"));
+        var whole = Run(_folder["whole"], 300);
+        foreach (var killed in KillsOf(extended, 100, () => Run(extended, 300)))
+        {
+            Assert.Equal(TemporaryFolder.HashesOf(extended), TemporaryFolder.HashesOf(Run(killed, 300)));
+        }
+
+        foreach (var killed in KillsOf(merged, 100, () => Merge(merged, whole, 300)))
+        {
+            Assert.Equal(TemporaryFolder.HashesOf(extended), TemporaryFolder.HashesOf(Merge(killed, whole, 300)));
+        }
+
+        Assert.True(StoredFolder.CountsOf(extended).HasCountsOf(StoredFolder.CountsOf(whole)));
+    }
+
+    [Fact]
+    [Nightly]
+    public void A_kill_while_receipts_of_two_formats_are_bundled_loses_nothing()
+    {
+        var root = Run(CopyOlder(partLength: 100), 6400);
+        var whole = Run(_folder["whole"], 6500);
+        var kills = KillsOf(root, 6400, () => Merge(root, whole, 6500));
+        Assert.True(File.Exists(new ResultsLayout(root).BundlePath(0)));
+        foreach (var killed in kills)
+        {
+            Assert.Equal(TemporaryFolder.HashesOf(root), TemporaryFolder.HashesOf(Merge(killed, whole, 6500)));
+        }
+    }
+
+    [Fact]
+    public void A_full_disk_leaves_the_short_part_of_an_older_format_as_it_was()
+    {
+        var root = CopyOlder(partLength: 128);
+        var opened = Open(root, 300);
+        using (opened.Folder)
+        {
+            var runner = new SweepRunner(opened.Folder, opened.Options with { Interpose = _ => new SharedPartTests.FullDisk() });
+            Assert.Throws<StorageException>(() => runner.Run(runner.Audit(), new SmallSweep.Silence(), CancellationToken.None));
+        }
+
+        Assert.Equal(TemporaryFolder.HashesOf(StoredFolder.PathOf($"{Older}/receipts")), TemporaryFolder.HashesOf($"{root}/receipts"));
+        Assert.Equal(100, ScenariosIn(root));
+    }
+
     private void AssertMergeLosesNothing(int before, int after)
     {
         var (root, whole) = (Run(_folder["out"], before), Run(_folder["whole"], after));
@@ -106,7 +158,7 @@ public sealed class KeptWorkTests : IDisposable
         return copies;
     }
 
-    private static long ScenariosIn(string root)
+    private long ScenariosIn(string root)
     {
         var layout = new ResultsLayout(root);
         if (SweepFolder.ReadLocked(layout) is not { } config)
@@ -122,7 +174,15 @@ public sealed class KeptWorkTests : IDisposable
         return audit.FinishedScenarios;
     }
 
-    private SweepConfig Config(int count) => SmallSweep.Config(count, _rows);
+    private SweepConfig Config(int count) => _isOlder ? StoredFolder.ConfigOf(Older, count) : SmallSweep.Config(count, _rows);
+
+    /// <summary>A stored folder of 100 scenarios.</summary>
+    private string CopyOlder(int partLength, string name = "out")
+    {
+        (_isOlder, _partLength) = (true, partLength);
+        StoredFolder.Copy(Older, _folder[name]);
+        return _folder[name];
+    }
 
     private SweepRunner Open(string root, int count) => new(
         SweepFolder.OpenUnchanged(root, Config(count), _partLength), SmallSweep.Options(1, Config(count)) with { MostSingleReceipts = 64 });

@@ -146,7 +146,7 @@ public sealed class SharedPartTests
         }
     }
 
-    private sealed class FullDisk : MemoryStream
+    internal sealed class FullDisk : MemoryStream
     {
         public override void Write(ReadOnlySpan<byte> buffer) => throw new IOException("No space left on device");
     }

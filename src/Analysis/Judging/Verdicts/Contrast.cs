@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Verdicts;
@@ -45,7 +44,7 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// </summary>
     internal static Contrast OfCounts(Measure measure, long count, long rivalCount, long scenarios, long both = 0)
     {
-        var isSignificant = McNemar.PValue(count - both, rivalCount - both) < ChangeCounts.Significance;
+        var isSignificant = McNemar.PValue(count - both, rivalCount - both) < McNemar.Significance;
         return new(measure, (double)count / scenarios, (double)rivalCount / scenarios, isSignificant);
     }
 

@@ -1,5 +1,4 @@
 using System.Numerics;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
@@ -9,7 +8,7 @@ namespace WalSweep.Analysis.Counting;
 /// What a <see cref="SafetyTest"/> knows of its trials, for a sweep in which primaries fail or lose their lease: the time without
 /// writes, and the scenarios in which two versions do the same harm. So a report and the run of its safety test come to the same result.
 /// </summary>
-internal sealed class FailoverCounts(int protocolCount) : CountGroup, IAddedCounts
+internal sealed class FailoverCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
@@ -19,8 +18,6 @@ internal sealed class FailoverCounts(int protocolCount) : CountGroup, IAddedCoun
     /// <summary>By durability mode, version and rival.</summary>
     private readonly long[] _bothLose = new long[_modeCount * protocolCount * protocolCount];
     private readonly long[] _bothLeak = new long[_modeCount * protocolCount * protocolCount];
-
-    public long Scenarios => _withoutWritesS.Take(_modeCount).Sum(times => times.Count);
 
     protected override IReadOnlyList<ICounts> Parts => [.. _withoutWritesS, Counters(_bothLose), Counters(_bothLeak)];
 
@@ -40,11 +37,7 @@ internal sealed class FailoverCounts(int protocolCount) : CountGroup, IAddedCoun
     internal long BothHarm(bool isLoss, int version, int rival, IEnumerable<Durability> modes) =>
         modes.Sum(mode => (isLoss ? _bothLose : _bothLeak)[IndexOf(mode, version, rival)]);
 
-    public bool Reads(int variedIndex) => false;
-
-    public void Add(TrialBatch batch, BatchPlaces found) => Add(batch);
-
-    internal void Add(TrialBatch batch)
+    public void Add(TrialBatch batch)
     {
         for (int scenario = 0, row = 0; scenario < batch.ScenarioCount; scenario++)
         {

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
+using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Counting;
 
@@ -27,41 +29,46 @@ internal enum FailureCause
 }
 
 /// <summary>Counts the trials that ended without recovery, by version and cause.</summary>
-internal sealed class FailureCounts(int protocolCount) : CountGroup
+internal sealed class FailureCounts(SweepConfig config) : CountGroup, IBatchCounts
 {
     private static readonly int _causeCount = Enum.GetValues<FailureCause>().Length;
+    private static readonly Cause[] _reasons = [.. Causes.Reasons.OrderBy(Causes.NumberOf)];
 
-    /// <summary>A lookup table for <see cref="CauseOf"/>, to avoid branches.</summary>
-    private static readonly byte[] _causes =
-    [
-        .. from reason in Causes.Reasons.OrderBy(Causes.NumberOf)
-           from bits in Enumerable.Range(0, 8)
-           select (byte)CauseOf(reason, isReplayTooSlow: (bits & 4) != 0, isCopyTooLong: (bits & 2) != 0, recoveredOnce: (bits & 1) != 0),
-    ];
+    private readonly long[] _counts = new long[config.Protocols.Count * _causeCount];
+    private readonly BatchRatios _ratios = new(config);
 
-    private readonly long[] _counts = new long[protocolCount * _causeCount];
+    /// <summary>All versions use the missed WAL of this one's trial.</summary>
+    private readonly int _main = ProtocolPair.ReferenceOf(config.Protocols);
+
+    /// <summary>A streamed copy needs neither a fast replay nor room on the WAL device, so neither is blamed for its failures.</summary>
+    private readonly bool[] _streams = [.. config.Protocols.Select(config.Specs.Streams)];
 
     protected override IReadOnlyList<ICounts> Parts => [Counters(_counts)];
 
     internal long CountOf(int version, FailureCause cause) => _counts[(version * _causeCount) + (int)cause];
 
-    /// <summary>A scenario's flaws: replay is too slow, or a copy takes too long. They are two bits of the lookup table's index.</summary>
-    internal static byte FlawsOf(in BoundaryRatios ratios) =>
-        (byte)((4 * (ratios.IsReplayTooSlow ? 1 : 0)) + (2 * (ratios.IsCopyTooLong ? 1 : 0)));
+    public bool Reads(int variedIndex) => _ratios.Reads(variedIndex);
 
-    /// <summary>Counts one version's trials in consecutive scenarios, given <see cref="FlawsOf"/> for each scenario.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal void Add(TrialBatch batch, int firstScenario, ReadOnlySpan<byte> flaws, int version)
+    public void Add(TrialBatch batch)
     {
-        var (reasons, kinds, recoveryS, causes) = (batch.Causes, batch.Kinds, batch.RecoveryS, _causes);
-        var counts = _counts.AsSpan(version * _causeCount, _causeCount);
-        var row = (firstScenario * protocolCount) + version;
-        foreach (var flawBits in flaws)
+        var kinds = batch.Kinds.AsSpan(0, batch.TrialCount);
+        for (var row = 0; row < kinds.Length; row++)
         {
-            var cause = causes[(8 * reasons[row]) + flawBits + (recoveryS[row] >= 0 ? 1 : 0)];
-            counts[cause] += TrialKind.OutcomeOf(kinds[row]) == OutcomeKind.NotRecovered ? 1 : 0;
-            row += protocolCount;
+            if (TrialKind.OutcomeOf(kinds[row]) == OutcomeKind.NotRecovered)
+            {
+                AddUnrecovered(batch, row);
+            }
         }
+    }
+
+    private void AddUnrecovered(TrialBatch batch, int row)
+    {
+        var (scenario, version) = Math.DivRem(row, batch.ProtocolCount);
+        var backlogEntries = batch.BacklogEntries[row - version + _main];
+        var ratios = _streams[version] ? default : _ratios.Of(batch, scenario, version, backlogEntries);
+        var cause = CauseOf(_reasons[batch.Causes[row]], ratios.IsReplayTooSlow, ratios.IsCopyTooLong, batch.RecoveryS[row] >= 0);
+        _counts[(version * _causeCount) + (int)cause]++;
     }
 
     /// <summary>A row's reason is about the first recovery, so it explains nothing if that one ended.</summary>

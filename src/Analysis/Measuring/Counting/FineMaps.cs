@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Counting;
 /// Outcomes on a sweep's first map in small cells, overall and for a few retentions. Cells do not depend on the scenario count, so a
 /// sweep can be extended. The report merges them as needed.
 /// </summary>
-internal sealed class FineMaps : CountGroup, IAddedCounts
+internal sealed class FineMaps : CountGroup, IBatchCounts
 {
     /// <summary>Subdivisions of each cell, per axis.</summary>
     private const int _firstCuts = 4;
@@ -25,7 +25,6 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
     /// <summary>This many maps fit side by side.</summary>
     private const int _fewVersions = 3;
 
-    private readonly long[] _scenarios = new long[1];
     private readonly MapQuantity? _retention;
     private readonly VersionGroup[] _groups;
 
@@ -63,9 +62,9 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
     /// <summary>A layer for each of up to five retentions; null unless outage, write rate and retention vary.</summary>
     internal OutcomeLayers? ByRetention { get; }
 
-    public long Scenarios => _scenarios[0];
+    internal int CounterCount => (First?.CounterCount ?? 0) + (ByRetention?.CounterCount ?? 0);
 
-    protected override IReadOnlyList<ICounts> Parts => [Counters(_scenarios), .. new[] { First, ByRetention }.OfType<ICounts>()];
+    protected override IReadOnlyList<ICounts> Parts => [.. new[] { First, ByRetention }.OfType<ICounts>()];
 
     /// <summary>
     /// Indexes of the versions on outcome maps. With more than three, built-in versions that name a partner are left to the difference
@@ -130,13 +129,9 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         return panels.FindAll(panel => panel.Cells.All.Total > 0);
     }
 
-    /// <summary>The sweep's maps already read everything needed here.</summary>
-    public bool Reads(int variedIndex) => false;
-
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Add(TrialBatch batch, BatchPlaces found)
+    public void Add(TrialBatch batch)
     {
-        _scenarios[0] += batch.ScenarioCount;
         if (Map is null)
         {
             return;
@@ -211,6 +206,8 @@ internal sealed class OutcomeLayers : CountGroup
     internal Axis Y => _cells.Y;
 
     internal IReadOnlyList<int> Versions => _versions;
+
+    internal int CounterCount => _counts.Length;
 
     protected override IReadOnlyList<ICounts> Parts => [_counts];
 

@@ -27,7 +27,6 @@ internal sealed class ProtocolTotals : CountGroup
 
     /// <summary>Trials examined, then those unrecovered and without a recovery time.</summary>
     private readonly long[] _withoutTime = new long[2];
-    private readonly LogHistogram[] _numbers = [.. TrialNumber.All.Select(_ => new LogHistogram())];
 
     /// <summary>Trials counted.</summary>
     public long TrialCount => CountOfKinds(0);
@@ -54,10 +53,10 @@ internal sealed class ProtocolTotals : CountGroup
     public long LeakCount => Enumerable.Range(0, _modeCount).Sum(mode => LeakCountOf((Durability)mode));
 
     /// <summary>Times of first recoveries in seconds. Trials without one are not in it.</summary>
-    public LogHistogram RecoveryS => _numbers[0];
+    public LogHistogram RecoveryS { get; } = new();
 
     /// <summary>How long writes were blocked, in seconds.</summary>
-    public LogHistogram BlockedS => _numbers[3];
+    public LogHistogram BlockedS { get; } = new();
 
     /// <summary>Ranks <see cref="RecoveryS"/> among all trials, including those that never recover.</summary>
     internal AllRecoveries AllRecoveries
@@ -69,7 +68,7 @@ internal sealed class ProtocolTotals : CountGroup
         }
     }
 
-    /// <summary>The count of first recoveries that never ended. Folders of earlier releases lack it.</summary>
+    /// <summary>The count of first recoveries that never ended. It is saved apart, because format 9 lacks it.</summary>
     internal ICounts WithoutTime => Counters(_withoutTime);
 
     /// <summary>A recovery quantile over all trials; ∞ means never.</summary>
@@ -77,10 +76,7 @@ internal sealed class ProtocolTotals : CountGroup
 
     /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts =>
-        [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), .. _numbers];
-
-    /// <inheritdoc/>
-    internal override IEnumerable<ICounts> LaterParts => [WithoutTime];
+        [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), RecoveryS, BlockedS];
 
     /// <summary>Trials with a certain outcome.</summary>
     public long CountOf(OutcomeKind outcome) => _kinds.Where((_, kind) => TrialKind.OutcomeOf(kind) == outcome).Sum();
@@ -126,11 +122,8 @@ internal sealed class ProtocolTotals : CountGroup
         _withoutTime[0] += batch.ScenarioCount;
         _withoutTime[1] += withoutTime;
         var first = Math.Min(protocolIndex, batch.TrialCount);
-        for (var index = 0; index < _numbers.Length; index++)
-        {
-            var number = TrialNumber.All[index];
-            _numbers[index].AddEvery(batch.ProtocolCount, number.In(batch).AsSpan(first, batch.TrialCount - first), number.CountedIn);
-        }
+        RecoveryS.AddEvery(protocols, recoveryS.AsSpan(first..batch.TrialCount));
+        BlockedS.AddEvery(protocols, batch.BlockedS.AsSpan(first..batch.TrialCount));
     }
 
     private void AddUnsafe(double lostEntries, double leakedEntries, Durability mode)

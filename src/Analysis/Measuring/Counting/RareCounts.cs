@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
@@ -64,16 +63,13 @@ internal sealed class VersionFailures : CountGroup
 }
 
 /// <summary>A sweep's <see cref="VersionFailures"/>. Each durability mode has its own, or best effort would hide the others.</summary>
-internal sealed class RareCounts(int protocolCount) : CountGroup, IAddedCounts
+internal sealed class RareCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
-    private readonly long[] _scenarios = new long[1];
     private readonly VersionFailures[] _failures = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => new VersionFailures())];
 
-    public long Scenarios => _scenarios[0];
-
-    protected override IReadOnlyList<ICounts> Parts => [Counters(_scenarios), .. _failures];
+    protected override IReadOnlyList<ICounts> Parts => _failures;
 
     internal VersionFailures FailuresOf(int version, IEnumerable<Durability> modes)
     {
@@ -86,12 +82,9 @@ internal sealed class RareCounts(int protocolCount) : CountGroup, IAddedCounts
         return sum;
     }
 
-    public bool Reads(int variedIndex) => false;
-
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Add(TrialBatch batch, BatchPlaces found)
+    public void Add(TrialBatch batch)
     {
-        _scenarios[0] += batch.ScenarioCount;
         var kinds = batch.Kinds.AsSpan(0, batch.TrialCount);
         var exposedS = batch.ExposedS.AsSpan(0, kinds.Length);
         for (var row = 0; row < kinds.Length; row++)

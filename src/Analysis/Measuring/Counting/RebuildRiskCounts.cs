@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
@@ -8,14 +7,12 @@ namespace WalSweep.Analysis.Counting;
 /// Counts lost writes by version and by whether the first recovery was a catch-up or a rebuild. Best effort is excluded, because it
 /// loses writes either way.
 /// </summary>
-internal sealed class RebuildRiskCounts(int protocolCount) : CountGroup, IAddedCounts
+internal sealed class RebuildRiskCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     private const int _catchup = 0, _rebuild = 1, _other = 2, _wayCount = 3;
 
     private readonly long[] _trials = new long[protocolCount * _wayCount];
     private readonly long[] _losses = new long[protocolCount * _wayCount];
-
-    public long Scenarios => _trials.Take(_wayCount).Sum();
 
     protected override IReadOnlyList<ICounts> Parts => [Counters(_trials), Counters(_losses)];
 
@@ -23,9 +20,7 @@ internal sealed class RebuildRiskCounts(int protocolCount) : CountGroup, IAddedC
 
     internal (long Lost, long Trials) AfterRebuild(int version) => Of(version, _rebuild);
 
-    public bool Reads(int variedIndex) => false;
-
-    public void Add(TrialBatch batch, BatchPlaces found)
+    public void Add(TrialBatch batch)
     {
         for (var row = 0; row < batch.TrialCount; row++)
         {

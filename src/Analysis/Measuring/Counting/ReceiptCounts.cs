@@ -16,11 +16,16 @@ internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
     /// <summary>Each thread needs a sum of its own, of 15 MB or more.</summary>
     private const int _mostThreads = 8;
 
-    /// <summary>The sum, in the folder's own cells, which an earlier release may have chosen.</summary>
-    public SweepAccumulator Counts { get; } = SweepTally.CountsOf(config.CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat));
+    /// <summary>It has the folder's own cells, which an earlier release may have chosen.</summary>
+    private readonly SweepConfig _stored = config.CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat);
+
+    /// <summary>The sum.</summary>
+    public SweepAccumulator Counts => field ??= SweepTally.CountsOf(_stored);
 
     /// <summary>How many scenarios were counted.</summary>
     public long Scenarios { get; private set; }
+
+    private EarlierCounts Earlier => field ??= new(_stored);
 
     /// <summary>Adds a finished part, whose tally must be a <see cref="SweepTally"/>.</summary>
     /// <exception cref="DamagedResultsException">Its tally is damaged.</exception>
@@ -28,7 +33,7 @@ internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
     {
         try
         {
-            Counts.AddSaved(receipt.Tally);
+            Counts.AddSaved(Earlier.InBlocks(receipt.Tally));
         }
         catch (InvalidDataException damage)
         {
@@ -96,7 +101,7 @@ internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
         {
             for (int index = thread; index < receipts.Count; index += threads)
             {
-                var ofThread = sums[thread] ?? new ReceiptCounts(config, layout);
+                var ofThread = sums[thread] ?? new ReceiptCounts(_stored, layout);
                 sums[thread] = ofThread;
                 ofThread.Add(receipts[index]);
             }

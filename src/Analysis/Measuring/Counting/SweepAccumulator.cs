@@ -13,22 +13,42 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class SweepAccumulator : CountGroup
 {
+    private const string _withoutTimeName = "without_time";
+
     private readonly ProtocolTotals[] _totals;
     private readonly PairCounts[] _pairs;
     private readonly MapCounts[] _maps;
+    private readonly IBatchCounts[] _optional;
+    private readonly CountBlocks _blocks;
     private BatchPlaces _found;
 
     /// <summary>Makes empty counts.</summary>
     /// <param name="maps">The maps to count.</param>
     /// <param name="protocolCount">Protocols in the sweep, 1…<see cref="CellKinds.MaxProtocolCount"/>.</param>
     /// <param name="pairs">The pairs of protocols to compare.</param>
-    public SweepAccumulator(IReadOnlyList<SweepMap> maps, int protocolCount, IReadOnlyList<ProtocolPair> pairs)
+    /// <param name="optional">Further counts by name, which a report can do without. Those that are null do not apply.</param>
+    public SweepAccumulator(
+        IReadOnlyList<SweepMap> maps, int protocolCount, IReadOnlyList<ProtocolPair> pairs,
+        Dictionary<string, IBatchCounts?>? optional = null)
     {
         Pairs = pairs;
         _totals = [.. Enumerable.Range(0, protocolCount).Select(_ => new ProtocolTotals())];
         _pairs = [.. pairs.Select(_ => new PairCounts())];
         _maps = [.. maps.Select(map => new MapCounts(map, protocolCount, pairs))];
         _found = new BatchPlaces(maps, protocolCount);
+        Dictionary<string, ICounts> blocks = new() { ["totals"] = Joined(_totals), ["pairs"] = Joined(_pairs), ["maps"] = Joined(_maps) };
+        string[] required = [.. blocks.Keys];
+        blocks.Add(_withoutTimeName, Joined(_totals.Select(totals => totals.WithoutTime)));
+        foreach (var (name, counts) in optional ?? [])
+        {
+            if (counts is not null)
+            {
+                blocks.Add(name, counts);
+            }
+        }
+
+        _optional = [.. blocks.Values.OfType<IBatchCounts>()];
+        _blocks = new(blocks, required);
     }
 
     /// <summary>The maps, in the given order.</summary>
@@ -38,29 +58,19 @@ internal sealed class SweepAccumulator : CountGroup
     public IReadOnlyList<ProtocolPair> Pairs { get; }
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<ICounts> Parts => [.. _totals, .. _pairs, .. _maps];
+    protected override IReadOnlyList<ICounts> Parts => [_blocks];
 
-    internal override IEnumerable<ICounts> LaterParts =>
-        [.. Added, .. IsOfEarlierRelease ? [] : _totals.Select(totals => totals.WithoutTime), .. Appended];
+    /// <summary>Whether Release 1 or 2 counted some of the scenarios.</summary>
+    internal bool IsOfEarlierRelease => !_blocks.IsCounted(_withoutTimeName);
 
-    /// <summary>Counts that the folders of Releases 1 and 2 lack.</summary>
-    internal IAddedCounts[] Added { get; init; } = [];
-
-    /// <summary>Counts added in version 11 or later. They are saved after all of version 10, so its receipts can still be added.</summary>
-    internal IAddedCounts[] Appended { get; init; } = [];
-
-    /// <summary>Whether these are the counts of a folder that Release 1 or 2 began.</summary>
-    internal bool IsOfEarlierRelease { get; init; }
-
-    /// <summary>Counts of a certain kind; null unless they cover all scenarios.</summary>
+    /// <summary>Counts of a certain kind; null unless every part counted them.</summary>
     internal TCounts? Find<TCounts>()
-        where TCounts : class, IAddedCounts =>
-        Added.Concat(Appended).OfType<TCounts>().FirstOrDefault(counts => counts.Scenarios == _totals[0].TrialCount);
+        where TCounts : class, IBatchCounts => _blocks.Counted.OfType<TCounts>().FirstOrDefault();
 
     /// <summary>Whether anything needs the values of a varying parameter.</summary>
     internal bool Reads(int variedIndex) =>
         _maps.Any(map => map.Map.X.Reads(variedIndex) || map.Map.Y.Reads(variedIndex))
-        || Added.Concat(Appended).Any(counts => counts.Reads(variedIndex));
+        || _optional.Any(counts => counts.Reads(variedIndex));
 
     /// <summary>The totals of a protocol.</summary>
     public ProtocolTotals TotalsOf(int protocolIndex) => _totals[protocolIndex];
@@ -93,19 +103,14 @@ internal sealed class SweepAccumulator : CountGroup
             map.Add(batch, _found);
         }
 
-        foreach (var counts in Added)
+        foreach (var counts in _optional)
         {
-            counts.Add(batch, _found);
-        }
-
-        foreach (var counts in Appended)
-        {
-            counts.Add(batch, _found);
+            counts.Add(batch);
         }
     }
 
-    /// <summary>Whether another accumulator has exactly the same counts.</summary>
-    public bool HasCountsOf(SweepAccumulator other) => Save().AsSpan().SequenceEqual(other.Save());
+    /// <summary>Whether another accumulator has exactly the same counts, in all blocks that both have.</summary>
+    public bool HasCountsOf(SweepAccumulator other) => _blocks.AgreeWith(other._blocks);
 
     /// <summary>The summary of everything counted so far.</summary>
     /// <param name="protocols">The protocols, in the order of their indexes.</param>
@@ -122,15 +127,12 @@ internal sealed class SweepAccumulator : CountGroup
     }
 }
 
-/// <summary>Counts added in format version 10 or later. Folders with earlier counts lack them.</summary>
-internal interface IAddedCounts : ICounts
+/// <summary>An optional block of a sweep's counts. <see cref="SweepTally.CountsOf"/> lists them.</summary>
+internal interface IBatchCounts : ICounts
 {
-    /// <summary>How many scenarios were counted.</summary>
-    long Scenarios { get; }
-
-    /// <summary>Whether it needs the values of a varying parameter.</summary>
-    bool Reads(int variedIndex);
+    /// <summary>Whether it needs the values of a varying parameter that is on no map.</summary>
+    bool Reads(int variedIndex) => false;
 
     /// <summary>Counts a batch without allocating.</summary>
-    void Add(TrialBatch batch, BatchPlaces found);
+    void Add(TrialBatch batch);
 }

@@ -96,7 +96,7 @@ internal sealed class RowTrials : IRowSink
         AddKinds(isWhole: map is null);
         if (map is null)
         {
-            AddWeather();
+            AddOrdinals();
         }
 
         var mode = new ModeOfScenario(config);
@@ -203,16 +203,14 @@ internal sealed class RowTrials : IRowSink
         });
     }
 
-    private void AddWeather()
+    private void AddOrdinals()
     {
-        var (outages, correlated, primaryLost) = (Place(RowColumns.Outages), Place(RowColumns.Correlated), Place(RowColumns.PrimaryLost));
         var number = Place(RowColumns.Scenario);
         _copies.Add((cursor, first) =>
         {
             for (int scenario = 0, row = first; scenario < _batch.ScenarioCount; scenario++, row += _batch.ProtocolCount)
             {
-                var (isCorrelated, isPrimaryLost) = (cursor[correlated].Bytes[row] != 0, cursor[primaryLost].Bytes[row] != 0);
-                _batch.SetWeather(scenario, cursor[number].Int64s[row] + 1, cursor[outages].Int32s[row], isCorrelated, isPrimaryLost);
+                _batch.Ordinals[scenario] = cursor[number].Int64s[row] + 1;
             }
         });
     }

@@ -16,9 +16,6 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class SweepTally : ITally
 {
-    /// <summary>Increase when released counts change in content, order or meaning.</summary>
-    private const int _version = 13;
-
     private readonly SweepConfig _config;
     private readonly ModeOfScenario _mode;
     private readonly CountWriter _writer = new();
@@ -31,21 +28,19 @@ internal sealed class SweepTally : ITally
 
     private SweepAccumulator Counts => field ??= CountsOf(_config);
 
+    private EarlierCounts Earlier => field ??= new(_config);
+
     private TrialBatch Batch => field ??= new(_config, BatchScenariosOf(_config));
 
     private int[] VariedInUse => field ??= [.. Enumerable.Range(0, Batch.Varied.Length).Where(Counts.Reads)];
 
     /// <summary>The <see cref="Format"/> of a sweep's tally.</summary>
-    public static string FormatOf(SweepConfig config) =>
-        FormattableString.Invariant($"counts {VersionOf(config)}, {new MapPlan(config).Cells}");
+    public static string FormatOf(SweepConfig config) => CountsFormat.WithCells(new MapPlan(config).Cells);
 
     /// <summary>Finds the finished parts of a folder that this tally counted.</summary>
     internal static FolderAudit Audit(ResultsLayout layout, SweepConfig config, Action<PartReceipt>? visit, CancellationToken stop) =>
         FolderAudit.Of(layout, new PartPlan(config.Count, config.RowsEvery), SweepIdentity.Of(config, FormatOf(config)),
             config.Protocols.Count, Shard.Whole, visit, stop);
-
-    /// <summary>The version of a sweep's counts. A folder keeps the one with which it began.</summary>
-    internal static int VersionOf(SweepConfig config) => Math.Min(_version, SweepConfig.CountsVersionOf(config.StoredTally) ?? _version);
 
     /// <summary>
     /// Batches are large because the maps' counters exceed the CPU caches: each should be used several times per fetch. A short sweep gets
@@ -57,16 +52,24 @@ internal sealed class SweepTally : ITally
         return (int)Math.Min(largest, Math.Max(8 * TrialBatch.Capacity, config.Count / 64));
     }
 
-    /// <summary>Empty counts of the kind that the tally of this sweep saves.</summary>
+    /// <summary>
+    /// Empty counts of the kind that the tally of this sweep saves. To count something new, add a line. A released name must keep its
+    /// layout and its meaning.
+    /// </summary>
     public static SweepAccumulator CountsOf(SweepConfig config)
     {
-        var (maps, version) = (new MapPlan(config).Maps, VersionOf(config));
-        return new(maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]))
+        var (versions, pairs) = (config.Protocols.Count, ProtocolPair.Of(config.Protocols));
+        return new(new MapPlan(config).Maps, versions, pairs, new()
         {
-            Added = version < 10 ? [] : AddedIn(10, config, maps),
-            Appended = [.. Enumerable.Range(11, Math.Max(0, version - 10)).SelectMany(later => AddedIn(later, config, maps))],
-            IsOfEarlierRelease = config.HasEarlierCounts,
-        };
+            ["failure_causes"] = new FailureCounts(config),
+            ["fine_maps"] = new FineMaps(config),
+            ["pair_timings"] = new TimingCounts(pairs),
+            ["verdict"] = new VerdictCounts(versions),
+            ["rare_failures"] = new RareCounts(versions),
+            ["unavailable"] = CanLosePrimary(config) ? new UnavailableCounts(versions) : null,
+            ["rebuild_risk"] = CanLoseDisk(config) ? new RebuildRiskCounts(versions) : null,
+            ["failover"] = CanStopServing(config) ? new FailoverCounts(versions) : null,
+        });
     }
 
     public ITally CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
@@ -95,27 +98,7 @@ internal sealed class SweepTally : ITally
         return Counts.SaveReusing(_writer);
     }
 
-    public void AddSaved(byte[] saved) => Counts.AddSaved(saved);
-
-    /// <summary>The counts that a version added, in saved order. The list of a released version must not change.</summary>
-    private static IAddedCounts[] AddedIn(int version, SweepConfig config, IReadOnlyList<SweepMap> maps) => version switch
-    {
-        10 =>
-        [
-            new BoundaryCounts(config),
-            .. CanLosePrimary(config) ? [new UnavailableCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
-            new FineMaps(config),
-            .. CanLoseDisk(config) ? [new RebuildRiskCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
-        ],
-        11 => [new RecoveryLimitCounts(config), new TimingCounts(config, maps)],
-        12 =>
-        [
-            new VerdictCounts(config.Protocols.Count),
-            .. CanStopServing(config) ? [new FailoverCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
-        ],
-        13 => [new RareCounts(config.Protocols.Count)],
-        _ => [],
-    };
+    public void AddSaved(byte[] saved) => Counts.AddSaved(Earlier.InBlocks(saved));
 
     internal static bool CanLosePrimary(SweepConfig config) => config.Specs.Support(WeatherParameters.PrimaryLosses).Max > 0;
 

@@ -1,11 +1,10 @@
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>Counts the time without a serving primary, by version and durability mode.</summary>
-internal sealed class UnavailableCounts : CountGroup, IAddedCounts
+internal sealed class UnavailableCounts : CountGroup, IBatchCounts
 {
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
@@ -15,15 +14,11 @@ internal sealed class UnavailableCounts : CountGroup, IAddedCounts
     internal UnavailableCounts(int protocolCount) =>
         _timesS = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => new LogHistogram())];
 
-    public long Scenarios => _timesS.Take(_modeCount).Sum(times => times.Count);
-
     protected override IReadOnlyList<ICounts> Parts => _timesS;
 
     internal LogHistogram Of(int version, Durability mode) => _timesS[(version * _modeCount) + (int)mode];
 
-    public bool Reads(int variedIndex) => false;
-
-    public void Add(TrialBatch batch, BatchPlaces found)
+    public void Add(TrialBatch batch)
     {
         for (var first = 0; first < batch.ScenarioCount; first += _ofOneMode.Length)
         {

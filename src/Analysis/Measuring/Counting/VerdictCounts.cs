@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -12,7 +11,7 @@ namespace WalSweep.Analysis.Counting;
 /// Counts the most WAL that each version keeps, and how often it recovers clearly later than each other one. Any two versions can meet
 /// in a verdict, and <see cref="TimingCounts"/> covers only the pairs that have maps.
 /// </summary>
-internal sealed class VerdictCounts(int protocolCount) : CountGroup, IAddedCounts
+internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     /// <summary>Scenarios at a time: few enough for the fastest CPU cache, and a whole number of vectors.</summary>
     private const int _blockLength = 128;
@@ -25,8 +24,6 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IAddedCount
     /// <summary>The recovery times of a block, by version and scenario; and the times beyond which a rival is clearly later.</summary>
     private readonly double[] _timesS = new double[protocolCount * _blockLength], _limitsS = new double[protocolCount * _blockLength];
 
-    public long Scenarios => _walBytes[0].Count;
-
     protected override IReadOnlyList<ICounts> Parts => [.. _walBytes, Counters(_later)];
 
     /// <summary>The mean of <see cref="Outcome.WalPeakBytes"/>.</summary>
@@ -34,9 +31,7 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IAddedCount
 
     internal long LaterOf(int version, int rival) => _later[(version * protocolCount) + rival];
 
-    public bool Reads(int variedIndex) => false;
-
-    public void Add(TrialBatch batch, BatchPlaces found)
+    public void Add(TrialBatch batch)
     {
         for (var first = 0; first < batch.ScenarioCount; first += _blockLength)
         {

@@ -12,18 +12,12 @@ internal sealed class BatchPlaces
     private readonly int[][] _places;
     private readonly double[] _values;
     private readonly byte[] _slots;
-    private readonly byte[] _recoveredSlots;
     private readonly long[] _pinned;
     private readonly int[] _cells;
     private TrialBatch _batch;
 
     /// <summary>Allocates space for one batch.</summary>
-    public BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount)
-        : this(maps, protocolCount, TrialBatch.Capacity)
-    {
-    }
-
-    internal BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount, int capacity)
+    public BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount, int capacity = TrialBatch.Capacity)
     {
         ScenarioCapacity = capacity;
         var rows = capacity * protocolCount;
@@ -31,16 +25,12 @@ internal sealed class BatchPlaces
         _quantities = [.. maps.SelectMany(map => new[] { map.X, map.Y }).Distinct()];
         _places = [.. _quantities.Select(_ => new int[rows])];
         (_values, _slots, _pinned, _cells) = (new double[rows], new byte[rows], new long[rows], new int[rows]);
-        _recoveredSlots = new byte[maps.Any(map => map.IsOfKnobs) ? rows : 0];
     }
 
     internal int ScenarioCapacity { get; }
 
     /// <summary>The slots of the recovery times.</summary>
     public ReadOnlySpan<byte> RecoverySlots => _slots.AsSpan(0, _batch.TrialCount);
-
-    /// <summary>The slots, with <see cref="CellTimes.NoTimeSlot"/> for unrecovered trials. Empty without a map of settings.</summary>
-    public ReadOnlySpan<byte> RecoveredSlots => _recoveredSlots.AsSpan(0, Math.Min(_recoveredSlots.Length, _batch.TrialCount));
 
     /// <summary>The units of WAL pinned.</summary>
     public ReadOnlySpan<long> PinnedUnits => _pinned.AsSpan(0, _batch.TrialCount);
@@ -51,7 +41,6 @@ internal sealed class BatchPlaces
         _batch = batch;
         CellTimes.FindSlots(batch.RecoveryS.AsSpan(0, batch.TrialCount), _slots);
         CellPinned.FindUnits(batch.PinnedByteS.AsSpan(0, batch.TrialCount), _pinned);
-        FindRecoveredSlots(batch.Kinds, _slots, _recoveredSlots.AsSpan(0, RecoveredSlots.Length));
         for (var index = 0; index < _quantities.Length; index++)
         {
             var quantity = _quantities[index];
@@ -87,7 +76,7 @@ internal sealed class BatchPlaces
     }
 
     /// <summary>The cells on one axis, by scenario or by trial as the quantity says; −1 if outside.</summary>
-    internal ReadOnlySpan<int> PlacesOn(MapQuantity quantity) => _places[Array.IndexOf(_quantities, quantity)];
+    private ReadOnlySpan<int> PlacesOn(MapQuantity quantity) => _places[Array.IndexOf(_quantities, quantity)];
 
     /// <summary>For maps on which all trials of a scenario are at the same place.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
@@ -101,17 +90,6 @@ internal sealed class BatchPlaces
             {
                 cells[trial] = cell;
             }
-        }
-    }
-
-    /// <summary>Copies the slots, clearing the time of unrecovered trials. Multiplies to avoid a mispredicted branch.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void FindRecoveredSlots(ReadOnlySpan<byte> kinds, ReadOnlySpan<byte> slots, Span<byte> recovered)
-    {
-        for (var trial = 0; trial < recovered.Length; trial++)
-        {
-            var isNotRecovered = TrialKind.OutcomeOf(kinds[trial]) == OutcomeKind.NotRecovered ? 1 : 0;
-            recovered[trial] = (byte)(slots[trial] + (isNotRecovered * (CellTimes.NoTimeSlot - slots[trial])));
         }
     }
 }

@@ -7,12 +7,8 @@ namespace WalSweep.Analysis.Maps;
 /// <summary>
 /// Sums pinned WAL per cell. Sums are integers in <see cref="UnitByteS"/> with a carry, so they are exact in any order, for any number
 /// of trials.
-/// <para>Confidence intervals need sums of squares, which make receipts larger and counting slower. Only maps of settings have them,
-/// because only their means are compared.</para>
 /// </summary>
-/// <param name="cellCount">How many cells.</param>
-/// <param name="hasSquares">Whether to sum squares too: 24 bytes per cell and about 3 ns per trial.</param>
-internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
+internal sealed class CellPinned(int cellCount) : ICounts
 {
     /// <summary>The unit of the sums: 64 KiB for one second.</summary>
     public const double UnitByteS = 65536;
@@ -21,7 +17,6 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
 
     private readonly long[] _sums = new long[cellCount];
     private readonly long[] _carries = new long[cellCount];
-    private readonly SquareSum[] _squares = new SquareSum[hasSquares ? cellCount : 0];
 
     /// <summary>Rounds non-negative byte·s to units.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -51,11 +46,6 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
                 _carries[cells[trial]]++;
             }
         }
-
-        if (hasSquares)
-        {
-            AddSquares(cells, units);
-        }
     }
 
     /// <summary>The sum of a cell, in byte·s.</summary>
@@ -66,7 +56,6 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     {
         Array.Clear(_sums);
         Array.Clear(_carries);
-        Array.Clear(_squares);
     }
 
     /// <inheritdoc/>
@@ -74,10 +63,6 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     {
         writer.Write(_sums);
         writer.Write(_carries);
-        foreach (var squares in _squares)
-        {
-            squares.Save(writer);
-        }
     }
 
     /// <inheritdoc/>
@@ -97,19 +82,6 @@ internal sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
         }
 
         reader.AddTo(_carries);
-        foreach (ref var squares in _squares.AsSpan())
-        {
-            squares.Add(SquareSum.Read(ref reader));
-        }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddSquares(ReadOnlySpan<int> cells, ReadOnlySpan<long> units)
-    {
-        for (var trial = 0; trial < cells.Length; trial++)
-        {
-            _squares[cells[trial]].Add((ulong)units[trial]);
-        }
     }
 
     private BigInteger UnitsIn(int cell) => ((BigInteger)_carries[cell] * _carryAt) + _sums[cell];

@@ -85,17 +85,11 @@ internal sealed class CellTimes : CountGroup
     /// </summary>
     /// <param name="cell">Which cell.</param>
     /// <param name="perMille">1…1000.</param>
-    public double Quantile(int cell, int perMille) => Quantile([cell], perMille);
-
-    /// <summary>A quantile over several cells. Trials that never recovered rank last, so it may be ∞.</summary>
-    /// <param name="cells">Distinct cells.</param>
-    /// <param name="perMille">1…1000.</param>
-    /// <param name="never">How many trials never recovered.</param>
-    public double Quantile(ReadOnlySpan<int> cells, int perMille, long never = 0)
+    public double Quantile(int cell, int perMille)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(perMille, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(perMille, 1000);
-        var slot = SlotAtRank(cells, QuantileRanks.Nearest(CountIn(cells) + never, perMille));
+        var slot = SlotAtRank(cell, QuantileRanks.Nearest(CountIn(cell), perMille));
         return slot < 0 ? double.NaN : slot == 0 ? 0 : slot >= SlotCount - 1 ? double.PositiveInfinity : MiddleOf(slot);
     }
 
@@ -104,26 +98,15 @@ internal sealed class CellTimes : CountGroup
     {
         double TimeAtRank(long rank)
         {
-            var slot = SlotAtRank([cell], rank);
+            var slot = SlotAtRank(cell, rank);
             return slot > 0 ? MiddleOf(slot) : 0;
         }
 
         return new AllRecoveries(CountIn(cell), kinds.NotRecovered, kinds.Total).Quantile(perMille, TimeAtRank);
     }
 
-    private long CountIn(ReadOnlySpan<int> cells)
-    {
-        long count = 0;
-        foreach (var cell in cells)
-        {
-            count += CountIn(cell);
-        }
-
-        return count;
-    }
-
     /// <summary>The slot at a rank, counted from 1: −1 for rank 0, <see cref="NoTimeSlot"/> beyond the last time.</summary>
-    private int SlotAtRank(ReadOnlySpan<int> cells, long rank)
+    private int SlotAtRank(int cell, long rank)
     {
         var slot = -1;
         for (long seen = 0; seen < rank;)
@@ -134,10 +117,7 @@ internal sealed class CellTimes : CountGroup
                 break;
             }
 
-            foreach (var cell in cells)
-            {
-                seen += CountIn(cell, slot);
-            }
+            seen += CountIn(cell, slot);
         }
 
         return slot;

@@ -22,8 +22,7 @@ internal sealed class MapCounts : CountGroup
         (Map, _pairs) = (map, pairs);
         Kinds = new CellKinds(map.X.Axis, map.Y.Axis, protocolCount);
         RecoveryS = new CellTimes(protocolCount * Cells.PerProtocol);
-        RecoveredS = new CellTimes(map.IsOfKnobs ? protocolCount * Cells.PerProtocol : 0);
-        Pinned = new CellPinned(protocolCount * Cells.PerProtocol, hasSquares: map.IsOfKnobs);
+        Pinned = new CellPinned(protocolCount * Cells.PerProtocol);
         _fatePairs = new CountTable(pairs.Count * Cells.PerProtocol * _fatePairCount);
     }
 
@@ -36,17 +35,14 @@ internal sealed class MapCounts : CountGroup
     /// <summary>First recovery times, indexed by <see cref="Cells"/>.</summary>
     public CellTimes RecoveryS { get; }
 
-    /// <summary>Recovery times of trials that ended recovered. Empty except on maps of settings.</summary>
-    public CellTimes RecoveredS { get; }
-
-    /// <summary>WAL pinned beyond what is always kept. Only maps of settings have intervals for its mean.</summary>
+    /// <summary>WAL pinned beyond what is always kept.</summary>
     public CellPinned Pinned { get; }
 
     /// <summary>How cells are numbered.</summary>
     public CellNumbers Cells => Kinds.Cells;
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<ICounts> Parts => [Kinds, RecoveryS, RecoveredS, Pinned, _fatePairs];
+    protected override IReadOnlyList<ICounts> Parts => [Kinds, RecoveryS, Pinned, _fatePairs];
 
     /// <summary>
     /// Scenarios of a cell with one outcome under the first protocol of a pair and another under the second. If an axis
@@ -60,11 +56,6 @@ internal sealed class MapCounts : CountGroup
     {
         var cells = AddOutcomes(batch, found);
         Pinned.Add(cells, found.PinnedUnits);
-        if (Map.IsOfKnobs)
-        {
-            RecoveredS.Add(cells, found.RecoveredSlots);
-        }
-
         AddPairs(batch, cells);
     }
 

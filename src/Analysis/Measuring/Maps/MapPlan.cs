@@ -57,25 +57,23 @@ internal sealed class MapPlan
     private readonly bool _isRound;
 
     /// <summary>
-    /// Chooses the maps of a config. Earlier releases binned choices into ranges and compared fewer settings; a sweep that they began
-    /// keeps those cells.
+    /// Chooses the maps of a config. Earlier releases did not round ranges, binned choices into ranges and compared fewer settings. A
+    /// sweep that they began keeps those cells.
     /// </summary>
     public MapPlan(SweepConfig config)
-        : this(config, listsChoices: true, config.Protocols.Count == 1 ? OperatorSetting.All.Count : OperatorSetting.OfEverySweep)
+        : this(config, isRound: true, listsChoices: true, SettingCountOf(config))
     {
         bool IsStored(MapPlan plan) => config.StoredTally!.EndsWith(plan.Cells, StringComparison.Ordinal);
-        if (config.StoredTally is not null && !IsStored(this)
-            && ((bool[])[true, false]).Select(lists => new MapPlan(config, lists, OperatorSetting.OfEverySweep))
-                .FirstOrDefault(IsStored) is { } earlier)
+        if (config.StoredTally is not null && !IsStored(this) && EarlierPlans(config).FirstOrDefault(IsStored) is { } earlier)
         {
             (Maps, CutsChoices) = (earlier.Maps, earlier._choices is null);
         }
     }
 
-    private MapPlan(SweepConfig config, bool listsChoices, int settingCount)
+    internal MapPlan(SweepConfig config, bool isRound, bool listsChoices, int settingCount)
     {
         _choices = listsChoices ? new ChoiceValues(config.Specs) : null;
-        (_specs, _isRound) = (config.Specs, !config.HasEarlierCounts);
+        (_specs, _isRound) = (config.Specs, isRound);
         (_varied, _own) = ([.. _specs.Varied], [.. config.OwnParameters]);
         var outage = Outage();
         var load = Load();
@@ -110,6 +108,19 @@ internal sealed class MapPlan
             var axes = string.Join("; ", Maps.Select(map => $"{map.X.Axis.Name} and {map.Y.Axis.Name}"));
             var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(axes)).AsSpan(0, 8));
             return string.Create(CultureInfo.InvariantCulture, $"{Maps.Count} maps {digest}");
+        }
+    }
+
+    private static int SettingCountOf(SweepConfig config) =>
+        config.Protocols.Count == 1 ? OperatorSetting.All.Count : OperatorSetting.OfEverySweep;
+
+    private static IEnumerable<MapPlan> EarlierPlans(SweepConfig config)
+    {
+        yield return new(config, isRound: false, listsChoices: true, SettingCountOf(config));
+        foreach (var isRound in (bool[])[false, true])
+        {
+            yield return new(config, isRound, listsChoices: true, OperatorSetting.OfEverySweep);
+            yield return new(config, isRound, listsChoices: false, OperatorSetting.OfEverySweep);
         }
     }
 

@@ -5,96 +5,34 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Pairs;
 
-/// <summary>
-/// Compares two protocols on the same scenarios: outcomes, explicitness, safety and time differences. All counts are integers, so order
-/// does not matter. Adding allocates nothing.
-/// </summary>
+/// <summary>Compares two protocols on the same scenarios. All counts are integers, so order does not matter.</summary>
 internal sealed class PairCounts : CountGroup
 {
-    private readonly long[] _kinds = new long[TrialKind.Count * TrialKind.Count];
+    private readonly long[] _outcomes = new long[OutcomeKinds.Count * OutcomeKinds.Count];
 
-    /// <summary>For each time, scenarios by whether they have it under the first and under the second protocol.</summary>
-    private readonly long[][] _having = [.. PairedTimes.All.Select(_ => new long[4])];
-    private readonly PairedDifferences[] _differences = [.. PairedTimes.All.Select(_ => new PairedDifferences())];
+    /// <summary>How long writes were blocked under the second protocol, minus that under the first.</summary>
+    public PairedDifferences BlockedS { get; } = new();
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<ICounts> Parts =>
-        [Counters(_kinds), Counters(_having[(int)PairedTime.Recovery]), Counters(_having[(int)PairedTime.Regret]), .. _differences];
+    protected override IReadOnlyList<ICounts> Parts => [Counters(_outcomes), BlockedS];
 
     /// <summary>Scenarios with one outcome under the first protocol and another under the second.</summary>
-    public long OutcomesOf(OutcomeKind first, OutcomeKind second) =>
-        CountOf((one, other) => TrialKind.OutcomeOf(one) == first && TrialKind.OutcomeOf(other) == second);
+    public long OutcomesOf(OutcomeKind first, OutcomeKind second) => _outcomes[IndexOf(first, second)];
 
-    /// <summary>Scenarios by whether nothing was lost or leaked, under the first protocol and under the second.</summary>
-    public long SafeOf(bool first, bool second) =>
-        CountOf((one, other) => (one & TrialKind.Unsafe) == 0 == first && (other & TrialKind.Unsafe) == 0 == second);
-
-    /// <summary>The time under the second protocol minus that under the first, over the scenarios that have both.</summary>
-    public PairedDifferences DifferencesOf(PairedTime time) => _differences[(int)time];
-
-    /// <summary>Counts one pair's trials in a batch.</summary>
+    /// <summary>Counts one pair's trials in a batch, without allocating.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialBatch batch, ProtocolPair pair)
     {
         var kinds = batch.Kinds.AsSpan(0, batch.TrialCount);
         for (var row = 0; row < kinds.Length; row += batch.ProtocolCount)
         {
-            _kinds[(kinds[row + pair.First] * TrialKind.Count) + kinds[row + pair.Second]]++;
+            _outcomes[IndexOf(TrialKind.OutcomeOf(kinds[row + pair.First]), TrialKind.OutcomeOf(kinds[row + pair.Second]))]++;
         }
 
-        foreach (var time in PairedTimes.All)
-        {
-            _differences[(int)time].AddRows(
-                PairedTimes.In(batch, time).AsSpan(0, batch.TrialCount), batch.ProtocolCount, pair.Second, pair.First, _having[(int)time]);
-        }
+        BlockedS.AddRows(batch.BlockedS.AsSpan(0, batch.TrialCount), batch.ProtocolCount, pair.Second, pair.First);
     }
 
-    private long CountOf(Func<int, int, bool> isCounted)
-    {
-        long count = 0;
-        for (var index = 0; index < _kinds.Length; index++)
-        {
-            count += _kinds[index] != 0 && isCounted(index / TrialKind.Count, index % TrialKind.Count) ? _kinds[index] : 0;
-        }
-
-        return count;
-    }
-}
-
-/// <summary>A time that is compared between two versions in the same scenario, in table order.</summary>
-internal enum PairedTime : byte
-{
-    /// <summary>The first recovery.</summary>
-    Recovery = 0,
-
-    /// <summary>The first recovery without PromotionHold.</summary>
-    RecoveryWithoutHold = 1,
-
-    /// <summary>How much longer the first recovery took than <see cref="Outcome.BestRecoveryS"/>.</summary>
-    Regret = 2,
-
-    /// <summary>How long writes were blocked.</summary>
-    Blocked = 3,
-
-    /// <summary>How long acknowledged entries had fewer durable copies than promised.</summary>
-    Exposed = 4,
-}
-
-/// <summary>All times that are compared.</summary>
-internal static class PairedTimes
-{
-    /// <summary>All of them, in the order of tables.</summary>
-    public static ImmutableArray<PairedTime> All { get; } = [.. Enum.GetValues<PairedTime>()];
-
-    /// <summary>The values in a batch, by trial; NaN for a trial that has none.</summary>
-    internal static double[] In(TrialBatch batch, PairedTime time) => time switch
-    {
-        PairedTime.Recovery => batch.RecoveryS,
-        PairedTime.RecoveryWithoutHold => batch.RecoveryWithoutHoldS,
-        PairedTime.Regret => batch.RegretS,
-        PairedTime.Blocked => batch.BlockedS,
-        _ => batch.ExposedS,
-    };
+    private static int IndexOf(OutcomeKind first, OutcomeKind second) => ((int)first * OutcomeKinds.Count) + (int)second;
 }
 
 /// <summary>Two protocols of a sweep that are compared scenario by scenario. Differences are second minus first.</summary>

@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-using System.IO.Hashing;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Statistics;
@@ -10,13 +8,10 @@ internal abstract class CountGroup : ICounts
     /// <summary>The group's counts, in saved order.</summary>
     protected abstract IReadOnlyList<ICounts> Parts { get; }
 
-    /// <summary>Counts that Release 1 lacks. They are saved last, and stay 0 when older counts are read.</summary>
-    internal virtual IEnumerable<ICounts> LaterParts => [];
-
     /// <inheritdoc/>
     public void Clear()
     {
-        foreach (var part in Parts.Concat(LaterParts))
+        foreach (var part in Parts)
         {
             part.Clear();
         }
@@ -39,11 +34,6 @@ internal abstract class CountGroup : ICounts
     {
         writer.Clear();
         Save(writer);
-        foreach (var part in LaterParts)
-        {
-            part.Save(writer);
-        }
-
         writer.WriteChecksum();
         return writer.ToArray();
     }
@@ -61,27 +51,21 @@ internal abstract class CountGroup : ICounts
     /// <exception cref="InvalidDataException">The bytes are damaged, or have another shape.</exception>
     public void AddSaved(ReadOnlySpan<byte> saved)
     {
-        if (saved.Length < sizeof(uint)
-            || BinaryPrimitives.ReadUInt32LittleEndian(saved[^sizeof(uint)..]) != Crc32.HashToUInt32(saved[..^sizeof(uint)]))
-        {
-            throw new InvalidDataException("the saved counts are damaged");
-        }
-
-        var reader = new CountReader(saved[..^sizeof(uint)]);
+        var reader = CountReader.OfChecked(saved);
         AddSaved(ref reader);
-        foreach (var part in LaterParts)
-        {
-            if (!reader.IsAtEnd)
-            {
-                part.AddSaved(ref reader);
-            }
-        }
-
         reader.End();
     }
 
     /// <summary>Wraps an array of counters as a part.</summary>
     protected static ICounts Counters(long[] counters) => new CounterArray(counters);
+
+    /// <summary>Joins several counts as one part.</summary>
+    protected static ICounts Joined(IEnumerable<ICounts> parts) => new JoinedCounts([.. parts]);
+
+    private sealed class JoinedCounts(ICounts[] parts) : CountGroup
+    {
+        protected override IReadOnlyList<ICounts> Parts => parts;
+    }
 
     private sealed class CounterArray(long[] counters) : ICounts
     {
@@ -116,6 +100,8 @@ internal sealed class CountTable(int length) : ICounts
     private readonly int[] _beingAdded = new int[length];
     private long[] _added = [];
     private int _room = int.MaxValue;
+
+    public int Length => _beingAdded.Length;
 
     /// <summary>The value of a counter.</summary>
     public long this[int index] => _beingAdded[index] + (_added.Length == 0 ? 0 : _added[index]);

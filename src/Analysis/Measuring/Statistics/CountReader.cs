@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 using System.Runtime.CompilerServices;
 
 namespace WalSweep.Analysis.Statistics;
@@ -8,6 +9,15 @@ internal ref struct CountReader(ReadOnlySpan<byte> bytes)
 {
     private ReadOnlySpan<byte> _rest = bytes;
     private ulong _zeros;
+
+    /// <summary>Reads bytes that end with <see cref="CountWriter.WriteChecksum"/>.</summary>
+    /// <exception cref="InvalidDataException">The checksum is wrong.</exception>
+    internal static CountReader OfChecked(ReadOnlySpan<byte> saved)
+    {
+        var isIntact = saved.Length >= sizeof(uint)
+            && BinaryPrimitives.ReadUInt32LittleEndian(saved[^sizeof(uint)..]) == Crc32.HashToUInt32(saved[..^sizeof(uint)]);
+        return isIntact ? new(saved[..^sizeof(uint)]) : throw Damaged();
+    }
 
     /// <summary>Reads one count.</summary>
     /// <exception cref="InvalidDataException">The bytes end too early, or a count is too large.</exception>
@@ -50,6 +60,39 @@ internal ref struct CountReader(ReadOnlySpan<byte> bytes)
             counts[at] += Read();
             at++;
         }
+    }
+
+    internal void Skip(int count) => Copy(count, writer: null);
+
+    /// <summary>Reads so many counts, and passes them to the writer if there is one.</summary>
+    internal void Copy(int count, CountWriter? writer)
+    {
+        while (count > 0)
+        {
+            var zeros = SkipZeros(count);
+            writer?.WriteZeros(zeros);
+            count -= zeros;
+            if (count > 0)
+            {
+                var next = Read();
+                writer?.Write(next);
+                count--;
+            }
+        }
+    }
+
+    /// <summary>Reads what <see cref="CountWriter.WriteBytes"/> wrote.</summary>
+    internal ReadOnlySpan<byte> ReadBytes()
+    {
+        var length = ReadVarint();
+        if (_zeros > 0 || length > (ulong)_rest.Length)
+        {
+            throw Damaged();
+        }
+
+        var read = _rest[..(int)length];
+        _rest = _rest[(int)length..];
+        return read;
     }
 
     /// <summary>Skips the rest of the current run of zeros, up to <paramref name="most"/>, and returns how many those were.</summary>

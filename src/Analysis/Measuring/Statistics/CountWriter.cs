@@ -37,6 +37,16 @@ internal sealed class CountWriter
     /// <summary>Appends counts, each at least 0.</summary>
     public void Write(ReadOnlySpan<int> counts) => WriteAll(counts);
 
+    internal void WriteZeros(int count) => _zeros += (ulong)count;
+
+    /// <summary>Appends the number of bytes, and then the bytes as they are.</summary>
+    internal void WriteBytes(ReadOnlySpan<byte> bytes)
+    {
+        EndRun();
+        WriteVarint((ulong)bytes.Length);
+        _bytes.Write(bytes);
+    }
+
     /// <summary>Appends a number beyond 63 bits as three counts, the lowest first.</summary>
     internal void WriteBig(UInt128 number)
     {
@@ -63,10 +73,13 @@ internal sealed class CountWriter
     }
 
     /// <summary>Everything written.</summary>
-    public byte[] ToArray()
+    public byte[] ToArray() => Written().ToArray();
+
+    /// <summary>Everything written, valid until the next change.</summary>
+    internal ReadOnlySpan<byte> Written()
     {
         EndRun();
-        return _bytes.WrittenSpan.ToArray();
+        return _bytes.WrittenSpan;
     }
 
     /// <summary>Starts again, in the same buffer.</summary>

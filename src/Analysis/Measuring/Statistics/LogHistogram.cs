@@ -18,10 +18,7 @@ internal sealed class LogHistogram : ICounts
     /// <summary>Lower end of the accurate range: 2⁻²⁰, about a microsecond.</summary>
     public const double Lowest = 1.0 / (1 << 20);
 
-    /// <summary>
-    /// Upper end of the accurate range: 2⁶⁴. No result is larger: times are below 2²⁹ s, pinned WAL below 2⁵⁵ MiB·s, and bytes moved
-    /// below 2⁵⁸ MiB. A single limit keeps slot lookup fast, and empty slots take no space in receipts.
-    /// </summary>
+    /// <summary>Upper end of the accurate range: 2⁶⁴. Empty slots take no space in receipts.</summary>
     public const double Highest = 4294967296.0 * 4294967296.0;
 
     private const double _inFirstSlot = Lowest * (1 - RelativeError);
@@ -46,11 +43,8 @@ internal sealed class LogHistogram : ICounts
     /// Adds every <paramref name="step"/>th number, starting with the first, at 1–2 ns each. Numbers must be at least 0; NaN is
     /// skipped.
     /// </summary>
-    public void AddEvery(int step, ReadOnlySpan<double> values) => AddEvery(step, values, unit: 1);
-
-    /// <summary>Counts the numbers in another unit, which must be a power of 2.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal void AddEvery(int step, ReadOnlySpan<double> values, double unit)
+    public void AddEvery(int step, ReadOnlySpan<double> values)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(step, 1);
         if (!values.IsEmpty && AreAllZero(values))
@@ -63,11 +57,10 @@ internal sealed class LogHistogram : ICounts
         // NaN is counted in the first slot and subtracted afterwards, to avoid a mispredicted branch.
         var slots = _slots;
         var (mins, maxes, counts) = (Vector256.Create(double.PositiveInfinity), Vector256<double>.Zero, Vector256<long>.Zero);
-        var perUnit = Vector256.Create(1 / unit);
         var all = 0L;
         for (long index = 0; index < values.Length; index += 4L * step, all += 4)
         {
-            var four = Vector256.Abs(FourValues.OfColumn(values, index, step) * perUnit);
+            var four = Vector256.Abs(FourValues.OfColumn(values, index, step));
             counts += FourValues.OneIfPresent(four);
             mins = FourValues.Min(four, mins);
             maxes = FourValues.Max(four, maxes);

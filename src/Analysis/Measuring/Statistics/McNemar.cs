@@ -10,6 +10,9 @@ namespace WalSweep.Analysis.Statistics;
 /// </summary>
 internal static class McNemar
 {
+    /// <summary>Two counts differ significantly below this p-value.</summary>
+    public const double Significance = 0.05;
+
     private const int _mostSteps = 200;
 
     /// <summary>

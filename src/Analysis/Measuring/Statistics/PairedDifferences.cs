@@ -6,8 +6,7 @@ namespace WalSweep.Analysis.Statistics;
 
 /// <summary>
 /// Differences v − w between two versions' times in the same scenario: their signs, and their mean with an interval.
-/// <para>Differences are summed as whole microseconds, so order does not matter, for up to 10¹¹ pairs. Each scenario and pair of
-/// versions has five differences, so only sums are stored (64 bytes, 3 ns each), and there are no quantiles.</para>
+/// <para>Differences are summed as whole microseconds, so order does not matter, for up to 10¹¹ pairs.</para>
 /// </summary>
 internal sealed class PairedDifferences : ICounts
 {
@@ -54,46 +53,36 @@ internal sealed class PairedDifferences : ICounts
             Refuse(vS - wS);
         }
 
-        AddRows([vS, wS], 2, 0, 1, stackalloc long[4]);
+        AddRows([vS, wS], 2, 0, 1);
     }
 
-    /// <summary>
-    /// Adds the pairs in columns v and w of a row-major table, skipping NaN. <paramref name="having"/> counts the rows with neither
-    /// time, only v, only w, and both.
-    /// </summary>
-    internal void AddRows(ReadOnlySpan<double> timesS, int columns, int v, int w, Span<long> having)
+    /// <summary>Adds the pairs in columns v and w of a row-major table, skipping NaN.</summary>
+    internal void AddRows(ReadOnlySpan<double> timesS, int columns, int v, int w)
     {
         for (var length = _mostRows * columns; timesS.Length > length; timesS = timesS[length..])
         {
-            AddRows(timesS[..length], columns, v, w, having);
+            AddRows(timesS[..length], columns, v, w);
         }
 
-        long rows = timesS.Length / columns;
-        var (withV, withW, withBoth) = LogHistogram.AreAllZero(timesS) ? (rows, rows, rows) : AddDifferences(timesS, columns, v, w);
-        Count += withBoth;
-        having[0] += rows - withV - withW + withBoth;
-        having[1] += withV - withBoth;
-        having[2] += withW - withBoth;
-        having[3] += withBoth;
+        Count += LogHistogram.AreAllZero(timesS) ? timesS.Length / columns : AddDifferences(timesS, columns, v, w);
     }
 
     /// <summary>
     /// Adds four rows at a time, without branching on the data. Differences are split into 25-bit halves, so that the sums of their
     /// products fit 64 bits.
     /// </summary>
-    /// <returns>How many rows have v, w, and both.</returns>
+    /// <returns>How many rows have both times.</returns>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private (long WithV, long WithW, long WithBoth) AddDifferences(ReadOnlySpan<double> timesS, long columns, long v, long w)
+    private long AddDifferences(ReadOnlySpan<double> timesS, long columns, long v, long w)
     {
         const int HalfBits = 25;
-        Vector256<long> withV = default, withW = default, withBoth = default, below = default, above = default;
+        Vector256<long> withBoth = default, below = default, above = default;
         Vector256<long> sum = default, highSquares = default, products = default, lowSquares = default;
         var largestS = Vector256<double>.Zero;
         for (long row = 0; row < timesS.Length; row += 4 * columns)
         {
             var (vS, wS) = (FourValues.OfColumn(timesS, row + v, columns), FourValues.OfColumn(timesS, row + w, columns));
-            var (hasV, hasW) = (FourValues.OneIfPresent(vS), FourValues.OneIfPresent(wS));
-            (withV, withW, withBoth) = (withV + hasV, withW + hasW, withBoth + (hasV & hasW));
+            withBoth += FourValues.OneIfPresent(vS) & FourValues.OneIfPresent(wS);
 
             // A missing time makes the difference NaN. The mask turns that into 0, which adds nothing below.
             var differenceS = vS - wS;
@@ -116,7 +105,7 @@ internal sealed class PairedDifferences : ICounts
 
         (Below, Above, _sum) = (Below + Vector256.Sum(below), Above + Vector256.Sum(above), _sum + Vector256.Sum(sum));
         _squares.AddSquares((Total(highSquares) << (2 * HalfBits)) + (Total(products) << (HalfBits + 1)) + Total(lowSquares));
-        return (Vector256.Sum(withV), Vector256.Sum(withW), Vector256.Sum(withBoth));
+        return Vector256.Sum(withBoth);
 
         static UInt128 Total(Vector256<long> parts) => (ulong)Vector256.Sum(parts);
     }

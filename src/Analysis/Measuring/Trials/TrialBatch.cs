@@ -31,26 +31,22 @@ internal sealed class TrialBatch
     {
         ProtocolCount = protocolCount;
         (FirstOutageS, Modes) = (new double[capacity], new Durability[capacity]);
-        (HasOneOutage, Ordinals) = (new bool[capacity], new long[capacity]);
+        Ordinals = new long[capacity];
         Varied = [.. Enumerable.Range(0, variedCount).Select(_ => new double[capacity])];
         double[] Numbers() => new double[protocolCount * capacity];
         Own = [.. Enumerable.Range(0, ownCount).Select(_ => Numbers())];
         (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
         (Paths, Endings) = (new byte[protocolCount * capacity], new Ending[protocolCount * capacity]);
-        (RecoveryWithoutHoldS, RegretS) = (Numbers(), Numbers());
         Columns = new()
         {
             [RowColumns.BacklogEntries] = BacklogEntries = Numbers(),
             [RowColumns.RecoveryS] = RecoveryS = Numbers(),
-            [RowColumns.HoldS] = HoldS = Numbers(),
-            [RowColumns.BestRecoveryS] = BestRecoveryS = Numbers(),
             [RowColumns.BlockedS] = BlockedS = Numbers(),
             [RowColumns.UnavailableS] = UnavailableS = Numbers(),
             [RowColumns.ExposedS] = ExposedS = Numbers(),
             [RowColumns.WalPinnedByteS] = PinnedByteS = Numbers(),
             [RowColumns.LostEntries] = LostEntries = Numbers(),
             [RowColumns.LeakedEntries] = LeakedEntries = Numbers(),
-            [RowColumns.TransferredBytes] = TransferredBytes = Numbers(),
             [RowColumns.WalPeakBytes] = WalPeakBytes = Numbers(),
         };
     }
@@ -90,12 +86,6 @@ internal sealed class TrialBatch
     /// <summary><see cref="Outcome.RecoveryS"/>.</summary>
     public double[] RecoveryS { get; }
 
-    /// <summary><see cref="Outcome.HoldS"/>. A running sweep does not fill it.</summary>
-    public double[] HoldS { get; }
-
-    /// <summary><see cref="Outcome.BestRecoveryS"/>. A running sweep does not fill it.</summary>
-    public double[] BestRecoveryS { get; }
-
     /// <summary><see cref="Outcome.BlockedS"/>.</summary>
     public double[] BlockedS { get; }
 
@@ -104,9 +94,6 @@ internal sealed class TrialBatch
 
     /// <summary><see cref="Outcome.WalPinnedByteS"/>.</summary>
     public double[] PinnedByteS { get; }
-
-    /// <summary><see cref="Outcome.TransferredBytes"/>.</summary>
-    public double[] TransferredBytes { get; }
 
     /// <summary><see cref="Outcome.LostEntries"/>.</summary>
     public double[] LostEntries { get; }
@@ -129,17 +116,8 @@ internal sealed class TrialBatch
     /// <summary><see cref="Outcome.Ended"/>.</summary>
     internal Ending[] Endings { get; }
 
-    /// <summary>By scenario: whether the only outage is that of one replica.</summary>
-    internal bool[] HasOneOutage { get; }
-
     /// <summary>By scenario: <see cref="WeatherSummary.Ordinal"/>.</summary>
     internal long[] Ordinals { get; }
-
-    /// <summary>Time of the first recovery without PromotionHold, in seconds. NaN without a recovery.</summary>
-    internal double[] RecoveryWithoutHoldS { get; }
-
-    /// <summary>How much longer the first recovery took than <see cref="Outcome.BestRecoveryS"/>, in seconds. NaN without either.</summary>
-    internal double[] RegretS { get; }
 
     /// <summary>The numeric row columns, with their values by trial.</summary>
     internal Dictionary<RowColumn, double[]> Columns { get; }
@@ -164,20 +142,15 @@ internal sealed class TrialBatch
     /// <summary>Sets a trial of the next scenario, which <see cref="AddScenario"/> then adds.</summary>
     public void SetTrial(int protocolIndex, in Outcome outcome)
     {
-        var row = TrialCount + protocolIndex;
-        (HoldS[row], BestRecoveryS[row]) = (outcome.HoldS, outcome.BestRecoveryS);
         _writesFailover = true; // The caller may have changed the arrays.
-        SetTrials(row, new(in outcome));
+        SetTrials(TrialCount + protocolIndex, new(in outcome));
     }
 
     internal int ScenarioCapacity => Modes.Length;
 
     internal bool HasRoomFor(int scenarios) => ScenarioCount + scenarios < Modes.Length;
 
-    /// <summary>
-    /// Adds scenarios with all their trials. It skips what no count reads: <see cref="HoldS"/>, <see cref="BestRecoveryS"/>, and the
-    /// <see cref="Varied"/> values that are not in <paramref name="variedIndexes"/>.
-    /// </summary>
+    /// <summary>Adds scenarios with all their trials. Of <see cref="Varied"/>, it fills only <paramref name="variedIndexes"/>.</summary>
     internal void AddScenarios(in SimulatedScenarios scenarios, ModeOfScenario mode, ReadOnlySpan<int> variedIndexes)
     {
         SetTrials(TrialCount, scenarios.Outcomes);
@@ -195,15 +168,11 @@ internal sealed class TrialBatch
         for (var index = 0; index < scenarios.Count; index++)
         {
             Modes[ScenarioCount + index] = mode.Of(scenarios.VariedOf(index));
-            ref readonly var weather = ref scenarios.Weather[index];
-            SetWeather(ScenarioCount + index, weather.Ordinal, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
+            Ordinals[ScenarioCount + index] = scenarios.Weather[index].Ordinal;
         }
 
         ScenarioCount += scenarios.Count;
     }
-
-    internal void SetWeather(int scenario, long ordinal, int outages, bool isCorrelated, bool isPrimaryLost) =>
-        (Ordinals[scenario], HasOneOutage[scenario]) = (ordinal, (outages == 1) & !isCorrelated & !isPrimaryLost);
 
     private void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
     {
@@ -225,14 +194,12 @@ internal sealed class TrialBatch
     {
         var count = outcomes.Length;
         Span<double> backlogs = RowsOf(BacklogEntries), recoveryS = RowsOf(RecoveryS), blockedS = RowsOf(BlockedS);
-        Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), transferred = RowsOf(TransferredBytes);
-        var walBytes = RowsOf(WalPeakBytes);
+        Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), walBytes = RowsOf(WalPeakBytes);
         for (var index = 0; index < count; index++)
         {
             ref readonly var outcome = ref outcomes[index];
             (backlogs[index], recoveryS[index], blockedS[index]) = (outcome.BacklogEntries, outcome.RecoveryS, outcome.BlockedS);
-            (exposedS[index], pinned[index], transferred[index]) = (outcome.ExposedS, outcome.WalPinnedByteS, outcome.TransferredBytes);
-            walBytes[index] = outcome.WalPeakBytes;
+            (exposedS[index], pinned[index], walBytes[index]) = (outcome.ExposedS, outcome.WalPinnedByteS, outcome.WalPeakBytes);
         }
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -248,10 +215,7 @@ internal sealed class TrialBatch
     {
         var count = outcomes.Length;
         Span<byte> kinds = Kinds.AsSpan(row, count), causes = Causes.AsSpan(row, count), paths = Paths.AsSpan(row, count);
-        Span<double> withoutHoldS = RecoveryWithoutHoldS.AsSpan(row, count), regretS = RegretS.AsSpan(row, count);
         var endings = Endings.AsSpan(row, count);
-        Prefetch.NextBlock<double>(withoutHoldS);
-        Prefetch.NextBlock<double>(regretS);
         for (var index = 0; index < count; index++)
         {
             ref readonly var outcome = ref outcomes[index];
@@ -265,23 +229,17 @@ internal sealed class TrialBatch
             kinds[index] = TrialKind.Of(outcomeKind, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0, isUnsafe);
             (causes[index], paths[index]) = ((byte)Engine.Causes.NumberOf(outcome.Reason), (byte)outcome.Path);
             endings[index] = outcome.Ended;
-            (withoutHoldS[index], regretS[index]) = (outcome.RecoveryS - outcome.HoldS, RegretOf(outcome.RecoveryS, outcome.BestRecoveryS));
         }
     }
 
-    /// <summary>Sets the kind, path and derived times of a trial that was read from a row. Its numbers must already be set.</summary>
+    /// <summary>Sets the kind, path and ending of a trial that was read from a row. Its numbers must already be set.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void SetKind(int row, byte ended, byte path, bool isExplicit, bool isNeedlessRebuild, bool isAborted)
     {
         var outcomeKind = (OutcomeKind)_fates[PlaceOf(ended, path, isExplicit)];
         Kinds[row] = TrialKind.Of(outcomeKind, isExplicit, isNeedlessRebuild, isAborted, LostEntries[row] > 0 || LeakedEntries[row] > 0);
         (Paths[row], Endings[row]) = (path, (Ending)ended);
-        RecoveryWithoutHoldS[row] = RecoveryS[row] - HoldS[row];
-        RegretS[row] = RegretOf(RecoveryS[row], BestRecoveryS[row]);
     }
-
-    /// <summary>Both times may be the same event calculated in two ways, so a negative rounding error becomes 0.</summary>
-    private static double RegretOf(double recoveryS, double bestRecoveryS) => Branchless.Max(0, recoveryS - bestRecoveryS);
 
     private static int PlaceOf(byte ended, byte path, bool isExplicit) => (((ended << 3) | path) << 1) | (isExplicit ? 1 : 0);
 

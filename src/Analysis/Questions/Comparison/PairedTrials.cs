@@ -95,7 +95,6 @@ internal sealed class PairedTrials(VersionPair versions)
     public void Add(TrialColumn before, TrialColumn after, SharedRange range)
     {
         FindFirstDifference(before, after, range);
-        Span<long> unusedCounts = stackalloc long[4];
         for (var first = 0; first < range.Count; first += _blockScenarios)
         {
             var count = Math.Min(_blockScenarios, range.Count - first);
@@ -105,7 +104,7 @@ internal sealed class PairedTrials(VersionPair versions)
             var timesS = _blockS.AsSpan(0, 2 * count);
             _beforeS.AddEvery(2, timesS);
             _afterS.AddEvery(2, timesS[1..]);
-            Recovery.AddRows(timesS, columns: 2, v: 1, w: 0, unusedCounts);
+            Recovery.AddRows(timesS, columns: 2, v: 1, w: 0);
         }
     }
 

@@ -6,11 +6,8 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Two versions compared on the same scenarios. Differences are <c>Second</c> minus <c>First</c>.</summary>
 internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVersion Second, PairCounts Counts)
 {
-    /// <summary>What its maps count: changes of time, or of outcome if the folder's counts lack those.</summary>
-    internal required Changes Changes { get; init; }
-
     /// <summary>How often <c>Second</c> recovers clearly sooner and clearly later; null if the folder's counts lack that.</summary>
-    internal (long Sooner, long Later)? Clearly => Changes.AreOfTimes ? (Changes.Gains, Changes.Losses) : null;
+    internal (long Sooner, long Later)? Clearly { get; private init; }
 
     internal static List<ComparedPair> All(SweepFindings findings)
     {
@@ -20,7 +17,7 @@ internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVe
             .. findings.Counts.Pairs.Select((pair, index) =>
                 new ComparedPair(index, versions[pair.First], versions[pair.Second], findings.Counts.CountsOf(index))
                 {
-                    Changes = Changes.Of(findings.Counts.CountsOf(index).OutcomesOf, timings?.TotalOf(index)),
+                    Clearly = timings?.Of(index),
                 }),
         ];
     }

@@ -81,7 +81,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal ConcurrentDictionary<ProtocolVersion, SafetyCounts> Tested { get; } = [];
 
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
-    internal FailureCounts? Failures => Counts.Find<BoundaryCounts>()?.Failures;
+    internal FailureCounts? Failures => Counts.Find<FailureCounts>();
 
     internal List<ComparedPair> Pairs => field ??= ComparedPair.All(this);
 

@@ -2,7 +2,6 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -185,7 +184,7 @@ internal static class VersionMeasure
             return null;
         }
 
-        var ofSecond = pair.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS();
+        var ofSecond = pair.Counts.BlockedS.MeanIntervalS();
         return pair.Second == one ? ofSecond : new(-ofSecond.High, -ofSecond.Low);
     }
 

@@ -3,8 +3,6 @@ namespace WalSweep.Tests.Analysis.Counting;
 /// <summary>The results of any valid config must fit the counted ranges. Otherwise means and quantiles would be undefined.</summary>
 public sealed class LargestCountsTests
 {
-    private const double MiB = 1 << 20;
-
     /// <summary>
     /// An upper bound on a trial's length: every drawn duration at its maximum, back to back, followed by the longest horizon.
     /// </summary>
@@ -19,14 +17,5 @@ public sealed class LargestCountsTests
     public void The_longest_possible_trial_fits_the_time_range() => Assert.InRange(LongestS, 0, CellTimes.HighestS);
 
     [Fact]
-    public void The_bytes_pinned_and_moved_by_the_longest_trial_fit_the_histogram()
-    {
-        Assert.InRange(LongestS, 0, LogHistogram.Highest);
-
-        // The WAL never holds more than its capacity.
-        Assert.InRange(VolumeParameters.WalCapacityBytes.Max / MiB * LongestS, 0, LogHistogram.Highest);
-        var movedPerS = (ScenarioParameters.MaxReplicas * VolumeParameters.CatchupRate.Max * VolumeParameters.EntryBytes.Max)
-            + RecoveryParameters.RebuildRate.Max;
-        Assert.InRange(movedPerS / MiB * LongestS, 0, LogHistogram.Highest);
-    }
+    public void The_longest_possible_trial_fits_the_histogram() => Assert.InRange(LongestS, 0, LogHistogram.Highest);
 }

@@ -70,31 +70,19 @@ public sealed class SweepCountsTests
                     _counts.Maps[0].PairAt(0, xIndex, yIndex, first, second));
             }
         }
-
-        foreach (var (first, second) in ((bool, bool)[])[(false, false), (false, true), (true, false), (true, true)])
-        {
-            Assert.Equal(_scenarios.Count(one => IsSafe(one.Trials[0]) == first && IsSafe(one.Trials[1]) == second),
-                _counts.CountsOf(0).SafeOf(first, second));
-        }
     }
 
     [Fact]
     public void Pair_counts_match_the_time_differences_of_each_scenario()
     {
-        double[][] TimesOf(PairedTime time) => [.. _scenarios.Select(one => one.Trials.Select(trial => TimeOf(time, trial)).ToArray())];
-        foreach (var time in PairedTimes.All)
-        {
-            var times = TimesOf(time);
-            double[] differences = [.. times.Select(pair => pair[1] - pair[0]).Where(difference => !double.IsNaN(difference))];
-            var counted = _counts.CountsOf(0).DifferencesOf(time);
-            Assert.Equal(differences.Length, counted.Count);
-            Assert.Equal(differences.Average(), counted.MeanS, 1e-6);
-            var deviation =
-                Math.Sqrt(differences.Sum(difference => Math.Pow(difference - differences.Average(), 2)) / (differences.Length - 1));
-            Assert.Equal(1.959963984540054 * deviation / Math.Sqrt(differences.Length), counted.MeanIntervalS().HalfWidth, 1e-6);
-            Assert.Equal((differences.Count(difference => difference < 0), differences.Count(difference => difference > 0)),
-                (counted.Below, counted.Above));
-        }
+        double[] differences = [.. _scenarios.Select(one => one.Trials[1].BlockedS - one.Trials[0].BlockedS)];
+        var (counted, mean) = (_counts.CountsOf(0).BlockedS, differences.Average());
+        Assert.Equal(differences.Length, counted.Count);
+        Assert.Equal(mean, counted.MeanS, 1e-6);
+        var deviation = Math.Sqrt(differences.Sum(difference => Math.Pow(difference - mean, 2)) / (differences.Length - 1));
+        Assert.Equal(1.959963984540054 * deviation / Math.Sqrt(differences.Length), counted.MeanIntervalS().HalfWidth, 1e-6);
+        Assert.Equal(differences.Count(difference => difference < 0), counted.Below);
+        Assert.Equal(differences.Count(difference => difference > 0), counted.Above);
     }
 
     [Fact]
@@ -149,18 +137,6 @@ public sealed class SweepCountsTests
     private static bool IsIn(Axis axis, int cell, double value) =>
         value >= axis.EdgeAt(cell) && (value < axis.EdgeAt(cell + 1) || (cell == axis.CellCount - 1 && value == axis.Max));
 
-    private static bool IsSafe(Outcome trial) => trial is { LostEntries: 0, LeakedEntries: 0 };
-
-    private static double TimeOf(PairedTime time, Outcome trial) => time switch
-    {
-        PairedTime.Recovery => trial.RecoveryS,
-        PairedTime.RecoveryWithoutHold => trial.RecoveryS - trial.HoldS,
-        PairedTime.Regret when double.IsNaN(trial.RecoveryS + trial.BestRecoveryS) => double.NaN,
-        PairedTime.Regret => Math.Max(0, trial.RecoveryS - trial.BestRecoveryS),
-        PairedTime.Blocked => trial.BlockedS,
-        _ => trial.ExposedS,
-    };
-
     private static OutcomeKind OutcomeOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
 
     private static Outcome Trial(Random random) => new()
@@ -172,14 +148,11 @@ public sealed class SweepCountsTests
         NeedlessRebuild = random.Next(3) == 0,
         BacklogEntries = random.Next(4) == 0 ? double.NaN : random.Next(20_000),
         RecoveryS = random.Next(4) == 0 ? double.NaN : random.NextDouble() * 1000,
-        HoldS = 0.5,
-        BestRecoveryS = random.Next(4) == 0 ? double.NaN : random.NextDouble(),
         LostEntries = Math.Max(0, random.Next(8) - 5),
         LeakedEntries = Math.Max(0, random.Next(8) - 6),
         Aborts = Math.Max(0, random.Next(5) - 2),
         BlockedS = random.NextDouble() * 10,
         ExposedS = random.NextDouble(),
         WalPinnedByteS = Math.Exp(random.NextDouble() * 40),
-        TransferredBytes = random.NextDouble() * 1e12,
     };
 }

@@ -24,15 +24,12 @@ public sealed class CellPinnedTests
 
     private const double PinningShare = 0.35;
 
-    /// <summary>An exponential number to the power of 1.5 has the mean Γ(2.5).</summary>
-    private const double HeavyTailedMean = PinningShare * 1.329340388179137 * GiB;
-
     private static double HeavyTailed(Random random) =>
         random.NextDouble() < PinningShare ? Math.Pow(-Math.Log(1 - random.NextDouble()), 1.5) * GiB : 0;
 
-    private static CellPinned Of(int cellCount, (int Cell, double ByteS)[] trials, bool hasSquares = true)
+    private static CellPinned Of(int cellCount, (int Cell, double ByteS)[] trials)
     {
-        var pinned = new CellPinned(cellCount, hasSquares);
+        var pinned = new CellPinned(cellCount);
         var units = new long[trials.Length];
         CellPinned.FindUnits([.. trials.Select(trial => trial.ByteS)], units);
         pinned.Add([.. trials.Select(trial => trial.Cell)], units);

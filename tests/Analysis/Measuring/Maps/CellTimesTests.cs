@@ -56,7 +56,7 @@ public sealed class CellTimesTests
         all.ForEach(timeS => times.Add(1, timeS));
         all.AddRange(Enumerable.Repeat(double.PositiveInfinity, never));
         all.Sort();
-        var (median, found) = (all[(all.Count - 1) / 2], times.Quantile([0, 1], 500, never));
+        var (median, found) = (all[(all.Count - 1) / 2], times.QuantileOrNever(1, new(50, 0, 0, never), 500));
         Assert.InRange(found, median / 1.25, median * 1.25);
         Assert.Equal(never > 50, double.IsInfinity(found));
     }

@@ -26,7 +26,9 @@ public sealed class RoundEdgesTests
     [Fact]
     public void The_folder_of_an_earlier_release_keeps_its_even_cells()
     {
-        var earlier = ConfigOf("retention_bytes", """{"log_uniform": ["4MiB", "16GiB"]}""").CountedAs("counts 9, 1 maps 0");
+        var config = ConfigOf("retention_bytes", """{"log_uniform": ["4MiB", "16GiB"]}""");
+        var even = new MapPlan(config, isRound: false, listsChoices: true, OperatorSetting.OfEverySweep);
+        var earlier = config.CountedAs($"counts 9, {even.Cells}");
         Assert.StartsWith(
             "4 MiB, 11.3 MiB, 32 MiB, 90.5 MiB, 256 MiB", EdgesOf(new MapPlan(earlier).Maps[^1].X.Axis), StringComparison.Ordinal);
     }

@@ -6,15 +6,15 @@ public sealed class ChangesTests
     private const double Never = double.PositiveInfinity;
 
     [Theory]
-    [InlineData(100, 111.9, "AboutTheSame")]
-    [InlineData(100, 112.1, "ClearlyLater")]
-    [InlineData(112.1, 100, "ClearlySooner")]
-    [InlineData(0, 2, "AboutTheSame")]
-    [InlineData(1e6, Never, "ClearlyLater")]
-    [InlineData(Never, 1e6, "ClearlySooner")]
-    [InlineData(Never, Never, "AboutTheSame")]
-    public void A_recovery_differs_clearly_beyond_a_tenth_plus_two_seconds(double firstS, double secondS, string timing) =>
-        Assert.Equal(timing, Timings.Of(firstS, secondS).ToString());
+    [InlineData(100, 111.9, false, false)]
+    [InlineData(100, 112.1, false, true)]
+    [InlineData(112.1, 100, true, false)]
+    [InlineData(0, 2, false, false)]
+    [InlineData(1e6, Never, false, true)]
+    [InlineData(Never, 1e6, true, false)]
+    [InlineData(Never, Never, false, false)]
+    public void A_recovery_differs_clearly_beyond_a_tenth_plus_two_seconds(double firstS, double secondS, bool isSooner, bool isLater) =>
+        Assert.Equal((isSooner, isLater), (Margins.IsLonger(firstS, secondS), Margins.IsLonger(secondS, firstS)));
 
     [Fact]
     public void A_trial_that_needed_no_recovery_is_not_mistaken_for_one_that_never_recovers() =>

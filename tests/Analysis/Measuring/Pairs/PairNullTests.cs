@@ -40,7 +40,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
     public void Two_samples_of_one_version_differ_significantly_only_at_the_stated_rate()
     {
         var (first, second) = (Outcomes(FirstSeed, Replications * PairsEach), Outcomes(SecondSeed, Replications * PairsEach));
-        var (significant, missed) = (new int[2], new int[PairedTimes.All.Length]);
+        var (significant, missed) = (0, 0);
         var counts = new PairCounts();
         for (var replication = 0; replication < Replications; replication++)
         {
@@ -50,19 +50,14 @@ public sealed class PairNullTests(ITestOutputHelper output)
                 Add(counts, in first[at], in second[at]);
             }
 
-            significant[0] += McNemar.PValue(Only(counts, isFirst: true), Only(counts, isFirst: false)) <= Level ? 1 : 0;
-            significant[1] += McNemar.PValue(counts.SafeOf(true, false), counts.SafeOf(false, true)) <= Level ? 1 : 0;
-            foreach (var time in PairedTimes.All)
-            {
-                missed[(int)time] += counts.DifferencesOf(time).MeanIntervalS().Contains(0) ? 0 : 1;
-            }
+            significant += McNemar.PValue(Only(counts, isFirst: true), Only(counts, isFirst: false)) <= Level ? 1 : 0;
+            missed += counts.BlockedS.MeanIntervalS().Contains(0) ? 0 : 1;
         }
 
         output.WriteLine($"seeds {FirstSeed} and {SecondSeed}, {Replications} replications of {PairsEach} pairs, 5 %: "
-            + $"caught up significant {significant[0]}, safe {significant[1]}; "
-            + $"means missed {string.Join(", ", PairedTimes.All.Select(time => $"{time} {missed[(int)time]}"))}");
-        Assert.All(significant, count => AssertRate(count, 0.02, Level));
-        Assert.All(missed, count => AssertRate(count, 0.03, 0.06));
+            + $"caught up significant {significant}, mean of blocked time missed {missed}");
+        AssertRate(significant, 0.02, Level);
+        AssertRate(missed, 0.03, 0.06);
     }
 
     [Fact]
@@ -78,23 +73,9 @@ public sealed class PairNullTests(ITestOutputHelper output)
             OutcomeKinds.All.SelectMany(first => OutcomeKinds.All.Where(second => second != first).Select(second => (first, second))),
             pair =>
             Assert.Equal(0, counts.OutcomesOf(pair.first, pair.second)));
-        foreach (var (onlyFirst, onlySecond) in new[]
-        {
-            (Only(counts, true), Only(counts, false)),
-            (counts.SafeOf(true, false), counts.SafeOf(false, true)),
-        })
-        {
-            Assert.Equal(1, McNemar.PValue(onlyFirst, onlySecond));
-            Assert.Equal((0, 0), (onlyFirst, onlySecond));
-        }
-
-        foreach (var time in PairedTimes.All)
-        {
-            var differences = counts.DifferencesOf(time);
-            Assert.Equal((0, new Interval(0, 0)), (differences.MeanS, differences.MeanIntervalS()));
-            Assert.Equal(differences.Count, differences.Equal);
-            Assert.InRange(differences.Count, 1_000, 5_000);
-        }
+        Assert.Equal(1, McNemar.PValue(Only(counts, isFirst: true), Only(counts, isFirst: false)));
+        Assert.Equal((0, new Interval(0, 0)), (counts.BlockedS.MeanS, counts.BlockedS.MeanIntervalS()));
+        Assert.Equal((5_000, 5_000), (counts.BlockedS.Count, counts.BlockedS.Equal));
     }
 
     /// <summary>Checks that the count is plausible for some rate between the two bounds.</summary>

@@ -19,20 +19,12 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         pairs(other, version) as (
           values ('v1', 'v2'), ('v1_5', 'v2'), ('v2', 'v2_1'), ('v2', 'v2_2'), ('v1_5', 'v2_2'), ('v2_1', 'v2_2')),
         differing as (
-          select b.*, concat_ws(' ', other, version, if(b.time_s < a.time_s, 'ClearlySooner', 'ClearlyLater'), a.outcome, b.outcome) as kind
+          select b.*, concat_ws(' ', other, version, if(b.time_s < a.time_s, 'sooner', 'later')) as kind
           from pairs join trials a on a.protocol = other join trials b on b.protocol = version and b.scenario = a.scenario
           where greatest(a.time_s, b.time_s) > 1.1::double * least(a.time_s, b.time_s) + 2)
         """;
 
     private const string Totals = Differing + " select concat_ws(' ', kind, count(*)) from differing group by kind";
-
-    private static readonly (Timing Timing, OutcomeKind First, OutcomeKind Second)[] _kinds =
-    [
-        .. from timing in new[] { Timing.ClearlySooner, Timing.ClearlyLater }
-           from first in OutcomeKinds.All
-           from second in OutcomeKinds.All
-           select (timing, first, second),
-    ];
 
     [NodeFact]
     [Nightly]
@@ -50,29 +42,22 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         SmallSweep.Audit(layout.Root, config, counted.Add);
         var timings = counted.Counts.Find<TimingCounts>()!;
 
-        IEnumerable<string> Lines(string place, Func<int, Func<Timing, OutcomeKind, OutcomeKind, long>> countsOf) =>
-            from pair in counted.Counts.Pairs.Index()
-            let countOf = countsOf(pair.Index)
-            from kind in _kinds
-            let count = countOf(kind.Timing, kind.First, kind.Second)
-            where count > 0
-            select $"{place}{config.Protocols[pair.Item.First].Name} {config.Protocols[pair.Item.Second].Name} {kind.Timing} "
-                + $"{OutcomeKinds.Column(kind.First)} {OutcomeKinds.Column(kind.Second)} {count}";
+        List<string> stored = [];
+        foreach (var (index, pair) in counted.Counts.Pairs.Index())
+        {
+            var (sooner, later) = timings.Of(index);
+            var versions = $"{config.Protocols[pair.First].Name} {config.Protocols[pair.Second].Name}";
+            stored.AddRange([$"{versions} sooner {sooner}", $"{versions} later {later}"]);
+        }
 
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Totals }));
         Node.Install(output);
         var (queried, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
         Assert.True(queried == 0, text);
-        var answers = JsonSerializer.Deserialize<string[][][]>(text)!;
+        var answer = JsonSerializer.Deserialize<string[][][]>(text)![0];
 
-        IEnumerable<string>[] stored =
-        [
-            Lines("", timings.TotalOf),
-        ];
-        foreach (var (answer, lines) in answers.Zip(stored))
-        {
-            Assert.True(answer.Length > 50);
-            Assert.Equal(answer.Skip(1).Select(row => row[0]).Order(StringComparer.Ordinal), lines.Order(StringComparer.Ordinal));
-        }
+        stored.RemoveAll(line => line.EndsWith(" 0", StringComparison.Ordinal));
+        Assert.True(stored.Count > 6);
+        Assert.Equal(answer.Skip(1).Select(row => row[0]).Order(StringComparer.Ordinal), stored.Order(StringComparer.Ordinal));
     }
 }

@@ -67,26 +67,19 @@ public sealed class CountWriterTests
     [Fact]
     public void Trailing_bytes_are_rejected() => Assert.Throws<InvalidDataException>(() => new CountReader([1]).End());
 
-    /// <summary>A release may count more than the one before. Receipts of the older one still open.</summary>
     [Fact]
-    public void Counters_added_in_a_later_release_stay_zero_when_older_counts_are_loaded()
+    public void Copying_and_skipping_can_end_within_a_run_of_zeros()
     {
-        var (older, newer, sum) = (new Group([5, 0], []), new Group([1, 0], [7]), new Group([0, 0], [0]));
-        sum.AddSaved(older.Save());
-        Assert.Equal([5, 0, 0], sum.First.Concat(sum.Later));
-        sum.AddSaved(newer.Save());
-        Assert.Equal([6, 0, 7], sum.First.Concat(sum.Later));
-        Assert.Throws<InvalidDataException>(() => new Group([0, 0], []).AddSaved(newer.Save()));
+        var reader = new CountReader([7, 0, 5, 9, 0, 3]);
+        var writer = new CountWriter();
+        reader.Copy(3, writer);
+        reader.Skip(2);
+        reader.Copy(3, writer);
+        Assert.Equal([7, 0, 3, 9, 0, 1], writer.ToArray());
+        Assert.False(reader.IsAtEnd);
     }
 
-    private sealed class Group(long[] first, long[] later) : CountGroup
-    {
-        public long[] First => first;
-
-        public long[] Later => later;
-
-        internal override IEnumerable<ICounts> LaterParts => later.Length == 0 ? [] : [Counters(later)];
-
-        protected override IReadOnlyList<ICounts> Parts => [Counters(first)];
-    }
+    [Fact]
+    public void Bytes_that_are_shorter_than_their_length_are_rejected() =>
+        Assert.Throws<InvalidDataException>(() => new CountReader([3, 1, 2]).ReadBytes());
 }

@@ -48,11 +48,11 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     public void Only_rows_with_both_times_count_as_pairs() =>
         Prop.ForAll(_times.Or(Gen.Constant(double.NaN)).Three().ArrayOf().ToArbitrary(), rows =>
         {
-            var (differences, having) = (new PairedDifferences(), new long[4]);
-            differences.AddRows([.. rows.SelectMany(row => new[] { row.Item1, row.Item2, row.Item3 })], columns: 3, v: 2, w: 0, having);
+            var differences = new PairedDifferences();
+            differences.AddRows([.. rows.SelectMany(row => new[] { row.Item1, row.Item2, row.Item3 })], columns: 3, v: 2, w: 0);
             var pairs = rows.Select(row => (V: row.Item3, W: row.Item1))
                 .ToLookup(pair => (double.IsNaN(pair.V) ? 0 : 1) + (double.IsNaN(pair.W) ? 0 : 2));
-            Assert.Equal(Enumerable.Range(0, 4).Select(kind => pairs[kind].LongCount()), having);
+            Assert.Equal(pairs[3].Count(), differences.Count);
             Assert.Equal(Bytes(Of([.. pairs[3]])), Bytes(differences));
         }).Check(Seeds.Fixed);
 
@@ -63,7 +63,7 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
         const double LargeS = ((29_802_322L << 25) - 1) / 1e6;
         const int Rows = 10_001;
         var differences = new PairedDifferences();
-        differences.AddRows([.. Enumerable.Range(0, 2 * Rows).Select(index => index % 2 * LargeS)], columns: 2, v: 0, w: 1, new long[4]);
+        differences.AddRows([.. Enumerable.Range(0, 2 * Rows).Select(index => index % 2 * LargeS)], columns: 2, v: 0, w: 1);
         Assert.Equal(Bytes(Of([.. Enumerable.Repeat((0.0, LargeS), Rows)])), Bytes(differences));
         Assert.Equal((Rows, 0), (differences.Below, differences.MeanIntervalS().HalfWidth));
     }

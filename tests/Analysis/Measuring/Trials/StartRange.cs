@@ -1,4 +1,4 @@
-namespace WalSweep.Analysis.Trials;
+namespace WalSweep.Tests.Analysis.Trials;
 
 /// <summary>A time or a WAL position as a linear function of the moment at which a recovery starts.</summary>
 internal readonly record struct Linear(double AtZero, double Slope)

@@ -1,4 +1,4 @@
-namespace WalSweep.Analysis.Trials;
+namespace WalSweep.Tests.Analysis.Trials;
 
 /// <summary>
 /// The fastest recovery from one outage that the WAL device and the rates allow without slowing writes (docs/model.md §11). It is
