@@ -121,7 +121,7 @@ public sealed class CorrectedTrialsTests : IDisposable
             """);
         var current = new ResultsLayout(Run("new", config));
         List<string> digests = [ReceiptOf(current).Sha256];
-        foreach (var (number, earlier) in config.AsInEarlierReleases().Index())
+        foreach (var (number, earlier) in new[] { config.WithOnly(Corrections.AllButSharedLink), config.Uncorrected() }.Index())
         {
             var old = new ResultsLayout(Run($"old{number}", earlier));
             digests.Add(ReceiptOf(old).Sha256);
@@ -135,8 +135,8 @@ public sealed class CorrectedTrialsTests : IDisposable
             Assert.Equal(rows, File.ReadAllBytes(old.RowsPath(0)));
         }
 
-        Assert.Equal(4, digests.Distinct().Count());
-        Assert.Equal("326af014308f972f", digests[2][..16]);
+        Assert.Equal(3, digests.Distinct().Count());
+        Assert.Equal("326af014308f972f", digests[1][..16]);
     }
 
     /// <summary>In scenario 135, the primary resumes empty, is replaced, and is promoted again. The digest is that of Release 11.</summary>

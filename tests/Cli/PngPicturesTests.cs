@@ -43,7 +43,11 @@ public sealed class PngPicturesTests : IDisposable
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
 
         // A figure's PNG is kept until the figure changes.
-        string[] changed = ["boundary-retention.png", "losses.png", "outcomes.png", "recovery.png", "regions.png", "steps.png"];
+        string[] changed =
+        [
+            "boundary-retention.png", "limits.png", "losses.png", "outcomes.png", "recovery.png", "regions.png", "right-choice.png",
+            "steps.png",
+        ];
         string[] unchanged = [.. all.Except([.. slides, .. changed])];
         Expect(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);

@@ -9,7 +9,7 @@ public sealed class SizeVerbTests
     private const string Then = "Then 783 MiB of WAL is enough for an outage of 40 s.";
     private const string Link = "Its rebuilds need a link that carries more than the write rate: see --volume.";
     private const string Margin = "Sizes include 1 s to reconnect.";
-    private const string Longer = "Also set reservation_ttl to 19.8min (default auto).";
+    private const string Longer = "Also set reservation_ttl to 19.8min (default 5min).";
     private const string Rebuilds = "The catch-up is aborted, and a rebuild follows.";
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class SizeVerbTests
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         $"""
         More WAL does not help V2. The replica replays 20.2 MB/s while 20 MB/s is written. {Rebuilds}
-        Raise max_rounds from 256 to 813. {Then} The catch-up takes 1.13 h. Also set reservation_ttl to 1.16h (default auto).
+        Raise max_rounds from 256 to 813. {Then} The catch-up takes 1.13 h. Also set reservation_ttl to 1.16h (default 5min).
         With max_rounds at 256, replay has to reach 20.7 MB/s. {Then} The catch-up takes 19.5 min. {Longer}
 
         Assumed: steady writes of 20 MB/s (4.88k entries of 4 KiB a second). Replay runs at 20.2 MB/s. {Margin}

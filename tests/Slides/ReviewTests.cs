@@ -75,7 +75,7 @@ public sealed class ReviewTests
     /// <summary>The version that catches up more often here takes a day longer.</summary>
     [Fact]
     [Heavy]
-    public void A_title_that_favours_the_slower_version_has_both_times_in_the_table_below_it()
+    public void The_headline_does_not_favour_the_slower_version_and_both_times_are_in_the_table()
     {
         const string Versions = """["v2", { "name": "patient", "of": "v2", "parameters": { "reservation_ttl": "none" } }]""";
         (string Key, string Value)[] hungReplay =
@@ -85,7 +85,7 @@ public sealed class ReviewTests
         ];
         var changes = Array.ConvertAll(hungReplay, one => new ConfigChange("--set", one.Key, one.Value));
         var report = ReportOf("my-cluster", 300, changes);
-        MessageAssert.Names(report.Answer().Sentences[0], "patient catches up");
+        MessageAssert.Names(report.Answer().Sentences[^1], "V2 rebuilds more often than patient, but recovers sooner");
         var tailsS =
             report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);

@@ -67,7 +67,7 @@ public sealed class StorySlideTests
     public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
     {
         static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("V2 recovers every replica, and catches up in … of outages", TitleOf(_rounds));
+        MessageAssert.Fits("V2 catches up in …, much like a patched V1.5; but it never strands a replica", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();

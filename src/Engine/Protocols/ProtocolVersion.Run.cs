@@ -109,6 +109,8 @@ public abstract partial class ProtocolVersion
 
         internal override bool CopiesLive => rules.CopiesLive;
 
+        internal override bool LimitsRebuilds => Retention >= RetentionRule.WindowAndReservations && rules.LimitsRebuildReservations;
+
         internal override bool? HasFastControlPlane => rules.OrdersRebuilds == RebuildOrders.Orchestrator
             || rules.RestartRejoinPolicy(new(NewAddress: true)) is RejoinRoute.Registration or RejoinRoute.RegistrationOrProbe;
 
@@ -128,13 +130,11 @@ public abstract partial class ProtocolVersion
                 case Scope.Failover:
                     Simulator<TRules, FailoverScope, NoObserver>.Run(in scenario, ref state);
                     break;
-                default:
-                    Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
-                    return;
             }
 
             // Only the full scope measures the WAL in flight. That seldom makes the peak, so it is cheapest to run those trials again.
-            if (state.InFlight.MostEntries(in scenario.Parameters) * scenario.Parameters.EntryBytes > state.Outcome.WalPeakBytes)
+            if (scope == Scope.Full
+                || state.InFlight.MostEntries(in scenario.Parameters) * scenario.Parameters.EntryBytes > state.Outcome.WalPeakBytes)
             {
                 Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
             }

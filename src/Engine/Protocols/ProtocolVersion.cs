@@ -121,6 +121,9 @@ public abstract partial class ProtocolVersion
     /// <inheritdoc cref="IRules.CopiesLive"/>
     internal virtual bool CopiesLive => false;
 
+    /// <summary>Whether it obeys rebuild_reservation_ttl.</summary>
+    internal virtual bool LimitsRebuilds => false;
+
     /// <summary>Whether restarts or rebuild orders need not wait for a control cycle. Null for the record of a protocol.</summary>
     internal virtual bool? HasFastControlPlane => null;
 

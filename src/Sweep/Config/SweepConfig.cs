@@ -139,9 +139,9 @@ public sealed class SweepConfig
         return resumesEmpty ? [release14, WithOnly(Corrections.AllButBase)] : [release14];
     }
 
-    /// <summary>Whether any version streams, and has a <c>rebuild_reservation_ttl</c>.</summary>
-    internal bool HasDeadlineOfStreams =>
-        Protocols.Where(Specs.Streams).Any(version => Specs.For(version).HasLimit(RecoveryParameters.RebuildReservationTtl));
+    /// <summary>Whether any version streams, and obeys a <c>rebuild_reservation_ttl</c>.</summary>
+    internal bool HasDeadlineOfStreams => Protocols.Where(version => version.LimitsRebuilds && Specs.Streams(version))
+        .Any(version => Specs.For(version).HasLimit(RecoveryParameters.RebuildReservationTtl));
 
     /// <summary>Whether any version has <c>rebuild_tail: shared</c>.</summary>
     internal bool SharesLink => Protocols.Any(version => Specs.RebuildTailOf(version) == RebuildTail.Shared);

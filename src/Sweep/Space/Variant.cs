@@ -59,6 +59,8 @@ internal sealed class Variant(
 
     internal override bool CopiesLive => Base.CopiesLive;
 
+    internal override bool LimitsRebuilds => Base.LimitsRebuilds;
+
     internal override bool? HasFastControlPlane => Base.HasFastControlPlane;
 
     /// <summary>The engine cannot tell whether a scenario has the variant's settings, so it refuses rather than ignore them.</summary>

@@ -69,7 +69,7 @@ public sealed class AnswerFormTests
     {
         using var sweep = Sweep("""
             "protocols": ["v1_5", "v2"], "durability": { "choice": ["best_effort", "sync_quorum"] },
-            "parameters": { "write_rate": "95MB/s", "catchup_rate": "400MB/s", "rebuild_rate": "100MB/s", "volume_bytes": "100GiB" }
+            "parameters": { "write_rate": "105MB/s", "catchup_rate": "400MB/s", "rebuild_rate": "100MB/s", "volume_bytes": "100GiB" }
             """);
         MessageAssert.Names(sweep.Text, "Under best_effort, every version can lose writes.", "On a shared link, V2 needs rebuild_rate=");
         MessageAssert.Names(

@@ -51,7 +51,7 @@ public sealed class AnswerTests
     /// <summary>100,000 writes of 4 KiB a second are 391 MiB/s, and the default rebuild_rate is 200 MiB/s.</summary>
     [Theory]
     [InlineData(
-        "100k/s", "\non a shared link 0 % 100 % ! ", "V2 needs a link of 591 MiB/s: 391 MiB/s for the writes, and 200 MiB/s for the copy.")]
+        "100k/s", "\non a shared link 0 % 100 % ! ", "On a shared link, V2 needs rebuild_rate=400MiB/s.")]
     [InlineData("1k/s", "V2 rebuilds when")]
     public void Only_a_shared_link_that_is_clearly_worse_is_in_the_terminal(string writeRate, params string[] facts)
     {

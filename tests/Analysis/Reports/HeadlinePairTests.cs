@@ -21,7 +21,7 @@ public sealed class HeadlinePairTests
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
         "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V1.5 catches up in 100 %, and V2 in 0 %.")]
-    [InlineData(""" "retention_bytes": "4GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
+    [InlineData(""" "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
     [InlineData(
         """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
         $"V2 never recovers in 100 % of outages, and V1.5 in none. {_neitherCatchesUp}", "build V2 recommended")]
@@ -51,7 +51,7 @@ public sealed class HeadlinePairTests
     public void The_better_version_comes_first_even_if_it_is_a_variant()
     {
         using var sweep = Sweep(
-            """ "max_catchup_time": "1h", "rebuild_tail": "streamed" """, """ "outage": "10min" """,
+            """ "max_catchup_time": "1h", "rebuild_tail": "streamed", "volume_bytes": "100GiB" """, """ "outage": "10min" """,
             """ "v2", { "name": "x", "of": "v2", "parameters": { "retention_bytes": "4GiB", "max_catchup_time": "2h" } } """);
         Assert.Equal("x catches up in 100 % of outages, and V2 in 0 %.", sweep.Answer);
     }

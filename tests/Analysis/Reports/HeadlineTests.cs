@@ -86,16 +86,16 @@ public sealed class HeadlineTests
         MessageAssert.Fits("V2 stalls writes mostly when all replicas fail, and the first outage is over … s.", sentence);
     }
 
-    /// <summary>A write waits for the outage and for the next probe. Rare probes blur the edge at a minute.</summary>
+    /// <summary>Writes also wait for a restarted replica to register. If that can take long, it blurs the edge at a minute.</summary>
     [Theory]
-    [InlineData("100ms", "when")]
-    [InlineData("40s", "mostly when")]
-    public void The_second_line_says_mostly_unless_the_edge_is_sharp(string probes, string when)
+    [InlineData("0s", "when")]
+    [InlineData("50s", "mostly when")]
+    public void The_second_line_says_mostly_unless_the_edge_is_sharp(string delay, string when)
     {
         var config = Configs.Parse($$"""
             { "name": "x", "count": 3000, "durability": "sync_all",
-              "parameters": { "reconnect_interval": "{{probes}}", "retention_bytes": "8GiB" },
-              "weather": { "outage": { "log_uniform": ["1s", "1h"] } } }
+              "parameters": { "registration_delay": "{{delay}}", "retention_bytes": "8GiB" },
+              "weather": { "outage": { "log_uniform": ["20s", "1h"] }, "restart_probability": 0.4 } }
             """);
         var sentence = HarmBoundary.Find(new(config, 3000), ProtocolVersion.V2, TrialMeasures.LongStop, default);
 

@@ -66,6 +66,13 @@ public class EndTests(ITestOutputHelper output)
                     (expected.ExposedS, expected.LostEntries) = (longer.ExposedS, longer.LostEntries);
                 }
 
+                if (scenario.Timeline.Any(fault => fault.Kind is FaultKind.SpikeStart or FaultKind.WriteRate))
+                {
+                    // After the last spike or change of rate, the WAL in flight can still be growing.
+                    Assert.InRange(longer.WalPeakBytes, outcome.WalPeakBytes * (1 - 1e-9), scenario.Parameters.WalCapacityBytes * 1.01);
+                    expected.WalPeakBytes = longer.WalPeakBytes;
+                }
+
                 if (InFlight.CanFill(scenario.Scenario))
                 {
                     // Writes that do not fit the device are held back until then.

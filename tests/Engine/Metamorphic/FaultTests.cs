@@ -42,7 +42,9 @@ public class FaultTests(ITestOutputHelper output)
         for (var index = 0; index < Scenarios; index++)
         {
             var scenario = scenarios.Next();
-            var p = scenario.Parameters;
+
+            // LeaseTests has what an outage of the control plane does to a lease.
+            var p = scenario.Parameters with { LeaseRenewal = LeaseRenewal.Assumed };
             var roomS = (p.BarrierTimeoutS - (2 * p.LatencyS) - p.FsyncS) / 2;
             var timeline = scenario.Timeline
                 .Where(fault => fault.Kind is FaultKind.WriteRate or FaultKind.ControlPlaneDown or FaultKind.ControlPlaneUp

@@ -62,7 +62,7 @@ public class WalDeviceTests
     public void The_peak_counts_the_writes_in_flight(int entries, double peakEntries) =>
         Assert.Equal(peakEntries, Spike(entries).Run(ProtocolVersion.V15).WalPeakBytes / 4096, tolerance: 1e-6);
 
-    /// <summary>The acknowledgement that is sent as the spike ends takes until 2.5 s, and covers only the writes before the spike.</summary>
+    /// <summary>An acknowledgement that is sent as the spike ends takes until 2.5 s, and covers no write of the spike.</summary>
     [Fact]
     public void A_short_spike_holds_up_the_writes_of_its_length_and_one_delay()
     {

@@ -76,15 +76,19 @@ public sealed class ResultTablesTests
     public void The_table_on_streaming_has_the_simulated_numbers()
     {
         var sweep = SweepOf(_streaming, new ConfigChange("--set", "parameters.rebuild_tail", "streamed"));
-        Assert.All(sweep.Protocols, version =>
+        string[] RowOf(string name)
         {
+            var version = ProtocolVersion.Find(name, sweep.Protocols)!;
             var trials = new VersionTrials(sweep, version, default).FinishRange(0, _scenarios).Select(trial => trial.Outcome).ToList();
             var stranded = NumberText.RarePercent(trials.Average(trial => trial.Ended == Ending.Completed ? 0 : 1));
             var meanS = trials.Select(trial => trial.RecoveryS).Where(double.IsFinite).Average();
             var peaks = trials.Select(trial => trial.WalPeakBytes).Order().ToList();
             var p99 = NumberText.Bytes(peaks[(_scenarios * 99 / 100) - 1]);
-            AssertSays($"| {version.Label} | {stranded} | {meanS:0} s | {NumberText.Bytes(peaks.Average())} | {p99} |");
-        });
+            return [version.Label, stranded, Seconds(meanS), NumberText.Bytes(peaks.Average()), p99];
+        }
+
+        string[] headings = ["not recovered", "first recovery, mean", "peak WAL, mean", "peak WAL, p99"];
+        CheckTable("### On equal terms", headings, Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf));
         var single = Run("['v2_recommended']", new ConfigChange("--set", "weather.outages", "1"));
         AssertSays($"V2 recommended takes {single["V2 recommended"][Measure.Mean]:0} s");
     }
@@ -113,12 +117,11 @@ public sealed class ResultTablesTests
     public void The_table_on_bitmaps_has_the_simulated_numbers()
     {
         var failovers = Run(_bitmaps, new ConfigChange("--set", "weather.primary_losses", "1"));
-        foreach (var (label, result) in Run(_bitmaps))
-        {
-            var wal = NumberText.Bytes(result[Measure.WalKept]);
-            AssertSays($"| {label} | {result[Measure.Mean]:0} s | {failovers[label][Measure.Mean]:0} s | {wal} |");
-        }
+        string[] RowOf(string label, ExperimentResult result) =>
+            [label, Seconds(result[Measure.Mean]), Seconds(failovers[label][Measure.Mean]), NumberText.Bytes(result[Measure.WalKept])];
 
+        string[] headings = ["first recovery, mean", "the same if the primary fails too", "peak WAL, mean"];
+        CheckTable("### Why not a dirty bitmap?", headings, Run(_bitmaps).Select(one => RowOf(one.Key, one.Value)));
         var rewritten = Run(_bitmaps.Replace("\"changed_fraction\": 1", "\"changed_fraction\": 0.25", StringComparison.Ordinal));
         AssertSays($"the bitmap takes {rewritten["bitmap"][Measure.Mean]:0} s");
     }
@@ -147,6 +150,8 @@ public sealed class ResultTablesTests
     }
 
     private static string ProtocolsOf(int command) => Golden.Read(_page).Split("--set 'protocols=")[command].Split('\'')[0];
+
+    private static string Seconds(double timeS) => FormattableString.Invariant($"{timeS:0} s");
 
     private static string Percent(IEnumerable<bool> cases) =>
         cases.Contains(true) ? NumberText.RarePercent(cases.Average(happens => happens ? 1 : 0)) : "none";

@@ -208,7 +208,7 @@ public sealed partial class JsonTraceTests
         var facts = Lines("brief_disconnect", "v2").First(line =>
             KindOf(line) == "decision" && line.GetProperty("hook").GetString() == "catchup_convergence").GetProperty("facts");
         Assert.Equal(JsonValueKind.Null, facts.GetProperty("max_catchup_entries").ValueKind);
-        Assert.Equal((32, false), (facts.GetProperty("max_rounds").GetInt32(), facts.GetProperty("after_rebuild").GetBoolean()));
+        Assert.Equal((256, false), (facts.GetProperty("max_rounds").GetInt32(), facts.GetProperty("after_rebuild").GetBoolean()));
     }
 
     /// <summary>Two logs with nothing in common differ in infinitely many entries. That must not look like zero or unknown.</summary>

@@ -31,6 +31,18 @@ public sealed class LaterReleaseTests
         { 13, "boundaries" }, { 14, "boundaries" }, { 14, "deadlines" },
     };
 
+    [Fact]
+    [Heavy]
+    public void The_report_warns_of_streamed_rebuilds_that_were_stored_without_their_deadline()
+    {
+        using var folder = CopyOf(14, "deadlines");
+
+        var warnings = TestCli.Expect(ExitCode.Done, "report", folder.Path, "--no-slides").Errors;
+
+        MessageAssert.Names(warnings, "simulated rebuild_reservation_ttl differently");
+        Assert.DoesNotContain("shared link differently", warnings, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(3, "failover")]
     [InlineData(4, "disks")]

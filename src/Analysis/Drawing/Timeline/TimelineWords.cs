@@ -202,7 +202,7 @@ internal static class TimelineWords
         EventKind.HoldOver => "PromotionHold over",
         EventKind.PinLimit => "size limit of the WAL kept for it reached",
         EventKind.HistoryLost => "the WAL that it needs is gone",
-        EventKind.Expiry => "time limit of the WAL kept for it reached",
+        EventKind.Expiry => "time limit reached",
         EventKind.AddressRefresh => "new address handed out",
         EventKind.Registration => "process registers",
         EventKind.RebuildOrder => "rebuild ordered",

@@ -41,7 +41,7 @@ internal sealed record Chase(int Scenarios, ChasedVersion Old, ChasedVersion? Pa
             return new(version, saved.GetOrSimulate(key, () => FindStranded(version)).Count(isStranded => isStranded));
         }
 
-        var patched = PatchedV15.Beside(v2, config);
+        var patched = PatchedV15.In(config);
         var hasOwnLink = config.Specs.StreamsOnOwnLink(v2);
         var shared =
             Design.Of(v2).With(RecommendedChanges.StreamOnSharedLink).AsVariant($"{v2.Name}_shared", $"{v2.Label} on a shared link", v2);

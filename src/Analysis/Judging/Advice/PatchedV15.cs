@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -12,9 +13,9 @@ internal static class PatchedV15
         Change.Of(Rule.Fencing, Behaviour.V2), SettingChange.Lifting(VolumeParameters.RetentionTime).Change);
 
     /// <summary>It streams on the same kind of link as V2. Null if the config has a version of that name, or rules it out.</summary>
-    internal static Variant? Beside(ProtocolVersion v2, SweepConfig sweep)
+    internal static Variant? In(SweepConfig sweep)
     {
-        var sharesLink = sweep.Specs.RebuildTailOf(v2) == RebuildTail.Shared;
+        var sharesLink = ChangeList.StreamingIn(sweep) == ChangeList.SharedLink;
         var design = _design.With(sharesLink ? RecommendedChanges.StreamOnSharedLink : RecommendedChanges.Stream);
         var patched = design.AsVariant("v1_5_patched", "V1.5 patched", ProtocolVersion.V15);
         var isNameTaken = sweep.Protocols.Any(version => version.IsCalled(patched.Name) || version.IsCalled(patched.Label));

@@ -47,8 +47,7 @@ internal sealed class RowSearch
         var clear = alone.FindAll(row => CutsHarm(Simulate(row), _asConfigured));
         var rows = clear.FindAll(row => _list.Lifts.Contains(row[0]));
 
-        var fastest = FindFastestRetention();
-        var settings = Combine(hardware: [], fastest ?? _list.Retention);
+        var (settings, fastest) = CombineSettings();
         var addsToLifts = rows.TrueForAll(lift => AddsAPoint(Simulate(settings), Simulate(lift)));
         var savesTime = settings.Exists(change => SavesTime(change, Simulate(settings), _asConfigured));
         if (savesTime || (addsToLifts && CutsHarm(Simulate(settings), _asConfigured)))
@@ -67,6 +66,19 @@ internal sealed class RowSearch
         }
 
         return [.. InParallel.Map(rows, Tighten, _runner.Stop), .. causes];
+    }
+
+    /// <summary>With the largest retention, or with a smaller one if that is better. Only then is that one returned too.</summary>
+    private (List<ComparedValue> Settings, ComparedValue? Fastest) CombineSettings()
+    {
+        var withLargest = Combine(hardware: [], _list.Retention);
+        if (FindFastestRetention() is not { } fastest)
+        {
+            return (withLargest, null);
+        }
+
+        var withFastest = Combine(hardware: [], fastest);
+        return IsBetter(Simulate(withFastest), Simulate(withLargest)) ? (withFastest, fastest) : (withLargest, null);
     }
 
     /// <summary>

@@ -95,7 +95,7 @@ internal static class OtherLimits
         else if (version.Retention == RetentionRule.WindowAndReservations && (version != ProtocolVersion.V21 || mayStall)
             && _margin * outage.CatchUpS > reservationS)
         {
-            yield return Time(RecoveryParameters.ReservationTtl, outage.CatchUpS, "auto");
+            yield return Time(RecoveryParameters.ReservationTtl, outage.CatchUpS, SizeText.TimeInConfig(reservationS).Text);
         }
 
         // The device holds at least the size that is kept today.

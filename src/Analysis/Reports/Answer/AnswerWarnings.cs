@@ -1,5 +1,7 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -20,6 +22,7 @@ internal static class AnswerWarnings
         string?[] warnings =
         [
             findings.StoppedWrites,
+            SayEndedLeases(findings),
             findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
             WarnOfCutOffInSweep(FindCutOffInSweep(findings)),
             cutInTest.Count == 0 ? null : $"With a failing primary, {DescribeCutOff(cutInTest).Fact}.",
@@ -58,6 +61,13 @@ internal static class AnswerWarnings
             yield return note;
         }
 
+        var specs = findings.Config.Specs;
+        var assuming = findings.Versions.FindAll(version => TableCaveats.AssumesLeases(specs.For(version)));
+        if (assuming.Count > 0 && !TableCaveats.AssumesLeases(specs))
+        {
+            yield return $"Under {DisplayText.Listed(assuming.Select(version => version.Label))}, we assume that {TableCaveats.Leases}.";
+        }
+
         var test = findings.SafetyTest;
         if (test is { Obstacle: null })
         {
@@ -84,6 +94,24 @@ internal static class AnswerWarnings
         {
             yield return rebuildRisk;
         }
+    }
+
+    /// <summary>Null unless the table shows that outages of the control plane cause the advised version's stalls.</summary>
+    private static string? SayEndedLeases(SweepFindings findings)
+    {
+        if (findings.Deciding is not { } deciding || deciding.Advised.Rules?[Rule.Fencing] != Behaviour.V2)
+        {
+            return null;
+        }
+
+        bool EndsStalls(DecidingRow row) => row.Version.Equals(deciding.Advised)
+            && row.Changes is [var only] && only.Parameter == WeatherParameters.ControlOutageProbability
+            && RowRules.IsClear(row.Result, deciding.ResultOf(row.Version)!, TrialMeasures.LongStop);
+
+        var endsLeases = findings.Config.Specs.For(deciding.Advised).LosesControlPlaneWith(LeaseRenewal.Required);
+        return endsLeases && deciding.Rows.Exists(EndsStalls)
+            ? $"{deciding.Advised.Label} stops serving if the control plane is down for longer than lease_timeout."
+            : null;
     }
 
     /// <summary>An endless replay can take days to fill the device. Null if hardly any stall begins that late.</summary>

@@ -80,6 +80,10 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
         return Column == TableMeasure.NoRebuild ? Say(one, other) ?? Say(other, one) : null;
     }
 
+    /// <summary>A design's cost, as in "But it stalls writes for over a minute in 42 %, and V2 as advised in 23 %."</summary>
+    internal string SayBeside(ExperimentResult design, ExperimentResult other, string nameOfOther) =>
+        $"But it {Verb} in {Column.TextIn(design)}, and {nameOfOther} in {Column.TextIn(other)}.";
+
     /// <summary>The larger share comes first, as in "V2 catches up in 60 % of outages, and V1.5 in 40 %."</summary>
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {

@@ -37,7 +37,7 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
     {
         null => null,
         "" => $"On a shared link, {deciding.Advised.Label} strands more replicas at any rebuild_rate.",
-        var rate => $"On a shared link, {deciding.Advised.Label} needs rebuild_rate={rate} to strand no more replicas.",
+        var rate => $"On a shared link, {deciding.Advised.Label} needs rebuild_rate={rate}. A slower one strands more replicas.",
     };
 
     /// <summary>Null unless the advice gives up sync_all. No column shows that cost, because the model does not know sites.</summary>
@@ -73,8 +73,9 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
             (true, false) => $"safer than {today.Label}",
             _ => $"clearly better than {today.Label} here",
         };
-        var rebuildsMore = RowRules.IsWorse(result, tuned.Result, TrialMeasures.NoRebuild) ? " It rebuilds more often." : "";
-        var cost = RowRules.IsWorse(result, tuned.Result, RowRules.Time) ? " Its slowest recoveries take longer." : rebuildsMore;
+        var worse = Array.Find(Harm.In(findings), harm => RowRules.IsWorse(result, tuned.Result, harm.Measure));
+        var slower = RowRules.IsWorse(result, tuned.Result, RowRules.Time) ? " Its slowest recoveries take longer." : "";
+        var cost = worse is null ? slower : $" {worse.SayBeside(result, tuned.Result, deciding.NameOf(tuned))}{slower}";
         var numbers = SayTimeAndWal(result, tuned.Result, deciding.NameOf(tuned));
         return new(design, $"To change the design: build {design.Label}, which is {reason}.{cost}{numbers}");
     }

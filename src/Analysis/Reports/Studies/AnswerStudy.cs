@@ -38,7 +38,7 @@ internal static class AnswerStudy
             }
 
             return version == ProtocolVersion.V15
-                ? [.. study.RowsOf(version), .. isV2 ? Patched(study, advised) : []]
+                ? [.. study.RowsOf(version), .. isV2 ? Patched(study) : []]
                 : [study.Simulate(version, RowRole.AsConfigured)];
         }
 
@@ -63,8 +63,8 @@ internal static class AnswerStudy
     private static List<DecidingRow> OnSharedLink(DecidingStudy study, ProtocolVersion version) =>
         study.Scenarios.Config.Specs.StreamsOnOwnLink(version) ? [study.Simulate(version, RowRole.SharedLink, ChangeList.SharedLink)] : [];
 
-    private static List<DecidingRow> Patched(DecidingStudy study, ProtocolVersion v2) =>
-        PatchedV15.Beside(v2, study.Scenarios.Config) is { } patched ? [study.Simulate(patched, RowRole.Reference)] : [];
+    private static List<DecidingRow> Patched(DecidingStudy study) =>
+        PatchedV15.In(study.Scenarios.Config) is { } patched ? [study.Simulate(patched, RowRole.Reference)] : [];
 
     private static string? FindWhere(ScenarioSet scenarios, DecidingRow row, SavedTrials saved, CancellationToken stop)
     {

@@ -10,7 +10,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         if (!HasSpikes && fault.Kind is FaultKind.SpikeStart or FaultKind.SpikeEnd)
         {
-            // In this scope a spike is harmless, and hits a replica that is not tracked.
+            // In this scope a spike is harmless, and hits a replica that is not tracked. Only the peak of WAL can depend on it.
+            _s.InFlight.Expect(ratePerS: 0, extraS: fault.Kind == FaultKind.SpikeStart ? fault.Value : 0);
             return;
         }
 

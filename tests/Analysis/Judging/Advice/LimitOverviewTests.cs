@@ -42,7 +42,7 @@ public sealed class LimitOverviewTests
     {
         var overview = OverviewOf("boundaries", count: 30_000);
         Assert.Equal(V2Limit.Groups, overview.Summary.Rows.Select(row => row.Limit));
-        Assert.Contains(NumbersOf(overview), row => row.StartsWith("max_rounds,", StringComparison.Ordinal));
+        Assert.Contains(NumbersOf(overview), row => row.StartsWith("no_progress_rounds,", StringComparison.Ordinal));
 
         var tight = OverviewOf("boundaries", change: new("--set", "parameters.max_rounds", "2")).Summary;
         Assert.Contains(tight.Rows, row => row.Limit == V2Limit.Rounds);

@@ -66,7 +66,8 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
     public void The_published_slide_has_the_numbers_of_the_rows()
     {
         using var folder = new TemporaryFolder();
-        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", "boundaries", "--count", "2M");
+        var published = Golden.PathOf("results/published/config.lock.json");
+        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", published, "--count", "2M");
     }
 
     private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)

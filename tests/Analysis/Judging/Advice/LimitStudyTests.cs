@@ -40,7 +40,8 @@ public sealed class LimitStudyTests
     public void The_three_groups_save_WAL_write_stalls_and_recovery_time()
     {
         const double GiB = 1 << 30, Minute = 60;
-        var study = LimitStudy.For(Shipped("boundaries", "count=2000", "seed=152"), new(), default)!;
+        string[] asMeasured = ["parameters.reservation_ttl=5min", "parameters.max_rounds=32", "parameters.lease_renewal=assumed"];
+        var study = LimitStudy.For(Shipped("boundaries", ["count=2000", "seed=152", .. asMeasured]), new(), default)!;
         var effects = LimitEffects.For(study, swept: 10_000_000, new(), default);
         void AssertMeans(int group, Impact impact, CostKind kind, double without, double with)
         {
@@ -74,7 +75,8 @@ public sealed class LimitStudyTests
     public void Limits_that_hide_each_other_are_all_raised()
     {
         var config = Configs.With("""
-            "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB" },
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB",
+                            "reservation_ttl": "5min" },
             "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
             """);
         var keys = LimitStudy.For(config.EndingAt(200), new(), default)!.SettingChanges.Select(change => change.Setting.Key);

@@ -72,6 +72,18 @@ public sealed class OwnClusterTests
         Assert.Equal(map.Y.FractionOf(2000), Assert.Single(map.Marks)[0].Y);
     }
 
+    /// <summary>A copy takes 512 s, and the retention holds every outage.</summary>
+    [Fact]
+    public void The_default_time_for_a_replay_is_named_after_the_copy()
+    {
+        const string Settings = """
+            "write_rate": { "log_uniform": ["1k/s", "15k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "100GiB",
+            "retention_bytes": "900GiB", "wal_capacity_bytes": "1TiB"
+            """;
+        var panel = ClusterView.Simulate(Configs.Parse(Json(Settings, "1h")), new(), default).Panels[^1];
+        Assert.Contains(panel.NamedEdges, edge => edge.EndsCatchup && edge.Words.Label == "replay outlasts a copy");
+    }
+
     /// <summary>At that edge, a copy's WAL fills over 80 % of the device, so a smaller device would move it too.</summary>
     [Fact]
     public void An_edge_near_two_limits_is_named_after_the_one_that_helps_when_raised()

@@ -35,7 +35,7 @@ public sealed class DecidingTableTests
         "^reservation_ttl=11min max_catchup_time=11min$",
         DecidedSweep.Of("""
             "parameters": { "write_rate": "1k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "wal_capacity_bytes": "1TiB",
-                            "volume_bytes": "4TiB", "max_catchup_time": "1min" },
+                            "volume_bytes": "4TiB", "max_catchup_time": "1min", "reservation_ttl": "5min" },
             "weather": { "outage": "31min" }
             """, _v2).Advice);
 

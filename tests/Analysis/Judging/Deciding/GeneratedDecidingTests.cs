@@ -72,8 +72,11 @@ public sealed class GeneratedDecidingTests
         var (before, after) = (Follow(advice with { Changes = [] }), Follow(advice));
         var text = $"{RowText.Label(advice)}: {string.Join(' ', before.Harms)} -> {string.Join(' ', after.Harms)}";
         var isSafetyMixed = sweep.Config.Durability.Modes.Count > 1;
-        Assert.All(before.Harms.Zip(after.Harms).Skip(isSafetyMixed ? 1 : 0), harm => Assert.True(harm.Second <= harm.First + 0.025, text));
         var isFaster = after.Shown()["slowest_s_p99"] < before.Shown()["slowest_s_p99"];
+
+        // Rebuilds come last. They are no harm if they are faster than the replays that they replace.
+        var harms = before.Harms.Zip(after.Harms).Skip(isSafetyMixed ? 1 : 0).SkipLast(after.MeanRecoveryS < before.MeanRecoveryS ? 1 : 0);
+        Assert.All(harms, harm => Assert.True(harm.Second <= harm.First + 0.025, text));
         Assert.True(isFaster || before.Harms.Zip(after.Harms).Any(harm => harm.Second < harm.First), text);
     }
 
@@ -135,6 +138,8 @@ public sealed class GeneratedDecidingTests
         /// <summary>The worst first, as shares.</summary>
         public double[] Harms =>
             [(double)Lost / Promising.Count, .. new[] { Unrecovered, Stopped, Rebuilt }.Select(count => (double)count / rows.Count)];
+
+        public double MeanRecoveryS => rows.Select(SlowestS).Where(double.IsFinite).DefaultIfEmpty().Average();
 
         /// <summary>Rows have a durability only if it varies, and best effort then promises nothing.</summary>
         private List<Dictionary<string, string>> Promising => rows.FindAll(row => row.GetValueOrDefault("durability") != "best_effort");

@@ -27,8 +27,19 @@ public sealed class EndedLeaseTests
         Assert.StartsWith("V2 stalls writes for over a minute in", sweep.Answer, StringComparison.Ordinal);
         Assert.Contains("\"without_writes_s_mean\"", sweep.Json["verdict"]!.ToJsonString(), StringComparison.Ordinal);
         Assert.Contains("control_outage_probability=0", sweep.Json["rows"]!.ToJsonString(), StringComparison.Ordinal);
+        MessageAssert.Names(sweep.Text, "V2 stops serving if the control plane is down for longer than lease_timeout.");
         Assert.NotNull(sweep.Findings.SafetyTest);
         Assert.Empty(sweep.Faults());
+    }
+
+    [Fact]
+    [Heavy]
+    public void The_page_names_a_variant_whose_leases_survive()
+    {
+        const string Variant = """{ "name": "lucky", "of": "v2", "parameters": { "lease_renewal": "assumed" } }""";
+        using var sweep = new JudgedSweep(_config.Replace("\"v1_5\"", Variant, StringComparison.Ordinal));
+
+        MessageAssert.Names(string.Join(' ', sweep.Opening.Notes), "Under lucky, we assume that leases survive");
     }
 
     [Fact]

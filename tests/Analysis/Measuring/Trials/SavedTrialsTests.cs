@@ -12,6 +12,7 @@ public sealed class SavedTrialsTests : IDisposable
           "name": "x", "count": 200, "weather": { "outage": { "choice": ["1min", "30min"] } },
           "parameters": {
             "write_rate": "1k/s", "catchup_rate": { "choice": ["500/s", "100k/s"] }, "volume_bytes": "300GiB",
+            "reservation_ttl": "5min",
             "retention_bytes": { "choice": ["100MiB", "1GiB", "2GiB"] }
           }
         }

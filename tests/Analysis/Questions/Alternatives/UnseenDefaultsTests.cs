@@ -17,7 +17,8 @@ public sealed class UnseenDefaultsTests
     public void Defaults_that_hide_each_other_are_all_named() => Assert.Equal(
         [
             "wal_capacity_bytes has its default of 16\u00a0GiB, which decides this table. Set it to your device's size.",
-            "Two defaults decide this table: V1.5 drops WAL after 5\u00a0min, and V2 ends a replay after 5\u00a0min.",
+            "Two defaults decide this table: V1.5 drops WAL after 5\u00a0min, and V2 ends a replay after the time of a copy "
+                + "(at least 5\u00a0min).",
             "To lift them, add --set parameters.retention_time=none --set parameters.reservation_ttl=none",
         ],
         Compare("retention_bytes=8GiB,64GiB", _longOutage).Defaults.SelectMany(notice => notice.Lines));
@@ -58,13 +59,13 @@ public sealed class UnseenDefaultsTests
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_sessions=none"]);
     }
 
-    /// <summary>The replay needs over 32 rounds. The row states only that a timer ended it, or why the held copy was refused.</summary>
+    /// <summary>The replay needs over 256 rounds. The row states only that a timer ended it, or why the held copy was refused.</summary>
     [Theory]
     [InlineData("auto")]
     [InlineData("held")]
     public void A_budget_behind_a_timer_or_a_failed_copy_is_named(string tail)
     {
-        string[] cluster = ["parameters.catchup_rate=1.2k/s", "parameters.volume_bytes=4TiB", "parameters.retention_bytes=8GiB"];
+        string[] cluster = ["parameters.catchup_rate=1.02k/s", "parameters.volume_bytes=2TiB", "parameters.retention_bytes=8GiB"];
         var comparison = Compare(
             "replicas=2,3", [.. cluster, "weather.outage=4min", "protocols=['v2']", $"parameters.rebuild_tail={tail}"]);
         Assert.Contains(comparison.Defaults, notice => notice.Options is [_, "parameters.max_rounds=none"]);
@@ -111,16 +112,16 @@ public sealed class UnseenDefaultsTests
         }
     }
 
-    /// <summary>No single row changes clearly, but the timer makes the second 16 GB of WAL look useless.</summary>
+    /// <summary>No single row changes clearly, but the timer makes a further 10 GB of WAL look useless.</summary>
     [Fact]
     public void A_default_that_hides_the_gain_of_a_value_is_named()
     {
         string[] cluster =
         [
-            "parameters.write_rate=5k/s", "parameters.catchup_rate=20k/s", "parameters.volume_bytes=500GiB", "protocols=['v2']",
+            "parameters.write_rate=5k/s", "parameters.catchup_rate=20k/s", "parameters.volume_bytes=500GiB", "protocols=['v1_5']",
             "parameters.wal_capacity_bytes=100GiB", "weather.outage={'log_uniform': ['1s', '1h']}", "weather.correlated_probability=0",
         ];
-        MessageAssert.Names(Assert.Single(Compare("retention_bytes=16GB,32GB", cluster).Defaults).Text, "V2 ends a replay");
+        MessageAssert.Names(Assert.Single(Compare("retention_bytes=6GB,16GB", cluster).Defaults).Text, "V1.5 drops WAL");
     }
 
     [Theory]

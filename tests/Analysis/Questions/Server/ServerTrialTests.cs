@@ -37,6 +37,17 @@ public sealed class ServerTrialTests
         }
     }
 
+    /// <summary>Alone, a copy of 200 GiB takes 1,024 s. The link carries only a quarter of its rate.</summary>
+    [Theory]
+    [InlineData("auto", 4096)]
+    [InlineData("20min", 1200)]
+    public void The_default_time_for_a_replay_grows_if_the_link_slows_a_copy(string limit, double limitS)
+    {
+        var config = Config(1, $$""" "parameters": { "volume_bytes": "200GiB", "reservation_ttl": "{{limit}}" } """);
+
+        Assert.Equal(limitS, ServerScenario.SourceOf(config)(0).On(50 << 20).Volumes[0].ReservationTtlS);
+    }
+
     /// <summary>
     /// Each volume misses 60,000 entries. Half the link replays 1,000 a second, as many as are written, so writes are paced to 500.
     /// That takes 120 s, in which half of the writes are held back. With the whole link, a volume needs 60 s and no pacing.

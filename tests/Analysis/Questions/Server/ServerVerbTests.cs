@@ -52,7 +52,7 @@ public sealed class ServerVerbTests
     [Fact]
     public void The_answer_names_what_V23_pays_in_WAL_and_in_writes()
     {
-        var shipped = TestCli.Run("server", "server", "--count", "3").Output;
+        var shipped = TestCli.Run("server", "server", "--count", "3", "--set", "protocols=[\"v2_3\"]").Output;
         Assert.Matches(@"(?m)^V2\.3: recover all at once\. .* after \d\.\d+.s\..* V2\.3 reserves WAL beyond the retention", shipped);
         Assert.DoesNotContain("held back", shipped, StringComparison.Ordinal);
 
@@ -77,7 +77,7 @@ public sealed class ServerVerbTests
     {
         var parts = TestCli.Run("server", "--count", "2").Output.Split("\n\n");
 
-        Assert.Equal(["V1", "V1.5", "V2", "V2.3"], parts[0].Split('\n').Select(line => line.Split(':')[0]));
+        Assert.Equal(["V1", "V1.5", "V2", "V2 recommended"], parts[0].Split('\n').Select(line => line.Split(':')[0]));
         Assert.Matches(@"^Assumed: 80 volumes .*500MiB/s; outage 30s, volume_bytes 1GiB to 200GiB, .*rebuild_tail streamed\.\n", parts[1]);
         Assert.Contains("whole, median", parts[2], StringComparison.Ordinal);
     }

@@ -69,7 +69,7 @@ public sealed class AdviceTests
     [InlineData("--write-rate 3.6GB/h --outage 98s --retention 1GB", "Only 99.1 MB is needed")]
     [InlineData("--write-rate 0.5/s --entry-size 350B --outage 3h --retention 3000", "from 3,000 entries to 5,40")]
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "today's 9,000 entries is enough")]
-    [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default auto)")]
+    [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default 5min)")]
     [InlineData("--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "would instead need 55 GB on the WAL device")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 52MB/s",
         "because the catch-up needs more rounds than max_rounds allows.")]

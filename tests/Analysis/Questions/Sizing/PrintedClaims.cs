@@ -30,7 +30,9 @@ internal sealed class PrintedClaims
         _isServer = name[0] != 'v';
         (_version, _reconnectS) = _isServer ? (ProtocolVersion.V15, name == "postgres" ? 5 : 6) : (SizeValues.Version(name).Base, 1);
         var (writes, volume, copyRate, keptS) = (Between(200, 3e4), Between(1e9, 3e11), Between(2e7, 5e8), Between(20, 2e4));
-        var replay = writes * (random.Next(5) switch { 0 => Between(15, 99), 1 or 2 => Between(104, 150), _ => Between(150, 900) }) / 100;
+        (double Least, double Most)[] percents = [(15, 99), (101, 106), (106, 150), (150, 900), (150, 900)];
+        var percent = percents[random.Next(percents.Length)];
+        var replay = writes * Between(percent.Least, percent.Most) / 100;
         var unit = random.Next(_isServer ? 2 : 4);
         (_outageS, _todayBytes) = (Between(10, 2e4), unit == 0 ? 0 : keptS * writes * 4096);
         _todayS = unit == 3 ? keptS : _todayS;
@@ -95,11 +97,8 @@ internal sealed class PrintedClaims
         ("in sync and the outage exceeds #", said => IsLongest(_cluster with { Replicas = 2 }, _ample, Number(said[0]))
             && ChoosesCopy(_cluster with { Replicas = 2 }, 1.02 * Number(said[0])) && CatchesUp(_cluster, _ample, 2 * Number(said[0]))),
         ("^For outages of up to #, (?:a WAL device of )?#", said => CatchesUp(_cluster, Bytes(said[1]), Number(said[0]))),
-        ("^Raise max_rounds from 32 to #", said => Change(_cluster with { MaxRounds = Number(said[0]) })
+        ("^Raise max_rounds from 256 to #", said => Change(_cluster with { MaxRounds = Number(said[0]) })
             && _cluster with { MaxRounds = Number(said[0]) - 3 } is var fewer && !(CatchesUp(fewer, _ample, _outageS) && IsCopied(fewer))),
-        ("A replay of #/s is enough if you also raise max_rounds from 32 to #", said =>
-            !CatchesUp(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 }, _ample, _outageS)
-            && Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096, MaxRounds = Number(said[1]) })),
         ("has to reach #/s$", said => Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 })
             && !CatchesUp(_cluster with { CatchupRatePerS = 0.97 * _cluster.CatchupRatePerS }, _ample, _outageS)),
         ("^Copying the volume takes # and needs #", said => IsCopy(Number(said[0]), Bytes(said[1]))),
@@ -174,8 +173,9 @@ internal sealed class PrintedClaims
     {
         double Limit(string name, double today) =>
             Regex.Match(_details, $@"{name} to (\S+)") is { Success: true } match ? Number(match.Groups[1].Value) : today;
+        var autoS = Math.Max(300, _cluster.VolumeBytes / _cluster.RebuildRateBytesPerS);
         return _isServer ? _cluster
-            : _cluster with { RetentionTimeS = Limit("retention_time", _todayS), ReservationTtlS = Limit("reservation_ttl", 300) };
+            : _cluster with { RetentionTimeS = Limit("retention_time", _todayS), ReservationTtlS = Limit("reservation_ttl", autoS) };
     }
 
     private bool Change(ScenarioParameters changed)
