@@ -103,7 +103,7 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         var found = sweep.Count < Sample.Least ? [] : saved.GetOrSimulate(key, Search);
         List<List<ComparedValue>> listed = [[], .. found.Select(row => row.ConvertAll(change => Restore(change, list)))];
         List<DecidingRow> rows = [.. InParallel.Map(listed, changes => Simulate(version, KindOf(changes, list), changes), stop)];
-        if (sweep.Count > searched.Count)
+        if (sweep.Count >= Sample.Least)
         {
             StopRareLoss(rows, list);
         }
@@ -153,7 +153,7 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         return HasAnyOf(list.Hardware) ? RowRole.Hardware : RowRole.Settings;
     }
 
-    /// <summary>The search can miss a rare loss. If the best row has one that keeping the old data stops, it gets that change.</summary>
+    /// <summary>The search passes over a rare loss. If the best row has one that keeping the old data stops, it gets that change.</summary>
     private void StopRareLoss(List<DecidingRow> rows, ChangeList list)
     {
         var best = AdviceAmong(rows) ?? rows[0];

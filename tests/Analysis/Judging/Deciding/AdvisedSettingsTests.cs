@@ -83,7 +83,7 @@ public sealed class AdvisedSettingsTests
         Assert.Equal(0, table.Advice.Result[TrialMeasures.Lost]);
     }
 
-    /// <summary>Together the replicas replay too slowly, so both are copied for 43 min. The primary fails meanwhile.</summary>
+    /// <summary>In one scenario, the replicas replay too slowly together, and both are copied. The primary fails meanwhile.</summary>
     [Theory]
     [Heavy]
     [InlineData(1, true)]
@@ -91,9 +91,9 @@ public sealed class AdvisedSettingsTests
     public void Keeping_the_old_data_is_offered_only_where_it_stops_a_loss(int diskLoss, bool isOffered)
     {
         var sweep = DecidedSweep.Of($$"""
-            "parameters": { "write_rate": "1k/s", "catchup_rate": { "uniform": ["1.2k/s", "2k/s"] }, "volume_bytes": "500GiB" },
-            "weather": { "outage": { "uniform": ["1s", "1min"] }, "correlated_probability": 1, "correlated_delay": "2s",
-                         "primary_losses": 1, "disk_loss_probability": {{diskLoss}}, "primary_loss_delay": "20min" }
+            "parameters": { "write_rate": "100/s", "catchup_rate": { "uniform": ["130/s", "190/s"] }, "volume_bytes": "500GiB" },
+            "weather": { "outage": { "uniform": ["1s", "5min"] }, "correlated_probability": 1, "primary_losses": 1,
+                         "disk_loss_probability": {{diskLoss}}, "primary_loss_delay": "20min", "primary_loss": "10min" }
             """, _v2);
 
         var offered = sweep.Rows.FindAll(row => row["change"].Contains("rebuild_target=beside", StringComparison.Ordinal));

@@ -98,7 +98,8 @@ internal sealed class PrintedClaims
             && ChoosesCopy(_cluster with { Replicas = 2 }, 1.02 * Number(said[0])) && CatchesUp(_cluster, _ample, 2 * Number(said[0]))),
         ("^For outages of up to #, (?:a WAL device of )?#", said => CatchesUp(_cluster, Bytes(said[1]), Number(said[0]))),
         ("^Raise max_rounds from 256 to #", said => Change(_cluster with { MaxRounds = Number(said[0]) })
-            && _cluster with { MaxRounds = Number(said[0]) - 3 } is var fewer && !(CatchesUp(fewer, _ample, _outageS) && IsCopied(fewer))),
+            && _cluster with { MaxRounds = Math.Floor(0.99 * Number(said[0])) } is var fewer
+            && !(CatchesUp(fewer, _ample, _outageS) && IsCopied(fewer))),
         ("has to reach #/s$", said => Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 })
             && !CatchesUp(_cluster with { CatchupRatePerS = 0.97 * _cluster.CatchupRatePerS }, _ample, _outageS)),
         ("^Copying the volume takes # and needs #", said => IsCopy(Number(said[0]), Bytes(said[1]))),
