@@ -1,4 +1,3 @@
-using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Readers;
@@ -10,7 +9,7 @@ internal static class HistorySlide
 {
     private const int _parts = 800;
     private const int _timeTicks = 4;
-    private const float _rightPx = 110;
+    private const float _rightPx = 80;
 
     /// <summary>A narrower mark would be invisible.</summary>
     private const double _leastMarkShare = 0.004;
@@ -30,13 +29,16 @@ internal static class HistorySlide
         var partS = history.SpanS / _parts;
         var steps = history.Peaks(0, history.SpanS, _parts)
             .SelectMany((peak, part) => new ChartPoint[] { new(part * partS, peak), new((part + 1) * partS, peak) });
-        var series = new Series("", 2, [.. steps]) { Emphasis = "history" };
-        var charts = new SlideCharts(new Chart(time, rate, [series]))
+        var series = new Series("", 2, [.. steps]) { LineStyle = $"{VersionTheme.StyleOf(2)} solid thin" };
+        var leastS = _leastMarkShare * history.SpanS;
+        var startS = Math.Min(outage.StartS, history.SpanS - leastS);
+        var mark = new Guide(startS, VersionTheme.BandOf(0), outage.Label, IsUpright: true)
         {
-            StyleRules = ".ws .history{stroke-width:1.3px;stroke-dasharray:none}\n",
-            Finish = (row, styles) => AddMark(row.Plots[0], styles, time.Axis, outage),
+            To = startS + Math.Max(leastS, outage.LengthS),
+            IsLabelledAtEnd = true,
         };
-        return new Slide(title, origin, (canvas, box) => charts.Draw(canvas, box with { Right = box.Right - _rightPx })).ToPng();
+        var picture = new CurvePicture(new(time, rate) { HasGrid = true }, [series]) { Guides = [mark] };
+        return new Slide(title, origin, (canvas, box) => Slide.Draw(picture, canvas, box with { Right = box.Right - _rightPx })).ToPng();
     }
 
     /// <summary>Seconds matter only in a short history, and the date only in a long one.</summary>
@@ -47,19 +49,4 @@ internal static class HistorySlide
         [.., ':', _, _] typed => history.SpanS > 6 * 3600 ? typed[..^3] : typed[^8..],
         var relative => relative,
     };
-
-    private static void AddMark(Plot plot, PlotStyles styles, Axis time, (double StartS, double LengthS, string Label) outage)
-    {
-        var left = Math.Min(time.FractionOf(outage.StartS), 1 - _leastMarkShare);
-        var right = Math.Clamp(time.FractionOf(outage.StartS + outage.LengthS), left + _leastMarkShare, 1);
-        var span = plot.Add.HorizontalSpan(left, right);
-        (span.FillColor, span.LineWidth) = (styles.Fill(VersionTheme.BandOf(0)), 0);
-        plot.MoveToBack(span);
-
-        // The label goes on the roomier side, or inside a very wide mark.
-        var (x, anchor) = Math.Max(left, 1 - right) < 0.45 ? (left + 0.01, Anchor.Start)
-            : left > 1 - right ? (left - 0.01, Anchor.End)
-            : (right + 0.01, Anchor.Start);
-        plot.Add.Plottable(new PlotLabel(outage.Label, new(x, 1), styles.Text("region"), anchor) { OffsetY = 17 * styles.Scale });
-    }
 }

@@ -1,4 +1,3 @@
-using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
@@ -11,26 +10,12 @@ internal static class ReportSlides
 {
     internal const string ReviewFile = SlideLinks.Deck;
 
-    /// <summary>Pixels of a slide for each pixel of the page.</summary>
-    private const float _scale = 3;
-
-    /// <summary>Above and below the picture.</summary>
-    private const float _gapPx = 18;
-
     internal static List<DeckSlide> DeckOf(SweepReport report) =>
         [.. report.Sections().Select(section => section.Slide).OfType<DeckSlide>()];
 
     /// <summary>A long title or line takes room from the picture, because no text may get smaller.</summary>
-    internal static Slide Of(DeckSlide slide)
-    {
-        void DrawPicture(SKCanvas canvas, SKRect box)
-        {
-            box.Inflate(0, -_gapPx);
-            DiagramPlot.Draw(new PictureFigure(slide, box.Width / _scale, box.Height / _scale), canvas, box.Location, _scale);
-        }
-
-        return new(slide.Title, Origin: "", DrawPicture) { Caption = slide.Line, TitleLines = 3, CaptionLines = 3 };
-    }
+    internal static Slide Of(DeckSlide slide) =>
+        Slide.Of(slide.Title, origin: "", slide.Picture) with { Caption = slide.Line, TitleLines = 3, CaptionLines = 3 };
 
     /// <summary>The files, each with its name.</summary>
     internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report)

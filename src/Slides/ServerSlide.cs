@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Server;
 using WalSweep.Analysis.Text;
 
@@ -10,13 +9,6 @@ internal static class ServerSlide
 {
     private const int _mostColumns = 4;
     private const int _mostRows = 5;
-    private const float _marginsPx = 100, _highestRowPx = 150;
-
-    private static readonly string _styles = $$"""
-        .ws .plain{fill:{{Palette.Frame(isDark: false)}}}
-        .ws .small{font-size:9.3px}
-        .ws .smaller{font-size:8px}
-        """;
 
     public static byte[] Draw(ServerStudy study)
     {
@@ -36,45 +28,27 @@ internal static class ServerSlide
                 ? $"Median time to bring {NumberText.Counted(study.VolumeCount, "volume")} in sync. Green: recommended.{reserves}"
             : $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
                 + "Green: within 5 % of the fastest, and degraded for the shortest time.";
-        var time = new ChartAxis(new Axis("time", "", AxisUnit.Seconds, AxisScale.Linear, 0, longestS, 1)) { LabelOf = null };
-        var charts = groups.ConvertAll(group => new Chart(time, ChartAxis.OfNames("", Enumerable.Reverse(names)), [])
-        {
-            Heading = ServerText.NameOf(study, group[0]),
-            HasGrid = false,
-            Bars = [.. names.Select((name, row) => BarOf(group.First(one => one.Name == name), row, ServerStudy.BestOf(group)))],
-        });
-        var columns = new SlideCharts(charts) { SharesY = true, StyleRules = _styles, Finish = (row, _) => HideFrames(row) };
-        var heightPx = _marginsPx + (names.Count * _highestRowPx);
-        return new Slide(ServerText.Title(study), origin, (canvas, box) =>
-            columns.Draw(canvas, box with { Bottom = Math.Min(box.Bottom, box.Top + heightPx) })).ToPng();
+        CellLine[] CellOf(string name, List<ServerResult> group) =>
+            LinesOf(group.First(one => one.Name == name), ServerStudy.BestOf(group), longestS);
+        var rows = names.ConvertAll(name => new BarRow([[new(name, TextStyle.Detail)], .. groups.Select(group => CellOf(name, group))]));
+        var table = new BarTable(["", .. groups.Select(group => ServerText.NameOf(study, group[0]))], rows);
+        return Slide.Of(ServerText.Title(study), origin, table).ToPng();
     }
 
-    /// <summary>Each bar has its value above it, so frames and ticks would only be in the way.</summary>
-    private static void HideFrames(PlotRow row)
+    private static CellLine[] LinesOf(ServerResult result, ServerResult best, double longestS)
     {
-        foreach (var axis in row.Plots.SelectMany(plot => plot.Axes.GetAxes()))
+        var (fill, style) = result switch
         {
-            axis.FrameLineStyle.Color = axis.MajorTickStyle.Color = ScottPlot.Colors.Transparent;
-        }
-    }
-
-    private static Bar BarOf(ServerResult result, int row, ServerResult best)
-    {
-        var (barStyle, textStyle) = result switch
-        {
-            { MedianS: double.PositiveInfinity } => (VersionTheme.FillOf(0), "small"),
-            _ when result.Name == best.Name => (VersionTheme.FillOf(2), "strong small"),
-            _ => ("plain", "small"),
+            { MedianS: double.PositiveInfinity } => (Theme.Worse, TextStyle.Detail),
+            _ when result.Name == best.Name => (Theme.Better, TextStyle.Strong),
+            _ => (Theme.Plain, TextStyle.Detail),
         };
-        return new(row, 0, result.MedianS, barStyle)
-        {
-            Thickness = 0.2,
-            Notes =
-            [
-                ($"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied", textStyle),
-                ($"degraded for {NumberText.Duration(result.DegradedS)}", "smaller"),
-                (result.BlockedS > 0 ? $"writes held back {NumberText.Duration(result.BlockedS)}" : "", "smaller"),
-            ],
-        };
+        return
+        [
+            new($"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied", style),
+            CellLine.Bar(result.MedianS / longestS, fill),
+            new($"degraded for {NumberText.Duration(result.DegradedS)}", TextStyle.Note),
+            new(result.BlockedS > 0 ? $"writes held back {NumberText.Duration(result.BlockedS)}" : "", TextStyle.Note),
+        ];
     }
 }

@@ -1,4 +1,3 @@
-using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
@@ -26,23 +25,29 @@ internal static class SizingSlide
         ArgumentNullException.ThrowIfNull(content);
         var wal = new ChartAxis(WalAxis(content)) { LabelOf = tick => content.HasDecimalUnits ? WithByteUnit(tick.Label) : tick.Label };
         var share = new Axis("share", "outages that end in catch-up", AxisUnit.None, AxisScale.Linear, -0.02, 1.04, 1);
-        List<Series> series = [.. content.Curves.Select((curve, index) => new Series(curve.Label, index, PointsOf(curve, wal.Axis)))];
-        var chart = new Chart(wal, ChartAxis.InQuarters(share), series);
-        var charts = new SlideCharts(chart)
+        List<Series> series = [.. content.Curves.Select((curve, index) => new Series(NameOf(curve), index, PointsOf(curve, wal.Axis)))];
+        static Guide[] MarkOf(SizingMark? mark, string style) => mark is null ? [] : [new(mark.Bytes, style, mark.Label, IsUpright: true)];
+        var target = new Guide(content.TargetShare, "edge dotted", $"target: {NumberText.ExactPercent(content.TargetShare)}")
         {
-            Names = [.. content.Curves.Zip(series, NameOf).OrderByDescending(name => name.At)],
-            StyleRules = ".ws .thin{stroke-width:1.2px}\n",
-            Finish = (row, styles) => AddMarks(row.Plots[0], styles, chart, content),
+            LabelStyle = TextStyle.Note,
         };
-        return new Slide(content.Title, content.Origin, charts.Draw).ToPng();
+        var chart = new CurvePicture(new(wal, ChartAxis.InQuarters(share)) { HasGrid = true }, series)
+        {
+            Guides = [target, .. MarkOf(content.Today, $"{Theme.BandStyle} thin dashed"), .. MarkOf(content.Recommended, Theme.BandStyle)],
+            NamesCurves = true,
+        };
+
+        // A curve that lies on another gets no name of its own.
+        var legend = new Legend(series.Count > 1 ? series.Select(one => one.InLegend(one.Label)) : []);
+        return Slide.Of(content.Title, content.Origin, new PictureRow([chart], legend)).ToPng();
     }
 
     /// <summary>If no retention covers all outages, the label adds the curve's maximum.</summary>
-    private static CurveName NameOf(SizingCurve curve, Series series)
+    private static string NameOf(SizingCurve curve)
     {
         var (helped, all) = (curve.LeastRetentionsBytes.Count(double.IsFinite), curve.LeastRetentionsBytes.Count);
         var most = helped == 0 ? "never" : $"at most {NumberText.Percent((double)helped / all)}";
-        return new(series, helped == all ? "" : most, series.Points[^1].Y);
+        return helped == all ? curve.Label : $"{curve.Label}: {most}";
     }
 
     /// <summary>The retention axis, with a margin around the marks.</summary>
@@ -77,30 +82,6 @@ internal static class SizingSlide
         }
 
         return [.. points, new(at, share), new(wal.Max, share)];
-    }
-
-    /// <summary>Adds the target, and vertical lines with staggered labels near the bottom, away from the curves.</summary>
-    private static void AddMarks(Plot plot, PlotStyles styles, Chart chart, SizingSlideContent content)
-    {
-        void AddLabel(PlotLabel label, float rightPx, float downPx)
-        {
-            (label.OffsetX, label.OffsetY) = (rightPx * styles.Scale, downPx * styles.Scale);
-            plot.Add.Plottable(label);
-        }
-
-        var y = chart.Y.Axis.DrawnAt(content.TargetShare);
-        plot.Add.HorizontalLine(y).LineStyle = styles.Line("edge curve1");
-        AddLabel(new($"target: {NumberText.ExactPercent(content.TargetShare)}", new(0, y), styles.Text("note")), 5, 14);
-        foreach (var (mark, style, abovePx) in new[] { (content.Today, "curve thin", 9), (content.Recommended, Theme.BandStyle, 27) })
-        {
-            if (mark is not null)
-            {
-                var at = new Coordinates(Math.Clamp(chart.X.Axis.DrawnAt(mark.Bytes), 0, 1), chart.Y.Axis.DrawnAt(0));
-                var (besidePx, anchor) = at.X > 0.7 ? (-6, Anchor.End) : (6, Anchor.Start);
-                plot.Add.VerticalLine(at.X).LineStyle = styles.Line(style);
-                AddLabel(new(mark.Label, at, styles.Text($"region {Theme.CoveringStyle}"), anchor), besidePx, -abovePx);
-            }
-        }
     }
 
     /// <summary>Turns the tick label 10M into 10 MB.</summary>

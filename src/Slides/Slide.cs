@@ -13,6 +13,15 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     internal const int HeightPx = 1080;
     internal const float MarginPx = 60;
 
+    /// <summary>Above and below a picture.</summary>
+    internal const float GapPx = 15;
+
+    /// <summary>Pixels of a slide for each pixel of the page.</summary>
+    private const float _usualScale = 3, _smallestScale = 0.8f, _scaleStep = 0.05f;
+
+    /// <summary>A figure is at least this wide, which is enough for a slide.</summary>
+    private const int _leastFigurePx = 1600;
+
     /// <summary>Flat colours compress well without a filter, and the lowest level is the fastest.</summary>
     private static readonly SKPngEncoderOptions _encoding = new(SKPngEncoderFilterFlags.None, 1);
 
@@ -28,6 +37,52 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
     /// <summary>A slide that is not part of a PDF may be taller than usual.</summary>
     internal SKSizeI Size { get; init; } = new(WidthPx, HeightPx);
+
+    internal static Slide Of(string title, string origin, IPicture picture)
+    {
+        // If Skia cannot be loaded, this throws before a finalizer can end the process.
+        _ = SkiaSharpVersion.Native;
+        return new(title, origin, (canvas, box) => Draw(picture, canvas, box));
+    }
+
+    /// <summary>Draws a picture as large as it fits a box. One that leaves room is centred in it.</summary>
+    internal static void Draw(IPicture picture, SKCanvas canvas, SKRect box, float largestScale = _usualScale)
+    {
+        box.Inflate(0, -GapPx);
+        for (var scale = ScaleOf(picture, largestScale); ; scale -= _scaleStep)
+        {
+            using var shapes = new PlotCanvas(scale);
+            var bottomPx = picture.Draw(shapes, new(box.Left / scale, box.Top / scale, box.Width / scale, box.Height / scale));
+            var sparePx = MathF.Round(box.Bottom - (scale * (float)bottomPx));
+            if (sparePx >= 0 || scale <= _smallestScale)
+            {
+                using var restoring = new SKAutoCanvasRestore(canvas);
+                canvas.Translate(0, Math.Max(0, MathF.Floor(sparePx / 2)));
+                shapes.Render(canvas, new(WidthPx, (int)box.Bottom + (int)MarginPx));
+                return;
+            }
+        }
+    }
+
+    /// <summary>The largest scale at which a picture fits the width.</summary>
+    internal static float ScaleOf(IPicture picture, float largestScale) =>
+        Math.Clamp((WidthPx - (2 * MarginPx)) / (float)picture.LeastWidthPx, _smallestScale, largestScale);
+
+    /// <summary>A figure as a PNG, with its own words and shape.</summary>
+    internal static byte[] ToPng(Figure figure)
+    {
+        _ = SkiaSharpVersion.Native;
+
+        // A whole multiple keeps lines sharp.
+        var scale = (int)Math.Ceiling(_leastFigurePx / figure.WidthPx);
+        using var shapes = new PlotCanvas(scale);
+        var size = new SKSizeI(scale * (int)figure.WidthPx, scale * (int)Math.Ceiling(figure.Draw(shapes)));
+        return ToPng(size, canvas =>
+        {
+            canvas.Clear(SKColors.White);
+            shapes.Render(canvas, size);
+        });
+    }
 
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
     internal static byte[] ToPdf(string title, IEnumerable<Slide> slides) =>

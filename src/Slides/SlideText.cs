@@ -143,13 +143,6 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     internal SlideText ShrunkTo(string text, float widthPx, float leastSizePx) =>
         this with { SizePx = Math.Clamp(MathF.Floor(SizePx * widthPx / (WidthPx(text) + 1)), leastSizePx, SizePx) };
 
-    /// <summary>A text that is too wide gets somewhat smaller type, and is then truncated.</summary>
-    internal (string Text, SlideText Font) Within(string text, float widthPx)
-    {
-        var font = ShrunkTo(text, widthPx, leastSizePx: 0.7f * SizePx);
-        return (font.Fitting(text, widthPx), font);
-    }
-
     /// <summary>The text, truncated with an ellipsis if needed.</summary>
     internal string Fitting(string text, float widthPx)
     {

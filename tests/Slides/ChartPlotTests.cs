@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using SkiaSharp;
-using WalSweep.Analysis.Explore;
 using WalSweep.Analysis.Regions;
 
 namespace WalSweep.Tests.Slides;
@@ -16,7 +15,7 @@ public sealed class ChartPlotTests
     [Fact]
     public void A_saved_plot_has_each_label_once_as_text_in_the_embedded_font()
     {
-        using var plot = ChartPlot.Of(ChartOf(new(1, 0.2), new(3600, 0.8)), 16);
+        using var plot = PlotOf(16, new(1, 0.2), new(3600, 0.8));
         var texts = XElement.Parse(plot.GetSvgXml(800, 500)).Descendants().Where(one => one.Name.LocalName == "text").ToList();
         Assert.All([_label, "Heading", "caught up"], label => Assert.Single(texts, text => text.Value.Trim() == label));
         Assert.All(texts, text => Assert.StartsWith("Inter", (string?)text.Attribute("font-family"), StringComparison.Ordinal));
@@ -25,7 +24,7 @@ public sealed class ChartPlotTests
     [Fact]
     public void Ticks_follow_the_size_of_the_picture()
     {
-        using var plot = ChartPlot.Of(ChartOf(), 16);
+        using var plot = PlotOf(16);
         List<ScottPlot.Tick> TicksAt(int widthPx)
         {
             plot.GetSvgXml(widthPx, 300);
@@ -39,8 +38,7 @@ public sealed class ChartPlotTests
     [Fact]
     public void A_missing_value_interrupts_the_line_and_a_lone_point_is_visible()
     {
-        var chart = ChartOf(new(1, 0.6, new(0.5, 0.7)), new(4, 0.6, new(0.5, 0.7)), new(15, double.NaN), new(60, 0.6));
-        using var plot = ChartPlot.Of(chart with { HasGrid = false }, 22);
+        using var plot = PlotOf(22, new(1, 0.6, new(0.5, 0.7)), new(4, 0.6, new(0.5, 0.7)), new(15, double.NaN), new(60, 0.6));
         using var picture = SKBitmap.Decode(plot.GetImageBytes(800, 500, ScottPlot.ImageFormat.Png));
         SKColor At(double outageS, double share) => ColourAt(plot, picture, _outage.DrawnAt(outageS), share);
         var line = SKColor.Parse(VersionTheme.ColourOf(0, isDark: false));
@@ -52,18 +50,13 @@ public sealed class ChartPlotTests
     public void Nested_regions_keep_their_colours()
     {
         static int KindAt(double x, double y) => (int)(10 * Math.Max(Math.Abs(x - 0.5), Math.Abs(y - 0.5))) % 3;
-        var looks = RegionPicture.Looks;
-        using var plot = ChartPlot.Blank(11);
-        ChartPlot.SetAxes(plot, new(_outage), new(_share));
-        ICanvas canvas = new DiagramPlot(plot, new(11, TracedMap.StyleRules(looks, isDark: false)));
-        foreach (var outlines in Outlines.Trace(128, KindAt).Regions.GroupBy(region => region.Kind, region => region.Points))
-        {
-            canvas.Region(outlines, looks[outlines.Key].Style);
-        }
-
-        using var picture = SKBitmap.Decode(plot.GetImageBytes(400, 400, ScottPlot.ImageFormat.Png));
+        List<RegionLook> looks = [.. ClusterLooks.OfChoices.Select(look => look with { Names = [] })];
+        using var canvas = new PlotCanvas(scale: 1);
+        new TracedMap(Outlines.Trace(128, KindAt), looks, [], new(0, 0, 400, 400)).Draw(canvas);
+        using var picture = SKBitmap.Decode(Slide.ToPng(new(400, 400), target => canvas.Render(target, new(400, 400))));
         Assert.All(
-            [0.05, 0.15, 0.25, 0.35, 0.5], x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Light), ColourAt(plot, picture, x, 0.5)));
+            [0.05, 0.15, 0.25, 0.35, 0.5],
+            x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Light), picture.GetPixel((int)(400 * x), 200)));
     }
 
     /// <summary>A viewer smooths the edges of each shape, so the page would shine through between cells that only touch.</summary>
@@ -71,8 +64,7 @@ public sealed class ChartPlotTests
     public void In_a_PDF_every_border_between_cells_lies_inside_a_filled_shape()
     {
         var map = new OutcomeMap(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => (OutcomeRegion)((x + y) % 2));
-        var figure = new PictureFigure(new("map", "Title", map, ""), 900, 500);
-        var pdf = Slide.ToPdf("", new(900, 500), [canvas => DiagramPlot.Draw(figure, canvas, default, 1)]);
+        var pdf = Slide.ToPdf("", [Slide.Of("Title", "", map)]);
         using var document = UglyToad.PdfPig.PdfDocument.Open(pdf);
         var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is (_, > 0.3 and < 0.9, _))
             .Select(path => path.GetBoundingRectangle()!.Value).ToList();
@@ -86,16 +78,24 @@ public sealed class ChartPlotTests
     [Fact]
     public void A_slide_has_the_same_bytes_when_several_threads_draw_it()
     {
-        var chart = ChartOf(new(1, 0.2), new(3600, 0.8));
-        var slide = new Slide("Title", "", new SlideCharts(chart, chart) { Names = [new(chart.Series[0], "很长")] }.Draw);
+        var series = new Series(_label, 0, [new(1, 0.2), new(3600, 0.8)]);
+        var chart = new CurvePicture(new(new(_outage), new(_share)), [series]);
+        var slide = Slide.Of("Title", "", new PictureRow([chart, chart], new(series.InLegend(_label), LegendItem.Note("很长"))));
         var files = new byte[4][];
         Parallel.For(0, files.Length, index => files[index] = [.. slide.ToPng(), .. Slide.ToPdf("", [slide])]);
         Assert.All(files, file => Assert.Equal(files[0], file));
         Assert.Single(DrawnLabel.Of(slide), label => label.Text == _label);
     }
 
-    private static Chart ChartOf(params ChartPoint[] points) =>
-        new(new(_outage), ChartAxis.InQuarters(_share), [new(_label, 0, points)]) { Heading = "Heading" };
+    private static ScottPlot.Plot PlotOf(float textPx, params ChartPoint[] points)
+    {
+        var (x, y) = (new ChartAxis(_outage), ChartAxis.InQuarters(_share));
+        var plot = ChartPlot.Of(x, y, "Heading", textPx);
+        var shapes = new PlotLine(plot, x, y, new(textPx));
+        shapes.AddBand(new(_label, 0, points));
+        shapes.AddLine(new(_label, 0, points), hasListedValues: false);
+        return plot;
+    }
 
     private static SKColor ColourAt(ScottPlot.Plot plot, SKBitmap picture, double x, double y)
     {

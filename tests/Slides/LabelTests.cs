@@ -74,8 +74,8 @@ public sealed class LabelTests
     {
         const string Label = "0.0000001 %";
         var axis = new Axis("share", "still recovering", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
-        var chart = new Chart(new(axis), new(axis) { OwnTicks = [(0.5, Label)] }, []);
-        var labels = DrawnLabel.Of(new Slide("Title", "", new SlideCharts(chart).Draw));
+        var chart = new CurvePicture(new(new(axis), new(axis) { OwnTicks = [(0.5, Label)] }), []);
+        var labels = DrawnLabel.Of(Slide.Of("Title", "", chart));
         Assert.Empty(DrawnLabel.Faults(labels, Slide.WidthPx, Slide.HeightPx));
         Assert.InRange(labels.SelectMany(label => label.Corners).Min(corner => corner.X), Slide.MarginPx / 2, Slide.MarginPx);
     }
@@ -87,7 +87,10 @@ public sealed class LabelTests
     public void The_labels_of_two_dots_on_a_flat_curve_stay_apart(double first, double second)
     {
         var axis = new ChartAxis(new("share", "share", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
-        var curve = new CurvePicture(axis, axis, [(0.05, first), (0.1, second)], [new(0.05, first, "64 MiB"), new(0.1, second, "16 GiB")]);
+        var curve = CurvePicture.InDeck(axis, axis, [new(0.05, first), new(0.1, second)]) with
+        {
+            Dots = [new(0.05, first, "64 MiB"), new(0.1, second, "16 GiB")],
+        };
         var labels = DrawnLabel.Of(ReportSlides.Of(new("curve", "Title", curve, "")));
         Assert.Equal(2, labels.Count(label => label.Text.EndsWith("iB", StringComparison.Ordinal)));
         Assert.Empty(DrawnLabel.Faults(labels, Slide.WidthPx, Slide.HeightPx));
@@ -137,11 +140,11 @@ public sealed class LabelTests
         ];
     }
 
-    private static IEnumerable<string> FaultsOf(IFigure figure, SweepConfig config)
+    private static IEnumerable<string> FaultsOf(Figure figure, SweepConfig config)
     {
         var labels = DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure)));
         var picture = labels.Where(label => label.Style is not ("title" or "subtitle"));
-        return DrawnLabel.Faults(labels, figure.WidthPx, figure.HeightPx).Concat(VersionFaults(figure.Title, picture, config));
+        return Drawn.Faults(figure).Concat(VersionFaults(figure.Title, picture, config));
     }
 
     private static IEnumerable<string> VersionFaults(string title, IEnumerable<DrawnLabel> picture, SweepConfig config)

@@ -10,9 +10,9 @@ public sealed class PictureTests
     [Heavy]
     public void A_figure_is_rendered_with_the_light_theme_colours()
     {
-        using var picture = SKBitmap.Decode(FigurePicture.Of(new Swatches()));
+        using var picture = SKBitmap.Decode(Slide.ToPng(new Figure("swatch", "", new Swatch()) { WidthPx = 200, HasWords = false }));
         Assert.Equal(1600, picture.Width);
-        Assert.Equal(SKColor.Parse(Theme.ColourOf(0, 3, isDark: false)), picture.GetPixel(400, 400));
+        Assert.Equal(SKColor.Parse(Palette.GreenLine(isDark: false)), picture.GetPixel(400, 400));
         Assert.Equal(SKColors.White, picture.GetPixel(1200, 400));
     }
 
@@ -29,19 +29,25 @@ public sealed class PictureTests
             line => Assert.True(text.WidthPx(line) <= 500, line));
     }
 
-    /// <summary>A square of the first outcome's colour, on the left half.</summary>
-    private sealed class Swatches : IFigure
+    [Theory]
+    [InlineData(100, 300)]
+    [InlineData(400, 834)]
+    public void A_slide_shrinks_a_picture_only_if_it_is_too_tall(double sidePx, int mostPx)
     {
-        public string Name => "swatches";
+        using var slide = SKBitmap.Decode(Slide.Of("Title", "origin", new Swatch(sidePx)).ToPng());
+        var green = SKColor.Parse(Palette.GreenLine(isDark: false));
+        Assert.InRange(Enumerable.Range(0, slide.Height).Count(y => slide.GetPixel(100, y) == green), 0.95 * mostPx, mostPx);
+    }
 
-        public double WidthPx => 200;
-
-        public double HeightPx => 100;
-
-        public string Title => "";
-
+    /// <summary>A green square.</summary>
+    private sealed record Swatch(double SidePx = 100) : IPicture
+    {
         public string Description => "";
 
-        public void Draw(ICanvas canvas) => canvas.Rectangle(new BoxPx(0, 0, 100, 100), Theme.OutcomeStyle(0, 3));
+        public double Draw(ICanvas canvas, Room room)
+        {
+            canvas.Rectangle(new(room.X, room.Y, SidePx, SidePx), Theme.Better);
+            return room.Y + SidePx;
+        }
     }
 }

@@ -40,7 +40,7 @@ public sealed class SizingSlideTests
     {
         using var bitmap = SKBitmap.Decode(SizingSlide.Draw(content));
         var frame = Enumerable.Range(0, bitmap.Width).Last(x => bitmap.GetPixel(x, 600) == _frame);
-        int[] rows = [.. Enumerable.Range(0, bitmap.Height).Where(y => bitmap.GetPixel(frame - 12, y) == _first)];
+        int[] rows = [.. Enumerable.Range(0, bitmap.Height).Where(y => bitmap.GetPixel(frame - 4, y) == _first)];
         return (rows[0] + rows[^1]) / 2;
     }
 }

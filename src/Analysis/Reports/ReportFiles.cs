@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Folder">Their folder.</param>
 /// <param name="Paths">Their paths.</param>
 /// <param name="Figures">The figures among them.</param>
-internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<IFigure> Figures)
+internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<Figure> Figures)
 {
     private const string _pageFile = "index.html", _verdictFile = "verdict.json";
 
@@ -41,7 +41,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
     {
         ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
         ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.AllFigures)];
-        IFigure[] shapes = [.. figures.Select(figure => figure.File)];
+        Figure[] shapes = [.. figures.Select(figure => figure.File)];
         ReportConfig[] configs = [.. page.Sections.SelectMany(section => section.Configs)];
         string[] names =
         [

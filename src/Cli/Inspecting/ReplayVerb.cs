@@ -101,12 +101,14 @@ internal sealed class ReplayVerb : Verb
         var (trace, row) = (source.Record(version), source.Row(version));
         if (svgPath is not null)
         {
-            OutputFile.Write(svgPath, SvgWriter.ToBytes(TimelineFigure.Of(source, trace, row)), streams);
+            OutputFile.Write(svgPath, SvgWriter.ToBytes(TimelinePicture.FigureOf(source, trace, row)), streams);
         }
 
         if (pngPath is not null)
         {
-            OutputFile.Write(pngPath, PngPictures.Draw(pngPath, () => FigurePicture.Of(TimelineSlide.Of(source, trace, row))), streams);
+            var content = TimelineContent.Of(source, trace, row);
+            Slide SlideOf() => Slide.Of(content.Title, origin: "", new TimelinePicture(content)) with { Caption = content.Subtitle };
+            OutputFile.Write(pngPath, PngPictures.Draw(pngPath, () => SlideOf().ToPng()), streams);
         }
     }
 

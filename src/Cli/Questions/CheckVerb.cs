@@ -154,7 +154,7 @@ internal sealed class CheckVerb : Verb
             files.Write(file, json);
             var scenario = ScenarioReader.Parse(json, file);
             var (source, version) = (ScriptReplay.Of(scenario), scenario.Versions.First(found.Version.Equals));
-            var figure = TimelineFigure.Of(source, source.Record(version), source.Row(version));
+            var figure = TimelinePicture.FigureOf(source, source.Record(version), source.Row(version));
             files.Write(picture, SvgWriter.ToBytes(figure));
             written.UnionWith([file, picture]);
             replay = CommandText.Of("replay", Path.Combine(folder, file), "--protocol", found.Version.Name);

@@ -111,13 +111,13 @@ internal sealed class RulesVerb : Verb
             return;
         }
 
-        var (files, figure) = (new AnswerFolder(folder, streams), new RouteFigure(answer));
+        var (files, figure) = (new AnswerFolder(folder, streams), RouteFigure.Of(answer));
         var text = TextOf(answer, folder, _widthOfDetails);
         files.Write(_details, Encoding.UTF8.GetBytes(string.Join('\n', [.. text.Way(), .. text.Rest(), ""]).Replace('\u00a0', ' ')));
         files.Write(_design, RulesFiles.DesignConfig(answer));
         files.Write(_leftOut, RulesFiles.LeftOutConfig(answer));
         files.Write(_table, OutputFile.BytesOf(RouteColumn.Table(answer).WriteCsv));
         files.Write(_svg, SvgWriter.ToBytes(figure));
-        files.Write(_png, PngPictures.Draw(Path.Combine(folder, _png), () => FigurePicture.Of(figure)));
+        files.Write(_png, PngPictures.Draw(Path.Combine(folder, _png), () => Slide.ToPng(figure)));
     }
 }

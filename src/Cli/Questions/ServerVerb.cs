@@ -87,7 +87,7 @@ internal sealed class ServerVerb : Verb
         if (folder is not null)
         {
             var files = new AnswerFolder(folder, streams);
-            files.Write(_volumes, SvgWriter.ToBytes(new VolumesFigure(study)));
+            files.Write(_volumes, SvgWriter.ToBytes(VolumesFigure.Of(study)));
             files.Write(_slide, PngPictures.Draw(Path.Combine(folder, _slide), () => ServerSlide.Draw(study)));
         }
     }

@@ -108,14 +108,14 @@ internal sealed class WhyVerb : Verb
             {
                 // The example's own variant has the values that were drawn for it.
                 var version = scenario.Versions.FirstOrDefault(asked.Equals, asked);
-                var figure = TimelineFigure.Of(source, source.Record(version), source.Row(version));
+                var figure = TimelinePicture.FigureOf(source, source.Record(version), source.Row(version));
                 files.Add(TimelineName(scenario.Name, version), SvgWriter.ToBytes(figure));
             }
         }
 
         if (spot.Effects.Count > 0)
         {
-            files.Add(_effects, SvgWriter.ToBytes(new EffectFigure(spot.Question.Text, spot.Effects)));
+            files.Add(_effects, SvgWriter.ToBytes(EffectFigure.Of(spot.Question.Text, spot.Effects)));
         }
 
         var answer = new AnswerFolder(folder, streams);

@@ -45,8 +45,8 @@ internal static class PngPictures
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static void WriteFigures(ReportFiles files, Streams streams, CancellationToken stop)
     {
-        (string PngName, string? Problem) Write(IFigure figure) =>
-            ($"{figure.Name}.png", ProblemOf(() => files.Folder.Write($"{figure.Name}.png", FigurePicture.Of(figure))));
+        (string PngName, string? Problem) Write(Figure figure) =>
+            ($"{figure.Name}.png", ProblemOf(() => files.Folder.Write($"{figure.Name}.png", Slide.ToPng(figure))));
         var problems = InParallel.Within(threads: 8, () => InParallel.Map(files.Figures, Write, stop))
             .Where(picture => picture.Problem is not null).ToList();
         streams.Say(problems.Count == 0

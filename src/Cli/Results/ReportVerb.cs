@@ -104,7 +104,7 @@ internal sealed class ReportVerb : Verb
     {
         var (sweep, counted) = StoredSweep.Count(layout, streams, CancellationToken.None, map);
         var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(layout) };
-        IFigure[] figures = [.. report.Sections().SelectMany(section => section.AllFigures).Select(figure => figure.File)];
+        Figure[] figures = [.. report.Sections().SelectMany(section => section.AllFigures).Select(figure => figure.File)];
         var figure = Array.Find(figures, figure => figure.Name == name) ?? throw new UsageException(figures.Length == 0
             ? $"--figure: the report of {layout.Root} has no figures, found \"{name}\""
             : NotOneOf("--figure", figures.Select(figure => figure.Name), name));

@@ -147,7 +147,9 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         Dictionary<string, byte[]> pictures = [];
         var problem = PngPictures.ProblemOf(() =>
         {
-            var slide = comparison is GoalAnswer answer ? GoalSlide.Of(answer) : EstimateSlide.Of((ValueComparison)comparison);
+            var slide = comparison is GoalAnswer { Chart: { } chart }
+                ? Slide.Of(chart.Title, chart.Origin, chart.Picture)
+                : EstimateSlide.Of((ValueComparison)comparison);
             var png = InParallel.Within(request.Threads, () => InParallel.Begin(slide.ToPng));
             pictures = new() { [ComparisonPage.SvgName] = slide.ToSvg(), [ComparisonPage.PngName] = png.GetAwaiter().GetResult() };
         });

@@ -35,7 +35,7 @@ internal static class ChartPlot
         (left.TickLabelStyle.OffsetX, bottom.TickLabelStyle.OffsetY) = (-scale, 1.5f * scale);
         plot.Axes.Right.MinimumSize = textPx;
         plot.Axes.Top.MinimumSize = plot.Axes.Top.MaximumSize = 0.5f * textPx;
-        PlotFonts.Apply(plot.Axes.Title.Label, scale * (float)Theme.DetailSizePx, PlotStyles.Ink, isBold: true);
+        PlotFonts.Apply(plot.Axes.Title.Label, scale * (float)TextStyle.Detail.SizePx, PlotStyles.Ink, isBold: true);
         (plot.Grid.IsVisible, plot.Grid.MajorLineColor) = (false, Color.FromSKColor(SlideTheme.GridLine));
         plot.Grid.MajorLineWidth = MathF.Round(scale);
 
@@ -48,40 +48,17 @@ internal static class ChartPlot
         return plot;
     }
 
-    /// <summary>An axis without labels keeps its tick marks, and has no title.</summary>
-    internal static void SetAxes(Plot plot, ChartAxis x, ChartAxis y, bool hasYLabels = true)
+    /// <summary>An empty plot with our axes.</summary>
+    internal static Plot Of(ChartAxis x, ChartAxis y, string heading, float textPx)
     {
+        var plot = Blank(textPx);
         plot.Axes.SetLimits(0, 1, 0, 1);
-        SetAxis(plot.Axes.Bottom, x, true);
-        SetAxis(plot.Axes.Left, y, hasYLabels);
-    }
-
-    internal static void SetHeading(Plot plot, string heading) => SetText(plot.Axes.Title.Label, heading);
-
-    internal static Plot Of(Chart chart, float textPx) => Of(chart, new PlotStyles(textPx));
-
-    internal static Plot Of(Chart chart, PlotStyles styles)
-    {
-        var plot = Blank(styles.TextPx);
-        SetAxes(plot, chart.X, chart.Y);
-        SetHeading(plot, chart.Heading);
-        plot.Grid.IsVisible = chart.HasGrid;
-        plot.Legend.FontName = PlotFonts.NameFor(string.Concat(chart.Series.Select(series => DisplayText.Clean(series.Label))));
-        new ChartShapes(plot, chart, styles).AddAll();
+        plot.Axes.Bottom.TickGenerator = new PlotTicks(x);
+        plot.Axes.Left.TickGenerator = new PlotTicks(y);
+        SetText(plot.Axes.Bottom.Label, x.Title);
+        SetText(plot.Axes.Left.Label, y.Title);
+        SetText(plot.Axes.Title.Label, heading);
         return plot;
-    }
-
-    /// <summary>Draws a plot on a part of a canvas, and keeps what is already there.</summary>
-    internal static void Draw(Plot plot, SKCanvas canvas, PixelRect box)
-    {
-        (plot.RenderManager.ClearCanvasBeforeEachRender, plot.FigureBackground.Color) = (false, Colors.Transparent);
-        plot.Render(canvas, box);
-    }
-
-    private static void SetAxis(IAxis axis, ChartAxis ours, bool hasLabels)
-    {
-        axis.TickGenerator = new PlotTicks(ours, hasLabels);
-        SetText(axis.Label, hasLabels ? ours.Title : "");
     }
 
     private static void SetText(LabelStyle label, string text)

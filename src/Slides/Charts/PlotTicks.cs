@@ -7,7 +7,7 @@ using Tick = ScottPlot.Tick;
 namespace WalSweep.Slides;
 
 /// <summary>Chooses our ticks, such as 1 min or 64 MiB, whenever ScottPlot knows the length of an axis.</summary>
-internal sealed class PlotTicks(ChartAxis axis, bool hasLabels) : ITickGenerator
+internal sealed class PlotTicks(ChartAxis axis, bool hasLabels = true) : ITickGenerator
 {
     private const double _tolerance = 1e-6;
 

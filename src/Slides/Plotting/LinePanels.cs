@@ -54,7 +54,11 @@ internal sealed class LinePanels
             _panels.Note($"Lower strip: only under {_plan.Baseline!.Version.Label}.");
         }
 
-        _panels.Plots.AddRange(counts.Panels.Select(PanelOf));
+        foreach (var panel in counts.Panels)
+        {
+            AddPanel(panel);
+        }
+
         AddLegend();
     }
 
@@ -62,10 +66,15 @@ internal sealed class LinePanels
 
     internal static PlotPanels Of(PlotCounts counts, float textPx) => new LinePanels(counts, textPx)._panels;
 
-    private Plot PanelOf(int panel)
+    private void AddPanel(int panel)
     {
         Series[] lines = [.. _counts.Versions.Select(version => LineOf(version, panel))];
-        var plot = ChartPlot.Of(new Chart(_panels.X, _panels.Y, lines) { Heading = PlotText.Heading(_plan, panel) ?? "" }, _textPx);
+        var plot = _panels.AddPanel(PlotText.Heading(_plan, panel) ?? "");
+        var shapes = new PlotLine(plot, _panels.X, _panels.Y, new(_textPx));
+        Array.ForEach(lines, shapes.AddBand);
+        Array.ForEach(lines, line => shapes.AddLine(line, _plan.Across.Axis.HasListedValues));
+        plot.Grid.IsVisible = true;
+        plot.Legend.FontName = PlotFonts.NameFor(string.Concat(lines.Select(line => line.Label)));
         plot.Axes.SetLimitsY(_hasLowerStrip ? -_stripTo : -_margin, 1 + (_hasUpperStrip ? _stripTo : _margin));
         plot.HideLegend();
         Scatter[] drawn = [.. plot.GetPlottables<Scatter>()];
@@ -94,7 +103,6 @@ internal sealed class LinePanels
         var marks = _counts.Versions.Where(version => RetentionLine.AppliesTo(_plan.Versions[version]))
             .Select(version => RetentionLine.Of(_plan, version, panel)).DefaultIfEmpty([]).ToList();
         _panels.MarkRetention(plot, _plan, marks.TrueForAll(marks[0].SequenceEqual) ? marks[0] : [], "Vertical line");
-        return plot;
     }
 
     private void AddLegend()
@@ -227,8 +235,7 @@ internal sealed class LinePanels
                 points.Add(new(x, double.NaN));
             }
 
-            // A tooltip makes ChartShapes draw a dot.
-            points.Add(PointOf(cell, x) with { Tooltip = _plan.Across.Axis.HasListedValues ? _plan.Across.TextOf(bin) : null });
+            points.Add(PointOf(cell, x));
         }
 
         return new(PlotText.NameOf(_plan, version), VersionTheme.IndexOf(_plan.Versions[version], _plan.Versions), points);

@@ -23,7 +23,7 @@ internal sealed class Painter(Action<RenderPack, IAxes> draw) : IPlottable
 
     /// <summary>ScottPlot fills a shape with the dashes of the line before it, and Skia's SVG canvas then prints a complaint.</summary>
     internal static void ClearDashesAfter(Plot plot, IPlottable line) =>
-        plot.PlottableList.Insert(plot.PlottableList.IndexOf(line) + 1, new Painter((pack, _) => pack.Paint.SKPathEffect = null!));
+        plot.PlottableList.Insert(plot.PlottableList.LastIndexOf(line) + 1, new Painter((pack, _) => pack.Paint.SKPathEffect = null!));
 
     internal static void Fill(SKCanvas canvas, SKRect box, Color colour)
     {

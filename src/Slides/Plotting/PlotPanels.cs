@@ -43,11 +43,12 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
     }
 
     /// <summary>Adds an empty panel for one version.</summary>
-    internal Plot AddPanel(PlotPlan plan, int version, int panel)
+    internal Plot AddPanel(PlotPlan plan, int version, int panel) =>
+        AddPanel(PlotText.NameOf(plan, version) + (PlotText.Heading(plan, panel) is { } heading ? $", {heading}" : ""));
+
+    internal Plot AddPanel(string heading)
     {
-        var plot = ChartPlot.Blank(textPx);
-        ChartPlot.SetAxes(plot, X, Y);
-        ChartPlot.SetHeading(plot, PlotText.NameOf(plan, version) + (PlotText.Heading(plan, panel) is { } heading ? $", {heading}" : ""));
+        var plot = ChartPlot.Of(X, Y, heading, textPx);
         Plots.Add(plot);
         return plot;
     }

@@ -77,7 +77,7 @@ public sealed class OverviewMapsTests
         _findings.With(all => [all.MapOfCluster]);
         var figures = new[] { RegionSection.Of(_findings), ClusterSection.Of(_findings) }
             .SelectMany(section => section!.AllFigures).Select(figure => figure.Wide)
-            .Where(figure => figure.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
+            .Where(figure => figure.Picture.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
         string[] expected = ["regions", "cluster-map"];
         Assert.Empty(expected.Except(figures.Select(figure => figure.Name)));
         Assert.All(figures, figure => Assert.Matches(@">\d+\u00a0MiB/s<", Drawn.Alone(figure)));

@@ -150,7 +150,7 @@ public sealed class RegionSlideTests
             (cell.CaughtUp, cell.Rebuilt, cell.NotRecovered));
     }
 
-    private static string TextOf(IFigure figure) => string.Join(
+    private static string TextOf(Figure figure) => string.Join(
         ' ', XDocument.Parse(Drawn.Alone(figure)).Descendants().Where(one => one.Name.LocalName == "text").Select(one => one.Value));
 
     private static OutcomeMap MapOf(ReportSection section) => (OutcomeMap)section.Slide!.Picture;

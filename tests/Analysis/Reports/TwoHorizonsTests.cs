@@ -68,7 +68,7 @@ public sealed class TwoHorizonsTests : IDisposable
             var figures = section.Figures;
             var rows = section.Tables.Where(table => table.IsOfPageOnly).SelectMany(table => table.Rows);
             texts.AddRange([.. section.Paragraphs, .. section.Remarks]);
-            texts.AddRange(figures.Select(figure => $"{figure.Wide.Title} {figure.Wide.Description}"));
+            texts.AddRange(figures.Select(figure => $"{figure.Wide.Title} {figure.Wide.Picture.Description}"));
             texts.AddRange(rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
         }
 

@@ -6,12 +6,8 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>The examples of V2's design as short timelines, with a bar for each version.</summary>
-internal sealed class ExampleFigure : Figure
+internal static class ExampleFigure
 {
-    private const string _name = "boundary-examples";
-    private const int _mostTitleLines = 6;
-    private const double _rowPx = 50;
-
     /// <summary>The time axis is at most this many times as long as the bars that it must show whole.</summary>
     private const double _roomFactor = 2;
 
@@ -23,24 +19,13 @@ internal sealed class ExampleFigure : Figure
     ];
 
     /// <summary>Each example has V1.5, and <paramref name="own"/>, which is V2 or its variant.</summary>
-    internal ExampleFigure(List<ProposalExample> examples, ProtocolVersion own, SpaceSpecs specs, FigureShape shape)
-        : base(_name, TitleOf(examples, own), Caption(examples, specs), shape, _mostTitleLines)
+    internal static Figure Of(List<ProposalExample> examples, ProtocolVersion own, SpaceSpecs specs)
     {
         var rows = examples.Max(example => example.Courses.Count);
-        var place = new PanelRows(examples.Count, IsNarrow ? 1 : examples.Count, TopPx, WidthPx)
-        {
-            LeftPx = 2 * MarginPx,
-            AbovePx = 22,
-            PlotHeightPx = rows * _rowPx,
-            BelowPx = 32,
-        };
-        var panels = examples.Select((example, index) => ChartOf(example, rows).PanelIn(place[index]));
-        Show(panels, place.BottomPx, [[.. _phases.Select(phase => LegendItem.OfArea(phase.Label, phase.Style))]], Origin(examples));
+        var legend = new Legend(_phases.Select(phase => LegendItem.OfArea(phase.Label, phase.Style)));
+        var picture = new PictureRow(examples.ConvertAll(example => BarsOf(example, rows)), legend);
+        return new("boundary-examples", TitleOf(examples, own), picture) { Subtitle = Caption(examples, specs), Note = Origin(examples) };
     }
-
-    public override string Description => $"{Title}. {Subtitle}";
-
-    public override string StyleRules(bool isDark) => Series.StyleRules(isDark);
 
     private static string Origin(List<ProposalExample> examples)
     {
@@ -100,7 +85,7 @@ internal sealed class ExampleFigure : Figure
         return $"{course.Version.Label} {(hasTime ? "recovers in " : "")}{ResultOf(course)}";
     }
 
-    private static Chart ChartOf(ProposalExample example, int rows)
+    private static BarPicture BarsOf(ProposalExample example, int rows)
     {
         // V1's copy or an endless replay would leave no room for the others, so it runs off the chart.
         var longestS = example.Courses.Max(course => course.EndS);
@@ -108,24 +93,23 @@ internal sealed class ExampleFigure : Figure
         var neededS = whole.Select(course => course.EndS).DefaultIfEmpty(longestS).Max();
         var endS = Math.Max(1, Math.Min(_roomFactor * neededS, longestS));
         var time = new ChartAxis(new("time", "time", AxisUnit.Seconds, AxisScale.Linear, 0, endS, 1)) { Title = "", LabelSpacing = 1.5 };
-        return new(time, ChartAxis.OfRows(rows), [])
+        var heading = example.Kind switch
         {
-            Heading = example.Kind switch
-            {
-                ExampleKind.Brief => "A brief disconnect",
-                ExampleKind.NewAddress => "A new address, unnoticed",
-                _ => "Tail chase: a slow replay",
-            },
-            HasGrid = false,
-            Bars =
-            [
-                .. example.Courses.SelectMany((course, row) =>
-                    from segment in course.Segments
-                    where segment.FromS < endS
-                    select new Bar(row, segment.FromS, segment.ToS, _phases[(int)segment.Phase].Style)
-                    { Thickness = 0.24, IsToScale = true }),
-            ],
-            Labels = [.. example.Courses.Select((course, row) => LabelOf(course, rows - row, endS))],
+            ExampleKind.Brief => "A brief disconnect",
+            ExampleKind.NewAddress => "A new address, unnoticed",
+            _ => "Tail chase: a slow replay",
+        };
+        var bars = example.Courses.SelectMany((course, row) =>
+            from segment in course.Segments
+            where segment.FromS < endS
+            select new Bar(row, segment.FromS, segment.ToS, _phases[(int)segment.Phase].Style));
+        var labels = example.Courses.ConvertAll(course => LabelOf(course, endS));
+        return new(new(time, ChartAxis.OfRows(rows)) { Heading = heading }, RowPx: 50, [.. bars])
+        {
+            Thickness = 0.24,
+            ShortestPx = 0,
+            Labels = labels,
+            Description = $"{heading}: {string.Join(", ", labels)}",
         };
     }
 
@@ -139,10 +123,10 @@ internal sealed class ExampleFigure : Figure
         _ => "does not finish",
     };
 
-    private static ChartLabel LabelOf(Course course, int top, double shownS)
+    private static string LabelOf(Course course, double shownS)
     {
         var condition = course.IsNoticed ? ", if noticed" : "";
         var arrow = course.EndS > shownS || course.Outcome.Ended == Ending.Stalled ? " →" : "";
-        return new(0, top - 0.42, $"{course.Version.Label}{condition}: {ResultOf(course)}{arrow}", Anchor.Start);
+        return $"{course.Version.Label}{condition}: {ResultOf(course)}{arrow}";
     }
 }

@@ -61,7 +61,7 @@ internal sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Reco
         All.NotRecovered >= SurvivalCurve.FewestBeyond && Points is [.., var last] ? [.. Points, last with { At = endS }] : Points;
 
     /// <summary>A series for each curve, over axes with round ends; null if there is nothing to draw.</summary>
-    internal static Chart? ChartOf(IReadOnlyList<RecoveryCurve> curves)
+    internal static CurvePicture? ChartOf(IReadOnlyList<RecoveryCurve> curves)
     {
         RecoveryCurve[] drawn = [.. curves.Where(curve => curve.Points.Count > 0)];
         if (drawn.Length == 0)
@@ -81,6 +81,7 @@ internal sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Reco
             curve.Protocol.Label, VersionTheme.IndexOf(curve.Protocol, curves.Select(one => one.Protocol)),
             [.. curve.PointsUpTo(to).Select(point => new ChartPoint(point.At, point.Share, point.Band))])
         { Version = curve.Protocol };
-        return new(new(time), new(share) { LabelOf = tick => NumberText.ExactPercent(tick.Value) }, [.. curves.Select(SeriesOf)]);
+        var panel = new Panel(new(time), ChartAxis.InPercent(share)) { HasGrid = true };
+        return new(panel, [.. curves.Select(SeriesOf)]) { NamesCurves = true };
     }
 }

@@ -18,13 +18,11 @@ internal static class PageWriter
     /// Two sections, or two figures, or two tables, have the same name; or a figure's is not made of lower-case letters, digits and
     /// hyphens.
     /// </exception>
-    /// <exception cref="InvalidOperationException">
-    /// A table has rows of different length, or the two layouts of a figure have different grids.
-    /// </exception>
+    /// <exception cref="InvalidOperationException">A table has rows of different length.</exception>
     public static string Write(ReportPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        List<IFigure> shapes = [.. page.Sections.SelectMany(section => section.AllFigures).SelectMany(figure => figure.Shapes)];
+        List<Figure> shapes = [.. page.Sections.SelectMany(section => section.AllFigures).SelectMany(figure => figure.Shapes)];
         RequireDistinct("sections", page.Sections.Select(section => section.Id));
         RequireDistinct("figures", shapes.Select(figure => figure.Name));
         RequireDistinct("tables", page.Sections.SelectMany(section => section.Tables).Select(table => table.Name));
@@ -51,18 +49,14 @@ internal static class PageWriter
     /// config text that got past the escaping could do no harm.
     /// </summary>
     /// <remarks>The policy forbids style attributes. The script sets styles through the object model instead.</remarks>
-    private static XElement Head(string title, List<IFigure> figures)
+    private static XElement Head(string title, List<Figure> figures)
     {
-        // Figures share rules; include each once.
-        string OwnRules(bool isDark) =>
-            string.Concat(figures.SelectMany(figure => figure.StyleRules(isDark).Split('\n', StringSplitOptions.RemoveEmptyEntries))
-                .Distinct().Select(rule => rule + '\n'));
         static string Source(string content) => $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(content)))}'";
 
         // The light style also serves for print. The reader's system or the page's switch selects the dark one.
         var hatching = string.Concat(figures.Select(SvgWriter.PageRule));
-        var light = $"{Read("page.css")}{Theme.PageRules(isDark: false)}{OwnRules(isDark: false)}{hatching}";
-        var dark = $"{Read("page-dark.css")}{Theme.PageRules(isDark: true)}{OwnRules(isDark: true)}";
+        var light = $"{Read("page.css")}{Theme.Rules(isDark: false)}{hatching}";
+        var dark = $"{Read("page-dark.css")}{Theme.Rules(isDark: true)}";
         var policy = $"default-src 'none'; style-src {Source(light)} {Source(dark)}; script-src {Source(_script)}; base-uri 'none'; "
             + "form-action 'none'";
         return Html.Of(

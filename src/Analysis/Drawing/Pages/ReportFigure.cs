@@ -3,20 +3,16 @@ using WalSweep.Analysis.Charts;
 
 namespace WalSweep.Analysis.Pages;
 
-/// <summary>A figure of a page.</summary>
-/// <param name="Wide">The layout for desktops.</param>
-/// <param name="Narrow">The layout for phones, with the same grids in the same order; null to use the wide one.</param>
-internal sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
+/// <summary>A figure of a page, which has it in two layouts. <c>File</c> is the figure as a file.</summary>
+internal sealed record ReportFigure(Figure File)
 {
-    /// <summary>The figure as a file.</summary>
-    internal IFigure File { get; init; } = Wide;
+    /// <summary>The layout for desktops.</summary>
+    internal Figure Wide { get; init; } = File;
 
     /// <summary>What the page shows where the reader points at a map of one cluster.</summary>
     internal JsonObject? Pointer { get; init; }
 
     internal string FileName => Wide.Name + SvgWriter.Extension;
 
-    internal IEnumerable<IFigure> Shapes => Narrow is null ? [Wide] : [Wide, Narrow];
-
-    internal static ReportFigure Of(Func<FigureShape, IFigure> inShape) => new(inShape(FigureShape.Wide), inShape(FigureShape.Narrow));
+    internal Figure[] Shapes => [Wide, Wide.Narrow()];
 }

@@ -56,9 +56,7 @@ internal sealed record ReportSection(string Id, string Heading)
     {
         Display = SectionDisplay.InDeck,
         Slide = slide,
-        Picture = slide.Picture is WordTable
-            ? null
-            : ReportFigure.Of(shape => PictureFigure.OnPage(slide, shape)) with { File = PictureFigure.AsFile(slide) },
+        Picture = slide.Picture is WordTable ? null : new(slide.Figure) { Wide = slide.Figure with { HasWords = false } },
     };
 }
 

@@ -8,12 +8,11 @@ internal static class SectionWriter
 {
     internal static XElement Write(ReportSection section)
     {
-        var drawn = Draw([.. section.AllFigures]);
         var heading = Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading"));
         XElement?[] shown =
         [
             .. section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
-            .. section.Figures.Select(figure => FigureOf(figure, drawn)),
+            .. section.Figures.Select(FigureOf),
             .. section.Tables.Where(table => !table.IsFileOnly).Select(TableWriter.Write),
             .. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks"))),
         ];
@@ -24,7 +23,7 @@ internal static class SectionWriter
         object?[] content = section.Display switch
         {
             SectionDisplay.InDeck =>
-                [heading, SlideOf(section, drawn), Fold("Caveats, numbers and commands", [.. shown, guide, commands, .. files])],
+                [heading, SlideOf(section), Fold("Caveats, numbers and commands", [.. shown, guide, commands, .. files])],
             SectionDisplay.AsAnswer => [heading, shown, FoldedGuide(), Fold("Commands", [commands]), files],
             _ => [Html.Of("details", ("class", "section"), Html.Of("summary", heading), shown, FoldedGuide(), commands, files)],
         };
@@ -32,9 +31,9 @@ internal static class SectionWriter
         return Html.Of("section", [("id", section.Id), ("class", style), ("aria-labelledby", $"{section.Id}-heading"), .. content]);
     }
 
-    private static XElement?[] SlideOf(ReportSection section, Dictionary<IFigure, Drawing> drawn) =>
+    private static XElement?[] SlideOf(ReportSection section) =>
     [
-        section.Picture is { } picture ? FigureOf(picture, drawn) : TableOf((WordTable)section.Slide!.Picture),
+        section.Picture is { } picture ? FigureOf(picture) : TableOf((WordTable)section.Slide!.Picture),
         Html.Of("p", section.Slide!.Line, ("class", "line")),
         section.Hint.Length == 0 ? null : Html.Of("p", section.Hint, ("class", "hint")),
     ];
@@ -61,38 +60,13 @@ internal static class SectionWriter
     private static XElement CaptionOf(ReportFigure figure) =>
         Html.Of("figcaption", ("class", "files"), Html.Of("a", figure.FileName, ("class", "files"), ("href", figure.FileName)));
 
-    private static Dictionary<IFigure, Drawing> Draw(IReadOnlyList<ReportFigure> figures)
+    /// <summary>Both layouts have the same hover texts, so the page has those once.</summary>
+    private static XElement FigureOf(ReportFigure figure)
     {
-        IFigure[] shapes = [.. figures.SelectMany(figure => figure.Shapes)];
-        var drawings = InParallel.Map(shapes, Draw);
-        Dictionary<IFigure, Drawing> drawn = [];
-        for (var index = 0; index < shapes.Length; index++)
-        {
-            drawn.Add(shapes[index], drawings[index]);
-        }
-
-        return drawn;
-    }
-
-    private static Drawing Draw(IFigure figure)
-    {
-        using var buffer = new MemoryStream();
-        var grids = SvgWriter.WriteForPage(figure, buffer);
-        return new Drawing(Encoding.UTF8.GetString(buffer.GetBuffer(), 0, (int)buffer.Length), grids);
-    }
-
-    private static XElement FigureOf(ReportFigure figure, Dictionary<IFigure, Drawing> drawn)
-    {
-        var grids = drawn[figure.Wide].Grids;
-        if (figure.Narrow is not null && drawn[figure.Narrow].Grids.Count != grids.Count)
-        {
-            throw new InvalidOperationException($"Figure {figure.Wide.Name}: expected {grids.Count} grids in its layout for phones.");
-        }
-
-        XElement Layout(string style, IFigure shape) => Html.Of("div", ("class", style), Html.Svg(drawn[shape].Svg));
-        XElement[] layouts = figure.Narrow is null
-            ? [Layout("only", figure.Wide)]
-            : [Layout("wide", figure.Wide), Layout("narrow", figure.Narrow)];
+        var drawn = InParallel.Map(figure.Shapes, SvgWriter.ForPage);
+        var grids = drawn[0].Grids;
+        XElement[] layouts =
+            [Html.Of("div", ("class", "wide"), Html.Svg(drawn[0].Svg)), Html.Of("div", ("class", "narrow"), Html.Svg(drawn[1].Svg))];
         if (figure.Pointer is { } pointer)
         {
             layouts = [Html.Of("div", ("class", "pointed"), layouts, Html.Data("points", json => pointer.WriteTo(json)))];
@@ -101,7 +75,4 @@ internal static class SectionWriter
         var cells = grids.Count == 0 ? null : Html.Data("cells", json => new CellNotesWriter().Write(grids, json));
         return Html.Of("figure", layouts, cells, CaptionOf(figure));
     }
-
-    /// <summary>A figure's SVG and hover texts.</summary>
-    private sealed record Drawing(string Svg, IReadOnlyList<CellGrid> Grids);
 }

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Charts;
+
 namespace WalSweep.Analysis.Timeline;
 
 /// <summary>The position that a curve shows. Curves that end together are labelled in this order, from the top.</summary>

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Charts;
+
 namespace WalSweep.Analysis.Timeline;
 
 /// <summary>

@@ -4,8 +4,8 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Timeline;
 
-/// <summary>Makes a panel of curves over a trial's time axis, labelled at their ends.</summary>
-internal static class TimelinePlot
+/// <summary>A panel of curves over a trial's time axis, labelled at their ends.</summary>
+internal sealed class TimelinePlot(IReadOnlyList<TimelineCurve> curves, TimeScale scale, Func<TimelinePoint, double> valueOf)
 {
     /// <summary>How much the tail may stretch the other curves' range. Beyond that, the heading describes it instead.</summary>
     private const double _mostStretch = 2.5;
@@ -15,31 +15,31 @@ internal static class TimelinePlot
     private const double _labelGapPx = 8;
 
     /// <summary>
-    /// The panel. <paramref name="hasTime"/> labels the time axis. <paramref name="isDistance"/> drops the labels' minus signs, because
-    /// distances are drawn downwards.
+    /// The last panel labels the time axis. It shows distances, which have no minus sign even if they are drawn downwards. Returns where
+    /// the panel ends.
     /// </summary>
-    internal static Panel Of(IReadOnlyList<TimelineCurve> curves, TimeScale scale, BoxPx box, string caption,
-        Func<TimelinePoint, double> valueOf, bool hasTime, bool isDistance)
+    internal double Draw(ICanvas canvas, BoxPx box, string caption, bool isLast)
     {
-        var (min, max, isTailOutside) = Range(curves, valueOf);
-        var area = new PlotArea(box, new Axis("px", "", AxisUnit.None, AxisScale.Linear, 0, box.Width, 1),
-            new Axis("entries", "", AxisUnit.None, AxisScale.Linear, min, max, 1));
-        var panel = new Panel(area);
-        return panel with
+        var (min, max, isTailOutside) = Range();
+        var time = new ChartAxis(new("px", "", AxisUnit.None, AxisScale.Linear, 0, box.Width, 1))
         {
-            Heading = caption + (isTailOutside ? $" (tail not shown: {TailWords(curves)})" : ""),
-            XTicks = scale.Ticks(Theme.NoteSizePx),
-            XTitle = scale.Broken.Any() ? "time (shaded stretches without events are shortened)" : "time",
-            HasXLabels = hasTime,
-            YTicks = [.. panel.YTicks.Select(tick => isDistance ? tick with { Label = tick.Label.TrimStart('-') } : tick)],
-            YTitle = "",
-            Layers =
-                [(canvas, _) => DrawCurves(canvas, curves, scale, area, valueOf), (canvas, _) => DrawBreaks(canvas, scale, box, hasTime)],
+            Title = scale.Broken.Any() ? "time (shaded stretches without events are shortened)" : "time",
+            LabelOf = null,
+            PlacedTicks = scale.Ticks(TextStyle.Tick.SizePx),
         };
+        var entries = new ChartAxis(new("entries", "", AxisUnit.None, AxisScale.Linear, min, max, 1))
+        {
+            LabelOf = tick => isLast ? tick.Label.TrimStart('-') : tick.Label,
+        };
+        var heading = caption + (isTailOutside ? $" (tail not shown: {TailWords()})" : "");
+        return new Panel(isLast ? time : time.Bare(), entries) { Heading = heading }.Draw(canvas, box, () =>
+        {
+            DrawCurves(canvas, new(box, time.Axis, entries.Axis));
+            DrawBreaks(canvas, box, isLast);
+        });
     }
 
-    private static void DrawCurves(
-        ICanvas canvas, IReadOnlyList<TimelineCurve> curves, TimeScale scale, PlotArea area, Func<TimelinePoint, double> valueOf)
+    private void DrawCurves(ICanvas canvas, PlotArea area)
     {
         List<(double Y, TimelineCurve Curve)> ends = [];
         List<BoxPx> taken = [];
@@ -75,7 +75,7 @@ internal static class TimelinePlot
     /// </summary>
     private static void DrawNameInside(ICanvas canvas, PointPx at, TimelineCurve curve, BoxPx plot, List<BoxPx> taken)
     {
-        var widthPx = DisplayText.WidthPx(curve.Label, Theme.LabelSizePx * DisplayText.BoldFactor);
+        var widthPx = TextStyle.Label.WidthPx(curve.Label);
         var left = at.X - widthPx - _labelGapPx < plot.X ? at.X + _labelGapPx : at.X - widthPx - _labelGapPx;
         var baseline = at.Y - _labelStepPx - 6 > plot.Y ? at.Y - 6 : at.Y + _labelStepPx + 3;
         var place = new BoxPx(left, baseline - _labelStepPx, widthPx, _labelStepPx);
@@ -101,7 +101,7 @@ internal static class TimelinePlot
     }
 
     /// <summary>Marks the shortened stretches on the time axis.</summary>
-    private static void DrawBreaks(ICanvas canvas, TimeScale scale, BoxPx box, bool hasTime)
+    private void DrawBreaks(ICanvas canvas, BoxPx box, bool hasTime)
     {
         foreach (var stretch in hasTime ? scale.Broken : [])
         {
@@ -113,8 +113,7 @@ internal static class TimelinePlot
     }
 
     /// <summary>The range of the curves, including the tail unless that would squash the others.</summary>
-    private static (double Min, double Max, bool IsTailOutside) Range(
-        IReadOnlyList<TimelineCurve> curves, Func<TimelinePoint, double> valueOf)
+    private (double Min, double Max, bool IsTailOutside) Range()
     {
         (double Min, double Max) Ends(bool ofTail)
         {
@@ -135,7 +134,7 @@ internal static class TimelinePlot
             : (max - room, max, isOutside && (tailMin < min || tailMax > max));
     }
 
-    private static string TailWords(IReadOnlyList<TimelineCurve> curves)
+    private string TailWords()
     {
         double[] behind = [.. curves.Single(curve => curve.Kind == TimelineCurveKind.Tail).Drawn.Select(point => point.BehindEntries)];
         var (from, to) = (NumberText.Count((long)Math.Round(behind.Min())), NumberText.Count((long)Math.Round(behind.Max())));

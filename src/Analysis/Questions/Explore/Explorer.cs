@@ -196,6 +196,7 @@ internal sealed class Explorer(
 
         // All versions get the same time axis, so that their pictures can be compared.
         var all = replay.Protocols.ToDictionary(one => one, one => TimelineContent.Of(replay, replay.Record(one), replay.Row(one)));
-        return SvgWriter.ToBytes(new TimelineFigure(all[version], [.. all.Values.SelectMany(one => one.TimesS).Order()]));
+        List<double> timesS = [.. all.Values.SelectMany(one => one.TimesS).Order()];
+        return SvgWriter.ToBytes(TimelinePicture.FigureOf(all[version] with { TimesS = timesS }));
     }
 }

@@ -101,7 +101,7 @@ internal static class PageMaps
         {
             ["name"] = axis.Label,
             ["ticks"] = List(
-                axis.Label.Length == 0 ? [] : Ticks.Choose(axis, lengthPx, Theme.NoteSizePx, isVertical),
+                axis.Label.Length == 0 ? [] : Ticks.Choose(axis, lengthPx, TextStyle.Tick.SizePx, isVertical),
                 tick => new JsonArray(tick.AtPx, tick.LabelAtPx, tick.Label)),
         };
         return new()

@@ -9,23 +9,11 @@ namespace WalSweep.Analysis.Goals;
 /// <summary>A chart for each goal: its measure against the key, with a curve for each row, the goal's line and the crossings.</summary>
 internal sealed class GoalChart
 {
-    /// <summary>A version keeps its colour in all its rows. Older versions are wider, so that they show beneath an equal curve.</summary>
-    public const string StyleRules = """
-        .ws .own{stroke-dasharray:none}
-        .ws .changed{stroke-dasharray:4 4}
-        .ws .width1{stroke-width:3.4px}
-        .ws .width2{stroke-width:4.6px}
-        .ws .limit{stroke-dasharray:none;stroke-width:1.2px}
-        """;
-
     /// <summary>How many times an axis reaches beyond the values that it must show.</summary>
     private const double _keyMargin = 10, _timeMargin = 10, _shareMargin = 4;
 
     /// <summary>The part of its axis that a share gets beyond each end, so that the frame hides no curve.</summary>
     private const double _sharePadding = 0.03;
-
-    /// <summary>Above this part of the height, the goal's label goes below its line.</summary>
-    private const double _highestLabel = 0.92;
 
     private const int _goalStyle = 6;
 
@@ -73,22 +61,28 @@ internal sealed class GoalChart
         + $"{NumberText.Count(_answer.Scenarios)}."
         + (_answer.Question.Goals.TrueForAll(goal => goal.Measure.IsShare) ? "" : " A curve along the top is off the scale.");
 
-    public List<Chart> Charts { get; }
+    public List<CurvePicture> Charts { get; }
 
-    public List<(string Label, string Style)> Legend => [.. Charts[0].Series.Skip(1).Select(series => (series.Label, series.LineStyle))];
+    public IPicture Picture => new PictureRow(Charts, new(Charts[0].Curves.Select(curve => curve.InLegend(curve.Label))));
 
-    private Chart ChartOf(Goal goal)
+    private CurvePicture ChartOf(Goal goal)
     {
         var axis = AxisOf(goal);
-        var goalY = Math.Clamp(goal.Limit, axis.Min, axis.Max);
-        var line = new Series("goal", _goalStyle, [new(_key.Min, goalY), new(_key.Max, goalY)]) { Emphasis = "limit" };
-        var up = goal.Measure.IsShare ? ChartAxis.InPercent(axis) : new(axis);
-        var crossings = _rows.SelectMany(row => row.Search.Edges).Select(edge => edge.Number).Where(IsOnAxis);
-        return new(new(_key), up, [line, .. _rows.Select(row => CurveOf(row, goal, axis))])
+        var line = new Guide(Math.Clamp(goal.Limit, axis.Min, axis.Max), $"{VersionTheme.StyleOf(_goalStyle)} solid thin")
         {
-            Labels = [new(_key.Max, goalY, $"goal: {goal.LimitText}", Anchor.End) { IsBelow = axis.DrawnAt(goalY) > _highestLabel }],
-            VerticalLines = [.. crossings.Select(value => (value, "edge"))],
+            Label = $"goal: {goal.LimitText}",
+            LabelStyle = TextStyle.Label.In(VersionTheme.FillOf(_goalStyle)),
+            IsLabelledAtEnd = true,
         };
+        var curves = _rows.ConvertAll(row => CurveOf(row, goal, axis));
+        IEnumerable<CurveDot> CrossingsOf(GoalRow row, Series curve) =>
+            from point in curve.Points
+            where row.Search.Edges.Any(edge => edge.Number == point.X)
+            select new CurveDot(point.X, point.Y, Label: "") { Style = VersionTheme.FillOf(curve.Style) };
+        List<CurveDot> crossings = [.. _rows.Zip(curves, CrossingsOf).SelectMany(dots => dots)];
+        var panel = new Panel(new(_key), goal.Measure.IsShare ? ChartAxis.InPercent(axis) : new(axis)) { HasGrid = true };
+        var uprights = crossings.Select(dot => new Guide(dot.X, "edge", IsUpright: true));
+        return new(panel, curves) { Dots = crossings, Guides = [.. uprights, line] };
     }
 
     private bool IsOnAxis(double value) => value >= _key.Min && value <= _key.Max;
@@ -121,14 +115,17 @@ internal sealed class GoalChart
         {
             var measured = trials.RowOf(value, nearEdges.Contains(value) ? trials.Full : GoalTrials.Scan)[goal.Measure];
             var y = double.IsNaN(measured) ? axis.Max : Math.Clamp(measured, axis.Min, axis.Max);
-            return new(value.Number, y, Tooltip: search.Edges.Contains(value) ? value.Text : null);
+            return new(value.Number, y);
         }
 
         var drawn = search.Values.FindAll(value => IsOnAxis(value.Number));
         var values = drawn.Intersect([.. search.Grid, .. nearEdges, .. drawn.Take(1), .. drawn.TakeLast(1)]);
         var style = VersionTheme.IndexOf(row.Version, _answer.Sweep.Protocols);
+
+        // A version keeps its colour in all its rows. Older versions are wider, so that they show beneath an equal curve.
         var newer = _answer.Sweep.Protocols.SkipWhile(version => version != row.Version).Skip(1).Except([ProtocolVersion.V2Recommended]);
-        var emphasis = $"width{Math.Min(2, newer.Count())} {(row.Kind == GoalRowKind.Version ? "own" : "changed")}";
-        return new($"{row.Name}: {row.Answer}", style, [.. values.Select(PointOf)]) { Emphasis = emphasis };
+        var dashes = row.Kind == GoalRowKind.Version ? "solid" : "dashed";
+        var line = $"{VersionTheme.StyleOf(style)} width{Math.Min(2, newer.Count())} {dashes}";
+        return new($"{row.Name}: {row.Answer}", style, [.. values.Select(PointOf)]) { LineStyle = line };
     }
 }

@@ -1,12 +1,11 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Timeline;
 
 namespace WalSweep.Analysis.Server;
 
 /// <summary>One scenario with a bar for each volume, under the slowest schedule and under the best.</summary>
-internal sealed class VolumesFigure : Figure
+internal static class VolumesFigure
 {
     private static readonly (Activity Activity, string Name, string Style)[] _activities =
     [
@@ -15,10 +14,7 @@ internal sealed class VolumesFigure : Figure
         (Activity.Copying, "being copied", VersionTheme.FillOf(0)),
     ];
 
-    public VolumesFigure(ServerStudy study)
-        : base("server-volumes", $"How the volumes come back under {ServerText.NameOf(study, study.MainGroup[0])}",
-            $"{ServerText.Origin(study)}.{ServerAssumptions.LostDisk(study.Config)} This is the median scenario of the best choice.",
-            FigureShape.Wide)
+    internal static Figure Of(ServerStudy study)
     {
         var best = ServerStudy.BestOf(study.MainGroup);
         var number = Array.FindIndex(best.Outcomes, outcome => outcome.WholeS == best.MedianS);
@@ -28,26 +24,17 @@ internal sealed class VolumesFigure : Figure
         var lastS = shown.SelectMany(one => one.Trial.Volumes).SelectMany(volume => volume.Steps!).Select(step => step.AtS - backS)
             .Append(1).Max();
         var time = new Axis("time", "time since the server came back", AxisUnit.Seconds, AxisScale.Linear, 0, 1.03 * lastS, 1);
-        var rows = new PanelRows(shown.Count, shown.Count, TopPx, WidthPx)
+        var volumes = ChartAxis.OfRows(study.VolumeCount) with { Title = "volumes, in the order of their turns" };
+        var rowPx = Math.Clamp(5.0 * study.VolumeCount, 160, 640) / study.VolumeCount;
+        var charts = shown.ConvertAll(one => new BarPicture(
+            new(new(time), volumes) { Heading = Heading(one.Result, number) }, rowPx, [.. BarsOf(one.Trial.Volumes, backS)]));
+        var picture = new PictureRow(charts, new(_activities.Select(one => LegendItem.OfArea(one.Name, one.Style))));
+        return new("server-volumes", $"How the volumes come back under {ServerText.NameOf(study, study.MainGroup[0])}", picture)
         {
-            AbovePx = 24,
-            PlotHeightPx = Math.Clamp(5 * study.VolumeCount, 160, 640),
+            Subtitle =
+                $"{ServerText.Origin(study)}.{ServerAssumptions.LostDisk(study.Config)} This is the median scenario of the best choice.",
         };
-        var volumes = new Axis("volume", "volumes, in the order of their turns", AxisUnit.None, AxisScale.Linear, 0, study.VolumeCount, 1);
-        var charts = shown.Select(one => new Chart(new(time), new(volumes) { LabelOf = null }, [])
-        {
-            Heading = Heading(one.Result, number),
-            HasGrid = false,
-            Bars = [.. BarsOf(one.Trial.Volumes, backS)],
-        });
-        var panels = charts.Select((chart, index) => chart.PanelIn(rows[index]) with { YTitlePx = 16, HasYLabels = index == 0 });
-        Description = string.Join("; ", shown.Select(one => Heading(one.Result, number)));
-        Show(panels, rows.BottomPx, [[.. _activities.Select(one => LegendItem.OfArea(one.Name, one.Style))]]);
     }
-
-    public override string Description { get; }
-
-    public override string StyleRules(bool isDark) => TimelineTheme.Rules(isDark) + VersionTheme.Rules(isDark);
 
     private static string Heading(ServerResult result, int number) => double.IsFinite(result.Outcomes[number].WholeS)
         ? $"{result.Name}: whole after {NumberText.Duration(result.Outcomes[number].WholeS)}"

@@ -109,11 +109,14 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
     {
         var longestS = study.Retentions.Append(_own).Max(point => point.SlowestS.Value);
         var time = new ChartAxis(new Axis("time", "mean recovery", AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
-        var best = new CurveDot(Best.At, Best.SlowestS.Value, $"best fixed retention: {TimeOf(Best)}");
+        var best = new CurveDot(Best.At, Best.SlowestS.Value, $"best fixed retention: {TimeOf(Best)}") { LabelStyle = DeckStyles.BlueText };
         var across = RetentionSection.AxisOver(study.Retentions[0].At, study.Retentions[^1].At);
-        var picture = new CurvePicture(across, time, study.Retentions.ConvertAll(point => (point.At, point.SlowestS.Value)), [best])
+        var level = new Guide(_own.SlowestS.Value, DeckStyles.GoodCurve, $"rebuild only if faster: {TimeOf(_own)}");
+        var curve = study.Retentions.Select(point => new ChartPoint(point.At, point.SlowestS.Value));
+        var picture = CurvePicture.InDeck(across, time, curve) with
         {
-            Level = (_own.SlowestS.Value, $"rebuild only if faster: {TimeOf(_own)}"),
+            Dots = [best],
+            Guides = [level with { LabelStyle = DeckStyles.GoodText }],
         };
         var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
         var effect = cost > 0 ? $"slows recovery by {NumberText.Percent(cost)}" : "costs nothing";

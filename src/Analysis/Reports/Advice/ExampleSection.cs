@@ -15,7 +15,7 @@ internal static class ExampleSection
             return null;
         }
 
-        var figure = ReportFigure.Of(shape => new ExampleFigure(examples, study.Version, study.Config.Specs, shape));
+        var figure = new ReportFigure(ExampleFigure.Of(examples, study.Version, study.Config.Specs));
         return new(Id, "What happens in a single outage?") { Figures = [figure] };
     }
 }

@@ -74,8 +74,8 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
         return columns.Of(Summary.Rows, _ => study.Version);
     }
 
-    internal ReportFigure Figure() => ReportFigure.Of(shape =>
-        new EstimateFigure(Table(), FigureFrame.OnPage(Name, shape), Summary.Title, _guide, string.Join(' ', Notes)));
+    internal ReportFigure Figure() =>
+        new(new Figure(Name, Summary.Title, EstimateChart.Of(Table())) { Subtitle = _guide, Note = string.Join(' ', Notes) });
 
     internal ReportTable File()
     {

@@ -54,9 +54,9 @@ internal static class RetentionSection
 
         var share = new Axis("share", "catches up", AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
         var up = new ChartAxis(share) { LabelOf = null, OwnTicks = Array.ConvertAll([0, 0.5, 1], at => (at, NumberText.ExactPercent(at))) };
-        var picture = new CurvePicture(
-            AxisOver(points[0].At, points[^1].At), up, points.ConvertAll(point => (point.At, CaughtUp(point))),
-            [.. marked.DistinctBy(point => point.At).Select(DotOf)]);
+        var line = points.Select(point => new ChartPoint(point.At, CaughtUp(point)));
+        var dots = marked.DistinctBy(point => point.At).Select(DotOf);
+        var picture = CurvePicture.InDeck(AxisOver(points[0].At, points[^1].At), up, line) with { Dots = [.. dots] };
         var slide = new DeckSlide(Id, TitleOf(study, chosen, best, isCutOff), picture, LineOf(study, chosen, best));
         var values = string.Join(',', marked.Select(point => point.At).Distinct().Order().Select(at => Units.Format(at, UnitKind.Size)));
         ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", study.Scenarios);

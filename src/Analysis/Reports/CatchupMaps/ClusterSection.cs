@@ -45,7 +45,7 @@ internal static class ClusterSection
         {
             Remarks = [.. shortfalls],
             Guide = _guide,
-            Figures = [ReportFigure.Of(shape => new MapRowFigure(row, shape)) with { Pointer = pointer }],
+            Figures = [new(MapRowFigure.Of(row)) { Pointer = pointer }],
             Commands =
             [
                 findings.Commands.Of(

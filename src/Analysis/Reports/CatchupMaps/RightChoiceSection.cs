@@ -37,7 +37,6 @@ internal static class RightChoiceSection
             return section with { Paragraphs = [$"{text.Cluster} {text.Title}.", .. section.Paragraphs] };
         }
 
-        var figure = ReportFigure.Of(shape => RightChoiceFigure.OnPage(map, shape));
-        return section with { Figures = [figure], Guide = _guide };
+        return section with { Figures = [new(RightChoiceFigure.Of(map))], Guide = _guide };
     }
 }

@@ -24,7 +24,7 @@ internal static class StepSection
         var file = new ReportConfig($"{Id}.json", sweep.Sibling("-steps", "What does each step change?", count, versions));
         return new(Id, $"Why does {plan.To.Label} differ from {plan.From.Label}?")
         {
-            Figures = [ReportFigure.Of(shape => new StepFigure(chart, FigureFrame.OnPage(StepFigure.FileName, shape)))],
+            Figures = [new(StepFigure.Of(chart))],
             Guide = [.. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}.")],
             Tables = [Table(chart.Table, rows)],
             Configs = [file],

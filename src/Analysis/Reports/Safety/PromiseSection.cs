@@ -37,7 +37,7 @@ internal static class PromiseSection
         return new(Id, Question)
         {
             Paragraphs = [CheckText.Verdict(check.Versions)],
-            Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
+            Figures = safety.Loss is { } loss ? [new(LossPicture.FigureOf(loss))] : [],
             Tables = [Table(check)],
             Remarks = [.. AboutKnownLosses(findings), .. AboutRecovery(check), Scope(check), .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
             Guide = [AboutSteps, _aboutHolds, .. sequences],

@@ -36,8 +36,7 @@ internal static class RecoverySection
                 .Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol)),
         ];
         var origin = $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}";
-        var content = new RecoveryFigureContent("recovery", Title(findings, drawn), origin, drawn);
-        return section with { Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))] };
+        return section with { Figures = [new(RecoveryFigure.Of(Title(findings, drawn), origin, drawn))] };
     }
 
     /// <summary>The lowest median, and the highest if it differs.</summary>

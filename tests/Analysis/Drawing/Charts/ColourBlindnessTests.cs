@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using WalSweep.Analysis.ClusterMaps;
 
 namespace WalSweep.Tests.Analysis.Charts;
@@ -28,28 +27,15 @@ public sealed class ColourBlindnessTests
 
     private static readonly int[] _channels = [1, 3, 5];
 
-    /// <summary>The distances that the comments of Theme state.</summary>
-    [Theory]
-    [InlineData(false, 23.11, 7.09)]
-    [InlineData(true, 12.94, 12.94)]
-    public void Shades_stay_the_documented_distance_apart_for_colour_blind_readers(bool isDark, double ofOutcomes, double ofKinds)
-    {
-        var outcomes = OutcomeKinds.All.SelectMany(
-            outcomeKind => Shades(outcomeKind, shade => Theme.OutcomeStyle(outcomeKind, shade), Theme.PageRules(isDark))).ToList();
-        Assert.Equal(16, outcomes.Count);
-        Assert.Equal(ofOutcomes, Least(outcomes, AreOtherOutcomes), 2);
-        Assert.Equal(ofKinds, Least(outcomes, (one, other) => one != other), 2);
-    }
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void The_cluster_map_has_the_same_outcome_colours_and_keeps_them_apart(bool isDark)
     {
         var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, ClusterLooks.OfPoints[kind].Fill(isDark))).ToList();
-        Assert.All(OutcomeKinds.All, outcomeKind =>
-            Assert.Equal(
-                Theme.ColourOf(outcomeKind, Theme.ShadeCount - 1, isDark), ClusterLooks.OfPoints[2 * (int)outcomeKind].Fill(isDark)));
+        Assert.Equal(
+            [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.NotRecovered(isDark)],
+            OutcomeKinds.All.Select(outcomeKind => ClusterLooks.OfPoints[2 * (int)outcomeKind].Fill(isDark)));
         Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.OutcomeOf(one), PointKind.OutcomeOf(other))), 25, 100);
         Assert.InRange(Least(kinds, (one, other) => one != other), 14, 100);
     }
@@ -93,11 +79,6 @@ public sealed class ColourBlindnessTests
     private static bool AreOtherOutcomes(OutcomeKind one, OutcomeKind other) => one != other && !(IsRebuilt(one) && IsRebuilt(other));
 
     private static bool IsRebuilt(OutcomeKind outcomeKind) => outcomeKind is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident;
-
-    /// <summary>The shades of one kind, read from the style sheet.</summary>
-    private static IEnumerable<(TKind Kind, string Colour)> Shades<TKind>(TKind kind, Func<int, string> style, string css) =>
-        Enumerable.Range(0, Theme.ShadeCount)
-            .Select(shade => (kind, Regex.Match(css, $@"\.{style(shade)}\{{fill:(#[0-9a-f]{{6}})\}}").Groups[1].Value));
 
     /// <summary>The smallest distance between shades of two compared kinds, over all types of vision.</summary>
     private static double Least<TKind>(List<(TKind Kind, string Colour)> shades, Func<TKind, TKind, bool> areCompared)

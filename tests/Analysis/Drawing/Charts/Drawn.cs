@@ -1,5 +1,6 @@
 using System.Xml;
 using System.Xml.Linq;
+using WalSweep.Tests.Slides;
 
 namespace WalSweep.Tests.Analysis.Charts;
 
@@ -7,12 +8,18 @@ namespace WalSweep.Tests.Analysis.Charts;
 internal static class Drawn
 {
     /// <summary>As a standalone file.</summary>
-    internal static string Alone(IFigure figure)
+    internal static string Alone(Figure figure) => Encoding.UTF8.GetString(SvgWriter.ToBytes(figure));
+
+    /// <summary>Describes each label that leaves the figure, is cut short, or overlaps another.</summary>
+    internal static IEnumerable<string> Faults(Figure figure)
     {
-        using var output = new MemoryStream();
-        SvgWriter.Write(figure, output);
-        return Encoding.UTF8.GetString(output.ToArray());
+        var svg = Parse(Alone(figure));
+        return DrawnLabel.Faults(DrawnLabel.Of(svg), (double)svg.Attribute("width")!, (double)svg.Attribute("height")!);
     }
+
+    /// <summary>The labels of each map in a figure of maps.</summary>
+    internal static IEnumerable<List<MapLabel>> MapLabelsOf(Figure figure) => ((MapPicture)figure.Picture)
+        .Place(new(Figure.MarginPx, 0, figure.WidthPx - (2 * Figure.MarginPx)), numbered: []).Select(map => map.Traced.Labels);
 
     internal static XElement Parse(string svg)
     {
@@ -21,10 +28,5 @@ internal static class Drawn
     }
 
     /// <summary>As a part of a page.</summary>
-    internal static string ForPage(IFigure figure)
-    {
-        using var output = new MemoryStream();
-        SvgWriter.WriteForPage(figure, output);
-        return Encoding.UTF8.GetString(output.ToArray());
-    }
+    internal static string ForPage(Figure figure) => SvgWriter.ForPage(figure).Svg;
 }

@@ -8,22 +8,22 @@ public sealed class RecoveryFigureTests
     private const string _svg = "{http://www.w3.org/2000/svg}";
 
     [Theory]
-    [InlineData(FigureShape.Wide, "recovery.svg")]
-    [InlineData(FigureShape.Narrow, "recovery-narrow.svg")]
-    internal void A_small_figure_matches_its_golden_file(FigureShape shape, string fileName) =>
-        Golden.Check($"tests/Analysis/Drawing/Charts/golden/{fileName}", Draw(Content(), shape));
+    [InlineData(false, "recovery.svg")]
+    [InlineData(true, "recovery-narrow.svg")]
+    public void A_small_figure_matches_its_golden_file(bool isNarrow, string fileName) =>
+        Golden.Check($"tests/Analysis/Drawing/Charts/golden/{fileName}", Drawn.Alone(isNarrow ? Content().Narrow() : Content()));
 
     [Theory]
     [InlineData("tr-TR")]
     [InlineData("ar-SA")]
     public void Bytes_do_not_depend_on_the_culture(string culture) =>
-        Assert.Equal(Draw(Content()), SweepSummaryTests.In(culture, () => Draw(Content())));
+        Assert.Equal(Drawn.Alone(Content()), SweepSummaryTests.In(culture, () => Drawn.Alone(Content())));
 
     /// <summary>A report draws it once for its file, and again for the page.</summary>
     [Fact]
     public void Labels_stay_in_place_when_a_figure_is_drawn_again()
     {
-        var figure = new RecoveryFigure(Content(), FigureShape.Wide);
+        var figure = Content();
         string first = Drawn.Alone(figure);
         Assert.Contains("class=\"curvelabel", first, StringComparison.Ordinal);
         Assert.Equal(first, Drawn.Alone(figure));
@@ -32,7 +32,7 @@ public sealed class RecoveryFigureTests
     [Fact]
     public void Each_version_has_a_group_with_its_curve_band_and_legend_entry()
     {
-        var groups = Drawn.Parse(DrawForPage(Content())).Descendants(_svg + "g")
+        var groups = Drawn.Parse(Drawn.ForPage(Content())).Descendants(_svg + "g")
             .Where(group => group.Attribute("data-versions") is not null)
             .GroupBy(group => (string)group.Attribute("data-versions")!, group => group.Elements()).ToList();
         Assert.Equal(["v1", "v1_5", "v2"], groups.Select(group => group.Key));
@@ -52,9 +52,9 @@ public sealed class RecoveryFigureTests
     public void The_curve_lines_up_with_the_ticks_of_both_axes()
     {
         // 1,000 recoveries, half of 1 s and half of 100 s. The curve is flat at 50 % in between, and nearly vertical at both ends.
-        var content = new RecoveryFigureContent("recovery", "", "",
+        var content = RecoveryFigure.Of("", "",
             [new RecoveryCurve(ProtocolVersion.V2, Histogram([.. Enumerable.Repeat(1.0, 500), .. Enumerable.Repeat(100.0, 500)]))]);
-        XElement svg = Drawn.Parse(Draw(content));
+        XElement svg = Drawn.Parse(Drawn.Alone(content));
         XElement curve = svg.Descendants(_svg + "path").First(path => (string?)path.Attribute("class") == "v2");
         double[][] points =
         [
@@ -63,8 +63,8 @@ public sealed class RecoveryFigureTests
         ];
         double TickAt(string label, string coordinate) =>
             (double)svg.Descendants(_svg + "text").Single(text => text.Value == label).Attribute(coordinate)!;
-        Assert.Equal(TickAt("100\u00a0%", "y") - 4, points[0][1], 0.02);
-        Assert.Equal(TickAt("50\u00a0%", "y") - 4, points[^1][1], 0.02);
+        Assert.Equal(TickAt("100\u00a0%", "y") - 3.85, points[0][1], 0.02);
+        Assert.Equal(TickAt("50\u00a0%", "y") - 3.85, points[^1][1], 0.02);
         double oneS = TickAt("1\u00a0s", "x");
         double tenS = TickAt("10\u00a0s", "x");
 
@@ -76,19 +76,19 @@ public sealed class RecoveryFigureTests
     [Fact]
     public void A_version_without_a_curve_gets_the_reason_instead()
     {
-        var content = new RecoveryFigureContent(
-            "recovery", "", "",
+        var content = RecoveryFigure.Of(
+            "", "",
             [
                 new(ProtocolVersion.V1, Histogram(Enumerable.Range(1, 100).Select(i => (double)i))),
                 new(ProtocolVersion.V15, Histogram([])), new(ProtocolVersion.V2, Histogram([5])),
                 new(ProtocolVersion.V2WithoutReservation, Histogram(Enumerable.Repeat(5.0, 50))),
             ]);
-        string description = new RecoveryFigure(content, FigureShape.Wide).Description;
+        string description = content.Picture.Description;
         Assert.Contains("V1: 100 recoveries, median 50", description, StringComparison.Ordinal);
         Assert.Contains(" V1.5: no recovery.", description, StringComparison.Ordinal);
         Assert.Contains(" V2: 1 recovery, too few for a curve.", description, StringComparison.Ordinal);
         MessageAssert.InOrder(description, "V2 no reservation: 50 recoveries", "too alike", "median 5 s", "99 % within 5 s");
-        XElement svg = Drawn.Parse(Draw(content));
+        XElement svg = Drawn.Parse(Drawn.Alone(content));
         Assert.DoesNotContain(svg.Descendants(_svg + "path"), path => (string?)path.Attribute("class") is "v1" or "v2" or "v3");
         Assert.Contains(svg.Descendants(_svg + "text"), text => text.Value == "V1.5: no recovery");
     }
@@ -99,8 +99,8 @@ public sealed class RecoveryFigureTests
     [InlineData("]]><!-- \0 \u001b[31m \u202e")]
     public void Hostile_text_is_escaped_everywhere(string text)
     {
-        RecoveryFigureContent content = Content() with { Title = text, Subtitle = text };
-        foreach (string svg in (string[])[Draw(content), DrawForPage(content)])
+        var content = new Figure("hostile", text, Content().Picture) { Subtitle = text, Note = text };
+        foreach (string svg in (string[])[Drawn.Alone(content), Drawn.ForPage(content)])
         {
             XElement root = Drawn.Parse(svg);
             Assert.DoesNotContain(root.DescendantsAndSelf(), element =>
@@ -121,10 +121,10 @@ public sealed class RecoveryFigureTests
         Assert.Equal(8, rules.Select(rule => rule[rule.IndexOf("stroke-dasharray", StringComparison.Ordinal)..]).Distinct().Count());
     }
 
-    private static RecoveryFigureContent Content()
+    private static Figure Content()
     {
         SweepAccumulator accumulator = SyntheticSweep.Accumulate(400, 8, 6);
-        return new("recovery", "How long recovery takes", "synthetic",
+        return RecoveryFigure.Of("How long recovery takes", "synthetic",
             [.. SyntheticSweep.Protocols.Select((version, index) => new RecoveryCurve(version, accumulator.TotalsOf(index).RecoveryS))]);
     }
 
@@ -138,9 +138,4 @@ public sealed class RecoveryFigureTests
 
         return histogram;
     }
-
-    private static string Draw(RecoveryFigureContent content, FigureShape shape = FigureShape.Wide) =>
-        Drawn.Alone(new RecoveryFigure(content, shape));
-
-    private static string DrawForPage(RecoveryFigureContent content) => Drawn.ForPage(new RecoveryFigure(content, FigureShape.Wide));
 }

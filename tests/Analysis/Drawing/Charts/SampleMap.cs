@@ -7,16 +7,15 @@ namespace WalSweep.Tests.Analysis.Charts;
 internal static class SampleMap
 {
     /// <summary>The map of the first version of a synthetic sweep.</summary>
-    internal static IFigure Of(SweepAccumulator counts, FigureShape shape) =>
-        PictureFigure.OnPage(SlideOf(counts, "regions", "Title"), shape);
+    internal static ReportFigure Of(SweepAccumulator counts) => ReportSection.Of("map", SlideOf(counts, "regions", "Title")).Picture!;
 
     /// <summary>A map with the text as its title, its line and the name of both axes.</summary>
-    internal static IFigure WithText(string text, string name = "hostile")
+    internal static Figure WithText(string text, string name = "hostile")
     {
         var axis = new Axis("x", text, AxisUnit.None, AxisScale.Linear, 0, 1, 2);
         var counts = SyntheticSweep.Accumulator(axis, axis, 1);
         counts.Add(new RegionRow(0.1, 0.1, Ending.Completed, RecoveryPath.Catchup, true, false, 1));
-        return PictureFigure.AsFile(SlideOf(counts, name, text));
+        return SlideOf(counts, name, text).Figure;
     }
 
     private static DeckSlide SlideOf(SweepAccumulator counts, string name, string text)

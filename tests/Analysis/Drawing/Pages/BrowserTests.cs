@@ -194,7 +194,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task Without_script_maps_and_tables_are_visible_and_controls_are_hidden()
     {
         await using var opened = await browser.OpenAsync(report.Path, withScript: false);
-        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .cells"));
+        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .deck-blue"));
         Assert.True(await opened.Page.IsVisibleAsync("table >> nth=0"));
         Assert.False(await opened.Page.IsVisibleAsync(".controls"));
         Assert.False(await opened.Page.IsVisibleAsync("#tip"));

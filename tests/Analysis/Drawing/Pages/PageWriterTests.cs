@@ -226,15 +226,6 @@ public sealed class PageWriterTests
         Assert.Equal([["0"], ["0"]], grids);
     }
 
-    [Fact]
-    public void Layouts_with_different_grids_are_refused()
-    {
-        var withGrid = SampleMap.Of(SyntheticSweep.Accumulate(10, 8, 6), FigureShape.Wide);
-        var other = PictureFigure.OnPage(new("other", "Title", new HarmBars("harm", [new("V1", 1, "all")]), ""), FigureShape.Narrow);
-        var section = new ReportSection("maps", "Maps") { Figures = [new ReportFigure(withGrid, other)] };
-        Assert.Throws<InvalidOperationException>(() => PageWriter.Write(SamplePages.Page() with { Sections = [section] }));
-    }
-
     private static XElement Section(XElement page, string id) => page.Named("section").Single(one => (string?)one.Attribute("id") == id);
 
     private static XElement Table(string caption) => _page.Named("table")

@@ -27,7 +27,7 @@ internal static partial class SamplePages
         {
             Paragraphs = ["What the maps show."],
             Guide = ["How to read them."],
-            Figures = [ReportFigure.Of(shape => SampleMap.Of(counts, shape))],
+            Figures = [SampleMap.Of(counts)],
         };
     }
 

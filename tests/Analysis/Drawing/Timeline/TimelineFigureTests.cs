@@ -196,12 +196,7 @@ public sealed class TimelineFigureTests
                 .Where(name => name.Length > 0 && !plain.Contains(name)).Distinct(),
         ];
         Assert.All(classes, name => Assert.Contains($".{name}", sheets[0], StringComparison.Ordinal));
-        foreach (var state in Enum.GetValues<ReplicaState>())
-        {
-            Assert.All(sheets, sheet => Assert.Contains($".ws .{TimelineTheme.StyleOf(state)}{{fill:#", sheet, StringComparison.Ordinal));
-        }
-
-        foreach (var sheet in sheets)
+        foreach (var sheet in new[] { Theme.Rules(isDark: false), Theme.Rules(isDark: true) })
         {
             Assert.Equal(10, Enum.GetValues<ReplicaState>()
                 .Select(state => sheet.Split($".ws .{TimelineTheme.StyleOf(state)}{{fill:")[1][..7]).Distinct().Count());

@@ -14,12 +14,8 @@ internal static class Timelines
 
     public static TimelineContent Content(string script, ProtocolVersion version) => Content(Replays.Script(script), version);
 
-    public static string Draw(ReplaySource source, ProtocolVersion version)
-    {
-        using var output = new MemoryStream();
-        SvgWriter.Write(TimelineFigure.Of(source, source.Record(version), source.Row(version)), output);
-        return Encoding.UTF8.GetString(output.ToArray());
-    }
+    public static string Draw(ReplaySource source, ProtocolVersion version) =>
+        Drawn.Alone(TimelinePicture.FigureOf(Content(source, version)));
 
     public static string Draw(string script, ProtocolVersion version) => Draw(Replays.Script(script), version);
 

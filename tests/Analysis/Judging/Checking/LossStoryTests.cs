@@ -33,9 +33,9 @@ public sealed class LossStoryTests
         Assert.StartsWith("Node 0 restarts in its old epoch", story.Loser.Reason(), StringComparison.Ordinal);
         Assert.EndsWith("Node 1 is promoted with every acknowledged write.", story.Rival!.Reason(), StringComparison.Ordinal);
 
-        foreach (var shape in Enum.GetValues<FigureShape>())
+        foreach (var figure in new ReportFigure(LossPicture.FigureOf(story)).Shapes)
         {
-            var svg = Drawn.Parse(System.Text.Encoding.UTF8.GetString(SvgWriter.ToBytes(new LossFigure(story, shape))));
+            var svg = Drawn.Parse(Drawn.Alone(figure));
             List<string> texts = [.. svg.Descendants().Where(one => one.Name.LocalName == "text").Select(text => text.Value)];
             Assert.Single(texts, text => text.Contains("only copy", StringComparison.Ordinal));
             Assert.Single(texts, "× lost");

@@ -117,8 +117,8 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
             var config = Configs.Parse(new PlausibleConfigs(seed).Next(count: 1).ToJsonString());
             var map = MapOf(config, seed % MapFault.All.Count);
             var panels = map.Trace(config.Protocols, ClusterMap.FinestCells, default);
-            var figure = new MapRowFigure(ClusterRow.Of(map, panels, "map"), FigureShape.Wide);
-            foreach (var labels in figure.Layout.Pictures.Select(picture => picture.Value.Labels))
+            var figure = MapRowFigure.Of(ClusterRow.Of(map, panels, "map"));
+            foreach (var labels in Charts.Drawn.MapLabelsOf(figure))
             {
                 Assert.NotEmpty(labels);
                 var gapsPx = from one in labels

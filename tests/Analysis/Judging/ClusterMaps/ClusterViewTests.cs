@@ -60,11 +60,11 @@ public sealed class ClusterViewTests
             }
 
             var row = ClusterRow.Of(map, panels, "map").WithoutFlatMaps().Merged();
-            foreach (var figure in Enum.GetValues<FigureShape>().Select(shape => new MapRowFigure(row, shape)))
+            foreach (var figure in new ReportFigure(MapRowFigure.Of(row)).Shapes)
             {
                 var legend = DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure)))
                     .Where(label => label.Style == "detail").Select(label => label.Text).ToList();
-                foreach (var (panel, labels) in row.Panels.Zip(figure.Layout.Pictures.Select(picture => picture.Value.Labels)))
+                foreach (var (panel, labels) in row.Panels.Zip(Drawn.MapLabelsOf(figure)))
                 {
                     var written = string.Join(' ', labels.Select(label =>
                         legend.Find(line => line.StartsWith($"{label.Text} ", StringComparison.Ordinal) && line[0] == '(') ?? label.Text));

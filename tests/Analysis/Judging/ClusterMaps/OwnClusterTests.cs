@@ -102,7 +102,7 @@ public sealed class OwnClusterTests
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "24GiB" """, "40min"));
         var map = ClusterRow.Of(ClusterView.Simulate(config, new(), default))!;
-        MessageAssert.Names(new MapRowFigure(map, FigureShape.Wide).Description, "caps the retention at 16\u00a0GiB");
+        MessageAssert.Names(MapRowFigure.Of(map).Picture.Description, "caps the retention at 16\u00a0GiB");
     }
 
     [Theory]

@@ -124,7 +124,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         int KindAfter(double outageS, ChoicePanel panel) => panel.Outlines.KindAt(plane.Across.Axis.FractionOf(outageS), 0.9);
         Assert.All(panels, panel => Assert.Equal(ChoiceKind.Rebuilds, KindAfter(1.05 * fullS, panel)));
         Assert.All(panels[..2], panel => Assert.Equal(ChoiceKind.RebuildsTooSoon, KindAfter(0.95 * fullS, panel)));
-        MessageAssert.Names(Drawn.Alone(RightChoiceFigure.OnPage(map, FigureShape.Wide)), "WAL device full →");
+        MessageAssert.Names(Drawn.Alone(RightChoiceFigure.Of(map)), "WAL device full →");
         Assert.All(panels, panel => Assert.Equal(1, Enumerable.Range(0, ChoiceKind.CutOff).Sum(panel.Outlines.ShareOf), tolerance: 1e-6));
     }
 
@@ -153,7 +153,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {
         var map = MapOf(Shipped(name, change), advisedGiB);
-        var figures = Enum.GetValues<FigureShape>().Select(shape => RightChoiceFigure.OnPage(map, shape)).ToList();
+        var figures = new ReportFigure(RightChoiceFigure.Of(map)).Shapes;
         if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } folder)
         {
             var path = Path.Combine(folder, $"{name}-{advisedGiB}-{change.Replace('/', '-')}");
@@ -162,8 +162,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
 
         var text = new RightChoiceText(map);
         MessageAssert.Fits(finding, $"{text.Title} {text.Verdict}");
-        Assert.All(figures, figure =>
-            Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure))), figure.WidthPx, figure.HeightPx)));
+        Assert.Empty(figures.SelectMany(Drawn.Faults));
     }
 
     /// <summary>Replay and copy are equally fast, so a copy of the volume takes about as long as a replay of the retention.</summary>
@@ -196,7 +195,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         foreach (var text in texts.Where(text => Configs.ErrorsOf(text).Length == 0))
         {
             var map = RightChoice.Of(Configs.Parse(text), ProtocolVersion.V2, [], new(), default);
-            var shown = map is { Rows.Count: > 0 } ? Drawn.Alone(RightChoiceFigure.OnPage(map, FigureShape.Wide)) : map?.Shortfall;
+            var shown = map is { Rows.Count: > 0 } ? Drawn.Alone(RightChoiceFigure.Of(map)) : map?.Shortfall;
             Assert.True(map is null || shown?.Contains("NaN", StringComparison.Ordinal) == false, text);
             output.WriteLine($"{map?.Panels.Count()} panels. {map?.Shortfall}");
             drawn += map is { Rows.Count: > 0 } ? 1 : 0;

@@ -26,9 +26,10 @@ public sealed class GoalAnswerTests
             TextOf(answer), "| V2 at least 57 MiB/s 1.99 h", "| on a shared link at least 87 MiB/s 1.99 h", "| V2 recommended any");
         var chart = answer.Chart!;
         Assert.EndsWith("V2 needs rebuild_rate at least 57 MiB/s.", Plain(chart.Title), StringComparison.Ordinal);
-        var curves = Assert.Single(chart.Charts).Series;
-        Assert.All(curves[0].Points, point => Assert.Equal(7200, point.Y));
-        var crossing = curves.Single(curve => Plain(curve.Label) == "V2: at least 57 MiB/s").Points.Single(one => one.Tooltip is not null);
+        var picture = Assert.Single(chart.Charts);
+        Assert.Equal(7200, picture.Guides.Single(guide => !guide.IsUpright).At);
+        var curve = picture.Curves.Single(curve => Plain(curve.Label) == "V2: at least 57 MiB/s");
+        var crossing = picture.Dots.Single(dot => curve.Points.Contains(new(dot.X, dot.Y)));
         Assert.Equal(57 << 20, crossing.X);
         Assert.InRange(crossing.Y, 7100, 7200);
     }
@@ -123,7 +124,7 @@ public sealed class GoalAnswerTests
         {
             var answer = Ask($"{key} v2", "no_rebuild>45%", "peak_wal<10GiB");
             Assert.Matches(@"^(any|no value|(at least|at most|only) \S.*|\d.* to .*)$", answer.Rows[0].Answer);
-            MessageAssert.Names(Encoding.UTF8.GetString(GoalSlide.Of(answer).ToSvg()), key, "goal: 45");
+            MessageAssert.Names(Encoding.UTF8.GetString(Slide.Of("", "", answer.Chart!.Picture).ToSvg()), key, "goal: 45");
         });
     }
 

@@ -8,7 +8,7 @@ internal sealed class BarRows(IReadOnlyList<string> labels, BoxPx box)
     private const double _mostLabelShare = 0.33, _thickness = 0.62, _mostRowPx = 60;
     private const int _mostLabelLines = 2;
 
-    private readonly double _labelPx = Math.Min(_mostLabelShare * box.Width, labels.Max(label => DeckText.WidthPx(label)));
+    private readonly double _labelPx = Math.Min(_mostLabelShare * box.Width, labels.Max(label => DeckStyles.Plain.WidthPx(label)));
 
     internal double LeftPx => box.X + _labelPx + GapPx;
 
@@ -24,14 +24,14 @@ internal sealed class BarRows(IReadOnlyList<string> labels, BoxPx box)
     {
         foreach (var (row, label) in labels.Index())
         {
-            DeckText.Draw(canvas, new(LeftPx - GapPx, MiddleOf(row)), LinesOf(label), DeckStyles.Plain, Anchor.End);
+            LinesOf(label).Draw(canvas, new(LeftPx - GapPx, MiddleOf(row)), Anchor.End);
         }
     }
 
     /// <summary>A label that is too long loses its middle, because its end often tells it from the others.</summary>
-    private List<string> LinesOf(string label)
+    private TextBlock LinesOf(string label)
     {
-        var lines = DeckText.Wrap(label, _labelPx, mostLines: int.MaxValue);
-        return lines.Count <= _mostLabelLines ? lines : [lines[0], $"…{lines[^1]}"];
+        var text = DeckStyles.Plain.Wrap(label, _labelPx, mostLines: int.MaxValue);
+        return text.Lines.Count <= _mostLabelLines ? text : text with { Lines = [text.Lines[0], $"…{text.Lines[^1]}"] };
     }
 }

@@ -1,32 +1,41 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>The few styles of the deck's pictures: blue catches up, sand rebuilds, red is a harm, and green is its absence.</summary>
+/// <summary>
+/// The few styles of the deck's pictures: blue catches up, sand rebuilds, red is a harm, and green is its absence. Their text has a size
+/// that a projector still shows at the back of a room.
+/// </summary>
 internal static class DeckStyles
 {
-    internal const string Plain = "deck", Strong = "deck deck-strong", Muted = "deck deck-muted", Large = "deck-large";
-    internal const string CatchesUp = "deck-blue", Rebuilds = "deck-sand", Harm = "deck-red";
-    internal const string BlueText = $"{Strong} deck-blue-text", SandText = $"{Strong} deck-sand-text";
-    internal const string HarmText = $"{Strong} deck-red-text", GoodText = $"{Strong} deck-green";
+    internal const double LinePx = 18;
+
+    internal const string CatchesUp = "deck-blue", Rebuilds = "deck-sand", Harm = "deck-red", Good = Theme.Better, Blue = "deck-blue-text";
     internal const string OnDark = "deck-on-dark", OnLight = "deck-on-light";
-    internal const string Curve = "deck-curve", GoodCurve = "deck-good-curve", Dot = "deck-dot", GoodDot = "deck-green";
+    internal const string Curve = "deck-curve", GoodCurve = "deck-good-curve", Dot = "deck-dot";
     internal const string Edge = "deck-edge", Mark = "deck-mark", MarkGround = "deck-mark-ground";
 
-    internal const double LargeSizePx = 18;
+    internal static TextStyle Plain { get; } = new("deck", 15, LinePx);
 
-    internal static string Rules(bool isDark) => FormattableString.Invariant($$"""
-        .ws .deck{font-size:{{DeckText.SizePx}}px}
-        .ws .deck-strong{font-weight:600}
-        .ws .{{Large}}{font-size:{{LargeSizePx}}px;font-weight:600}
-        .ws .deck-muted{fill:{{Palette.Muted(isDark)}}}
+    internal static TextStyle Strong { get; } = Plain with { Name = "deck-strong", IsBold = true };
+
+    internal static TextStyle Large { get; } = new("deck-large", 18, LinePx, IsBold: true);
+
+    internal static TextStyle Muted => Plain.In(Theme.Muted);
+
+    internal static TextStyle BlueText => Strong.In(Blue);
+
+    internal static TextStyle SandText => Strong.In("deck-sand-text");
+
+    internal static TextStyle HarmText => Strong.In("deck-red-text");
+
+    internal static TextStyle GoodText => Strong.In(Good);
+
+    internal static string Rules(bool isDark) => $$"""
         .ws .{{CatchesUp}}{fill:{{OutcomeColours.CaughtUp}}}
         .ws .{{Rebuilds}}{fill:{{OutcomeColours.Rebuilt}}}
         .ws .{{Harm}}{fill:{{OutcomeColours.Harm}}}
-        .ws .deck-blue-text{fill:{{Palette.BlueLine(isDark)}}}
+        .ws .{{Blue}}{fill:{{Palette.BlueLine(isDark)}}}
         .ws .deck-sand-text{fill:{{Palette.OrangeLine(isDark)}}}
         .ws .deck-red-text{fill:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}}}
-        .ws .deck-green{fill:{{Palette.GreenLine(isDark)}}}
         .ws .{{OnDark}}{fill:{{Palette.Black(isDark: true)}}}
         .ws .{{OnLight}}{fill:{{Palette.Black(isDark: false)}}}
         .ws .{{Dot}}{fill:{{Palette.Ink(isDark)}}}
@@ -36,31 +45,5 @@ internal static class DeckStyles
         .ws .{{MarkGround}}{fill:none;stroke:{{Palette.MapEdge}};stroke-width:3px}
         .ws .{{Mark}}{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px;stroke-dasharray:5 3}
 
-        """);
-}
-
-/// <summary>The text of the deck's pictures. It has one size, which a projector still shows at the back of a room.</summary>
-internal static class DeckText
-{
-    internal const double SizePx = 15, LinePx = 18;
-
-    /// <summary>The distance from the middle of a line to its baseline.</summary>
-    internal const double DropPx = 5.3;
-
-    internal static double WidthPx(string text, bool isBold = false) => DisplayText.WidthPx(text, SizeOf(isBold));
-
-    internal static List<string> Wrap(string text, double widthPx, int mostLines, bool isBold = false) =>
-        DisplayText.Wrap(DisplayText.Clean(text), widthPx + 1, SizeOf(isBold), mostLines);
-
-    /// <summary>Lines below each other, centred vertically on a point.</summary>
-    internal static void Draw(ICanvas canvas, PointPx middle, IReadOnlyList<string> lines, string style, Anchor anchor = Anchor.Start)
-    {
-        foreach (var (index, line) in lines.Index())
-        {
-            var offsetPx = LinePx * (index - ((lines.Count - 1) / 2.0));
-            canvas.Text(new(middle.X, middle.Y + offsetPx + DropPx), line, style, anchor);
-        }
-    }
-
-    private static double SizeOf(bool isBold) => isBold ? SizePx * DisplayText.BoldFactor : SizePx;
+        """;
 }

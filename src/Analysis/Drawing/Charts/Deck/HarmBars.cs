@@ -13,17 +13,16 @@ internal sealed record HarmBars(string Harm, List<HarmBar> Bars) : IPicture
 
     public string Description => $"{Harm}: {string.Join("; ", Bars.Select(bar => $"{bar.Label} {bar.Text}"))}.";
 
-    public double HeightPx => _headingPx + (BarRows.PageRowPx * Bars.Count);
-
-    public void Draw(ICanvas canvas, BoxPx box)
+    public double Draw(ICanvas canvas, Room room)
     {
+        var box = room.Box(_headingPx + (BarRows.PageRowPx * Bars.Count));
         var rows = new BarRows(Bars.ConvertAll(bar => bar.Label), box with { Y = box.Y + _headingPx, Height = box.Height - _headingPx });
         var roomPx = box.Right - rows.LeftPx - BarRows.GapPx;
-        double TextPx(HarmBar bar) => Math.Min(_mostTextShare * roomPx, DeckText.WidthPx(bar.Text, isBold: true));
+        double TextPx(HarmBar bar) => Math.Min(_mostTextShare * roomPx, DeckStyles.Strong.WidthPx(bar.Text));
         var pxPerShare = Bars.Where(bar => bar.Share > 0).Select(bar => (roomPx - TextPx(bar)) / bar.Share).DefaultIfEmpty().Min();
 
         rows.DrawLabels(canvas);
-        DeckText.Draw(canvas, new(rows.LeftPx, box.Y + (_headingPx / 2)), [Harm], DeckStyles.HarmText);
+        DeckStyles.HarmText.Draw(canvas, new(rows.LeftPx, box.Y + (_headingPx / 2)), Harm);
         foreach (var (row, bar) in Bars.Index())
         {
             var textPx = rows.LeftPx;
@@ -34,8 +33,10 @@ internal sealed record HarmBars(string Harm, List<HarmBar> Bars) : IPicture
                 textPx = drawn.Right + BarRows.GapPx;
             }
 
-            var lines = DeckText.Wrap(bar.Text, TextPx(bar), mostLines: 2, isBold: true);
-            DeckText.Draw(canvas, new(textPx, rows.MiddleOf(row)), lines, bar.Share > 0 ? DeckStyles.Strong : DeckStyles.GoodText);
+            var style = bar.Share > 0 ? DeckStyles.Strong : DeckStyles.GoodText;
+            style.Wrap(bar.Text, TextPx(bar), mostLines: 2).Draw(canvas, new(textPx, rows.MiddleOf(row)));
         }
+
+        return box.Bottom;
     }
 }

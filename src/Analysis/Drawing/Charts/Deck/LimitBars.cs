@@ -17,11 +17,10 @@ internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
     public string Description =>
         string.Join(' ', Pairs.Select(one => $"{one.Limit}: {one.Cost} {one.Without.Text} → {one.With.Text}."));
 
-    public double HeightPx => _pairPx * Pairs.Count;
-
-    public void Draw(ICanvas canvas, BoxPx box)
+    public double Draw(ICanvas canvas, Room room)
     {
-        var namesPx = Pairs.Max(pair => Math.Max(DeckText.WidthPx(pair.Limit, isBold: true), DeckText.WidthPx(pair.Cost)));
+        var box = room.Box(_pairPx * Pairs.Count);
+        var namesPx = Pairs.Max(pair => Math.Max(DeckStyles.Strong.WidthPx(pair.Limit), DeckStyles.Plain.WidthPx(pair.Cost)));
         var leftPx = box.X + namesPx + BarRows.GapPx;
         var roomPx = box.Right - leftPx - BarRows.GapPx;
         void DrawBar(double topPx, LimitBar own, LimitBar other, string name)
@@ -29,18 +28,20 @@ internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
             var isWorse = own.Size > other.Size;
             var share = isWorse ? 1 : own.Size / other.Size;
             var bar = new BoxPx(leftPx, topPx, Math.Max(_shortestPx, share * _barShare * roomPx), _barPx);
-            var lines = DeckText.Wrap($"{name}: {own.Text}", roomPx - bar.Width, mostLines: 2, isBold: true);
-            canvas.Rectangle(bar, isWorse ? DeckStyles.Harm : DeckStyles.GoodDot);
-            DeckText.Draw(canvas, new(bar.Right + BarRows.GapPx, bar.Middle.Y), lines, isWorse ? DeckStyles.HarmText : DeckStyles.GoodText);
+            var style = isWorse ? DeckStyles.HarmText : DeckStyles.GoodText;
+            canvas.Rectangle(bar, isWorse ? DeckStyles.Harm : DeckStyles.Good);
+            style.Wrap($"{name}: {own.Text}", roomPx - bar.Width, mostLines: 2).Draw(canvas, new(bar.Right + BarRows.GapPx, bar.Middle.Y));
         }
 
         foreach (var (row, pair) in Pairs.Index())
         {
             var middlePx = box.Y + (box.Height * (row + 0.5) / Pairs.Count);
-            DeckText.Draw(canvas, new(box.X, middlePx - (DeckText.LinePx / 2)), [pair.Limit], DeckStyles.Strong);
-            DeckText.Draw(canvas, new(box.X, middlePx + (DeckText.LinePx / 2)), [pair.Cost], DeckStyles.Plain);
+            DeckStyles.Strong.Draw(canvas, new(box.X, middlePx - (DeckStyles.LinePx / 2)), pair.Limit);
+            DeckStyles.Plain.Draw(canvas, new(box.X, middlePx + (DeckStyles.LinePx / 2)), pair.Cost);
             DrawBar(middlePx - _barPx - 2, pair.Without, pair.With, "no\u00a0limit");
             DrawBar(middlePx + 2, pair.With, pair.Without, "with\u00a0limit");
         }
+
+        return box.Bottom;
     }
 }

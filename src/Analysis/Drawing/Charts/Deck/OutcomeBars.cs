@@ -8,14 +8,13 @@ internal sealed record OutcomeBar(string Label, double CaughtUp, List<double> Ha
 /// <summary>A bar for each version, divided into the three outcomes. The harms follow as columns of numbers.</summary>
 internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> Bars) : IPicture
 {
-    private const double _headingPx = 2 * DeckText.LinePx, _insetPx = 6, _thinnestPx = 1.5;
+    private const double _headingPx = 2 * DeckStyles.LinePx, _insetPx = 6, _thinnestPx = 1.5;
 
     public string Description => string.Join("; ", Bars.Select(Describe)) + ".";
 
-    public double HeightPx => _headingPx + (BarRows.PageRowPx * Bars.Count);
-
-    public void Draw(ICanvas canvas, BoxPx box)
+    public double Draw(ICanvas canvas, Room room)
     {
+        var box = room.Box(_headingPx + (BarRows.PageRowPx * Bars.Count));
         var rows = new BarRows(Bars.ConvertAll(bar => bar.Label), box with { Y = box.Y + _headingPx, Height = box.Height - _headingPx });
         var columnsPx = HarmHeadings.Select((_, column) => ColumnPx(column)).ToList();
         var barPx = box.Right - rows.LeftPx - columnsPx.Sum();
@@ -29,13 +28,15 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
         foreach (var (column, heading) in HarmHeadings.Index())
         {
             var leftPx = rows.LeftPx + barPx + columnsPx[..column].Sum() + BarRows.GapPx;
-            DeckText.Draw(canvas, new(leftPx, box.Y + (_headingPx / 2)), heading.Split(' '), DeckStyles.HarmText);
+            new TextBlock(heading.Split(' '), DeckStyles.HarmText).Draw(canvas, leftPx, box.Y);
             foreach (var (row, share) in Bars.Select(bar => bar.Harms[column]).Index())
             {
                 var style = share > 0 ? DeckStyles.HarmText : DeckStyles.GoodText;
-                DeckText.Draw(canvas, new(leftPx, rows.MiddleOf(row)), [TextOf(share)], style);
+                style.Draw(canvas, new(leftPx, rows.MiddleOf(row)), TextOf(share));
             }
         }
+
+        return box.Bottom;
     }
 
     private static string TextOf(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
@@ -43,11 +44,11 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
     /// <summary>Above a short bar, the two names need a line each.</summary>
     private static void DrawOutcomeHeadings(ICanvas canvas, BoxPx box)
     {
-        var lowerPx = box.Bottom - (DeckText.LinePx / 2);
-        var fitsOneLine = DeckText.WidthPx("catches up rebuilds", isBold: true) < box.Width;
-        DeckText.Draw(canvas, new(box.X, lowerPx), ["catches up"], DeckStyles.BlueText);
-        var rebuildsAt = new PointPx(box.Right - _insetPx, fitsOneLine ? lowerPx : lowerPx - DeckText.LinePx);
-        DeckText.Draw(canvas, rebuildsAt, ["rebuilds"], DeckStyles.SandText, Anchor.End);
+        var lowerPx = box.Bottom - (DeckStyles.LinePx / 2);
+        var fitsOneLine = DeckStyles.Strong.WidthPx("catches up rebuilds") < box.Width;
+        DeckStyles.BlueText.Draw(canvas, new(box.X, lowerPx), "catches up");
+        var rebuildsAt = new PointPx(box.Right - _insetPx, fitsOneLine ? lowerPx : lowerPx - DeckStyles.LinePx);
+        DeckStyles.SandText.Draw(canvas, rebuildsAt, "rebuilds", Anchor.End);
     }
 
     private static void DrawBar(ICanvas canvas, OutcomeBar bar, BoxPx whole)
@@ -60,7 +61,7 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
 
         // The share goes into its own part, or else just after it.
         var text = bar.CaughtUp == 0 ? "no catch-up" : NumberText.Percent(bar.CaughtUp);
-        var neededPx = DeckText.WidthPx(text, isBold: true) + _insetPx;
+        var neededPx = DeckStyles.Strong.WidthPx(text) + _insetPx;
         var fitsInside = neededPx <= caughtUp.Width;
         var fitsOnSand = caughtUp.Width + neededPx <= whole.Width - strandedPx;
         if (bar.CaughtUp == 0 && !fitsOnSand)
@@ -70,13 +71,13 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
 
         var ink = !fitsInside && fitsOnSand ? DeckStyles.OnLight : DeckStyles.OnDark;
         var leftPx = fitsInside ? whole.X : fitsOnSand ? caughtUp.Right : whole.Right - strandedPx;
-        DeckText.Draw(canvas, new(leftPx + _insetPx, whole.Middle.Y), [text], $"{DeckStyles.Strong} {ink}");
+        DeckStyles.Strong.In(ink).Draw(canvas, new(leftPx + _insetPx, whole.Middle.Y), text);
     }
 
     private double ColumnPx(int column)
     {
         var texts = Bars.Select(bar => TextOf(bar.Harms[column])).Concat(HarmHeadings[column].Split(' '));
-        return BarRows.GapPx + texts.Max(text => DeckText.WidthPx(text, isBold: true));
+        return BarRows.GapPx + texts.Max(text => DeckStyles.Strong.WidthPx(text));
     }
 
     private string Describe(OutcomeBar bar)

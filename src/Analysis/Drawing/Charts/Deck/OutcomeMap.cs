@@ -10,6 +10,8 @@ internal sealed record MapCurve(List<(double X, double Y)> Points, string Label,
 /// <summary>One map with up to three regions. <c>RegionAt</c> takes a column and a row, and gives null for an empty cell.</summary>
 internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?> RegionAt) : IPicture
 {
+    private const double _heightPx = 268;
+
     /// <summary>A curve's label stays this close to it.</summary>
     private const double _reachPx = 14;
 
@@ -36,39 +38,31 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
         + $"{DisplayText.Listed(Regions.Select(region => $"\"{_looks[(int)region].Name}\""))}. "
         + string.Join(' ', Curves.Select(curve => $"Line: {curve.Label}."));
 
-    public double HeightPx => 320;
-
-    public void Draw(ICanvas canvas, BoxPx box)
+    public double Draw(ICanvas canvas, Room room)
     {
+        var panel = new Panel(new(X) { Title = X.Label }, new(Y) { Title = Y.Label }) { IsLarge = true, Texts = Texts };
+        var layout = LayOut(panel.AreaIn(room, _heightPx));
+
         // What has no room for its label on the map is named in a line above it.
-        var layout = LayOut(box);
         if (layout.Unnamed.Count > 0)
         {
-            layout = LayOut(box with { Y = box.Y + DeckText.LinePx, Height = box.Height - DeckText.LinePx });
+            layout = LayOut(panel.AreaIn(room.Below(room.Y + DeckStyles.LinePx), _heightPx - DeckStyles.LinePx));
         }
 
-        var area = layout.Axes.Area;
-        canvas.BeginGroup("cells");
-        canvas.Cells(area, (column, row) => RegionAt(column, row) is { } region ? _looks[(int)region].Fill : null);
-        canvas.EndGroup();
-        foreach (var curve in Curves)
-        {
-            area.Clip(curve.Points).ForEach(part => DrawLine(canvas, part, curve.IsDashed));
-        }
-
-        layout.Labels.ForEach(label => DeckText.Draw(canvas, label.Middle, label.Lines, label.Style, Anchor.Middle));
+        var area = layout.Area;
         var leftPx = area.Box.X;
         foreach (var (text, style) in layout.Unnamed)
         {
-            DeckText.Draw(canvas, new(leftPx, box.Y + (DeckText.LinePx / 2)), [text], style);
-            leftPx += DeckText.WidthPx(text, isBold: true) + DeckText.SizePx;
+            style.Draw(canvas, new(leftPx, room.Y + (style.LinePx / 2)), text);
+            leftPx += DeckStyles.Strong.WidthPx(text) + style.SizePx;
         }
 
-        layout.Axes.Draw(canvas);
-        if (Texts is not null)
+        return panel.Draw(canvas, area.Box, () =>
         {
-            canvas.Grid(area.Box, Texts);
-        }
+            canvas.Cells(area, (column, row) => RegionAt(column, row) is { } region ? _looks[(int)region].Fill : null);
+            Curves.ForEach(curve => area.Clip(curve.Points).ForEach(part => DrawLine(canvas, part, curve.IsDashed)));
+            layout.Labels.ForEach(label => label.Text.Draw(canvas, label.Middle, Anchor.Middle));
+        });
     }
 
     private static void DrawLine(ICanvas canvas, List<PointPx> line, bool isDashed)
@@ -82,12 +76,11 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
         canvas.Line(simplified, isDashed ? DeckStyles.Mark : DeckStyles.Edge);
     }
 
-    private Layout LayOut(BoxPx box)
+    private Layout LayOut(PlotArea area)
     {
-        var axes = new PictureAxes(new(X) { Title = X.Label }, new(Y) { Title = Y.Label }, box);
-        var layout = new Layout(axes, [], []);
-        var room = new LabelRoom(axes.Area.Box);
-        var lines = Curves.ConvertAll(curve => axes.Area.Clip(curve.Points));
+        var layout = new Layout(area, [], []);
+        var room = new LabelRoom(area.Box);
+        var lines = Curves.ConvertAll(curve => area.Clip(curve.Points));
         lines.ForEach(parts => parts.ForEach(room.Avoid));
         foreach (var (curve, parts) in Curves.Zip(lines).Where(pair => pair.Second.Count > 0))
         {
@@ -101,7 +94,6 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
     private void NameCurve(Layout layout, LabelRoom room, MapCurve curve, List<PointPx> line)
     {
         var points = Polyline.Spaced(line, 2);
-        var area = layout.Axes.Area;
         double[] along = [0.5, 0.3, 0.7, 0.15, 0.85];
         OutcomeRegion[] grounds = [OutcomeRegion.Rebuilds, OutcomeRegion.CatchesUp, OutcomeRegion.NeverRecovers];
         var tries = from lines in MapLabel.Breaks(curve.Label)
@@ -110,12 +102,12 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
                     select (Lines: lines, Ground: ground, Near: points[(int)(share * (points.Count - 1))]);
         foreach (var (lines, ground, near) in tries)
         {
-            var widthPx = lines.Max(text => DeckText.WidthPx(text));
-            if (room.TakeNear(near, widthPx, lines.Length * DeckText.LinePx, _reachPx, box => Covers(area, ground, box)) is { } place)
+            var text = new TextBlock(lines, DeckStyles.Plain.In(_looks[(int)ground].Ink));
+            if (room.TakeNear(near, text, _reachPx, box => Covers(layout.Area, ground, box)) is { } place)
             {
                 // A region's name keeps its distance, or the label would read as its caption.
-                room.Avoid(place.Grown(DeckText.LinePx));
-                layout.Labels.Add(new(place.Middle, lines, $"{DeckStyles.Plain} {_looks[(int)ground].Ink}"));
+                room.Avoid(place.Grown(DeckStyles.LinePx));
+                layout.Labels.Add((place.Middle, text));
                 return;
             }
         }
@@ -126,14 +118,14 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
     /// <summary>The name goes as near the region's centre of gravity as it fits.</summary>
     private void NameRegion(Layout layout, LabelRoom room, OutcomeRegion region)
     {
-        var (area, look) = (layout.Axes.Area, _looks[(int)region]);
+        var (area, look) = (layout.Area, _looks[(int)region]);
         var middles = area.Cells.Where(at => RegionAt(at.X, at.Y) == region).Select(at => area.CellBox(at.X, at.Y).Middle).ToList();
         var centre = new PointPx(middles.Average(point => point.X), middles.Average(point => point.Y));
-        var widthPx = DisplayText.WidthPx(look.Name, DeckStyles.LargeSizePx * DisplayText.BoldFactor);
-        var aboveCentre = centre with { Y = centre.Y - (DeckText.LinePx / 2) };
-        if (room.TakeNear(aboveCentre, widthPx, DeckText.LinePx, area.Box.Width, box => Covers(area, region, box)) is { } place)
+        var name = new TextBlock([look.Name], DeckStyles.Large.In(look.Ink));
+        var aboveCentre = centre with { Y = centre.Y - (DeckStyles.LinePx / 2) };
+        if (room.TakeNear(aboveCentre, name, area.Box.Width, box => Covers(area, region, box)) is { } place)
         {
-            layout.Labels.Add(new(place.Middle, [look.Name], $"{DeckStyles.Large} {look.Ink}"));
+            layout.Labels.Add((place.Middle, name));
         }
         else
         {
@@ -158,9 +150,7 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
         return own >= _leastOwnShare * all;
     }
 
-    private sealed record Look(string Name, string Fill, string Ink, string TextAbove);
+    private sealed record Look(string Name, string Fill, string Ink, TextStyle TextAbove);
 
-    private sealed record Label(PointPx Middle, string[] Lines, string Style);
-
-    private sealed record Layout(PictureAxes Axes, List<Label> Labels, List<(string Text, string Style)> Unnamed);
+    private sealed record Layout(PlotArea Area, List<(PointPx Middle, TextBlock Text)> Labels, List<(string, TextStyle)> Unnamed);
 }

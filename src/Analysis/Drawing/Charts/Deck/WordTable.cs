@@ -14,42 +14,43 @@ internal sealed record WordTable(string[] Headings, List<string[]> Rows) : IPict
 
     public string Description => string.Join("; ", Rows.Select(row => string.Join(", ", row)));
 
-    public double HeightPx => Rows.Count * BarRows.PageRowPx;
-
-    public void Draw(ICanvas canvas, BoxPx box)
+    public double Draw(ICanvas canvas, Room room)
     {
+        var box = room.Box(Rows.Count * BarRows.PageRowPx);
         var otherPx = box.Width / (Rows[0].Length - 1 + _firstColumnFactor);
         var firstPx = Headings.Length == 0 ? _nameShare * box.Width : _firstColumnFactor * otherPx;
         otherPx = (box.Width - firstPx) / (Rows[0].Length - 1);
         double LeftOf(int column) => box.X + (column == 0 ? 0 : firstPx + ((column - 1) * otherPx));
-        List<string> Wrap(string text, int column) =>
-            DeckText.Wrap(text, (column == 0 ? firstPx : otherPx) - (column < Rows[0].Length - 1 ? _gapPx : 0), _mostLines, column == 0);
+        TextBlock Wrap(string text, int column) => column == 0
+            ? DeckStyles.Strong.Wrap(text, firstPx - _gapPx, _mostLines)
+            : DeckStyles.Plain.Wrap(text, otherPx - (column < Rows[0].Length - 1 ? _gapPx : 0), _mostLines);
 
         var topPx = box.Y;
         if (Headings.Length > 0)
         {
             foreach (var (column, heading) in Headings.Index())
             {
-                DeckText.Draw(canvas, new(LeftOf(column), topPx + (DeckText.LinePx / 2)), [heading], DeckStyles.Muted);
+                DeckStyles.Muted.Draw(canvas, new(LeftOf(column), topPx + (DeckStyles.LinePx / 2)), heading);
             }
 
-            topPx += DeckText.LinePx + _leastPaddingPx;
-            canvas.Line([new(box.X, topPx), new(box.Right, topPx)], Theme.GridStyle);
+            topPx += DeckStyles.LinePx + _leastPaddingPx;
+            canvas.LevelLine(box.X, box.Right, topPx, Theme.GridStyle);
         }
 
         var wrapped = Rows.ConvertAll(row => row.Select(Wrap).ToList());
-        var textPx = wrapped.ConvertAll(row => DeckText.LinePx * row.Max(cell => cell.Count));
+        var textPx = wrapped.ConvertAll(row => row.Max(cell => cell.HeightPx));
         var paddingPx = Math.Clamp((box.Bottom - topPx - textPx.Sum()) / Rows.Count, _leastPaddingPx, _mostPaddingPx);
         foreach (var (row, heightPx) in wrapped.Zip(textPx, (row, ownPx) => (row, ownPx + paddingPx)))
         {
             foreach (var (column, lines) in row.Index())
             {
-                var style = column == 0 ? DeckStyles.Strong : DeckStyles.Plain;
-                DeckText.Draw(canvas, new(LeftOf(column), topPx + (heightPx / 2)), lines, style);
+                lines.Draw(canvas, new(LeftOf(column), topPx + (heightPx / 2)));
             }
 
             topPx += heightPx;
-            canvas.Line([new(box.X, topPx), new(box.Right, topPx)], Theme.GridStyle);
+            canvas.LevelLine(box.X, box.Right, topPx, Theme.GridStyle);
         }
+
+        return Math.Max(topPx, box.Bottom);
     }
 }

@@ -106,7 +106,7 @@ internal sealed record EstimateColumn(string Name, string? Heading, ColumnRole R
     public bool IsNumber { get; init; } = Role == ColumnRole.Estimate;
 }
 
-/// <summary>The version gives the bars their colour, and a page hides the row with it.</summary>
+/// <summary>The version gives the bars their colour.</summary>
 internal sealed record EstimateRow(ProtocolVersion? Version, IReadOnlyList<EstimateCell> Cells);
 
 /// <summary>People see the text. A file has the value, which is NaN if there is none.</summary>

@@ -23,8 +23,6 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     /// <summary>A curve's name is anchored at the end near the curve, because its width is only an estimate.</summary>
     internal Anchor Anchor { get; init; } = Anchor.Middle;
 
-    internal string Style { get; init; } = "";
-
     /// <summary>Lines of text below each other, around <paramref name="middle"/>.</summary>
     internal static MapLabel[] Lines(string[] lines, PointPx middle, PointPx direction, int kind, bool isOfEdge) =>
     [
@@ -43,26 +41,17 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
         }
     }
 
-    /// <summary>The distance from the middle of a text to its anchor.</summary>
-    internal static double ToAnchorPx(Anchor anchor, double widthPx) => ((int)anchor - 1) * widthPx / 2;
-
-    /// <summary>The label in the ink that suits its kind of region.</summary>
-    internal MapLabel On(IReadOnlyList<RegionLook> looks) =>
-        this with { Style = $"{(IsOfEdge ? "edge" : "area")}-name on-{looks[Kind].Style}" };
-
-    internal void Draw(ICanvas canvas)
+    /// <summary>Draws the label in the ink that suits its kind of region.</summary>
+    internal void Draw(ICanvas canvas, RegionLook look)
     {
+        var style = $"{(IsOfEdge ? "edge" : "area")}-name on-{look.Style}";
         if (Direction.Y == 0)
         {
-            canvas.Text(Baseline.Moved(Direction, ToAnchorPx(Anchor, WidthPx)), Text, Style, Anchor);
-        }
-        else if (IsOfEdge)
-        {
-            canvas.TextAlong(Baseline, Direction, Text, Style);
+            canvas.Text(Baseline.Moved(Direction, Anchor == Anchor.End ? WidthPx / 2 : 0), Text, style, Anchor);
         }
         else
         {
-            canvas.Text(Baseline, Text, Style, Anchor.Middle, turned: true);
+            canvas.TextAlong(Baseline, Direction, Text, style);
         }
     }
 
@@ -147,9 +136,6 @@ internal sealed class MapLabels
 
         return mostPx > 0 ? Moved(lines, best) : null;
     }
-
-    internal static bool Covers(MapLabel line, params BoxPx[] flags) =>
-        Array.Exists(flags, BoxPx.Spanned(line.Spine.From, line.Spine.To, MapLabel.RadiusPx).Overlaps);
 
     private static MapLabel[] Moved(MapLabel[] lines, PointPx shift) =>
         Array.ConvertAll(lines, line => line with { Middle = line.Middle.Moved(shift, 1) });

@@ -98,33 +98,39 @@ internal sealed class TracedMap
         }
     }
 
-    /// <summary>A white line with black borders, which shows on every region.</summary>
-    internal static string MarkRules => $$"""
-        .ws .map-mark-ground{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:3px}
-        .ws .map-mark{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px}
-
-        """;
-
     internal List<MapLabel> Labels => _labels.Placed;
 
     internal IEnumerable<List<PointPx>> Edges => _outlines.Edges.Select(edge => InBox(edge.Points));
 
     internal ILookup<int, List<PointPx>> Regions => _outlines.Regions.ToLookup(region => region.Kind, region => InBox(region.Points));
 
-    internal MapPicture Picture => new()
-    {
-        Regions = [.. Regions.Select(region => new MapRegion(region, $"map-area {_looks[region.Key].Style}"))],
-        Lines = _marks.ConvertAll(line => new MapLine(line, "map-mark", "map-mark-ground")),
-        Labels = Labels.ConvertAll(one => one.On(_looks)),
-    };
-
-    internal static string StyleRules(IEnumerable<RegionLook> looks, bool isDark) => FormattableString.Invariant($$"""
+    internal static string Rules(bool isDark) => FormattableString.Invariant($$"""
         .ws .map-area{stroke:{{Palette.MapEdge}};stroke-width:0.6px;stroke-linejoin:round}
+        .ws .map-mark-ground{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:3px}
+        .ws .map-mark{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px}
         .ws .edge-name{font-size:{{MapLabel.SizePx}}px;font-style:italic}
         .ws .area-name{font-size:{{MapLabel.SizePx}}px;font-weight:600}
 
-        """) + string.Concat(looks.Select(look =>
+        """) + string.Concat(ClusterLooks.OfPoints.Union(ClusterLooks.OfChoices).Select(look =>
         $".ws .{look.Style}{{fill:{look.Fill(isDark)}}}\n.ws .on-{look.Style}{{fill:{look.Ink(isDark)}}}\n"));
+
+    /// <summary>A white line with black borders, which shows on every region.</summary>
+    internal static void DrawMark(ICanvas canvas, params ReadOnlySpan<PointPx> line)
+    {
+        canvas.Line(line, "map-mark-ground");
+        canvas.Line(line, "map-mark");
+    }
+
+    internal void Draw(ICanvas canvas)
+    {
+        foreach (var region in Regions)
+        {
+            canvas.Region(region, $"map-area {_looks[region.Key].Style}");
+        }
+
+        _marks.ForEach(line => DrawMark(canvas, line));
+        Labels.ForEach(label => label.Draw(canvas, _looks[label.Kind]));
+    }
 
     internal static string NumberOf(int index) => FormattableString.Invariant($"({index + 1})");
 

@@ -1,7 +1,7 @@
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// The surface that a figure draws on. A style is a CSS class of <see cref="Theme"/>, which defines the colours for light, dark and
+/// The surface that a picture draws on. A style is a CSS class of <see cref="Theme"/>, which defines the colours for light, dark and
 /// print. The canvas escapes all text.
 /// </summary>
 internal interface ICanvas
@@ -23,43 +23,14 @@ internal interface ICanvas
     /// <summary>A line through points.</summary>
     void Line(ReadOnlySpan<PointPx> points, string style);
 
-    internal void Outline(BoxPx box, string style) =>
-        Line([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom), new(box.X, box.Y)], style);
-
     /// <summary>Fills each cell in its style, by column and row. A cell whose style is null stays empty.</summary>
-    internal void Cells(PlotArea area, Func<int, int, string?> styleOf)
-    {
-        foreach (var (style, blocks) in CellBlock.Of(area, styleOf))
-        {
-            Blocks(area, blocks, style);
-        }
-    }
-
-    internal void Blocks(PlotArea area, List<CellBlock> blocks, string style) =>
-        blocks.ForEach(block => Rectangle(block.BoxIn(area), style));
+    void Cells(PlotArea area, Func<int, int, string?> styleOf);
 
     /// <summary>Fills and strokes closed lines, of which holes run the other way round.</summary>
-    internal void Region(IEnumerable<List<PointPx>> outlines, string style)
-    {
-        // One polygon will do, because the links between the lines have no area.
-        List<PointPx> polygon = [];
-        foreach (var line in outlines)
-        {
-            polygon.Add(outlines.First()[0]);
-            polygon.AddRange(line);
-            polygon.Add(line[0]);
-        }
-
-        Area([.. polygon], style);
-        foreach (var line in outlines)
-        {
-            Line([.. line, line[0]], style);
-        }
-    }
+    void Region(IEnumerable<List<PointPx>> outlines, string style);
 
     /// <summary>A centred text whose baseline runs along a unit vector.</summary>
-    internal void TextAlong(PointPx at, PointPx direction, string text, string style) =>
-        Text(at, text, style, Anchor.Middle, turned: Math.Abs(direction.Y) > direction.X);
+    void TextAlong(PointPx at, PointPx direction, string text, string style);
 
     /// <summary>A filled polygon.</summary>
     void Area(ReadOnlySpan<PointPx> points, string style);
@@ -69,6 +40,12 @@ internal interface ICanvas
 
     /// <summary>A text with its baseline at a point. Turned text reads upwards.</summary>
     void Text(PointPx at, string text, string style, Anchor anchor = Anchor.Start, bool turned = false);
+
+    void Outline(BoxPx box, string style) => Line([.. box.Corners, new(box.X, box.Y)], style);
+
+    void LevelLine(double left, double right, double y, string style) => Line([new(left, y), new(right, y)], style);
+
+    void UprightLine(double x, double top, double bottom, string style) => Line([new(x, top), new(x, bottom)], style);
 }
 
 /// <summary>Which part of a text sits at its position.</summary>

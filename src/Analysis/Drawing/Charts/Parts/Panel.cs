@@ -1,121 +1,120 @@
-using WalSweep.Analysis.Maps;
-
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Two axes around a box, with layers from bottom to top. Ticks are chosen to fit unless the figure sets them.</summary>
-internal sealed record Panel(PlotArea Area)
+/// <summary>Two axes around a plot.</summary>
+internal sealed record Panel(ChartAxis X, ChartAxis Y)
 {
-    private const double _markPx = 5;
+    /// <summary>The room to the right of a plot, into which its last label reaches.</summary>
+    internal const double RightPx = 10;
 
-    internal delegate void Layer(ICanvas canvas, PlotArea area);
-
-    internal IReadOnlyList<Layer> Layers { get; init; } = [];
+    private const double _markPx = 4, _gapPx = 4, _topPx = 8, _headingPx = 26, _leastHeightPx = 70;
 
     internal string Heading { get; init; } = "";
 
     /// <summary>The versions shown, separated by spaces; null for none. A page hides the panel if the reader hides one of them.</summary>
     internal string? Versions { get; init; }
 
-    /// <summary>Chosen on first use, because many panels set their own ticks.</summary>
-    internal IReadOnlyList<Tick> XTicks
-    {
-        get => field ??= Ticks.Choose(Area.X, Area.Box.Width, Theme.NoteSizePx, isVertical: false);
-        init;
-    }
-
-    internal IReadOnlyList<Tick> YTicks
-    {
-        get => field ??= Ticks.Choose(Area.Y, Area.Box.Height, Theme.NoteSizePx, isVertical: true);
-        init;
-    }
-
-    internal string XTitle { get; init; } = AxisText.Title(Area.X);
-
-    internal string YTitle { get; init; } = AxisText.Title(Area.Y);
-
-    /// <summary>The distance from the vertical axis to its title.</summary>
-    internal double YTitlePx { get; init; } = 50;
-
-    /// <summary>False if a panel below has the labels and title of the horizontal axis.</summary>
-    internal bool HasXLabels { get; init; } = true;
-
-    /// <summary>False if a neighbouring panel has the labels and title of the vertical axis.</summary>
-    internal bool HasYLabels { get; init; } = true;
-
     internal bool HasGrid { get; init; }
+
+    /// <summary>A panel of the deck has few and large labels, and no frame.</summary>
+    internal bool IsLarge { get; init; }
 
     /// <summary>The hover texts of the cells, if any.</summary>
     internal CellGrid? Texts { get; init; }
 
-    internal void Draw(ICanvas canvas)
+    /// <summary>The least room for the vertical axis, so that the titles of several panels line up.</summary>
+    internal double LeastLeftPx { get; init; }
+
+    /// <summary>The room for the horizontal axis.</summary>
+    internal double BelowPx => _markPx + _gapPx + TickStyle.LinePx + (X.Title.Length > 0 ? TitleStyle.LinePx : 0);
+
+    private TextStyle TickStyle => IsLarge ? DeckStyles.Plain : TextStyle.Tick;
+
+    private TextStyle TitleStyle => IsLarge ? DeckStyles.Muted : TextStyle.Axis;
+
+    /// <summary>The room for the vertical axis.</summary>
+    internal double LeftPx(double heightPx)
     {
-        var box = Area.Box;
-        if (HasYLabels)
-        {
-            // A separate group, so that the labels stay if the reader hides the first panel of a row.
-            canvas.BeginGroup("rows");
-            DrawYLabels(canvas, box);
-            canvas.EndGroup();
-        }
+        var labelsPx = TicksUp(heightPx).Select(tick => TickStyle.WidthPx(tick.Label) + _gapPx + _markPx).DefaultIfEmpty().Max();
+        return Math.Max(LeastLeftPx, Math.Ceiling(labelsPx + (Y.Title.Length > 0 ? TitleStyle.LinePx + _gapPx : 0)));
+    }
+
+    /// <summary>The plot that fills a room together with its axes. In a room without a height, it has its own.</summary>
+    internal PlotArea AreaIn(Room room, double ownHeightPx)
+    {
+        var topPx = Heading.Length > 0 ? _headingPx : _topPx;
+        var heightPx = Math.Max(_leastHeightPx, (room.Height - topPx - BelowPx) ?? ownHeightPx);
+        var leftPx = LeftPx(heightPx);
+        return new(new(room.X + leftPx, room.Y + topPx, room.Width - leftPx - RightPx, heightPx), X.Axis, Y.Axis);
+    }
+
+    /// <summary>Draws the plot's content with the axes around it. Returns where they end.</summary>
+    internal double Draw(ICanvas canvas, BoxPx plot, Action drawContent)
+    {
+        var (across, up) = (TicksAcross(plot.Width), TicksUp(plot.Height));
+
+        // A separate group, so that the labels stay if the reader hides the first panel of a row.
+        canvas.BeginGroup("rows");
+        up.ForEach(tick => TickStyle.Draw(canvas, new(plot.X - _markPx - _gapPx, plot.Bottom - tick.AtPx), tick.Label, Anchor.End));
+        var titlePx = plot.X - LeftPx(plot.Height) + TitleStyle.SizePx - 2;
+        canvas.Text(new(titlePx, plot.Middle.Y), Y.Title, TitleStyle.Name, Anchor.Middle, turned: true);
+        canvas.EndGroup();
 
         canvas.BeginGroup("panel", Versions);
-        canvas.Text(new PointPx(box.X, box.Y - 9), Heading, "strong");
-        DrawGrid(canvas, box);
-        foreach (var layer in Layers)
+        TextStyle.Strong.Draw(canvas, new(plot.X, plot.Y - (_headingPx / 2)), Heading);
+        if (HasGrid)
         {
-            layer(canvas, Area);
+            up.ForEach(tick => canvas.LevelLine(plot.X, plot.Right, plot.Bottom - tick.AtPx, Theme.GridStyle));
+            across.ForEach(tick => canvas.UprightLine(plot.X + tick.AtPx, plot.Y, plot.Bottom, Theme.GridStyle));
         }
 
-        DrawMarks(canvas, box);
-        canvas.Outline(box, "frame");
+        drawContent();
+        up.ForEach(tick => canvas.LevelLine(plot.X - _markPx, plot.X, plot.Bottom - tick.AtPx, "edge"));
+        across.ForEach(tick => canvas.UprightLine(plot.X + tick.AtPx, plot.Bottom, plot.Bottom + _markPx, "edge"));
+        DrawLabelsBelow(canvas, plot, across);
+        if (IsLarge)
+        {
+            canvas.Line([new(plot.X, plot.Y), new(plot.X, plot.Bottom), new(plot.Right, plot.Bottom)], "edge");
+        }
+        else
+        {
+            canvas.Outline(plot, "frame");
+        }
+
         if (Texts is not null)
         {
-            // Last, because anything drawn on top would catch the pointer.
-            canvas.Grid(box, Texts);
+            canvas.Grid(plot, Texts);
         }
 
         canvas.EndGroup();
+        return plot.Bottom + BelowPx;
     }
 
-    private void DrawYLabels(ICanvas canvas, BoxPx box)
+    private void DrawLabelsBelow(ICanvas canvas, BoxPx plot, List<Tick> ticks)
     {
-        foreach (var tick in YTicks)
+        var y = plot.Bottom + _markPx + 1 + (TickStyle.LinePx / 2);
+        foreach (var tick in ticks)
         {
-            canvas.Text(new PointPx(box.X - 8, box.Bottom - tick.AtPx + 4), tick.Label, "tick", Anchor.End);
+            var lastPx = plot.Width + RightPx - (TickStyle.WidthPx(tick.Label) / 2);
+            TickStyle.Draw(canvas, new(plot.X + (IsLarge ? Math.Min(tick.AtPx, lastPx) : tick.LabelAtPx), y), tick.Label, Anchor.Middle);
         }
 
-        canvas.Text(new PointPx(box.X - YTitlePx, box.Middle.Y), YTitle, "axis", Anchor.Middle, turned: true);
+        TitleStyle.Draw(canvas, new(plot.Middle.X, plot.Bottom + BelowPx - (TitleStyle.LinePx / 2)), X.Title, Anchor.Middle);
     }
 
-    private void DrawGrid(ICanvas canvas, BoxPx box)
+    private List<Tick> TicksUp(double heightPx) => TicksOf(Y, heightPx, isVertical: true);
+
+    private List<Tick> TicksAcross(double widthPx) => TicksOf(X, widthPx, isVertical: false);
+
+    /// <summary>Large labels keep their distance, unless a phone would be left with none.</summary>
+    private List<Tick> TicksOf(ChartAxis axis, double lengthPx, bool isVertical)
     {
-        foreach (var tick in HasGrid ? YTicks : [])
+        const double Roomy = 1.5, LeastRoomyPx = 340;
+        if (!IsLarge)
         {
-            var y = box.Bottom - tick.AtPx;
-            canvas.Line([new(box.X, y), new(box.Right, y)], Theme.GridStyle);
+            return axis.TicksAlong(lengthPx, isVertical);
         }
 
-        foreach (var tick in HasGrid ? XTicks : [])
-        {
-            var x = box.X + tick.AtPx;
-            canvas.Line([new(x, box.Y), new(x, box.Bottom)], Theme.GridStyle);
-        }
-    }
-
-    private void DrawMarks(ICanvas canvas, BoxPx box)
-    {
-        foreach (var tick in YTicks)
-        {
-            var y = box.Bottom - tick.AtPx;
-            canvas.Line([new(box.X - _markPx, y), new(box.X, y)], "edge");
-        }
-
-        foreach (var tick in HasXLabels ? XTicks : [])
-        {
-            canvas.Line([new(box.X + tick.AtPx, box.Bottom), new(box.X + tick.AtPx, box.Bottom + _markPx)], "edge");
-            canvas.Text(new PointPx(box.X + tick.LabelAtPx, box.Bottom + 17), tick.Label, "tick", Anchor.Middle);
-        }
-
-        canvas.Text(new PointPx(box.Middle.X, box.Bottom + 36), HasXLabels ? XTitle : "", "axis", Anchor.Middle);
+        var spacing = (isVertical || lengthPx >= LeastRoomyPx ? Roomy : 1) * TickStyle.SizePx / TextStyle.Tick.SizePx;
+        return (axis with { LabelSpacing = spacing }).TicksAlong(lengthPx, isVertical).FindAll(tick => tick.Label.Length > 0);
     }
 }

@@ -9,6 +9,8 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
 
     internal double YOf(double value) => Box.Bottom - (Y.DrawnAt(value) * Box.Height);
 
+    internal PointPx PointOf(double x, double y) => new(XOf(x), YOf(y));
+
     /// <summary>All cells by column and row, from the lowest row upwards.</summary>
     internal IEnumerable<(int X, int Y)> Cells => CellsOf(X, Y);
 
@@ -20,11 +22,30 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
         }
     }
 
-    /// <summary>The box of a run of cells in one row.</summary>
-    internal BoxPx CellBox(int xIndex, int yIndex, int length = 1)
+    /// <summary>The stretches of equal cells in each row, from the lowest row upwards.</summary>
+    internal List<(int Column, int Row, int Length, string? Style)> Runs(Func<int, int, string?> styleOf)
+    {
+        List<(int Column, int Row, int Length, string? Style)> runs = [];
+        foreach (var (column, row) in Cells)
+        {
+            var style = styleOf(column, row);
+            if (column > 0 && runs[^1].Style == style)
+            {
+                runs[^1] = runs[^1] with { Length = runs[^1].Length + 1 };
+            }
+            else
+            {
+                runs.Add((column, row, 1, style));
+            }
+        }
+
+        return runs;
+    }
+
+    internal BoxPx CellBox(int xIndex, int yIndex)
     {
         double left = Box.X + (Box.Width * xIndex / X.CellCount);
-        double right = Box.X + (Box.Width * (xIndex + length) / X.CellCount);
+        double right = Box.X + (Box.Width * (xIndex + 1) / X.CellCount);
         double top = Box.Bottom - (Box.Height * (yIndex + 1) / Y.CellCount);
         double bottom = Box.Bottom - (Box.Height * yIndex / Y.CellCount);
         return new BoxPx(left, top, right - left, bottom - top);
@@ -39,17 +60,11 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
             pixels[i] = new(XOf(points[i].X), YOf(points[i].Y));
         }
 
-        return ClipPixels(pixels);
-    }
-
-    /// <summary>The same for a curve that is already in pixels.</summary>
-    internal List<List<PointPx>> ClipPixels(PointPx[] points)
-    {
         var parts = new List<List<PointPx>>();
         PointPx? lastEnd = null;
-        for (int i = 1; i < points.Length; i++)
+        for (int i = 1; i < pixels.Length; i++)
         {
-            if (ClipSegment(points[i - 1], points[i]) is not (PointPx start, PointPx end))
+            if (ClipSegment(pixels[i - 1], pixels[i]) is not (PointPx start, PointPx end))
             {
                 continue;
             }

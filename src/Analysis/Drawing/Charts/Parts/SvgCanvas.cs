@@ -1,14 +1,12 @@
-using System.Xml;
+using System.Xml.Linq;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>
-/// Draws into an open SVG element. Coordinates are rounded to a hundredth of a pixel, so they are the same on every machine.
-/// </summary>
+/// <summary>Draws SVG elements. Coordinates are rounded to a hundredth of a pixel, so they are the same on every machine.</summary>
 /// <remarks><paramref name="grids"/> collects a page's hover texts. It is null for a standalone file, which has tooltips.</remarks>
-internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : ICanvas
+internal sealed class SvgCanvas(List<CellGrid>? grids = null) : ICanvas
 {
     /// <summary>How far a line in a page may stray from its points. This is invisible, and saves most of the points.</summary>
     private const double _pagePx = 0.1;
@@ -16,89 +14,68 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     /// <summary>The same for the outline of a region. Its stroke hides the gap that this can open to the next one.</summary>
     private const double _regionPx = 0.3;
 
-    private static readonly string[] _anchors = ["start", "middle", "end"];
+    private static readonly XNamespace _svg = "http://www.w3.org/2000/svg";
+    private static readonly string?[] _anchors = [null, "middle", "end"];
     private static readonly string[] _decimals =
         [.. Enumerable.Range(0, 100).Select(hundredths => $".{hundredths / 10}{hundredths % 10}".TrimEnd('0', '.'))];
 
-    /// <summary>Lines not yet written. In a page, consecutive lines of one style become one path.</summary>
-    private readonly StringBuilder _lines = new();
-    private string _linesStyle = "";
+    private XElement _group = Element("svg", ("class", "ws"));
 
-    public void BeginGroup(string style, string? versions = null)
+    /// <summary>The line that was drawn last. In a page, consecutive lines of one style become one path.</summary>
+    private XElement? _line;
+
+    internal XElement Root => _group.AncestorsAndSelf().Last();
+
+    public void BeginGroup(string style, string? versions = null) =>
+        _group = Add("g", style, ("data-versions", grids is null || versions is null ? null : DisplayText.Clean(versions)));
+
+    public void EndGroup() => (_group, _line) = (_group.Parent!, null);
+
+    /// <summary>A path for each style, whose unit is a cell. That takes fewer digits than pixels.</summary>
+    public void Cells(PlotArea area, Func<int, int, string?> styleOf)
     {
-        Start("g", style);
-        if (grids is not null && versions is not null)
-        {
-            xml.WriteAttributeString("data-versions", DisplayText.Clean(versions));
-        }
-    }
-
-    public void EndGroup()
-    {
-        EndLines();
-        xml.WriteEndElement();
-    }
-
-    void ICanvas.Blocks(PlotArea area, List<CellBlock> blocks, string style)
-    {
-        if (grids is null)
-        {
-            // People edit standalone files, and rectangles are easier to pick.
-            blocks.ForEach(block => Rectangle(block.BoxIn(area), style));
-            return;
-        }
-
-        // The path's unit is a cell, which takes fewer digits than pixels.
         var (box, x, y) = area;
-        var scale = string.Create(CultureInfo.InvariantCulture, $"{box.Width / x.CellCount:0.####} {-box.Height / y.CellCount:0.####}");
-        Start("path", style);
-        xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
-        xml.WriteAttributeString("shape-rendering", "crispEdges");
-        xml.WriteAttributeString("d", string.Concat(blocks.ConvertAll(block =>
-            string.Create(CultureInfo.InvariantCulture, $"M{block.Column} {block.Row}h{block.Columns}v{block.Rows}H{block.Column}z"))));
-        xml.WriteEndElement();
+        var scale = FormattableString.Invariant($"{box.Width / x.CellCount:0.####} {-box.Height / y.CellCount:0.####}");
+        foreach (var runs in area.Runs(styleOf).Where(run => run.Style is not null).GroupBy(run => run.Style!))
+        {
+            var path = runs.Select(run => FormattableString.Invariant($"M{run.Column} {run.Row}h{run.Length}v1H{run.Column}z"));
+            Add("path", runs.Key, ("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})"),
+                ("shape-rendering", "crispEdges"), ("d", string.Concat(path)));
+        }
     }
 
-    void ICanvas.Region(IEnumerable<List<PointPx>> outlines, string style)
-    {
-        Start("path", style);
-        xml.WriteAttributeString("d", string.Concat(outlines.Select(line => $"{Compact([.. line])}z")));
-        xml.WriteEndElement();
-    }
-
-    void ICanvas.TextAlong(PointPx at, PointPx direction, string text, string style)
-    {
-        double[] matrix = [direction.X, direction.Y, -direction.Y, direction.X, at.X, at.Y];
-        Start("text", style);
-        xml.WriteAttributeString("transform", $"matrix({string.Join(' ', Array.ConvertAll(matrix, Number))})");
-        xml.WriteAttributeString("text-anchor", "middle");
-        xml.WriteString(DisplayText.Clean(text));
-        xml.WriteEndElement();
-    }
+    public void Region(IEnumerable<List<PointPx>> outlines, string style) =>
+        Add("path", style, ("d", string.Concat(outlines.Select(line => $"{Compact([.. line])}z"))));
 
     public void Rectangle(BoxPx box, string style, string? tooltip = null)
     {
-        StartRectangle(box, style);
-        WriteTooltip(tooltip);
-        xml.WriteEndElement();
+        // A tooltip may end in a command, which must not be cut off.
+        var title = string.IsNullOrEmpty(tooltip) ? null : DisplayText.Clean(tooltip, 2 * DisplayText.MaxLength);
+        AddRectangle(box, style).Add(title is null ? null : new XElement(_svg + "title", title));
     }
 
     public void Grid(BoxPx box, CellGrid grid)
     {
-        if (grids is null)
+        if (grids is not null)
         {
-            return;
+            AddRectangle(box, "grid").SetAttributeValue("data-grid", grids.Count);
+            grids.Add(grid);
         }
-
-        StartRectangle(box, "grid");
-        xml.WriteAttributeString("data-grid", grids.Count.ToString(CultureInfo.InvariantCulture));
-        xml.WriteEndElement();
-        grids.Add(grid);
     }
 
-    public void Line(ReadOnlySpan<PointPx> points, string style) => Path(points, style, isClosed: false);
+    public void Line(ReadOnlySpan<PointPx> points, string style)
+    {
+        if (grids is not null && _line?.Attribute("class")!.Value == style)
+        {
+            _line.Attribute("d")!.Value += PathOf(points);
+        }
+        else
+        {
+            _line = Add("path", style, ("d", PathOf(points)));
+        }
+    }
 
-    public void Area(ReadOnlySpan<PointPx> points, string style) => Path(points, style, isClosed: true);
+    public void Area(ReadOnlySpan<PointPx> points, string style) => Add("path", style, ("d", $"{PathOf(points)}Z"));
 
     public void Text(PointPx at, string text, string style, Anchor anchor = Anchor.Start, bool turned = false)
     {
@@ -107,30 +84,33 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
             return;
         }
 
-        // A page has thousands of ticks. A class of page.css aligns them in fewer bytes than the attribute.
-        if (grids is not null && style == "tick" && anchor != Anchor.Start)
+        var (x, y) = (Number(at.X), Number(at.Y));
+        var element = turned
+            ? Add("text", style, ("transform", $"translate({x} {y}) rotate(-90)"))
+            : Add("text", style, ("x", x), ("y", y));
+        element.SetAttributeValue("text-anchor", _anchors[(int)anchor]);
+        element.Add(DisplayText.Clean(text));
+    }
+
+    public void TextAlong(PointPx at, PointPx direction, string text, string style)
+    {
+        double[] matrix = [direction.X, direction.Y, -direction.Y, direction.X, at.X, at.Y];
+        Add("text", style, ("transform", $"matrix({string.Join(' ', Array.ConvertAll(matrix, Number))})"), ("text-anchor", "middle"))
+            .Add(DisplayText.Clean(text));
+    }
+
+    internal static XElement Element(string name, params ReadOnlySpan<(string Name, string? Value)> attributes) =>
+        Set(new(_svg + name), attributes);
+
+    /// <summary>An attribute whose value is null is left out.</summary>
+    internal static XElement Set(XElement element, params ReadOnlySpan<(string Name, string? Value)> attributes)
+    {
+        foreach (var (name, value) in attributes)
         {
-            (style, anchor, at) = ($"tick {_anchors[(int)anchor][0]}", Anchor.Start, new(Math.Round(at.X), Math.Round(at.Y)));
+            element.SetAttributeValue(name, value);
         }
 
-        Start("text", style);
-        if (turned)
-        {
-            xml.WriteAttributeString("transform", $"translate({Number(at.X)} {Number(at.Y)}) rotate(-90)");
-        }
-        else
-        {
-            xml.WriteAttributeString("x", Number(at.X));
-            xml.WriteAttributeString("y", Number(at.Y));
-        }
-
-        if (anchor != Anchor.Start)
-        {
-            xml.WriteAttributeString("text-anchor", _anchors[(int)anchor]);
-        }
-
-        xml.WriteString(DisplayText.Clean(text));
-        xml.WriteEndElement();
+        return element;
     }
 
     /// <summary>A coordinate with at most two decimals, in any culture, never −0.</summary>
@@ -169,67 +149,18 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         return path.ToString();
     }
 
-    private void Path(ReadOnlySpan<PointPx> points, string style, bool isClosed)
+    private string PathOf(ReadOnlySpan<PointPx> points) => grids is null
+        ? $"M{string.Join('L', points.ToArray().Select(point => $"{Number(point.X)} {Number(point.Y)}"))}"
+        : Compact(points, _pagePx);
+
+    private XElement AddRectangle(BoxPx box, string style) =>
+        Add("rect", style, ("x", Number(box.X)), ("y", Number(box.Y)), ("width", Number(box.Width)), ("height", Number(box.Height)));
+
+    private XElement Add(string name, string style, params ReadOnlySpan<(string Name, string? Value)> attributes)
     {
-        var path = new StringBuilder(grids is null ? "" : Compact(points, _pagePx));
-        foreach (PointPx point in grids is null ? points : [])
-        {
-            path.Append(path.Length == 0 ? 'M' : 'L').Append(Number(point.X)).Append(' ').Append(Number(point.Y));
-        }
-
-        if (grids is not null && !isClosed)
-        {
-            if (style != _linesStyle)
-            {
-                EndLines();
-            }
-
-            _linesStyle = style;
-            _lines.Append(path);
-            return;
-        }
-
-        Start("path", style);
-        xml.WriteAttributeString("d", path.Append(isClosed ? "Z" : "").ToString());
-        xml.WriteEndElement();
-    }
-
-    /// <summary>Writes the pending lines.</summary>
-    internal void EndLines()
-    {
-        if (_lines.Length > 0)
-        {
-            var path = _lines.ToString();
-            _lines.Clear();
-            Start("path", _linesStyle);
-            xml.WriteAttributeString("d", path);
-            xml.WriteEndElement();
-        }
-    }
-
-    private void WriteTooltip(string? tooltip)
-    {
-        if (!string.IsNullOrEmpty(tooltip))
-        {
-            // It may end in a command, which must not be cut off.
-            xml.WriteElementString("title", DisplayText.Clean(tooltip, 2 * DisplayText.MaxLength));
-        }
-    }
-
-    private void StartRectangle(BoxPx box, string style)
-    {
-        Start("rect", style);
-        xml.WriteAttributeString("x", Number(box.X));
-        xml.WriteAttributeString("y", Number(box.Y));
-        xml.WriteAttributeString("width", Number(box.Width));
-        xml.WriteAttributeString("height", Number(box.Height));
-    }
-
-    private void Start(string element, string style)
-    {
-        EndLines();
-        xml.WriteWhitespace("\n");
-        xml.WriteStartElement(element);
-        xml.WriteAttributeString("class", style);
+        var element = Set(Element(name, ("class", style)), attributes);
+        _group.Add("\n", element);
+        _line = null;
+        return element;
     }
 }

@@ -41,8 +41,6 @@ internal static class VersionTheme
     /// <summary>The style of shapes filled with a version's colour.</summary>
     internal static string FillOf(int protocolIndex) => StyleOf(protocolIndex) + "label";
 
-    internal static string LabelOf(int protocolIndex) => $"curvelabel {FillOf(protocolIndex)}";
-
     internal static string ColourOf(int protocolIndex, bool isDark)
     {
         string[] colours =

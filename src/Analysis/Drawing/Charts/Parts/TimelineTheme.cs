@@ -1,9 +1,9 @@
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
 
-namespace WalSweep.Analysis.Timeline;
+namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// Colours of timelines, in addition to <see cref="Theme"/>: all eight of Okabe and Ito's, lightened so that text on them is readable.
+/// The part of <see cref="Theme"/> for timelines: all eight colours of Okabe and Ito, lightened so that text on them is readable.
 /// Nothing depends on colour alone: bands and curves are labelled, curves have their own dashes, and changes are numbered.
 /// </summary>
 internal static class TimelineTheme
@@ -22,7 +22,7 @@ internal static class TimelineTheme
     internal const string TailStyle = "tail";
     internal const string CommittedStyle = "committed";
 
-    /// <summary>The style of text in bands. "band" is taken by a line in other figures, and a page shares all figures' rules.</summary>
+    /// <summary>The style of text in bands.</summary>
     internal const string LaneLabelStyle = "lanelabel";
 
     /// <summary>A primary that takes no writes is hatched, like missing data elsewhere.</summary>
@@ -45,6 +45,13 @@ internal static class TimelineTheme
         (ReplicaState.Failed, Palette.Grey, 60, 60),
     ];
 
+    /// <summary>By <see cref="NodeRole"/>.</summary>
+    private static readonly (string Colour, int Percent)[] _roles =
+    [
+        (Palette.SkyBlue, 60), (Palette.SkyBlue, 20), (Palette.ReddishPurple, 50), (Palette.BluishGreen, 25), (Palette.Yellow, 45),
+        (Palette.Orange, 55), (Palette.Grey, 50),
+    ];
+
     private static readonly string[] _dashes = ["2 2 9 2", "none", "9 3", "3 2", "9 3 2 3"];
 
     /// <summary>The style of a state's band. The primary has further styles for when it cannot write.</summary>
@@ -52,6 +59,8 @@ internal static class TimelineTheme
         state == ReplicaState.Primary ? WritesStyle : string.Create(CultureInfo.InvariantCulture, $"s{(int)state}");
 
     internal static string StyleOf(int node) => string.Create(CultureInfo.InvariantCulture, $"r{node}");
+
+    internal static string StyleOf(NodeRole role) => string.Create(CultureInfo.InvariantCulture, $"role{(int)role}");
 
     internal static string LabelOf(string curveStyle) => curveStyle + "label";
 
@@ -79,7 +88,9 @@ internal static class TimelineTheme
         var states = _states.Select(one =>
             $".ws .{StyleOf(one.State)}{{fill:{Tint(one.Colour, isDark ? one.DarkPercent : one.LightPercent)}}}\n");
         var nodes = Enumerable.Range(0, ScenarioParameters.MaxReplicas + 1).Select(node => NodeRules(node, isDark));
-        return string.Concat(states) + string.Concat(nodes) + $$"""
+        var roles = _roles.Select((one, role) =>
+            $".ws .{StyleOf((NodeRole)role)}{{fill:{Tint(one.Colour, one.Percent * (isDark ? 3 : 4) / 4)}}}\n");
+        return string.Concat([.. states, .. nodes, .. roles]) + $$"""
             .ws .{{HeadStyle}},.ws .{{CommittedStyle}}{stroke:{{ink}}}
             .ws .{{StaleHeadStyle}}{stroke:{{Tint(Palette.Vermillion, 50)}}}
             .ws .{{LabelOf(StaleHeadStyle)}}{fill:{{Palette.VermillionText(isDark)}};stroke:{{ground}}}
@@ -90,7 +101,7 @@ internal static class TimelineTheme
             .ws .{{BlockedStyle}}{fill:{{Tint(Palette.Vermillion, 60)}}}
             .ws .{{PacedStyle}}{fill:{{Tint(Palette.Vermillion, 28)}}}
             .ws .{{StaleStyle}}{fill:{{Tint(ink, 80)}}}
-            .ws .ondark{fill:{{ground}}}
+            .ws .ondark,.ws .faultnumber,.ws .on-{{Theme.Worse}}{fill:{{ground}}}
             .ws .onhatch{stroke:{{ground}}}
             .ws .{{UpStyle}}{fill:{{Tint(ink, 5)}}}
             .ws .{{IsolatedStyle}}{fill:{{Palette.Vermillion}}}
@@ -98,7 +109,6 @@ internal static class TimelineTheme
             .ws .{{SlowStyle}}{fill:{{muted}}}
             .ws .{{BreakStyle}}{fill:{{Tint(ink, 10)}}}
             .ws .faultmark{fill:{{ink}}}
-            .ws .faultnumber{fill:{{ground}}}
             .ws .mark{fill:{{ground}};stroke:{{ink}};stroke-width:1px}
 
             """;

@@ -1,0 +1,181 @@
+using WalSweep.Analysis.Maps;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>A dot on a curve, whose label may be empty. A good one is what the title advises.</summary>
+internal sealed record CurveDot(double X, double Y, string Label, bool IsGood = false)
+{
+    internal string Style { get; init; } = IsGood ? DeckStyles.Good : DeckStyles.Dot;
+
+    internal TextStyle LabelStyle { get; init; } = IsGood ? DeckStyles.GoodText : DeckStyles.Plain;
+}
+
+/// <summary>A level or upright line at a value of its axis, to compare the curves with.</summary>
+internal sealed record Guide(double At, string Style, string Label = "", bool IsUpright = false)
+{
+    internal TextStyle LabelStyle { get; init; } = TextStyle.Label;
+
+    /// <summary>Whether the label is near the right or upper end.</summary>
+    internal bool IsLabelledAtEnd { get; init; }
+
+    /// <summary>With this, an upright guide is a strip that reaches to here.</summary>
+    internal double? To { get; init; }
+}
+
+/// <summary>Curves over two axes, with guides and dots. Each label goes to the nearest free place.</summary>
+internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) : IPicture
+{
+    private const double _largeDotPx = 6, _dotPx = 3.6;
+    private const int _cornersOfDot = 16;
+
+    /// <summary>A wider label would find no room beside a slope.</summary>
+    private const double _mostLabelShare = 0.6;
+
+    /// <summary>A curve this far from the others is clearly separate. Nearer than the least, its name would be ambiguous.</summary>
+    private const double _farPx = 24, _leastApartPx = 5;
+
+    /// <summary>The distance between the places that are tried for a curve's name, and how far it may be from them.</summary>
+    private const double _stepPx = 6, _reachPx = 10, _insetPx = 4;
+
+    internal IReadOnlyList<CurveDot> Dots { get; init; } = [];
+
+    internal IReadOnlyList<Guide> Guides { get; init; } = [];
+
+    /// <summary>Whether a curve that has room gets its label.</summary>
+    internal bool NamesCurves { get; init; }
+
+    public string Description => $"{Panel.Y.Title} over {AxisText.Span(Panel.X.Axis)}. "
+        + $"{string.Join("; ", Dots.Select(dot => dot.Label).Concat(Guides.Select(guide => guide.Label)))}.";
+
+    public double LeastWidthPx => 320;
+
+    private double DotPx => Panel.IsLarge ? _largeDotPx : _dotPx;
+
+    /// <summary>One curve in the large style of the deck.</summary>
+    internal static CurvePicture InDeck(ChartAxis x, ChartAxis y, IEnumerable<ChartPoint> points) =>
+        new(new(x, y) { IsLarge = true }, [new("", 0, [.. points]) { LineStyle = DeckStyles.Curve }]);
+
+    public double Draw(ICanvas canvas, Room room)
+    {
+        var area = Panel.AreaIn(room, ownHeightPx: 228);
+        return Panel.Draw(canvas, area.Box, () => DrawContent(canvas, area));
+    }
+
+    private static BoxPx BoxOf(Guide guide, PlotArea area)
+    {
+        double XOf(double value) => Math.Clamp(area.XOf(value), area.Box.X, area.Box.Right);
+        return guide.IsUpright
+            ? area.Box with { X = XOf(guide.At), Width = XOf(guide.To ?? guide.At) - XOf(guide.At) }
+            : area.Box with { Y = area.YOf(guide.At), Height = 0 };
+    }
+
+    private void DrawContent(ICanvas canvas, PlotArea area)
+    {
+        var labels = new LabelRoom(area.Box, stepPx: Panel.IsLarge ? 5 : 3);
+        foreach (var guide in Guides)
+        {
+            var box = BoxOf(guide, area);
+            labels.Avoid(box.Corners);
+            labels.Avoid(box with { Width = 0 });
+            if (guide.To is null)
+            {
+                canvas.Line([new(box.X, box.Y), new(box.Right, box.Bottom)], guide.Style);
+            }
+            else
+            {
+                canvas.Rectangle(box, guide.Style);
+            }
+        }
+
+        List<List<PointPx>> lines = [.. Curves.Select(curve => curve.Draw(canvas, area))];
+        lines.FindAll(line => line.Count > 0).ForEach(labels.Avoid);
+        foreach (var dot in Dots)
+        {
+            canvas.Region([Circle(area.PointOf(dot.X, dot.Y))], dot.Style);
+            labels.Avoid(BoxPx.Around(area.PointOf(dot.X, dot.Y), 2 * DotPx));
+        }
+
+        LabelMarks(canvas, area, labels);
+        if (NamesCurves)
+        {
+            NameCurves(canvas, lines.ConvertAll(line => line.Count > 0 ? Polyline.Spaced(line, _stepPx) : line), labels);
+        }
+    }
+
+    private void LabelMarks(ICanvas canvas, PlotArea area, LabelRoom labels)
+    {
+        // The tests of a place are tried in turn.
+        void Label(PointPx near, string text, TextStyle style, params Func<BoxPx, bool>[] tests)
+        {
+            var lines = style.Wrap(text, _mostLabelShare * area.Box.Width, mostLines: 2);
+            var places = tests.Append(_ => true).Select(test => labels.TakeNear(near, lines, reachPx: area.Box.Width, test));
+            if (text.Length == 0 || places.FirstOrDefault(place => place is not null) is not { } found)
+            {
+                return;
+            }
+
+            // Its width is only an estimate, so a label beside its point is anchored at that end.
+            var (x, anchor) = found switch
+            {
+                _ when found.X >= near.X => (found.X, Anchor.Start),
+                _ when found.Right <= near.X => (found.Right, Anchor.End),
+                _ => (found.Middle.X, Anchor.Middle),
+            };
+            lines.Draw(canvas, x, found.Y, anchor);
+        }
+
+        // The label of a level line goes below it, and those of the dots above it stay there.
+        var levelPx = double.NegativeInfinity;
+        foreach (var guide in Guides)
+        {
+            var box = BoxOf(guide, area);
+            var near = guide.IsLabelledAtEnd ? new PointPx(box.Right, box.Y + _insetPx) : new(box.X, box.Bottom);
+            var beside = box.Grown(guide.LabelStyle.SizePx);
+            Label(near, guide.Label, guide.LabelStyle, place => place.Y > box.Y && beside.Overlaps(place), beside.Overlaps);
+            levelPx = guide.IsUpright ? levelPx : box.Y;
+        }
+
+        foreach (var dot in Dots.OrderBy(dot => !dot.IsGood))
+        {
+            var middle = area.PointOf(dot.X, dot.Y);
+            Label(middle, dot.Label, dot.LabelStyle, place => middle.Y >= levelPx + DotPx || place.Y < levelPx);
+        }
+    }
+
+    /// <summary>Each name goes where its curve is farthest from the others, and then as far to the right as it can.</summary>
+    private void NameCurves(ICanvas canvas, List<List<PointPx>> lines, LabelRoom labels)
+    {
+        static double ApartPx(PointPx at, List<PointPx> points) =>
+            points.Select(point => Polyline.Distance(point, at)).DefaultIfEmpty(double.PositiveInfinity).Min();
+        foreach (var (curve, line) in Curves.Zip(lines))
+        {
+            var name = new TextBlock([curve.Label], TextStyle.Label.In(VersionTheme.FillOf(curve.Style)));
+            List<PointPx> others = [.. lines.Where(other => other != line).SelectMany(other => other)];
+            bool IsOwn(BoxPx place) => ApartPx(place.Middle, line) < ApartPx(place.Middle, others);
+            var places = from point in line
+                         let apartPx = Math.Min(_farPx, ApartPx(point, others))
+                         where apartPx > _leastApartPx
+                         orderby apartPx descending, point.X descending
+                         select labels.TakeNear(point, name, _reachPx, IsOwn);
+            if (places.FirstOrDefault(place => place is not null) is { } found)
+            {
+                canvas.BeginGroup("version", curve.Version?.Name);
+                name.Draw(canvas, found.Middle, Anchor.Middle);
+                canvas.EndGroup();
+            }
+        }
+    }
+
+    /// <summary>It turns a vector step by step, because sines differ in their last bit between machines.</summary>
+    private List<PointPx> Circle(PointPx middle)
+    {
+        const double Cosine = 0.9238795325112867, Sine = 0.3826834323650898;
+        List<PointPx> corners = [];
+        for (var way = new PointPx(1, 0); corners.Count < _cornersOfDot; way = default(PointPx).Moved(way, Cosine).Moved(way.Turned, Sine))
+        {
+            corners.Add(middle.Moved(way, DotPx));
+        }
+
+        return corners;
+    }
+}
