@@ -40,7 +40,7 @@ public sealed class OneJudgeTests : IDisposable
     {
         var config = Sweep.Config.Configs.With(""" "weather": { "outage": "2min", "correlated_probability": 1 } """).EndingAt(500);
         var test = SafetyTest.Of(config, default)!;
-        Assert.InRange(test.CountsOf(ProtocolVersion.V15, Durability.SyncQuorum).Losses.Count, 25, 500);
-        Assert.Equal(0, test.CountsOf(ProtocolVersion.V2, Durability.SyncQuorum).Losses.Count);
+        Assert.InRange(test.CountsOf(ProtocolVersion.V15, Durability.SyncQuorum)[Measure.Lost].Count, 25, 500);
+        Assert.Equal(0, test.CountsOf(ProtocolVersion.V2, Durability.SyncQuorum)[Measure.Lost].Count);
     }
 }

@@ -20,8 +20,8 @@ public sealed class SweepDiffTests
         MessageAssert.Names(paired, "Paired: ", " 600 scenarios", "parameters.retention_bytes was 64MiB and is now 4GiB\n\nV1.5\n");
         Assert.Contains("\n\nV2\n", paired, StringComparison.Ordinal);
         Assert.Matches(@"\ncaught up +\d+ % +\d+ % +\+\d+ pp \(\+\d+ – \+\d+\)\n", paired);
-        Assert.Matches(@"\nrecovery, same scenario +−", paired);
-        Assert.Matches(@"(?s)^V1.5: identical.*\ncaught up [^\n]* identical\n.*\nrecovery, same scenario +equal\n", Diff("a", "a"));
+        Assert.Matches(@"\nfirst recovery, by pair +−", paired);
+        Assert.Matches(@"(?s)^V1.5: identical.*\ncaught up [^\n]* identical\n.*\nfirst recovery, by pair +equal\n", Diff("a", "a"));
 
         var narrow = TestCli.RunWith(streams => streams with { OutputIsTerminal = true, Width = 80 }, "diff", folder["a"], folder["b"]);
         Assert.Matches(@"\n +before +after +difference", narrow.Output);

@@ -17,10 +17,10 @@ public sealed class ReviewTests
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "We simulated 20,000 scenarios…\nV1.5 loses writes in 3.…\n"
-                + "V2 catches up in 6…, much like a patched V1.5; but it never strands a replica\n"
+                + "V2 needs no rebuild in 5…, much like a patched V1.5; but it never strands a replica\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
-                + "V2 needs these … limits: they cut disk use and write stalls by over …\n"
-                + "With … of retention, V2 catches up in …\n"
+                + "V2 needs these … limits: they cut mean peak WAL and mean write stall by over …\n"
+                + "With … of retention, V2 needs no rebuild in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"
                 + "Build V2 with three changes…",
             string.Join('\n', deck.Select(slide => slide.Title)));
@@ -58,7 +58,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("of retention, V2 catches up"), Packed("V2's retention cuts peak WAL"));
+        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("V2's retention cuts mean peak WAL"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }
@@ -87,11 +87,11 @@ public sealed class ReviewTests
         var report = ReportOf("my-cluster", 300, changes);
         MessageAssert.Names(report.Answer().Sentences[^1], "V2 rebuilds more often than patient, but recovers sooner");
         var tailsS =
-            report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![TrialMeasures.SlowestTail]);
+            report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![Measure.RecoveryP99]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);
         MessageAssert.Names(
             Packed(string.Concat(report.Answer().Lines(300, isTerminal: false))),
-            [.. tailsS.Select(TableMeasure.RecoveryP99.Format).Select(Packed)]);
+            [.. tailsS.Select(Measure.RecoveryP99.Format).Select(Packed)]);
     }
 
     /// <summary>Counts the words and measures the text as they are in the PDF. Numbers and their units are no words.</summary>

@@ -56,7 +56,7 @@ public sealed class StorySlideTests
             var kinds = simulated.Trials.Where(trial => trial.Version == version)
                 .Select(trial => OutcomeKinds.Of(trial.Outcome.Ended, trial.Outcome.Path, trial.Outcome.Explicit)).ToList();
             double ShareOf(OutcomeKind kind) => (double)kinds.Count(one => one == kind) / _scenarios;
-            Assert.Equal(ShareOf(OutcomeKind.CaughtUp), bars[version.Label].CaughtUp, tolerance: 1e-9);
+            Assert.Equal(ShareOf(OutcomeKind.CaughtUp), bars[version.Label].NoRebuild, tolerance: 1e-9);
             Assert.Equal(ShareOf(OutcomeKind.NotRecovered), bars[version.Label].Harms[0], tolerance: 1e-9);
         }
 
@@ -67,7 +67,7 @@ public sealed class StorySlideTests
     public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
     {
         static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("V2 catches up in …, much like a patched V1.5; but it never strands a replica", TitleOf(_rounds));
+        MessageAssert.Fits("V2 needs no rebuild in …, much like a patched V1.5; but it never strands a replica", TitleOf(_rounds));
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
@@ -103,8 +103,8 @@ public sealed class StorySlideTests
     public void The_title_of_the_steps_quotes_the_two_versions_and_no_design_between_them()
     {
         var chart = _nvme.Value.Report.Findings().Steps!;
-        var ofV2 = chart.Table.PlannedRows[^1][TrialMeasures.NeverResumes];
-        Assert.True(chart.Table.PlannedRows.Max(row => row[TrialMeasures.NeverResumes]) > 2 * ofV2);
+        var ofV2 = chart.Table.PlannedRows[^1][Measure.NeverResumes];
+        Assert.True(chart.Table.PlannedRows.Max(row => row[Measure.NeverResumes]) > 2 * ofV2);
         MessageAssert.Names(chart.Title, $"Against V1.5, V2 raises permanent write stops* from none to {NumberText.Percent(ofV2)}");
     }
 
@@ -128,7 +128,7 @@ public sealed class StorySlideTests
         var advised = Assert.Single(dots, dot => dot.IsGood);
         var row = findings.Deciding!.Rows.Single(one => one.Version == _v2 && one.Kind == RowRole.Settings);
         Assert.Contains(row.Changes, change => change.Parameter == VolumeParameters.RetentionBytes && change.Number == advised.X);
-        Assert.Equal(1 - row.Result[Measure.CaughtUp], advised.Y);
+        Assert.Equal(row.Result.Shown(Measure.NoRebuild).Value, advised.Y);
         MessageAssert.Names(slide.Title, advised.Label.Split(": "));
         MessageAssert.Fits("8 GiB: today", dots.Single(dot => dot.X == 8L << 30).Label);
     }

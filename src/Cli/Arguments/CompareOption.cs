@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Goals;
+using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;
@@ -17,7 +18,7 @@ internal sealed class CompareOption : Option<string[]>
             + "KEY is a parameter, weather, durability or protocol, as in protocol=v1_5,v2. Alone, it takes its values from the config. "
             + "Repeat for a second key. If the config has \"compare\", none gives the report.";
         CompletionSources.Add([.. CompareTerm.Keys]);
-        Goals.CompletionSources.Add([.. TableMeasure.All.Select(measure => measure.Key)]);
+        Goals.CompletionSources.Add([.. Measure.Named.Select(measure => measure.Key)]);
     }
 
     public Option<string[]> Goals { get; } = new(Goal.Option)
@@ -25,7 +26,7 @@ internal sealed class CompareOption : Option<string[]>
         HelpName = "MEASURE<LIMIT",
         Description = "Finds the values of --compare's KEY that meet a goal, such as \"recovery_p99<2h\", \"no_rebuild>90%\" or "
             + "lost_writes=0. Quote it for the shell. Can be repeated. Exits with 4 if no version meets it. MEASURE is one of "
-            + $"{string.Join(", ", TableMeasure.All.Select(measure => measure.Key))}.",
+            + $"{string.Join(", ", Measure.Named.Select(measure => measure.Key))}.",
     };
 
     public string[] WordsIn(ParseResult call) => call.GetValue(this) ?? [];

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -261,7 +262,7 @@ internal sealed class SweepDiff(DiffSubject subject, Streams streams, Cancellati
         var caption = $"{pair.Versions.Label}, by the measures of run --compare";
         var measures = ComparedTotals.Table(caption, pair.MeasuresBefore, pair.MeasuresAfter, HeadingsOf(pair.Versions, difference));
         streams.Give(["", .. streams.Fit(measures), pair.MeasuresBefore.MeansNote()]);
-        if (pair.MeasuresBefore.HasRebuilds || pair.MeasuresAfter.HasRebuilds)
+        if (pair.MeasuresBefore[Measure.Rebuilt] + pair.MeasuresAfter[Measure.Rebuilt] > 0)
         {
             streams.Give("In this table, \"rebuilt\" also counts failed rebuilds and later recoveries.");
         }

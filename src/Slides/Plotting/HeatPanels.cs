@@ -2,6 +2,7 @@ using ScottPlot;
 using ScottPlot.Plottables;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Plotting;
 
 namespace WalSweep.Slides;
@@ -103,12 +104,12 @@ internal sealed class HeatPanels
             return PlotColours.Blend(_counts, cell);
         }
 
-        var (field, isNever) = (_plan.Measure.Field, _counts.Values.IsNever(cell));
+        var (word, isNever) = (_plan.Measure.WordForInfinity, _counts.Values.IsNever(cell));
         Swatch? swatch = _counts.Values.ValueOf(cell) switch
         {
-            _ when isNever && field!.CanBeNever => new(PlotColours.NotRecovered, "never recovers"),
-            _ when isNever => new(PlotStyles.Muted, field!.WordForInfinity),
-            double.NegativeInfinity => new(PlotColours.Grey, $"{field!.WordForInfinity}, but only under {_plan.Baseline!.Version.Label}"),
+            _ when isNever && _plan.Measure.Field is not { CanBeNever: false } => new(PlotColours.NotRecovered, "never recovers"),
+            _ when isNever => new(PlotStyles.Muted, word),
+            double.NegativeInfinity => new(PlotColours.Grey, $"{word}, but only under {_plan.Baseline!.Version.Label}"),
             0 when _plan is { Measure.IsFailure: true, Baseline: null } => new(PlotColours.Zero, "exactly 0 %"),
             _ => null,
         };

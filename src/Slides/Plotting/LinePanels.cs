@@ -2,6 +2,7 @@ using ScottPlot;
 using ScottPlot.Plottables;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Plotting;
 
 namespace WalSweep.Slides;
@@ -39,7 +40,7 @@ internal sealed class LinePanels
         _panels = new(_plan.Across, ValueScale.Of(counts), textPx);
         double[] strips = [.. counts.Versions.SelectMany(counts.AllCellsOf).Select(StripOf)];
         (_hasUpperStrip, _hasLowerStrip) = (strips.Any(y => y > 1), strips.Any(y => y < 0));
-        if (counts.Values is not StatisticDifferences)
+        if (counts.Values.HasIntervals)
         {
             _panels.Note("Shaded: 95 % interval.");
         }
@@ -152,10 +153,15 @@ internal sealed class LinePanels
     /// <summary>Without these squares, a reader would take every replica that does not catch up to be rebuilt.</summary>
     private void AddNotRecovered(Plot plot, int version, int panel, Color colour)
     {
+        if (_plan is not { Measure.IsOfRegions: true, Baseline: null })
+        {
+            return;
+        }
+
         var squares = _counts.CellsOf(version, panel)
             .Select((cell, bin) => new Coordinates(SpreadX(version, bin), _counts.ShareOf(PlotMeasure.NotRecovered, [cell])))
             .Where(point => point.Y > 0).ToList();
-        if (squares.Count == 0 || _plan is not { Measure.IsOfRegions: true, Baseline: null })
+        if (squares.Count == 0)
         {
             return;
         }
@@ -185,7 +191,7 @@ internal sealed class LinePanels
             AddBox(end + (outward * _margin), end + (outward * _stripFrom), Colors.White);
             AddBox(end + (outward * _stripFrom), end + (outward * _stripTo), PlotColours.Zero);
             var font = new SlideText(_textPx, IsBold: true, SlideTheme.Ink);
-            var word = _plan.Measure.Field!.WordForInfinity;
+            var word = _plan.Measure.WordForInfinity;
             Painter.Add(plot, (pack, axes) =>
             {
                 // Like the axis's title, the word appears only in the first column.
@@ -249,7 +255,7 @@ internal sealed class LinePanels
             return new(x, double.NaN);
         }
 
-        if (_counts.Values is StatisticDifferences)
+        if (!_counts.Values.HasIntervals)
         {
             return new(x, value);
         }

@@ -1,6 +1,7 @@
 using ScottPlot;
 using ScottPlot.Colormaps;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Plotting;
 using Palette = WalSweep.Analysis.Charts.Palette;
 
@@ -29,7 +30,7 @@ internal static class PlotColours
     internal static IColormap ScaleOf(PlotPlan plan) => plan.Measure switch
     {
         _ when plan.Baseline is not null => new CustomInterpolated(_differences),
-        { Field: not null } => new CustomInterpolated(_amounts),
+        { Measure.IsShare: false } => new CustomInterpolated(_amounts),
         _ when plan.Measure == PlotMeasure.NotRecovered => new FailureColours(_greys),
         _ when plan.Measure.IsFailure => new FailureColours(_losses),
         _ when plan.Measure == PlotMeasure.Rebuilt => new CustomInterpolated([CaughtUp, Rebuilt]),

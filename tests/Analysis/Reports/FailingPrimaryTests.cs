@@ -17,8 +17,8 @@ public sealed class FailingPrimaryTests
         var chart = ChartOf(config);
         var result = chart.Table.Rows[^1].Results.InFailovers;
 
-        Assert.Equal(1, result[TrialMeasures.WritePause] / pausesS[(pausesS.Count - 1) / 2], LogHistogram.RelativeError);
-        Assert.Equal(failovers.Count, result.CountOf(TrialMeasures.NeverResumes).Trials);
+        Assert.Equal(1, result[Measure.WritePause] / pausesS[(pausesS.Count - 1) / 2], LogHistogram.RelativeError);
+        Assert.Equal(failovers.Count, result.TotalOf(Measure.NeverResumes).Trials);
         MessageAssert.Names(chart.Caption, "Only scenarios with a failover");
     }
 
@@ -31,8 +31,8 @@ public sealed class FailingPrimaryTests
         var stopped = outcomes.Count(outcome => outcome.BlockedS + outcome.UnavailableS > 99 * 86_400);
 
         Assert.True(stopped > 0);
-        Assert.Equal(stopped, chart.Table.Rows[^1].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Count);
-        Assert.Equal([TrialMeasures.WritePause, TrialMeasures.NeverResumes], chart.Columns[4..].Select(column => column.Measure));
+        Assert.Equal(stopped, chart.Table.Rows[^1].Results.InFailovers.TotalOf(Measure.NeverResumes).Count);
+        Assert.Equal([Measure.WritePause, Measure.NeverResumes], chart.Columns[4..].Select(column => column.Measure));
         MessageAssert.Names(chart.Caption, "the primary fails during an outage");
     }
 
@@ -57,8 +57,8 @@ public sealed class FailingPrimaryTests
     {
         var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithChoices();
         var rows = ChangeSection.Of(findings)!.Tables[0].Rows;
-        var (readsS, writesS) = (findings.Choices!.Results[TrialMeasures.ReadPause], findings.Choices.Results[TrialMeasures.WritePause]);
-        Assert.EndsWith($"→ {TrialMeasures.ReadPause.Text(readsS)}.", rows[1].Cells[2].Text, StringComparison.Ordinal);
+        var (readsS, writesS) = (findings.Choices!.Results[Measure.ReadPause], findings.Choices.Results[Measure.WritePause]);
+        Assert.EndsWith($"→ {Measure.ReadPause.Text(readsS)}.", rows[1].Cells[2].Text, StringComparison.Ordinal);
         Assert.InRange(readsS, 0, writesS);
         MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");
         MessageAssert.Names(rows[2].Cells[1].Text, "untuned");

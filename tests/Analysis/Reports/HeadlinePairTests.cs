@@ -6,8 +6,8 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>An answer leads with what its sweep found. Each sweep is checked against its rows.</summary>
 public sealed class HeadlinePairTests
 {
-    private const string _neitherCatchesUp = "Both catch up in 0 %.";
-    private const string _onlyV2CatchesUp = "V2 catches up in 100 % of outages, and V1.5 in 0 %.";
+    private const string _neitherCatchesUp = "Both need no rebuild in 0 %.";
+    private const string _onlyV2CatchesUp = "V2 needs no rebuild in 100 % of outages, and V1.5 in 0 %.";
     private const string _v15Strands = "V1.5 never recovers in 100 % of outages, and V2 in none.";
 
     [Theory]
@@ -17,18 +17,18 @@ public sealed class HeadlinePairTests
         $"{_v15Strands} {_neitherCatchesUp}")]
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
-        $"{_v15Strands} V2 catches up in 100 %, and V1.5 in 0 %.")]
+        $"{_v15Strands} V2 needs no rebuild in 100 %, and V1.5 in 0 %.")]
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V1.5 catches up in 100 %, and V2 in 0 %.")]
+        "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V1.5 needs no rebuild in 100 %, and V2 in 0 %.")]
     [InlineData(""" "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
     [InlineData(
         """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
         $"V2 never recovers in 100 % of outages, and V1.5 in none. {_neitherCatchesUp}", "build V2 recommended")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
-        "V1.5 catches up in 100 % of outages, and V2 in 0 %.")]
-    [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V2 and V1.5 both catch up in 100 % of outages.")]
+        "V1.5 needs no rebuild in 100 % of outages, and V2 in 0 %.")]
+    [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V2 and V1.5 both need no rebuild in 100 % of outages.")]
     [Sampled]
     public void The_headline_has_the_worst_clear_gap_and_the_catch_up_shares(string parameters, string weather, params string[] facts)
     {
@@ -53,7 +53,7 @@ public sealed class HeadlinePairTests
         using var sweep = Sweep(
             """ "max_catchup_time": "1h", "rebuild_tail": "streamed", "volume_bytes": "100GiB" """, """ "outage": "10min" """,
             """ "v2", { "name": "x", "of": "v2", "parameters": { "retention_bytes": "4GiB", "max_catchup_time": "2h" } } """);
-        Assert.Equal("x catches up in 100 % of outages, and V2 in 0 %.", sweep.Answer);
+        Assert.Equal("x needs no rebuild in 100 % of outages, and V2 in 0 %.", sweep.Answer);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class HeadlinePairTests
             "v1_5", "v2", { "name": "roomy", "of": "v2", "parameters": { "retention_bytes": "8GiB" } },
             { "name": "patient", "of": "v1_5", "parameters": { "retention_bytes": "8GiB", "retention_time": "none" } }
             """);
-        Assert.Equal("roomy and patient both catch up in 100 % of outages.", sweep.Answer);
+        Assert.Equal("roomy and patient both need no rebuild in 100 % of outages.", sweep.Answer);
     }
 
     [Fact]

@@ -42,7 +42,8 @@ public sealed class HeadlineTests
     public void The_terminal_shows_V1_5_patched_if_it_catches_up_as_often_as_V2() => MessageAssert.InOrder(
         DecidedSweep.Of(""" "parameters": { "retention_bytes": "8GiB", "retention_time": "30s" }, "weather": { "outage": "2min" } """)
             .Answer,
-        "V2 catches up in 100 % of outages, and V1.5 in 0 %", "\nV1.5 patched 100 %", "\nV2 100 %", "V1.5 patched has a safe failover");
+        "V2 needs no rebuild in 100 % of outages, and V1.5 in 0 %", "\nV1.5 patched 100 %", "\nV2 100 %",
+        "V1.5 patched has a safe failover");
 
     /// <summary>The backlog stays within the retention for days, so the patched V1.5 never ends its chase either.</summary>
     [Fact]
@@ -81,7 +82,7 @@ public sealed class HeadlineTests
     public void The_second_line_says_mostly_if_many_stall_below_its_threshold()
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/regions.json"), [new("--count", "count", "8000")]);
-        var sentence = HarmBoundary.Find(new(config, 8000), ProtocolVersion.V2, TrialMeasures.LongStop, default);
+        var sentence = HarmBoundary.Find(new(config, 8000), ProtocolVersion.V2, Measure.WriteStall, default);
 
         MessageAssert.Fits("V2 stalls writes mostly when all replicas fail, and the first outage is over … s.", sentence);
     }
@@ -97,7 +98,7 @@ public sealed class HeadlineTests
               "parameters": { "registration_delay": "{{delay}}", "retention_bytes": "8GiB" },
               "weather": { "outage": { "log_uniform": ["20s", "1h"] }, "restart_probability": 0.4 } }
             """);
-        var sentence = HarmBoundary.Find(new(config, 3000), ProtocolVersion.V2, TrialMeasures.LongStop, default);
+        var sentence = HarmBoundary.Find(new(config, 3000), ProtocolVersion.V2, Measure.WriteStall, default);
 
         MessageAssert.Fits($"V2 stalls writes {when} the first outage is over …", sentence);
     }

@@ -11,7 +11,7 @@ public sealed class LaterStopTests
     public void The_page_names_the_write_stalls_that_begin_after_the_horizon()
     {
         var (early, late) = (ReportWith(horizon: "10min"), ReportWith(horizon: "300d"));
-        var share = late.Findings().Deciding!.ResultOf(ProtocolVersion.V15)![TrialMeasures.LongStop];
+        var share = late.Findings().Deciding!.ResultOf(ProtocolVersion.V15)![Measure.WriteStall];
         Assert.InRange(share, 0.5, 1);
         MessageAssert.Names(string.Join(' ', early.Answer().Notes), $"begin after the horizon: {NumberText.Percent(share)} under V1.5");
         Assert.DoesNotContain(late.Answer().Notes, note => note.Contains("horizon", StringComparison.Ordinal));

@@ -68,7 +68,7 @@ public sealed class ListedValuesAnswerTests
                 "durability": "sync_all", "parameters": { "lease_timeout": "{{lease}}" },
                 "weather": { "outages": 0, "primary_losses": 1, "primary_loss": "{{loss}}" }
                 """);
-            Measure[] measures = [.. Measure.OfTrials, Measure.HeldBack];
+            Measure[] measures = [.. Measure.OfTrials];
             return new ExperimentRunner(default).Run(new Experiment(ProtocolVersion.V2, new(config, Scenarios), measures).Paired());
         }
 

@@ -39,25 +39,25 @@ public sealed class OneNumberTests : IDisposable
         foreach (var row in Table("deciding")
             .Where(row => row["advised"] == "true" || (row["change"] == "" && versions.Contains(row["protocol"]))))
         {
-            var shares = TableMeasure.NoRebuild.Format(row.Number("no_rebuild"))
-                + TableMeasure.NeverRecovers.Format(row.Number("not_recovered"));
-            AssertIn([terminal, page], shares + TableMeasure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
+            var shares = Measure.NoRebuild.Format(row.Number("no_rebuild"))
+                + Measure.NotRecovered.Format(row.Number("not_recovered"));
+            AssertIn([terminal, page], shares + Measure.WriteStall.Format(row.Number("no_writes_over_a_minute")));
         }
 
         // The slide of outcomes has the same shares. It leaves V2 recommended to the last slide.
         var stranded = NumberText.RarePercent(Share("v1_5", "not_recovered"));
         AssertIn([slides[2]], stranded);
-        Assert.All(versions[..2], version => AssertIn([slides[2]], NumberText.Percent(Share(version, "caught_up"))));
+        Assert.All(versions[..2], version => AssertIn([slides[2]], NumberText.Percent(Of("deciding", version).Number("no_rebuild"))));
 
         // The safety test.
         var lost = Of("safety-test", "v1_5").Number("loss_share");
         Assert.Equal(lost, Step("v1_5", "test_losses"));
-        AssertIn([slides[1]], TableMeasure.LostWrites.Format(lost));
+        AssertIn([slides[1]], Measure.Lost.Format(lost));
         AssertIn([page], $"lost if the primary fails too{Measure.Lost.Text(lost)}");
 
         // The first scenarios: the table of changes repeats the steps.
         AssertIn([page], $"The first {first} scenarios. We assume");
-        AssertIn([page], $"→ {Measure.Mean.Text(Step("v2_recommended", "recovery_s_mean"))}");
+        AssertIn([page], $"→ {Measure.CompletedRecovery.Text(Step("v2_recommended", "recovered_s_mean"))}");
     }
 
     /// <summary>Most studies take 20,000 scenarios, and the table takes the whole sweep.</summary>
@@ -66,7 +66,7 @@ public sealed class OneNumberTests : IDisposable
     public void Lost_writes_have_the_share_of_the_table_if_the_sweep_has_failovers()
     {
         var terminal = Run("failover", "--count", "22000", "--protocols", "v1_5", "--set", "durability=sync_quorum", "--no-slides");
-        var lost = TableMeasure.LostWrites.Format(Of("deciding", "v1_5").Number("losses"));
+        var lost = Measure.Lost.Format(Of("deciding", "v1_5").Number("losses"));
         AssertIn([terminal], $"and loses writes in {lost}");
         AssertIn([Page()], "of 22,000");
     }

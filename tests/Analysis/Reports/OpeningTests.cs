@@ -15,9 +15,9 @@ public sealed partial class OpeningTests
     private static readonly Lazy<CheckResult> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).WithSafety().Safety.Check!);
 
     [Theory]
-    [InlineData(0, 0, "V2 catches up in 100 % of outages.")]
-    [InlineData(400, 0, "V2 catches up in 60 % of outages.")]
-    [InlineData(500, 100, "V2 catches up in 40 % of outages, and never recovers in 10 %.")]
+    [InlineData(0, 0, "V2 needs no rebuild in 100 % of outages.")]
+    [InlineData(400, 0, "V2 needs no rebuild in 60 % of outages.")]
+    [InlineData(500, 100, "V2 needs no rebuild in 40 % of outages, and never recovers in 10 %.")]
     public void A_single_version_opens_with_its_outcomes(int rebuilt, int stalled, string answer) => Assert.Equal(
         answer, Answer(["v2"], index => [(index < rebuilt ? _byRule : index < rebuilt + stalled ? _stalled : _caughtUp).Outcome]));
 
@@ -74,7 +74,7 @@ public sealed partial class OpeningTests
 
     [Theory]
     [InlineData(99, "Too few scenarios to tell: run at least 100.")]
-    [InlineData(100, "V2.3 and V2 both catch up in 100\u00a0% of outages.")]
+    [InlineData(100, "V2.3 and V2 both need no rebuild in 100\u00a0% of outages.")]
     public void A_verdict_needs_a_hundred_scenarios(int scenarios, string start) => Assert.StartsWith(
         start,
         Studied.Answer(Findings(["v2", "v2_3"], Enumerable.Repeat(_caughtUp, 2 * scenarios))).Sentences[0],

@@ -22,13 +22,13 @@ public sealed class TwoHorizonsTests : IDisposable
     public void Each_mean_leaves_out_the_trials_that_grow_with_the_horizon(int primaryLosses)
     {
         List<Measure> partial = [];
-        Measure[] measures = [.. Measure.OfTrials, Measure.Sent, Measure.HeldBack];
+        Measure[] measures = [.. Measure.OfTrials, Measure.Sent];
         foreach (var version in ProtocolVersion.Generations)
         {
             ExperimentResult Run(string horizon) => new ExperimentRunner(default)
                 .Run(new Experiment(version, new(ConfigReader.Load(Write(horizon, primaryLosses)), _scenarios), measures).Paired());
             var (first, second) = (Run(_short), Run(_long));
-            Assert.All(measures, measure => Assert.Equal(first.Estimate(measure), second.Estimate(measure)));
+            Assert.All(measures, measure => Assert.Equal(first.TotalOf(measure), second.TotalOf(measure)));
             partial.AddRange(measures.Where(second.Omits));
         }
 

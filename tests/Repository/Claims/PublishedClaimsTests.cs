@@ -24,7 +24,7 @@ public sealed class PublishedClaimsTests
         new("V2 strands at most a tenth as many replicas as V1.5", mix => StrandsShareOfV15(mix, _v2) is { } share ? share <= 0.1 : null),
         new("V1.5 patched strands at most half as many as V1.5",
             mix => StrandsShareOfV15(mix, ProtocolVersion.Find("patched", _sweep.Protocols)!) is { } share ? share <= 0.5 : null),
-        new("V2 recommended recovers sooner than V2", mix => mix.Run(_ours)[Measure.Mean] < mix.Run(_v2)[Measure.Mean]),
+        new("V2 recommended recovers sooner than V2", mix => mix.Run(_ours)[Measure.FirstMean] < mix.Run(_v2)[Measure.FirstMean]),
         new(_notInReadme, mix => KeepingSavesMost(mix)),
         new("Copying beyond the break-even gap needs less WAL than always replaying",
             mix => mix.Run(_ours)[Measure.WalKept] < mix.Run(KeepingWal)[Measure.WalKept]),
@@ -32,7 +32,7 @@ public sealed class PublishedClaimsTests
 
     private static readonly Claim[] _withAnyTail =
     [
-        new("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, TrialMeasures.Lost)),
+        new("V2's rules for a failover stop most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, Measure.Lost)),
         new("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
         new("Most of that difference comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
         new("More retention turns rebuilds into catch-ups",
@@ -85,8 +85,8 @@ public sealed class PublishedClaimsTests
 
     private static bool KeepingSavesMost(Mix mix)
     {
-        var beforeS = mix.Run(_v2)[Measure.Mean];
-        double SavedS(ProtocolVersion version) => beforeS - mix.Run(version)[Measure.Mean];
+        var beforeS = mix.Run(_v2)[Measure.FirstMean];
+        double SavedS(ProtocolVersion version) => beforeS - mix.Run(version)[Measure.FirstMean];
         return SavedS(KeepingWal) > SavedS(_ours) / 2;
     }
 

@@ -12,6 +12,8 @@ public sealed class ResultTablesTests
     private const string _page = "results/README.md";
     private const int _scenarios = 50_000;
 
+    private static readonly Measure _time = Measure.CompletedRecovery;
+
     private static readonly string _streaming = ProtocolsOf(command: 2), _bitmaps = ProtocolsOf(command: 3);
 
     /// <summary>The sweep of the page's first command.</summary>
@@ -48,10 +50,10 @@ public sealed class ResultTablesTests
                 source.Run(scenario).Result, IsOutrun: source.Parameters.WriteRatePerS >= source.Parameters.CatchupRatePerS)).ToList();
             static OutcomeKind KindOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
             var recovered = trials.Where(trial => KindOf(trial.Result) != OutcomeKind.NotRecovered);
-            var meanS = recovered.Select(trial => trial.Result.WorstRecoveryS).Where(double.IsFinite).Average();
+            var meanS = recovered.Average(trial => double.MaxNumber(0, trial.Result.WorstRecoveryS));
             return
             [
-                version.Label, Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.CaughtUp)),
+                version.Label, Percent(trials.Select(trial => trial.Result is { Ended: Ending.Completed, Rebuilds: 0 })),
                 Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
                 Percent(trials.Where(trial => trial.IsOutrun).Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
                 NumberText.Duration(meanS), NumberText.Bytes(trials.Max(trial => trial.Result.WalPeakBytes)),
@@ -61,13 +63,14 @@ public sealed class ResultTablesTests
         string[] names = ["v1", "v1_5", "patched", "v2", "shared", "held", "advised", "v2_recommended"];
         var rows = names.ToDictionary(name => name, RowOf);
 
-        string[] headings = ["catches up", "never recovers", "the same if writes outrun the catch-up", "mean recovery", "peak WAL"];
+        string[] headings =
+            ["no rebuild", "never recovers", "the same if writes outrun the catch-up", "mean completed recovery", "peak WAL"];
         CheckTable("### Every replica recovers", headings, rows.Values);
         Assert.Equal("none", rows["v2"][2]);
         AssertSays($"V1.5 strands {rows["v1_5"][2]}", "README.md");
         AssertSays($"V2 strands {rows["shared"][2]} on a shared link", "README.md");
         AssertSays($"V1.5 only {rows["patched"][2]}", "README.md");
-        AssertSays($"catches up in {rows["v2"][1]} of outages, against V1.5's {rows["v1_5"][1]}", "README.md");
+        AssertSays($"needs no rebuild in {rows["v2"][1]} of scenarios, against V1.5's {rows["v1_5"][1]}", "README.md");
         AssertSays($"a mean of {rows["v2_recommended"][4]}, and V2 as advised in {rows["advised"][4]}", "README.md");
         AssertSays($"up to {rows["v2_recommended"][5]} of WAL, against {rows["advised"][5]}", "README.md");
     }
@@ -81,16 +84,16 @@ public sealed class ResultTablesTests
             var version = ProtocolVersion.Find(name, sweep.Protocols)!;
             var trials = new VersionTrials(sweep, version, default).FinishRange(0, _scenarios).Select(trial => trial.Outcome).ToList();
             var stranded = NumberText.RarePercent(trials.Average(trial => trial.Ended == Ending.Completed ? 0 : 1));
-            var meanS = trials.Select(trial => trial.RecoveryS).Where(double.IsFinite).Average();
+            var meanS = trials.Where(trial => trial.Ended == Ending.Completed).Average(trial => double.MaxNumber(0, trial.WorstRecoveryS));
             var peaks = trials.Select(trial => trial.WalPeakBytes).Order().ToList();
             var p99 = NumberText.Bytes(peaks[(_scenarios * 99 / 100) - 1]);
             return [version.Label, stranded, Seconds(meanS), NumberText.Bytes(peaks.Average()), p99];
         }
 
-        string[] headings = ["not recovered", "first recovery, mean", "peak WAL, mean", "peak WAL, p99"];
+        string[] headings = ["never recovers", _time.Heading, Measure.WalKept.Heading, "p99 of peak WAL"];
         CheckTable("### On equal terms", headings, Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf));
         var single = Run("['v2_recommended']", new ConfigChange("--set", "weather.outages", "1"));
-        AssertSays($"V2 recommended takes {single["V2 recommended"][Measure.Mean]:0} s");
+        AssertSays($"V2 recommended takes {single["V2 recommended"][_time]:0} s");
     }
 
     /// <summary>A config cannot add two rates, so this adjusts each drawn scenario.</summary>
@@ -118,12 +121,12 @@ public sealed class ResultTablesTests
     {
         var failovers = Run(_bitmaps, new ConfigChange("--set", "weather.primary_losses", "1"));
         string[] RowOf(string label, ExperimentResult result) =>
-            [label, Seconds(result[Measure.Mean]), Seconds(failovers[label][Measure.Mean]), NumberText.Bytes(result[Measure.WalKept])];
+            [label, Seconds(result[_time]), Seconds(failovers[label][_time]), NumberText.Bytes(result[Measure.WalKept])];
 
-        string[] headings = ["first recovery, mean", "the same if the primary fails too", "peak WAL, mean"];
+        string[] headings = [_time.Heading, "the same if the primary fails too", Measure.WalKept.Heading];
         CheckTable("### Why not a dirty bitmap?", headings, Run(_bitmaps).Select(one => RowOf(one.Key, one.Value)));
         var rewritten = Run(_bitmaps.Replace("\"changed_fraction\": 1", "\"changed_fraction\": 0.25", StringComparison.Ordinal));
-        AssertSays($"the bitmap takes {rewritten["bitmap"][Measure.Mean]:0} s");
+        AssertSays($"the bitmap takes {rewritten["bitmap"][_time]:0} s");
     }
 
     [Fact]
@@ -172,7 +175,7 @@ public sealed class ResultTablesTests
     private static Dictionary<string, ExperimentResult> Run(string protocols, params ConfigChange[] changes)
     {
         var sweep = SweepOf(protocols, changes);
-        Measure[] measures = [Measure.NotRecovered, Measure.Mean, Measure.WalKept];
+        Measure[] measures = [Measure.NotRecovered, _time, Measure.WalKept];
         var experiments = sweep.Protocols.Select(version => new Experiment(version, new(sweep, _scenarios), measures));
         var results = new ExperimentRunner(default).SimulateAll([.. experiments]);
         return sweep.Protocols.Select(version => version.Label).Zip(results).ToDictionary();

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -85,19 +86,27 @@ internal sealed record BreakEvenStudy(
         var scaled = _factors.Select(factor => recommended.With(new SettingChange(RecoveryParameters.BreakEvenFactor, factor).Change));
         Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
         var set = new ScenarioSet(config, (int)config.Count);
-        Measure[] kept = [TrialMeasures.Slowest, Measure.WalKept];
-        Experiment ExperimentOn(Design design) => new(design.AsVariant(), set, [.. kept, Measure.NotRecovered]) { KeptPerTrial = kept };
+        Measure[] kept = [Measure.MeanRecovery, Measure.WalKept];
+        Experiment ExperimentOn(Design design) => new(design.AsVariant(), set, kept) { KeptPerTrial = kept };
         var results = new ExperimentRunner(stop).SimulateAll([.. designs.Select(ExperimentOn)]);
 
         var own = results[Array.IndexOf(_factors, 1)];
-        bool AllRecover(int scenario) => Array.TrueForAll(results, result => result.Trials!.Outcomes[scenario] != OutcomeKind.NotRecovered);
+        var timesS = Array.ConvertAll(results, result => result.Trials!.ValuesOf(Measure.MeanRecovery));
+        bool AllRecover(int scenario) => Array.TrueForAll(timesS, ofDesign => double.IsFinite(ofDesign[scenario]));
         List<int> compared = [.. Enumerable.Range(0, set.Count).Where(AllRecover)];
-        List<double> ValuesOf(ExperimentResult result, Measure measure) => compared.ConvertAll(result.Trials!.ValuesOf(measure)!.ElementAt);
+        double[] ValuesOf(ExperimentResult result, Measure measure) => [.. compared.Select(result.Trials!.ValuesOf(measure).ElementAt)];
         TriedBoundary Summarise(double at, ExperimentResult result)
         {
-            PairedMeans MeansOf(Measure measure) => PairedMeans.Of(ValuesOf(result, measure), ValuesOf(own, measure));
-            var slowestS = MeansOf(TrialMeasures.Slowest);
-            return new(at, slowestS.Own, slowestS.Excess, MeansOf(Measure.WalKept).Own, (int)result.CountOf(Measure.NotRecovered).Count);
+            PairedTally Against(Measure measure)
+            {
+                var pairs = new PairedTally(measure);
+                pairs.Add(ValuesOf(result, measure), ValuesOf(own, measure));
+                return pairs;
+            }
+
+            var (time, wal) = (Against(Measure.MeanRecovery), Against(Measure.WalKept));
+            var stranded = (int)result.TotalOf(Measure.NotRecovered).Count;
+            return new(at, time.One.TotalOf().Estimate, time.ExcessOf(), wal.One.TotalOf().Estimate, stranded);
         }
 
         List<TriedBoundary> points = [.. _factors.Concat(retentions).Zip(results, Summarise)];

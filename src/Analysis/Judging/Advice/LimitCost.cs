@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
@@ -16,11 +17,11 @@ internal static class LimitCost
     {
         Topic.Safety => 0,
         Topic.Wal => Margins.InAdvice.LeastBytes,
-        _ when measure.Statistic is null => Margins.InAdvice.LeastShare,
+        _ when measure.IsShare => Margins.InAdvice.LeastShare,
         _ => Margins.InAdvice.LeastS,
     };
 
     /// <summary>A change can turn blocked writes into time without a primary. Where there is such time, only their sum counts.</summary>
     private static bool IsJudged(Measure measure, ExperimentResult one, ExperimentResult other) =>
-        measure != (one.LosesPrimary || other.LosesPrimary ? Measure.Blocked : Measure.WithoutWrites);
+        measure != (one[Measure.EverWithoutPrimary] + other[Measure.EverWithoutPrimary] > 0 ? Measure.Blocked : Measure.WithoutWrites);
 }

@@ -1,10 +1,13 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
+
 namespace WalSweep.Analysis.Advice;
 
 /// <summary>What one of V2's limits saves and costs, in the scenarios that it affects (docs/boundaries.md).</summary>
 /// <param name="Limit">The limit.</param>
 /// <param name="Studied">How many scenarios were searched.</param>
 /// <param name="Affected">How many of them it affects.</param>
-/// <param name="Costs">By <see cref="CostKind"/>.</param>
+/// <param name="Costs">One for each of <see cref="FinalCosts.Measures"/>.</param>
 internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, List<PairedCost> Costs)
 {
     /// <summary>If more do not recover, the recovery time of the others would mislead.</summary>
@@ -16,8 +19,8 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     private const double _leastLaterShare = 0.1;
 
     /// <summary>The page's chart always has a column of stranded replicas, so its title prefers the other costs.</summary>
-    private static readonly CostKind[] _byImportance =
-        [CostKind.WithoutWritesS, CostKind.RecoveryS, CostKind.PeakWalBytes, CostKind.SentBytes, CostKind.NotRecovered];
+    private static readonly Measure[] _byImportance =
+        [Measure.MeanStall, Measure.CompletedRecovery, Measure.WalKept, Measure.MeanSent, Measure.NotRecovered];
 
     /// <summary>The share of V2's own trials that fill the device, and rebuild or fail. Null in the row of any other limit.</summary>
     public double? FullDeviceShare { get; init; }
@@ -25,7 +28,7 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>The share of the affected scenarios that recover at least a quarter later with the limit.</summary>
     public double LaterShare { get; init; }
 
-    internal PairedCost this[CostKind kind] => Costs[(int)kind];
+    internal PairedCost this[Measure measure] => Costs.Find(cost => cost.Measure == measure)!;
 
     internal double AffectedShare => (double)Affected / Studied;
 
@@ -33,22 +36,22 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
 
     internal static LimitEffect Of(V2Limit limit, LimitSums sums)
     {
-        List<PairedCost> costs = [.. Enum.GetValues<CostKind>().Select(kind => PairedCost.Of(kind, sums.Costs[(int)kind]))];
-        var stranded = costs[(int)CostKind.NotRecovered];
+        List<PairedCost> costs = [.. FinalCosts.Measures.Zip(sums.Costs, PairedCost.Of)];
+        var stranded = costs.Find(cost => cost.Measure == Measure.NotRecovered)!;
         var strandedShare = Math.Max(stranded.With.Mean, stranded.Without.Mean);
-        if (strandedShare > MostStrandedShare)
+        PairedCost IfComparable(PairedCost cost)
         {
-            costs[(int)CostKind.RecoveryS] = new(CostKind.RecoveryS, new(double.NaN, 0), new(double.NaN, 0), Impact.NotComparable);
-        }
+            if (cost.Measure == Measure.CompletedRecovery && strandedShare > MostStrandedShare)
+            {
+                return new(cost.Measure, new(double.NaN, 0), new(double.NaN, 0), Impact.NotComparable);
+            }
 
-        var sent = costs[(int)CostKind.SentBytes];
-        if (limit == V2Limit.Retention && strandedShare >= _leastHopelessShare && sent.Impact != Impact.Similar)
-        {
-            costs[(int)CostKind.SentBytes] = sent with { Impact = Impact.NotComparable };
+            var hasHopelessCopies = cost.Measure == Measure.MeanSent && limit == V2Limit.Retention && strandedShare >= _leastHopelessShare;
+            return hasHopelessCopies && cost.Impact != Impact.Similar ? cost with { Impact = Impact.NotComparable } : cost;
         }
 
         double? fullDeviceShare = limit == V2Limit.FullDevice ? (double)sums.FullDevices / sums.Studied : null;
-        return new(limit, sums.Studied, sums.Affected, costs)
+        return new(limit, sums.Studied, sums.Affected, costs.ConvertAll(IfComparable))
         {
             FullDeviceShare = fullDeviceShare,
             LaterShare = (double)sums.Later / sums.Affected,
@@ -62,20 +65,11 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     internal PairedCost? Drawn(Impact impact)
     {
         // A longer horizon can undo a saving in recovery, so none is drawn. Among costs, stranded replicas are the worst.
-        CostKind[] kinds = impact == Impact.Better
-            ? [CostKind.WithoutWritesS, CostKind.PeakWalBytes, CostKind.SentBytes]
-            : [CostKind.NotRecovered, .. _byImportance];
+        Measure[] kinds = impact == Impact.Better
+            ? [Measure.MeanStall, Measure.WalKept, Measure.MeanSent]
+            : [Measure.NotRecovered, .. _byImportance];
         return kinds.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
     }
-}
-
-internal enum CostKind
-{
-    WithoutWritesS,
-    PeakWalBytes,
-    SentBytes,
-    RecoveryS,
-    NotRecovered,
 }
 
 /// <summary>What a limit does to a cost.</summary>
@@ -98,35 +92,42 @@ internal sealed record MeanCost(double Mean, double EndlessShare)
 
     internal bool IsEndless => EndlessShare >= _leastEndlessShare;
 
-    internal static MeanCost Of(HalfSums sums, int scenarios) => new(sums.Mean, (double)(scenarios - sums.Count) / scenarios);
+    internal static MeanCost Of(Sums sums, int group = 0) => sums is MeanSums mean
+        ? new(mean.FiniteMeanOf(group), (double)mean.Counts[group] / mean.Trials[group])
+        : new(sums.ValueOf(group), EndlessShare: 0);
 }
 
 /// <summary>One cost with a limit and without it, on the same scenarios.</summary>
-internal sealed record PairedCost(CostKind Kind, MeanCost With, MeanCost Without, Impact Impact)
+internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Without, Impact Impact)
 {
     private const double _leastShareGap = 0.01, _leastTimeGapS = 1, _standardErrors = 2;
+
+    /// <summary>A mean is steady unless that of one half of the sample exceeds the other's by this factor.</summary>
+    private const double _mostFactor = 1.25;
 
     /// <summary>Whether a few scenarios decide the larger mean. No chart draws such a pair.</summary>
     public bool IsUnsteady { get; init; }
 
     /// <summary>Shares are drawn from 0 to 100 %. Any other pair has a scale of its own, and gets null.</summary>
-    internal double? FullScale => Kind == CostKind.NotRecovered ? 1 : null;
+    internal double? FullScale => Measure.IsShare ? 1 : null;
 
-    internal static PairedCost Of(CostKind kind, CostSums sums)
+    /// <summary>The tally's groups are the two halves of the sample. A mean is unsteady if a half is empty.</summary>
+    internal static PairedCost Of(Measure measure, PairedTally halves)
     {
-        var with = MeanCost.Of(sums.With, sums.Count);
-        var without = MeanCost.Of(sums.Without, sums.Count);
-        var larger = with.IsEndless || without.Mean > with.Mean ? (Mean: without, Sums: sums.Without) : (Mean: with, Sums: sums.With);
-        var isUnsteady = kind != CostKind.NotRecovered && !larger.Mean.IsEndless && !larger.Sums.IsSteady;
-        return new(kind, with, without, ImpactOf(kind, with, without, sums)) { IsUnsteady = isUnsteady };
+        var whole = halves.Combine();
+        var (with, without) = (MeanCost.Of(whole.One), MeanCost.Of(whole.Other));
+        var (larger, itsHalves) = with.IsEndless || without.Mean > with.Mean ? (without, halves.Other) : (with, halves.One);
+        var (even, odd) = (MeanCost.Of(itsHalves, group: 0).Mean, MeanCost.Of(itsHalves, group: 1).Mean);
+        var isSteady = measure.IsShare || larger.IsEndless || Math.Max(even, odd) <= _mostFactor * Math.Min(even, odd);
+        return new(measure, with, without, ImpactOf(measure, with, without, whole[0])) { IsUnsteady = !isSteady };
     }
 
-    private static Impact ImpactOf(CostKind kind, MeanCost with, MeanCost without, CostSums sums)
+    private static Impact ImpactOf(Measure measure, MeanCost with, MeanCost without, Differences differences)
     {
         var isEndless = with.IsEndless || without.IsEndless;
         var saving = isEndless ? without.EndlessShare - with.EndlessShare : without.Mean - with.Mean;
-        var isShare = isEndless || kind == CostKind.NotRecovered;
-        var isTime = kind is CostKind.WithoutWritesS or CostKind.RecoveryS;
+        var isShare = isEndless || measure.IsShare;
+        var isTime = measure.Unit == AxisUnit.Seconds;
         var meansDiffer = FinalCosts.Exceeds(with.Mean, without.Mean) || FinalCosts.Exceeds(without.Mean, with.Mean);
         var isSimilar = isShare ? Math.Abs(saving) < _leastShareGap : !meansDiffer || (isTime && Math.Abs(saving) < _leastTimeGapS);
         if (isSimilar)
@@ -134,7 +135,10 @@ internal sealed record PairedCost(CostKind Kind, MeanCost With, MeanCost Without
             return isEndless ? Impact.NotComparable : Impact.Similar;
         }
 
-        var isClear = (isEndless ? sums.CertaintyOfEnds : sums.Certainty) > _standardErrors;
+        var (sum, squares) = isShare
+            ? (differences.OnlyOne - differences.OnlyOther, differences.OnlyOne + differences.OnlyOther)
+            : ((double)differences.Sum, (double)differences.Squares.Value);
+        var isClear = Math.Abs(sum) > _standardErrors * Math.Sqrt(squares);
         var direction = saving > 0 ? Impact.Better : Impact.Worse;
         return isClear ? direction : Impact.Unclear;
     }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -41,20 +42,9 @@ internal static class LimitText
         return NumberText.Value(change.Value, MapPlan.UnitOf(unit));
     }
 
-    /// <summary>A measure's heading without its comma, for sentences.</summary>
-    public static string Noun(Measure measure)
-    {
-        if (measure.Heading.Split(", ") is not [var quantity, var statistic])
-        {
-            return measure.Heading;
-        }
-
-        return measure.IsRecoveryTime ? $"{statistic} {quantity}" : quantity;
-    }
-
     public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)
     {
-        var changes = measures.Select(measure => $"{Noun(measure)} {measure.Text(before[measure])} → {measure.Text(after[measure])}");
+        var changes = measures.Select(measure => $"{measure.Heading} {before.TextOf(measure)} → {after.TextOf(measure)}");
         return string.Join(", ", changes);
     }
 

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
@@ -14,7 +15,7 @@ internal sealed record OwnRange(double Min, double Max);
 internal sealed record ValueCurve(OwnRange Own, double Value, List<ExperimentResult> Points)
 {
     /// <summary>The rows of the answer have these too.</summary>
-    internal static Measure[] Measures { get; } = [Measure.CaughtUp, Measure.NotRecovered, Measure.Mean, Measure.WalKept];
+    internal static Measure[] Measures { get; } = [Measure.NoRebuild, Measure.NotRecovered, Measure.CompletedRecovery, Measure.WalKept];
 
     public static ValueCurve Simulate(Tuning trials, List<SettingChange> advice)
     {

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -88,7 +89,7 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
 
     private LossCounts Count(List<long> losses, ProtocolVersion? rival)
     {
-        var trials = (int)runner.Run(loser, set).CountOf(TrialMeasures.Lost).Trials;
+        var trials = (int)runner.Run(loser, set).TotalOf(Measure.Lost).Trials;
         var avoided = rival is null ? 0 : CountAvoided(rival, losses);
         var rule = FindMainRule(rival, [.. losses.Take(_mostSorted)]);
         return new(trials, losses.Count, avoided, RuleIndex: rule?.Index ?? -1);

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -47,7 +48,7 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
 
     private static readonly Measure[] _measures =
     [
-        .. TableMeasure.CountedFor(TableMeasure.OfAnswer), Measure.CaughtUp, Measure.Mean, TrialMeasures.LongerStop,
+        .. Measure.OfAnswer, Measure.WalKept, Measure.FirstMean, Measure.LongerStop,
         .. CheapCopies.Measures,
     ];
 
@@ -115,7 +116,7 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
     public string FindSharedLink(DecidingRow onOwnLink)
     {
         var config = ChangeList.With(sweep, onOwnLink.Version, [ChangeList.SharedLink]);
-        var mostStranded = onOwnLink.Result.CountOf(Measure.NotRecovered).Count;
+        var mostStranded = onOwnLink.Result.TotalOf(Measure.NotRecovered).Count;
         var key = new SavedKey(Study.SharedLink, config, Scenarios.Count, config.Protocols[0]) { Options = [mostStranded] };
         var search = new LinkSearch(new(config, config.Protocols[0]), mostStranded, stop);
         return saved.GetOrSimulate(key, () => search.Find(Scenarios.Count)?.Text ?? "");
@@ -157,7 +158,7 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
     private void StopRareLoss(List<DecidingRow> rows, ChangeList list)
     {
         var best = AdviceAmong(rows) ?? rows[0];
-        var losesWrites = best.Result[TrialMeasures.Lost] > 0;
+        var losesWrites = best.Result[Measure.Lost] > 0;
         if (list.Beside is not { } beside || !losesWrites || best.Changes.Exists(change => change.Key == beside.Key))
         {
             return;

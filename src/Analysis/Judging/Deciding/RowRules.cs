@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Deciding;
@@ -21,14 +22,14 @@ internal static class RowRules
     private const int _digitsOfShare = 9;
 
     /// <summary>The worst first.</summary>
-    public static Measure[] Harms { get; } = [TrialMeasures.Lost, Measure.NotRecovered, TrialMeasures.LongStop, TrialMeasures.NoRebuild];
+    public static Measure[] Harms { get; } = [Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.NoRebuild];
 
-    public static Measure Time => TrialMeasures.SlowestTail;
+    public static Measure Time => Measure.RecoveryP99;
 
     /// <summary>By how much a row lowers the time, or the share of scenarios that have a harm. A cheap copy is none.</summary>
     public static double Gain(ExperimentResult row, ExperimentResult than, Measure measure)
     {
-        var isNoHarm = measure == TrialMeasures.NoRebuild && CheapCopies.AreBetween(row, than);
+        var isNoHarm = measure == Measure.NoRebuild && CheapCopies.AreBetween(row, than);
         return isNoHarm ? 0 : Math.Round(than[measure] - row[measure], _digitsOfShare);
     }
 
@@ -41,7 +42,7 @@ internal static class RowRules
             return isHalved && gain >= _clearTimeS;
         }
 
-        var cutsLosses = measure == TrialMeasures.Lost && IsWorse(than, row, measure);
+        var cutsLosses = measure == Measure.Lost && IsWorse(than, row, measure);
         return gain >= _clearGain || (isHalved && than[measure] >= _leastHarmToHalve) || cutsLosses;
     }
 
@@ -53,7 +54,7 @@ internal static class RowRules
             return row[Time] > than[Time] && row[Time] >= _worseTimeFactor * than[Time];
         }
 
-        return measure == TrialMeasures.Lost
+        return measure == Measure.Lost
             ? row.Against(than, measure) is { IsSignificant: true, IsGain: false }
             : Gain(than, row, measure) >= _point;
     }
@@ -85,12 +86,12 @@ internal static class RowRules
     /// <summary>Whether it comes within half a point of the best row, and loses no more writes.</summary>
     public static bool IsNearlyAsGood(ExperimentResult row, ExperimentResult best)
     {
-        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == TrialMeasures.Lost ? 0 : _point / 2);
+        bool IsNear(Measure harm) => Gain(best, row, harm) <= (harm == Measure.Lost ? 0 : _point / 2);
         return Harms.All(IsNear) && !IsWorse(row, best, Time);
     }
 
     /// <summary>Even one scenario counts: they are the same on both sides, and no loss is too rare to stop.</summary>
-    public static bool LosesLess(ExperimentResult row, ExperimentResult than) => row[TrialMeasures.Lost] < than[TrialMeasures.Lost];
+    public static bool LosesLess(ExperimentResult row, ExperimentResult than) => row[Measure.Lost] < than[Measure.Lost];
 
     public static bool StrandsMore(ExperimentResult row, ExperimentResult than) =>
         Gain(than, row, Measure.NotRecovered) > _mostNewlyStranded;

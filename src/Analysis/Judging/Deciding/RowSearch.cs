@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -35,7 +36,7 @@ internal sealed class RowSearch
         _runner = new(stop);
         var deviceBytes = list.Specs.Support(WalCapacityBytes).Max;
         bool IsEndless(FinishedTrial trial) => !trial.IsSettled && trial.Outcome.WalPeakBytes > _outgrownDevices * deviceBytes;
-        _endlessWal = Measure.Unweighed("endless_wal", trial => IsEndless(trial) ? 1 : 0);
+        _endlessWal = Measure.Share("endless_wal", "endless WAL", TrialValue.Simulated(IsEndless));
         _asConfigured = Simulate([]);
     }
 
@@ -98,7 +99,7 @@ internal sealed class RowSearch
         {
             var result = Simulate([.. _list.Lifts, smaller]);
             var isCheap = CheapCopies.Explain(result, before);
-            if (!isCheap && result[TrialMeasures.NoRebuild] > before[TrialMeasures.NoRebuild])
+            if (!isCheap && result[Measure.NoRebuild] > before[Measure.NoRebuild])
             {
                 break;
             }
@@ -174,7 +175,7 @@ internal sealed class RowSearch
     private List<ComparedValue> Combine(List<ComparedValue> hardware, ComparedValue? retention)
     {
         List<ComparedValue> row = [];
-        var beside = _asConfigured[TrialMeasures.Lost] > 0 ? _list.Beside : null;
+        var beside = _asConfigured[Measure.Lost] > 0 ? _list.Beside : null;
         List<ComparedValue?> all = [.. hardware, .. _list.OtherSettings, .. Enumerable.Reverse(_list.Lifts), retention, beside];
         foreach (var change in all.OfType<ComparedValue>().Where(change => _list.Allows([.. row, change])))
         {

@@ -1,4 +1,6 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -9,13 +11,23 @@ namespace WalSweep.Analysis.Experiments;
 /// <summary>A version or variant on a set of scenarios, and what to measure there.</summary>
 internal sealed record Experiment(ProtocolVersion Version, ScenarioSet Scenarios, IReadOnlyList<Measure> Measures)
 {
-    private static readonly Measure[] _usualPairs = [Measure.Mean, Measure.Blocked, Measure.WithoutWrites];
-
-    /// <summary>The means whose value in each trial is kept, for <see cref="ExperimentResult.Trials"/>. Null keeps no trial.</summary>
+    /// <summary>The measures whose value in each trial is kept, for <see cref="ExperimentResult.Trials"/>. Null keeps no trial.</summary>
     public IReadOnlyList<Measure>? KeptPerTrial { get; init; }
 
-    /// <summary>The same experiment, to be compared with another scenario by scenario. It also gives quantiles of recovery times.</summary>
-    public Experiment Paired() => this with { KeptPerTrial = _usualPairs };
+    /// <summary>The same experiment, to be compared with another scenario by scenario. Only shares and mean times are kept.</summary>
+    public Experiment Paired() => this with
+    {
+        KeptPerTrial = [.. Measures.Where(measure => measure.IsShare || measure is { Statistic: Statistic.Mean, Unit: AxisUnit.Seconds })],
+    };
+
+    /// <summary>Its measures, and those that are needed to read them, over the trials that each covers.</summary>
+    public List<Measure> Tallied()
+    {
+        var all = Measures.Concat(Measures.Select(measure => measure.VoidedBy).OfType<Measure>());
+        var promises = !TrialValues.IsBestEffort;
+        Measure Limited(Measure measure) => Scenarios.SkipsBestEffort && measure.IsOfFailovers ? measure.OnlyIf(promises) : measure;
+        return [.. all.Concat([Measure.Unsettled, Measure.EverWithoutPrimary]).DistinctBy(measure => measure.Key).Select(Limited)];
+    }
 }
 
 /// <summary>Consecutive scenarios of a config: its first, the <see cref="HeldOut"/> ones, or those of its safety test.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Running;
 
@@ -10,10 +11,10 @@ namespace WalSweep.Analysis.Experiments;
 /// <param name="saved">A report's results and trials, which its runners share.</param>
 internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? saved = null)
 {
-    private const int _trialsPerProgress = 256;
+    /// <summary>A large set runs in parallel parts.</summary>
+    private const int _mostParts = 64, _leastPartSize = 2_500;
 
-    /// <summary>A set runs in parallel blocks. They depend only on its size, so all machines get the same sums.</summary>
-    private const int _mostBlocks = 64, _leastBlockSize = 2_500;
+    private static readonly int _causeCount = (int)Enum.GetValues<Cause>().Max() + 1;
 
     /// <summary>Results that keep their trials are large, so they last only as long as this runner.</summary>
     private readonly ConcurrentDictionary<string, Lazy<ExperimentResult>> _paired = [];
@@ -30,21 +31,21 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
     /// <summary>The share of the trials of <see cref="SimulateAll"/> that are done.</summary>
     public double DoneShare => (double)Interlocked.Read(ref _done) / Math.Max(1, Interlocked.Read(ref _planned));
 
-    /// <summary>Measures <see cref="TrialMeasures.OfReport"/>. The result is empty if this program cannot repeat the trials.</summary>
+    /// <summary>Measures <see cref="Measure.OfReport"/>. The result is empty if this program cannot repeat the trials.</summary>
     public ExperimentResult Run(ProtocolVersion version, ScenarioSet scenarios)
     {
         var canRun = scenarios.Count > 0 && scenarios.Config.CanRepeat(version)
             && (!scenarios.IsSafetyTest || SafetyTest.ObstacleOf(scenarios.Config.With([version])) is null);
-        return canRun ? Run(new(version, scenarios, TrialMeasures.OfReport)) : ExperimentResult.Empty;
+        return canRun ? Run(new(version, scenarios, Measure.OfReport)) : ExperimentResult.Empty;
     }
 
     /// <summary>Simulates an experiment, unless its result is known.</summary>
     public ExperimentResult Run(Experiment experiment)
     {
         var (version, set, measures) = experiment;
-        var ids = measures.Concat(experiment.KeptPerTrial ?? []).Select(measure => measure.Id);
+        var keys = measures.Concat(experiment.KeptPerTrial ?? []).Select(measure => measure.Key);
         var key = new SavedKey(Study.Designs, set.Config, set.Count, version)
-        { Options = [set.Start, set.IsSafetyTest, set.SkipsBestEffort, .. ids] };
+        { Options = [set.Start, set.IsSafetyTest, set.SkipsBestEffort, .. keys] };
         return experiment.KeptPerTrial is null
             ? Saved.GetOrSimulate(key, () => Simulate(experiment))
             : _paired.GetOrAdd(key.ToString(), _ => new(() => Simulate(experiment))).Value;
@@ -59,33 +60,50 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
 
     private ExperimentResult Simulate(Experiment experiment)
     {
-        var scenarios = experiment.Scenarios.Count;
-        var blockSize = TrialTally.CanMerge(experiment) ? Math.Max(_leastBlockSize, scenarios / _mostBlocks) : scenarios;
+        var (scenarios, measures) = (experiment.Scenarios.Count, experiment.Tallied());
+        var keptKeys = experiment.KeptPerTrial?.Select(measure => measure.Key).ToList();
+        var kept = keptKeys is null ? null : new KeptTrials(measures.Where(measure => keptKeys.Contains(measure.Key)), scenarios);
+        var partSize = kept is null ? Math.Max(_leastPartSize, scenarios / _mostParts) : scenarios;
         var trialsOf = TrialsOf(experiment);
-        TrialTally SimulateBlock(int start)
+        (Tally Tally, int[] Reasons) SimulatePart(int start)
         {
-            var tally = new TrialTally(experiment);
-            foreach (var trial in trialsOf(start, Math.Min(blockSize, scenarios - start)))
+            var (tally, reasons) = (new Tally(measures, trials: scenarios), new int[_causeCount]);
+            foreach (var block in SimulatedBlock.Of(trialsOf(start, Math.Min(partSize, scenarios - start))))
             {
-                tally.Add(trial);
-                if (tally.Count % _trialsPerProgress == 0)
-                {
-                    Interlocked.Add(ref _done, _trialsPerProgress);
-                }
+                tally.Add(block);
+                kept?.Add(block);
+                CountReasons(block, reasons);
+                Interlocked.Add(ref _done, block.Count);
             }
 
-            Interlocked.Add(ref _done, tally.Count % _trialsPerProgress);
-            return tally;
+            return (tally, reasons);
         }
 
-        var blocks = scenarios <= blockSize
-            ? [SimulateBlock(start: 0)]
-            : InParallel.Map([.. Enumerable.Sequence(0, scenarios - 1, blockSize)], SimulateBlock, stop);
+        var parts = scenarios <= partSize
+            ? [SimulatePart(start: 0)]
+            : InParallel.Map([.. Enumerable.Sequence(0, scenarios - 1, partSize)], SimulatePart, stop);
         OnSimulated?.Invoke();
-        return blocks.Aggregate((sum, block) => sum.Merge(block)).Finish();
+
+        var sum = parts.Select(part => part.Tally).Aggregate((total, more) => total.Merge(more));
+        var (commonest, most) = Enumerable.Range(0, _causeCount).Select(cause => parts.Sum(part => part.Reasons[cause])).Index()
+            .MaxBy(cause => cause.Item);
+        return new(scenarios, [.. measures.Select(measure => measure.Key)], [.. measures.Select(measure => sum[measure].TotalOf())])
+        {
+            CommonestReason = most == 0 ? null : (Cause)commonest,
+            Trials = kept,
+        };
     }
 
-    /// <summary>Gives the trials of a block, from its start within the set and its length.</summary>
+    private static void CountReasons(SimulatedBlock block, int[] reasons)
+    {
+        var needsRebuild = block[Measure.NoRebuild.Value!];
+        for (var index = 0; index < block.Count; index++)
+        {
+            reasons[(int)block.TrialAt(index).Outcome.Reason] += (int)needsRebuild[index];
+        }
+    }
+
+    /// <summary>Gives the trials of a part, from its start within the set and its length.</summary>
     private Func<int, int, IEnumerable<FinishedTrial>> TrialsOf(Experiment experiment)
     {
         var (version, set, _) = experiment;

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Running;
@@ -19,8 +20,9 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
 
     public double this[Measure measure] => ValueIn(Results, measure);
 
+    /// <summary>If most scenarios never recover, the mean of the others would mislead.</summary>
     public static double ValueIn(BothResults results, Measure measure) =>
-        measure == Measure.Mean ? results.AsSwept.MeanRecoveryS : results[measure];
+        measure == Measure.CompletedRecovery && results[Measure.NotRecovered] > 0.5 ? double.NaN : results[measure];
 
     public static StepRow StartingAt(ProtocolVersion version) => new(version.Name, new(version.Label), version) { IsStep = false };
 }
@@ -67,13 +69,13 @@ internal sealed record StepTable(StepPlan Plan, ScenarioSet Scenarios, List<Step
         }
 
         // The mean leaves out stranded replicas, which are the slow ones. So stranding them lowers it, and saving them raises it.
-        if (measure == Measure.Mean && change * ClearChange(before, after, Measure.NotRecovered) < 0)
+        if (measure == Measure.CompletedRecovery && change * ClearChange(before, after, Measure.NotRecovered) < 0)
         {
             return 0;
         }
 
         var contrast = after.For(measure).Against(before.For(measure), measure);
-        var isShare = measure.Statistic is null;
+        var isShare = measure.IsShare;
         var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Margins.InHeadline.WideGap;
         return isWideGap || contrast.Weight > Weight.None ? change : 0;
     }

@@ -1,6 +1,25 @@
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Verdicts;
+
+/// <summary>How much a difference weighs. The README of this folder states the same rule.</summary>
+internal enum Weight
+{
+    /// <summary>The difference may be chance, or is too small to matter.</summary>
+    None,
+
+    /// <summary>The difference decides only if nothing else differs.</summary>
+    TieBreak,
+
+    Small,
+
+    Large,
+
+    /// <summary>The difference outweighs any gain in time.</summary>
+    Safety,
+}
 
 /// <summary>One of the things that are compared: a version or a design.</summary>
 /// <param name="Name">Its name in files.</param>
@@ -12,9 +31,6 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
 {
     /// <summary>The other alternative. <see cref="Verdict"/> fills it in.</summary>
     internal Alternative Rival { get; init; } = new("", "");
-
-    /// <summary>The durability modes that the values cover, in words; empty if a sentence need not name them.</summary>
-    internal string Modes { get; init; } = "";
 
     /// <summary>Whether either mean leaves out trials that never settle.</summary>
     internal bool OmitsTrials { get; init; }
@@ -34,7 +50,7 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
                 return Weight.None;
             }
 
-            return Measure.Weigh(Math.Min(Value, RivalValue), Math.Max(Value, RivalValue));
+            return Weigh(Math.Min(Value, RivalValue), Math.Max(Value, RivalValue));
         }
     }
 
@@ -63,7 +79,30 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
         return new(measure, estimate.Value, rival.Value, IsSignificant: areApart);
     }
 
+    /// <summary>The weight of a difference that is not due to chance. More scenarios do not change it.</summary>
+    private Weight Weigh(double less, double more)
+    {
+        // A time of "never" is left to the share that does not recover.
+        var isClearlyMore = Measure.IsShare ? Margins.IsMoreOften(more, less) : double.IsFinite(more) && Margins.IsLonger(more, less);
+        var gap = more - less;
+        if (!isClearlyMore || gap < Measure.Gaps.Least)
+        {
+            return Weight.None;
+        }
+
+        var isLarge = gap >= Measure.Gaps.Large && more >= Margins.InVerdict.TimesForLarge * less;
+        return Measure.Topic switch
+        {
+            Topic.Safety => gap >= Measure.Gaps.Large ? Weight.Safety : Weight.Small,
+            _ when Measure == Measure.CaughtUp => Weight.TieBreak,
+
+            // WAL only takes space on a device that is already there, so it weighs one step less than time.
+            Topic.Wal => isLarge ? Weight.Small : Weight.TieBreak,
+            _ => isLarge ? Weight.Large : Weight.Small,
+        };
+    }
+
     /// <summary>A time that is always 0 has no interval of its own.</summary>
     private static Interval IntervalOf(Measure measure, Measured estimate) =>
-        estimate.Value == 0 && measure.Statistic is not null ? Interval.At(0) : estimate.Interval;
+        estimate.Value == 0 && !measure.IsShare ? Interval.At(0) : estimate.Interval;
 }

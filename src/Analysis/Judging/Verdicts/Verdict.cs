@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Measures;
+
 namespace WalSweep.Analysis.Verdicts;
 
 internal enum VerdictKind
@@ -144,7 +146,7 @@ internal sealed class Verdict
     }
 
     /// <summary>0 for the most important measure.</summary>
-    private static int ImportanceRank(Contrast contrast) => Measure.All.IndexOf(contrast.Measure);
+    private static int ImportanceRank(Contrast contrast) => Measure.OfVerdict.IndexOf(contrast.Measure);
 
     /// <summary>Whether a price that a sentence names makes another not worth naming.</summary>
     private static bool Covers(Contrast named, Contrast other) =>

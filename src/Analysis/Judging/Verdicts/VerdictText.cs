@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Verdicts;
@@ -7,17 +8,22 @@ namespace WalSweep.Analysis.Verdicts;
 /// <summary>A <see cref="Verdict"/> as sentences for people, and as JSON for scripts.</summary>
 internal static class VerdictText
 {
-    /// <summary>Differences against a rival that needs no name, such as "recovers faster (median 1 s vs 4 s)".</summary>
+    /// <summary>Differences against a rival that needs no name, such as "has less downtime (mean 1 s vs 4 s)".</summary>
     internal static string Clauses(IEnumerable<Contrast> differences) =>
         DisplayText.Listed(differences.Select(contrast => Clause(contrast, than: "")));
 
-    /// <summary>Both values, such as "median 1 s vs 4 s".</summary>
+    /// <summary>Both values, such as "mean 1 s vs 4 s".</summary>
     internal static string Values(Contrast contrast)
     {
         var measure = contrast.Measure;
         var values = $"{Text(measure, contrast.Value)} vs {Text(measure, contrast.RivalValue)}";
-        var modes = contrast.Modes.Length == 0 ? "" : $" under {contrast.Modes}";
-        return $"{measure.Statistic} {values}{modes}".TrimStart();
+        var what = measure switch
+        {
+            { IsShare: true } => "",
+            { Topic: Topic.Writes } => "mean ",
+            _ => $"{measure.Heading} ",
+        };
+        return $"{what}{values}";
     }
 
     /// <summary>Such as "1, 2 or 4". There must be at least one label.</summary>

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -83,9 +84,9 @@ internal sealed class HarmBoundary
 
     private static BadEvent EventOf(Measure harm) => harm switch
     {
-        _ when harm == TrialMeasures.Lost => BadEvent.Find("loses_data")! with { Verb = "loses writes" },
+        _ when harm == Measure.Lost => BadEvent.Find("loses_data")! with { Verb = "loses writes" },
         _ when harm == Measure.NotRecovered => BadEvent.Find("not_recovered")! with { Verb = "never recovers" },
-        _ when harm == TrialMeasures.NoRebuild => BadEvent.Find("rebuilt")!,
+        _ when harm == Measure.NoRebuild => BadEvent.Find("rebuilt")!,
         _ => _stall,
     };
 
@@ -97,12 +98,12 @@ internal sealed class HarmBoundary
             yield return new("the writes fill the link", [_writes], _link);
         }
 
-        if (harm == TrialMeasures.NoRebuild || (harm == Measure.NotRecovered && !config.Specs.Streams(version)))
+        if (harm == Measure.NoRebuild || (harm == Measure.NotRecovered && !config.Specs.Streams(version)))
         {
             yield return new("writes outrun the catch-up", [_writes], _replay);
         }
 
-        if (harm == TrialMeasures.NoRebuild && VersionRegions.UsesSweptRetention(version))
+        if (harm == Measure.NoRebuild && VersionRegions.UsesSweptRetention(version))
         {
             var specs = config.Specs.For(version);
             var isCapped = specs.Support(VolumeParameters.WalCapacityBytes).Max < specs.Support(VolumeParameters.RetentionBytes).Min;

@@ -79,6 +79,13 @@ internal sealed class EarlierCounts(SweepConfig config)
         }
     }
 
+    /// <summary>A block of means ends with how many values were never, and none was.</summary>
+    private static void CopyMeans(ref CountReader reader, int count, CountWriter block)
+    {
+        reader.Copy(count * _mean, block);
+        block.Write(new long[count]);
+    }
+
     private CountWriter Begin(string name) => _blocks[name] = new();
 
     /// <summary>Of the seven histograms, the first has the recovery times, and the fourth the blocked times.</summary>
@@ -174,10 +181,12 @@ internal sealed class EarlierCounts(SweepConfig config)
 
     private void ReadFormat12(ref CountReader reader)
     {
-        reader.Copy(_versions * (_mean + _versions), Begin("verdict"));
+        CopyMeans(ref reader, _versions, Begin("wal_peak_bytes_mean"));
+        reader.Copy(_versions * _versions, Begin("verdict"));
         if (SweepTally.CanStopServing(config))
         {
-            reader.Copy(_versions * _modes * (_mean + (2 * _versions)), Begin("failover"));
+            CopyMeans(ref reader, _versions * _modes, Begin("write_stall_mean"));
+            reader.Copy(2 * _modes * _versions * _versions, Begin("failover"));
         }
     }
 

@@ -1,67 +1,55 @@
 using System.Numerics;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 
-/// <summary>
-/// What a <see cref="SafetyTest"/> knows of its trials, for a sweep in which primaries fail or lose their lease: the time without
-/// writes, and the scenarios in which two versions do the same harm. So a report and the run of its safety test come to the same result.
-/// </summary>
+/// <summary>The scenarios in which two versions do the same harm. A paired test needs them.</summary>
 internal sealed class FailoverCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
-    /// <summary>By version and durability mode.</summary>
-    private readonly ExactMean[] _withoutWritesS = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => ExactMean.OfSeconds())];
+    private readonly BatchBlock _block = new();
 
     /// <summary>By durability mode, version and rival.</summary>
     private readonly long[] _bothLose = new long[_modeCount * protocolCount * protocolCount];
     private readonly long[] _bothLeak = new long[_modeCount * protocolCount * protocolCount];
 
-    protected override IReadOnlyList<ICounts> Parts => [.. _withoutWritesS, Counters(_bothLose), Counters(_bothLeak)];
+    protected override IReadOnlyList<ICounts> Parts => [Counters(_bothLose), Counters(_bothLeak)];
 
-    /// <summary>The mean time without a primary or with blocked writes.</summary>
-    internal Measured WithoutWritesSOf(int version, IEnumerable<Durability> modes)
-    {
-        var sum = ExactMean.OfSeconds();
-        foreach (var mode in modes)
-        {
-            sum.Merge(_withoutWritesS[(version * _modeCount) + (int)mode]);
-        }
-
-        return sum.Measured;
-    }
-
-    /// <summary>The scenarios in which two versions both lose writes, or both bring discarded ones back.</summary>
-    internal long BothHarm(bool isLoss, int version, int rival, IEnumerable<Durability> modes) =>
-        modes.Sum(mode => (isLoss ? _bothLose : _bothLeak)[IndexOf(mode, version, rival)]);
+    /// <summary>The harm is lost writes, or discarded writes that come back.</summary>
+    internal long BothHarm(Measure harm, int version, int rival, IEnumerable<Durability> modes) =>
+        modes.Sum(mode => (harm.IsLostWrites ? _bothLose : _bothLeak)[IndexOf(mode, version, rival)]);
 
     public void Add(TrialBatch batch)
     {
-        for (int scenario = 0, row = 0; scenario < batch.ScenarioCount; scenario++)
+        var most = BatchBlock.Capacity / protocolCount;
+        for (var first = 0; first < batch.ScenarioCount; first += most)
         {
-            var (mode, losing, leaking) = (batch.Modes[scenario], 0UL, 0UL);
-            for (var version = 0; version < protocolCount; version++, row++)
-            {
-                _withoutWritesS[(version * _modeCount) + (int)mode].Add(batch.UnavailableS[row] + batch.BlockedS[row]);
-                losing |= (batch.LostEntries[row] > 0 ? 1UL : 0) << version;
-                leaking |= (batch.LeakedEntries[row] > 0 ? 1UL : 0) << version;
-            }
-
-            AddPairs(_bothLose, mode, losing);
-            AddPairs(_bothLeak, mode, leaking);
+            var modes = batch.Modes.AsSpan(first, Math.Min(most, batch.ScenarioCount - first));
+            _block.MoveTo(batch, first * protocolCount, step: 1, modes.Length * protocolCount);
+            AddPairs(_bothLose, modes, _block[Measure.Lost.Value!]);
+            AddPairs(_bothLeak, modes, _block[Measure.Leaked.Value!]);
         }
     }
 
-    /// <summary><paramref name="versions"/> has a bit for each version that does the harm.</summary>
-    private void AddPairs(long[] counts, Durability mode, ulong versions)
+    private void AddPairs(long[] counts, ReadOnlySpan<Durability> modes, ReadOnlySpan<double> isHarmed)
     {
-        for (var ones = versions; ones != 0; ones &= ones - 1)
+        for (int scenario = 0, row = 0; scenario < modes.Length; scenario++)
         {
-            for (var rivals = versions; rivals != 0; rivals &= rivals - 1)
+            var harmed = 0UL;
+            for (var version = 0; version < protocolCount; version++, row++)
             {
-                counts[IndexOf(mode, BitOperations.TrailingZeroCount(ones), BitOperations.TrailingZeroCount(rivals))]++;
+                harmed |= (isHarmed[row] > 0 ? 1UL : 0) << version;
+            }
+
+            for (var ones = harmed; ones != 0; ones &= ones - 1)
+            {
+                for (var rivals = harmed; rivals != 0; rivals &= rivals - 1)
+                {
+                    counts[IndexOf(modes[scenario], BitOperations.TrailingZeroCount(ones), BitOperations.TrailingZeroCount(rivals))]++;
+                }
             }
         }
     }

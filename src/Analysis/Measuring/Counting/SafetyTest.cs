@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -115,20 +116,12 @@ internal sealed class SafetyTest
     internal bool Covers(ProtocolVersion version) => Obstacle is null && Config.Protocols.Contains(version);
 
     /// <summary>A version's results under some durability modes. They are empty unless the test <see cref="Covers"/> it.</summary>
-    internal SafetyCounts CountsOf(ProtocolVersion version, params IEnumerable<Durability> modes)
-    {
-        var sum = new SafetyCounts();
-        foreach (var mode in Covers(version) ? modes : [])
-        {
-            sum.AddSaved(Tally!.CountsOf(IndexOf(version), mode).Save());
-        }
-
-        return sum;
-    }
+    internal SafetyCounts CountsOf(ProtocolVersion version, params IEnumerable<Durability> modes) =>
+        Covers(version) ? new(Tally!, IndexOf(version), modes) : SafetyCounts.None;
 
     /// <summary>The scenarios in which two versions both lose writes, or both bring discarded ones back.</summary>
-    internal long BothHarm(bool isLoss, ProtocolVersion one, ProtocolVersion rival, IEnumerable<Durability> modes) =>
-        Covers(one) && Covers(rival) ? Tally!.Pairs.BothHarm(isLoss, IndexOf(one), IndexOf(rival), modes) : 0;
+    internal long BothHarm(Measure harm, ProtocolVersion one, ProtocolVersion rival, IEnumerable<Durability> modes) =>
+        Covers(one) && Covers(rival) ? Tally!.Pairs.BothHarm(harm, IndexOf(one), IndexOf(rival), modes) : 0;
 
     private int IndexOf(ProtocolVersion version) => Config.Protocols.ToList().IndexOf(version);
 

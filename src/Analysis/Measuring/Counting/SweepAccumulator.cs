@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -66,6 +67,10 @@ internal sealed class SweepAccumulator : CountGroup
     /// <summary>Counts of a certain kind; null unless every part counted them.</summary>
     internal TCounts? Find<TCounts>()
         where TCounts : class, IBatchCounts => _blocks.Counted.OfType<TCounts>().FirstOrDefault();
+
+    /// <summary>Null unless every part counted the measure as a block of its own.</summary>
+    internal MeasureCounts? Find(Measure measure) =>
+        _blocks.Counted.OfType<MeasureCounts>().FirstOrDefault(counts => counts.Measure == measure);
 
     /// <summary>Whether anything needs the values of a varying parameter.</summary>
     internal bool Reads(int variedIndex) =>

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -61,6 +62,10 @@ internal sealed class SweepTally : ITally
         var (versions, pairs) = (config.Protocols.Count, ProtocolPair.Of(config.Protocols));
         return new(new MapPlan(config).Maps, versions, pairs, new()
         {
+            ["no_rebuild"] = new MeasureCounts(Measure.NoRebuild, versions),
+            ["write_stall"] = new MeasureCounts(Measure.WriteStall, versions),
+            ["wal_peak_bytes_mean"] = new MeasureCounts(Measure.WalKept, versions),
+            ["write_stall_mean"] = CanStopServing(config) ? new MeasureCounts(Measure.MeanStall, versions, isByMode: true) : null,
             ["failure_causes"] = new FailureCounts(config),
             ["fine_maps"] = new FineMaps(config),
             ["pair_timings"] = new TimingCounts(pairs),

@@ -8,15 +8,13 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>
-/// Counts the most WAL that each version keeps, and how often it recovers clearly later than each other one. Any two versions can meet
-/// in a verdict, and <see cref="TimingCounts"/> covers only the pairs that have maps.
+/// Counts how often each version recovers clearly later than each other one. Any two versions can meet in a verdict, and
+/// <see cref="TimingCounts"/> covers only the pairs that have maps.
 /// </summary>
 internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     /// <summary>Scenarios at a time: few enough for the fastest CPU cache, and a whole number of vectors.</summary>
     private const int _blockLength = 128;
-
-    private readonly ExactMean[] _walBytes = [.. Enumerable.Range(0, protocolCount).Select(_ => new ExactMean(1))];
 
     /// <summary>By version, then by rival.</summary>
     private readonly long[] _later = new long[protocolCount * protocolCount];
@@ -24,10 +22,7 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCount
     /// <summary>The recovery times of a block, by version and scenario; and the times beyond which a rival is clearly later.</summary>
     private readonly double[] _timesS = new double[protocolCount * _blockLength], _limitsS = new double[protocolCount * _blockLength];
 
-    protected override IReadOnlyList<ICounts> Parts => [.. _walBytes, Counters(_later)];
-
-    /// <summary>The mean of <see cref="Outcome.WalPeakBytes"/>.</summary>
-    internal Measured WalBytesOf(int version) => _walBytes[version].Measured;
+    protected override IReadOnlyList<ICounts> Parts => [Counters(_later)];
 
     internal long LaterOf(int version, int rival) => _later[(version * protocolCount) + rival];
 
@@ -36,10 +31,8 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCount
         for (var first = 0; first < batch.ScenarioCount; first += _blockLength)
         {
             var count = Math.Min(_blockLength, batch.ScenarioCount - first);
-            var walBytes = batch.WalPeakBytes.AsSpan(first * protocolCount, count * protocolCount);
             for (var version = 0; version < protocolCount; version++)
             {
-                _walBytes[version].AddEvery(protocolCount, walBytes[version..]);
                 CopyTimes(batch, (first * protocolCount) + version, count, version);
             }
 

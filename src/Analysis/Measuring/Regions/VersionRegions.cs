@@ -109,7 +109,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     {
         var halfOutageS = trial.FirstOutageS / 2;
         var missedLittle = trial.Outcome.BacklogEntries < halfOutageS * trial.WriteRatePerS;
-        return new(trial.OutcomeKind, WritesStopped: missedLittle && trial.WithoutWritesS > halfOutageS);
+        return new(trial.OutcomeKind, WritesStopped: missedLittle && trial.Outcome.WithoutWritesS > halfOutageS);
     }
 
     private static List<RegionTrial> WithTerms(Ended[] ends, FormulaTerms[] ofVersion, ProtocolVersion version)

@@ -17,19 +17,25 @@ internal sealed class SparseHistogram
     internal void Add(double value)
     {
         var (page, slot) = Math.DivRem(LogHistogram.SlotOf(value), _pageSlots);
-        var counts = _pages[page];
-        if (counts is null)
-        {
-            counts = new long[_pageSlots];
-            _pages[page] = counts;
-        }
-
-        counts[slot]++;
+        (_pages[page] ??= new long[_pageSlots])[slot]++;
         (_min, _max) = (Branchless.Min(_min, value), Branchless.Max(_max, value));
     }
 
-    /// <summary>Bounds on the <paramref name="rank"/>th smallest number, counted from 1; ∞ if there are fewer.</summary>
-    internal Interval BoundsAtRank(long rank)
+    internal void Merge(SparseHistogram other)
+    {
+        for (var page = 0; page < _pages.Length; page++)
+        {
+            for (var slot = 0; slot < other._pages[page]?.Length; slot++)
+            {
+                (_pages[page] ??= new long[_pageSlots])[slot] += other._pages[page]![slot];
+            }
+        }
+
+        (_min, _max) = (Math.Min(_min, other._min), Math.Max(_max, other._max));
+    }
+
+    /// <summary>The <paramref name="rank"/>th smallest number, counted from 1, and its bounds. There must be that many.</summary>
+    internal Measured AtRank(long rank)
     {
         for (var page = 0; page < _pages.Length; page++)
         {
@@ -38,16 +44,18 @@ internal sealed class SparseHistogram
                 rank -= _pages[page]![slot];
                 if (rank <= 0)
                 {
-                    return BoundsOf((page * _pageSlots) + slot);
+                    return In((page * _pageSlots) + slot);
                 }
             }
         }
 
-        return Interval.At(double.PositiveInfinity);
+        throw new ArgumentOutOfRangeException(nameof(rank));
     }
 
     /// <summary>The first slot has zero, and what is too small to tell from it.</summary>
-    private Interval BoundsOf(int slot) => slot == 0
-        ? Interval.At(_min)
-        : new(Math.Max(LogHistogram.StartOf(slot), _min), Math.Min(LogHistogram.StartOf(slot + 1), _max));
+    private Measured In(int slot)
+    {
+        var (start, end) = slot == 0 ? (0, 0) : (LogHistogram.StartOf(slot), LogHistogram.StartOf(slot + 1));
+        return new(Math.Clamp((start + end) / 2, _min, _max), new(Math.Clamp(start, _min, _max), Math.Clamp(end, _min, _max)));
+    }
 }

@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>What a study can see of a trial. The object is reused for the next trial, so do not keep it.</summary>
 internal sealed class FinishedTrial
 {
-    /// <summary>Faults often last exactly a minute, so a long stop starts at the next edge of the stored histograms.</summary>
+    /// <summary>Faults often last exactly a minute, so a write stall starts a little later.</summary>
     public const double LongStopS = 60.5;
 
     private TrialRecord[] _records = [];
@@ -33,12 +33,6 @@ internal sealed class FinishedTrial
 
     public bool ReachesHorizon => Outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
 
-    public double WithoutWritesS => Outcome.WithoutWritesS;
-
-    /// <summary>The longest recovery of any replica. It is 0 if none fell behind, and infinite if one never recovers.</summary>
-    public double SlowestRecoveryS =>
-        OutcomeKind == OutcomeKind.NotRecovered ? double.PositiveInfinity : double.MaxNumber(0, Outcome.WorstRecoveryS);
-
     public bool LosesDisk => Record.LosesDisk;
 
     /// <summary>Whether a primary fails in the scenario.</summary>
@@ -53,8 +47,7 @@ internal sealed class FinishedTrial
     /// </summary>
     public bool IsSettled => StrandedBy is null or Stranding.GivenUp || (StrandedBy == Stranding.Refused && HeldBackAtEnd == 0);
 
-    /// <summary>1 if the trial breaks the promise, and otherwise 0. So the mean over trials is a share.</summary>
-    public double Breaks(Promise promise) => Promises.Has(Record.BrokenPromises, promise) ? 1 : 0;
+    public bool Breaks(Promise promise) => Promises.Has(Record.BrokenPromises, promise);
 
     /// <summary>The record is not copied, so it must not change while this trial is in use.</summary>
     public FinishedTrial PointAt(TrialRecord[] records, int index)

@@ -48,6 +48,7 @@ internal sealed class TrialBatch
             [RowColumns.LostEntries] = LostEntries = Numbers(),
             [RowColumns.LeakedEntries] = LeakedEntries = Numbers(),
             [RowColumns.WalPeakBytes] = WalPeakBytes = Numbers(),
+            [RowColumns.Rebuilds] = Rebuilds = Numbers(),
         };
     }
 
@@ -109,6 +110,9 @@ internal sealed class TrialBatch
 
     /// <summary><see cref="Outcome.WalPeakBytes"/>.</summary>
     internal double[] WalPeakBytes { get; }
+
+    /// <summary><see cref="Outcome.Rebuilds"/>.</summary>
+    internal double[] Rebuilds { get; }
 
     /// <summary><see cref="Outcome.Path"/>.</summary>
     internal byte[] Paths { get; }
@@ -195,11 +199,13 @@ internal sealed class TrialBatch
         var count = outcomes.Length;
         Span<double> backlogs = RowsOf(BacklogEntries), recoveryS = RowsOf(RecoveryS), blockedS = RowsOf(BlockedS);
         Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), walBytes = RowsOf(WalPeakBytes);
+        var rebuilds = RowsOf(Rebuilds);
         for (var index = 0; index < count; index++)
         {
             ref readonly var outcome = ref outcomes[index];
             (backlogs[index], recoveryS[index], blockedS[index]) = (outcome.BacklogEntries, outcome.RecoveryS, outcome.BlockedS);
             (exposedS[index], pinned[index], walBytes[index]) = (outcome.ExposedS, outcome.WalPinnedByteS, outcome.WalPeakBytes);
+            rebuilds[index] = outcome.Rebuilds;
         }
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
@@ -20,9 +21,9 @@ internal static class ComparisonColumns
         }
 
         columns.Add("scenarios", null, row => EstimateCell.Count(row.Result.Scenarios));
-        foreach (var measure in ComparedMeasure.All)
+        foreach (var measure in ComparedColumn.All)
         {
-            var interval = measure.Shown == TableMeasure.PeakWal ? IntervalColumns.None : IntervalColumns.Last;
+            var interval = measure.Shown.Statistic == Statistic.Peak ? IntervalColumns.None : IntervalColumns.Last;
             columns.Add(new(measure.Name, measure.Shown.Heading) { Interval = interval }, measure.CellOf);
         }
 
@@ -35,7 +36,7 @@ internal static class ComparisonColumns
     /// <summary>The sentence for the measures that do not move; null if all do.</summary>
     public static string? InEveryRow(EstimateTable table, ComparedRow first)
     {
-        var constant = ComparedMeasure.All.Where(measure => !table.Shows(measure.Name));
+        var constant = ComparedColumn.All.Where(measure => !table.Shows(measure.Name));
         var clauses = constant.Select(measure => measure.ClauseOf(first)).OfType<string>().ToList();
         if (!table.Shows(_reason) && first.Result.CommonestReason is not null)
         {

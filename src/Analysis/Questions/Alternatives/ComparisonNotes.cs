@@ -2,6 +2,7 @@ using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -83,7 +84,7 @@ internal static class ComparisonNotes
     private static IEnumerable<string> OnIdleKeys(ValueComparison comparison)
     {
         static bool AreEqual(IEnumerable<ComparedRow> rows) =>
-            ComparedMeasure.All.All(measure => rows.DistinctBy(row => row[measure.Shown]).Count() == 1);
+            ComparedColumn.All.All(measure => rows.DistinctBy(row => row[measure.Shown]).Count() == 1);
         bool IsIdle(ComparedKey key) =>
             comparison.Rows.GroupBy(row => $"{row.Version.Name} {ComparedValue.Describe(row.Values.Except(key.Values))}").All(AreEqual);
 
@@ -118,7 +119,7 @@ internal static class ComparisonNotes
             var specs = SpecsOf(comparison, row);
             var device = VolumeParameters.WalCapacityBytes;
             var deviceBytes = specs.Support(device).Max;
-            var fillsDevice = comparison.Rows.Any(one => one[TableMeasure.PeakWal] >= _nearlyFullShare * deviceBytes);
+            var fillsDevice = comparison.Rows.Any(one => one[Measure.PeakWal] >= _nearlyFullShare * deviceBytes);
             if (key.Parameter == VolumeParameters.RetentionBytes && specs.Support(key.Parameter).Min >= deviceBytes && fillsDevice)
             {
                 return $"{device.Key} caps them at {NumberText.Bytes(deviceBytes)}";
@@ -190,7 +191,7 @@ internal static class ComparisonNotes
                 + $"A longer timeout rides out only latency spikes ({WeatherParameters.SpikeProbability.Path}).";
         }
 
-        if (comparison.Rows.Any(row => row[TableMeasure.Rebuilt] > 0 && HasFreeStream(row)))
+        if (comparison.Rows.Any(row => row[Measure.Rebuilt] > 0 && HasFreeStream(row)))
         {
             var tail = RecoveryParameters.RebuildTail;
             var remedy = keys.Contains(tail.Key)
@@ -231,7 +232,7 @@ internal static class ComparisonNotes
             return "Lost writes are not counted, because this config leaves no time for a primary to fail.";
         }
 
-        if (comparison.Rows.All(row => row[TableMeasure.LostWrites] == 0))
+        if (comparison.Rows.All(row => row[Measure.Lost] == 0))
         {
             var even = comparison.UsesSafetyTest ? ", even if the primary fails too" : "";
             return $"No scenario loses a write{even}, so we also searched for worse faults.";
@@ -275,7 +276,7 @@ internal static class ComparisonNotes
             yield return $"{DisplayText.Capital(fact)}: raise {keys}.";
         }
 
-        static double CutInTest(ComparedRow row) => row.WithFailingPrimary?[ComparedMeasure.OutOfEvents] ?? 0;
+        static double CutInTest(ComparedRow row) => row.WithFailingPrimary?[Measure.OutOfEvents] ?? 0;
         var cutInTest = comparison.Rows.Where(row => comparison.UsesSafetyTest && CutInTest(row) >= CutOffTrials.LeastShare).ToList();
         if (cutInTest.Count > 0)
         {

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -28,8 +29,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     /// <summary>Streaming is tried if at least this share does not recover.</summary>
     private const double _leastStrandedShare = 0.01;
 
-    private static readonly TableMeasure[] _shares = [TableMeasure.Rebuilt, TableMeasure.NeverRecovers];
-    private static readonly TableMeasure[] _times = [TableMeasure.MeanStall, TableMeasure.MeanRecovery, TableMeasure.RecoveryP99];
+    private static readonly Measure[] _shares = [Measure.Rebuilt, Measure.NotRecovered];
+    private static readonly Measure[] _times = [Measure.MeanStall, Measure.MeanRecovery, Measure.RecoveryP99];
 
     private static readonly Lift _streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed, "");
     private static readonly Lift _longLoss = new(WeatherParameters.PrimaryLoss, TimeSpan.SecondsPerHour, "");
@@ -67,7 +68,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     /// <summary>The versions in which a row changes clearly, or a default hides that one value recovers sooner than another.</summary>
     private static List<ProtocolVersion> ChangedVersions(List<ComparedRow> lifted, List<ComparedRow> withDefaults)
     {
-        static double MeanS(ComparedRow row) => row[TableMeasure.MeanRecovery];
+        static double MeanS(ComparedRow row) => row[Measure.MeanRecovery];
         bool HidesLead(int row, int rival) => lifted[row].Version == lifted[rival].Version
             && MeanS(lifted[rival]) >= Math.Max(_clearLead * MeanS(lifted[row]), MeanS(lifted[row]) + _clearTimeS)
             && MeanS(withDefaults[rival]) <= _noLead * MeanS(withDefaults[row]);
@@ -190,7 +191,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
     private List<ComparedRow> Simulate(List<ComparedRow> rows, List<Lift> lifts)
     {
         var count = (int)Math.Min(sweep.Count, _mostScenarios);
-        var experiments = rows.ConvertAll(row => new Experiment(row.Version, new(ConfigOf(row, lifts), count), ComparedMeasure.OfTrials));
+        var experiments = rows.ConvertAll(row => new Experiment(row.Version, new(ConfigOf(row, lifts), count), ComparedColumn.OfTrials));
         var results = new ExperimentRunner(stop).SimulateAll(experiments);
         return [.. rows.Select((row, index) => new ComparedRow(row.Version, row.Values, results[index], null, default))];
     }

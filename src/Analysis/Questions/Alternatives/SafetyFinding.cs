@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -63,12 +64,12 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
 
     private static Kept KeptInSample(ComparedRow row)
     {
-        if (row.WithFailingPrimary?[ComparedMeasure.LostWithoutDiskLoss] > 0)
+        if (row.WithFailingPrimary?[Measure.LostWithoutDiskLoss] > 0)
         {
             return Kept.No;
         }
 
-        return row.WithFailingPrimary?[TrialMeasures.Lost] > 0 ? Kept.UnlessDiskDies : Kept.Yes;
+        return row.WithFailingPrimary?[Measure.Lost] > 0 ? Kept.UnlessDiskDies : Kept.Yes;
     }
 
     /// <summary>A loss outranks "undecided", which is the lowest value but outranks "yes".</summary>

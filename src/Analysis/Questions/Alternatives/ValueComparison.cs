@@ -2,6 +2,7 @@ using System.Diagnostics;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -137,7 +138,7 @@ internal sealed record ValueComparison(
         PlannedRow RowOf(ProtocolVersion version, ComparedValue[] values)
         {
             var config = ComparedValue.SetAll(sweep.With([version]), values);
-            var own = new Experiment(version, new(config, scenarios), ComparedMeasure.OfTrials);
+            var own = new Experiment(version, new(config, scenarios), ComparedColumn.OfTrials);
             return new(values, own, losesPrimary ? own : SafetyTestOf(config, values, tested));
         }
 
@@ -157,7 +158,7 @@ internal sealed record ValueComparison(
         var test = ComparedValue.SetAll(usual, values.Where(value => value.Parameter?.Section == ParameterSection.Weather));
         var version = test.Protocols[0];
         var isValid = SpaceRules.Check(test.Specs.For(version)).Count == 0;
-        return isValid ? new(version, new(test, scenarios), ComparedMeasure.OfSafetyTest) : null;
+        return isValid ? new(version, new(test, scenarios), ComparedColumn.OfSafetyTest) : null;
     }
 
     private sealed record PlannedRow(ComparedValue[] Values, Experiment Own, Experiment? WithFailingPrimary);
@@ -176,8 +177,8 @@ internal sealed record ComparedRow(
     public string Reason { get; init; } = "";
 
     /// <summary>NaN if it is left out.</summary>
-    public double this[TableMeasure measure] => measure.ValueIn(ResultFor(measure));
+    public double this[Measure measure] => ResultFor(measure).Shown(measure).Value;
 
-    public ExperimentResult ResultFor(TableMeasure measure) =>
-        measure == TableMeasure.LostWrites ? WithFailingPrimary ?? ExperimentResult.Empty : Result;
+    public ExperimentResult ResultFor(Measure measure) =>
+        measure == Measure.Lost ? WithFailingPrimary ?? ExperimentResult.Empty : Result;
 }

@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Alternatives;
-using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Comparison;
@@ -10,31 +8,28 @@ namespace WalSweep.Analysis.Comparison;
 /// <summary>The measures of <c>--compare</c> for one side of a change. The means cover the scenarios that both sides recover.</summary>
 internal sealed class ComparedTotals
 {
-    private const int _p99 = 990;
+    private static readonly Measure[] _measures =
+    [
+        Measure.Lost, Measure.NotRecovered, Measure.Rebuilt, Measure.Failover, Measure.MeanStall, Measure.MeanRecovery, Measure.RecoveryP99,
+        Measure.MeanSent, Measure.PeakWal,
+    ];
 
-    private readonly ExactMean _withoutWritesS = ExactMean.OfSeconds(), _slowestS = ExactMean.OfSeconds();
-    private readonly ExactMean _sentBytes = new(stepsPerUnit: 1);
-    private readonly LogHistogram _everySlowestS = new();
-    private long _scenarios, _withLoss, _withRebuild, _withFailover;
-    private double _mostWalBytes;
+    private readonly Tally _tally = new(_measures);
 
-    public long RecoveredByBoth => _slowestS.Count;
+    public long RecoveredByBoth => _tally[Measure.MeanRecovery].Trials[0];
 
-    public bool HasRebuilds => _withRebuild > 0;
-
-    private long NotRecovered => _scenarios - _everySlowestS.Count;
+    public double this[Measure measure] => _tally[measure].ValueOf();
 
     /// <summary>Leaves out the measures that are 0 on both sides, and means of no scenarios.</summary>
     public static ReportTable Table(string caption, ComparedTotals before, ComparedTotals after, (string Before, string After) names)
     {
-        var columns = new TableColumns<ComparedMeasure>
+        var columns = new TableColumns<Measure>
         {
-            { new ReportColumn("measure", "", IsNumber: false), measure => ReportCell.Of(measure.Shown.Heading) },
+            { new ReportColumn("measure", "", IsNumber: false), measure => ReportCell.Of(measure.Heading) },
             { "first", names.Before, measure => ReportCell.Of(before.TextOf(measure)) },
             { "second", names.After, measure => ReportCell.Of(after.TextOf(measure)) },
         };
-        List<ComparedMeasure> shown = [.. ComparedMeasure.All.Where(measure => before.ValueOf(measure) + after.ValueOf(measure) > 0)];
-        return columns.Of("measures", caption, shown);
+        return columns.Of("measures", caption, _measures.Where(measure => before[measure] + after[measure] > 0));
     }
 
     /// <summary>Says which scenarios the means cover.</summary>
@@ -46,71 +41,48 @@ internal sealed class ComparedTotals
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialColumn own, TrialColumn other, int first, int count)
     {
-        Span<double> everySlowestS = stackalloc double[count], slowestS = stackalloc double[count];
-        Span<double> withoutWritesS = stackalloc double[count], sentBytes = stackalloc double[count];
-        var recovered = 0;
+        Span<double> everySlowestS = stackalloc double[count], walBytes = stackalloc double[count];
+        Span<double> slowestS = stackalloc double[count], withoutWritesS = stackalloc double[count], sentBytes = stackalloc double[count];
+        var (recovered, lost, stranded, rebuilt, failedOver) = (0, 0, 0, 0, 0);
         for (var index = 0; index < count; index++)
         {
             ref readonly var trial = ref own[first + index];
-            _withLoss += (trial.Marks & Marks.LostWrites) != 0 ? 1 : 0;
-            _withRebuild += trial.Rebuilds > 0 ? 1 : 0;
-            _withFailover += trial.HasFailover ? 1 : 0;
-            _mostWalBytes = double.MaxNative(_mostWalBytes, trial.WalPeakBytes);
-            everySlowestS[index] = (trial.Marks & Marks.NotRecovered) != 0 ? double.NaN : trial.SlowestS;
+            lost += (trial.Marks & Marks.LostWrites) != 0 ? 1 : 0;
+            stranded += (trial.Marks & Marks.NotRecovered) != 0 ? 1 : 0;
+            rebuilt += trial.HasRebuild ? 1 : 0;
+            failedOver += trial.HasFailover ? 1 : 0;
+            (everySlowestS[index], walBytes[index]) = (trial.SlowestS, trial.WalPeakBytes);
             if (StoredTrial.BothRecover(in trial, in other[first + index]))
             {
-                slowestS[recovered] = trial.SlowestS;
-                withoutWritesS[recovered] = trial.WithoutWritesS;
+                (slowestS[recovered], withoutWritesS[recovered]) = (trial.SlowestS, trial.WithoutWritesS);
                 sentBytes[recovered] = trial.SentBytes;
                 recovered++;
             }
         }
 
-        _scenarios += count;
-        _everySlowestS.AddEvery(1, everySlowestS);
-        _slowestS.AddEvery(1, slowestS[..recovered]);
-        _withoutWritesS.AddEvery(1, withoutWritesS[..recovered]);
-        _sentBytes.AddEvery(1, sentBytes[..recovered]);
+        AddShare(Measure.Lost, lost, count);
+        AddShare(Measure.NotRecovered, stranded, count);
+        AddShare(Measure.Rebuilt, rebuilt, count);
+        AddShare(Measure.Failover, failedOver, count);
+        _tally[Measure.RecoveryP99].Add(everySlowestS, group: 0);
+        _tally[Measure.PeakWal].Add(walBytes, group: 0);
+        _tally[Measure.MeanRecovery].Add(slowestS[..recovered], group: 0);
+        _tally[Measure.MeanStall].Add(withoutWritesS[..recovered], group: 0);
+        _tally[Measure.MeanSent].Add(sentBytes[..recovered], group: 0);
     }
 
-    public void Merge(ComparedTotals other)
-    {
-        _scenarios += other._scenarios;
-        _withLoss += other._withLoss;
-        _withRebuild += other._withRebuild;
-        _withFailover += other._withFailover;
-        _mostWalBytes = Math.Max(_mostWalBytes, other._mostWalBytes);
-        _everySlowestS.Merge(other._everySlowestS);
-        _slowestS.Merge(other._slowestS);
-        _withoutWritesS.Merge(other._withoutWritesS);
-        _sentBytes.Merge(other._sentBytes);
-    }
+    public void Merge(ComparedTotals other) => _tally.Merge(other._tally);
 
-    public double ValueOf(ComparedMeasure measure) => measure.Name switch
+    private void AddShare(Measure share, int count, int trials)
     {
-        "lost_writes" => (double)_withLoss / _scenarios,
-        "not_recovered" => (double)NotRecovered / _scenarios,
-        "rebuilt" => (double)_withRebuild / _scenarios,
-        "failover" => (double)_withFailover / _scenarios,
-        "without_writes_s_mean" => _withoutWritesS.Value,
-        "slowest_s_mean" => _slowestS.Value,
-        "slowest_s_p99" => SlowestP99S(),
-        "sent_bytes_mean" => _sentBytes.Value,
-        "wal_bytes_max" => _mostWalBytes,
-        _ => throw new ArgumentOutOfRangeException(nameof(measure), measure.Name, "diff does not count this measure."),
-    };
+        _tally[share].Counts[0] += count;
+        _tally[share].Trials[0] += trials;
+    }
 
     /// <summary>The p99 comes from a histogram, which knows only two digits. That of <c>--compare</c> is exact.</summary>
-    private string TextOf(ComparedMeasure measure)
+    private string TextOf(Measure measure)
     {
-        var value = ValueOf(measure);
-        var isRough = measure.Shown == TableMeasure.RecoveryP99 && double.IsNormal(value);
-        return isRough ? $"about {NumberText.RoughDuration(value)}" : measure.Shown.Format(value);
-    }
-
-    private double SlowestP99S()
-    {
-        var timeS = new AllRecoveries(_everySlowestS.Count, NotRecovered, _scenarios).Quantile(_p99, _everySlowestS);
-        return timeS < LogHistogram.Lowest ? 0 : timeS;
+        var isRough = measure == Measure.RecoveryP99 && double.IsNormal(this[measure]);
+        return isRough ? $"about {NumberText.RoughDuration(this[measure])}" : measure.Text(this[measure]);
     }
 }

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Comparison;
 
-/// <summary>What <c>diff</c> keeps of a row.</summary>
+/// <summary>What <c>diff</c> keeps of a row. The catalogue of measures defines each value.</summary>
 internal struct StoredTrial
 {
     /// <summary>A row does not say whether writes resumed. Stuck writes soon exceed this, as the default horizon is 8 h or more.</summary>
@@ -12,7 +12,7 @@ internal struct StoredTrial
     /// <summary>The first recovery; NaN if it has no time.</summary>
     public double RecoveryS;
 
-    /// <summary>The longest recovery that ended; 0 if there is none.</summary>
+    /// <summary><see cref="Measures.TrialValues.SlowestS"/>.</summary>
     public double SlowestS;
     public double WithoutWritesS;
     public double SentBytes;
@@ -24,7 +24,7 @@ internal struct StoredTrial
 
     /// <summary>The marks that need no second trial.</summary>
     public Marks Marks;
-    public bool HasFailover;
+    public bool HasRebuild, HasFailover;
 
     /// <summary>If so, <see cref="WithoutWritesS"/> is only a lower bound, so no other pause counts as longer.</summary>
     public bool MayBeStuck;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Results;
@@ -16,6 +16,9 @@ internal sealed record StoredParts(ResultsLayout Layout, SweepConfig Config, IRe
 /// </summary>
 internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] outcomes) : IRowSink
 {
+    /// <summary>Few enough for all their columns to stay in the fastest CPU cache.</summary>
+    private const int _rowsAtOnce = 256;
+
     private static readonly RowColumn[] _columns =
     [
         RowColumns.Ended, RowColumns.Path, RowColumns.Explicit,
@@ -28,6 +31,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
 
     private readonly ScanFile _reader = new(scan, _columns) { ChecksAllColumns = true };
     private readonly ScanFile _hashingReader = new(scan, [.. _columns.Union(outcomes)]) { ChecksAllColumns = true };
+    private readonly RowBlock _block = new(_columns);
     private readonly int _versions = sweep.Config.Protocols.Count;
     private StoredTrial[] _trials = [];
     private ulong[] _hashes = [];
@@ -79,7 +83,6 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
         return new(_trials.AsSpan(row), _hasHashes ? _hashes.AsSpan(row) : [], _versions);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Take(RowCursor batch)
     {
         if (batch.RowCount > _trials.Length - _rows)
@@ -87,30 +90,11 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
             throw OtherScenarios();
         }
 
-        var (ended, paths, isExplicit) = (batch[0].Bytes, batch[1].Bytes, batch[2].Bytes);
-        var (lost, returned) = (batch[3].Int64s, batch[4].Int64s);
-        var (recoveryS, slowestS) = (batch[5].Doubles, batch[6].Doubles);
-        var (blockedS, unavailableS) = (batch[7].Doubles, batch[8].Doubles);
-        var (sentBytes, walBytes) = (batch[9].Doubles, batch[10].Doubles);
-        var (rebuilds, promotions) = (batch[11].Int32s, batch[12].Int32s);
-        var trials = _trials.AsSpan(_rows, batch.RowCount);
-        for (var row = 0; row < trials.Length; row++)
+        for (var first = 0; first < batch.RowCount; first += _rowsAtOnce)
         {
-            ref var trial = ref trials[row];
-            trial.RecoveryS = recoveryS[row];
-            trial.SlowestS = double.IsNaN(slowestS[row]) ? 0 : slowestS[row];
-            trial.WithoutWritesS = unavailableS[row] + blockedS[row];
-            trial.SentBytes = sentBytes[row];
-            trial.WalPeakBytes = walBytes[row];
-            trial.MayBeStuck = StoredTrial.MayBeStuckAfter((Ending)ended[row], trial.WithoutWritesS);
-            trial.LostEntries = lost[row];
-            trial.ReturnedEntries = returned[row];
-            trial.Rebuilds = rebuilds[row];
-            trial.HasFailover = promotions[row] > 0;
-            trial.Marks = TrialMarks.MarksOf(OutcomeKinds.Of((Ending)ended[row], (RecoveryPath)paths[row], isExplicit: true))
-                | (isExplicit[row] == 0 ? Marks.Accidental : Marks.None)
-                | (returned[row] > 0 ? Marks.ReturnedWrites : Marks.None)
-                | (lost[row] > 0 ? Marks.LostWrites : Marks.None);
+            _block.MoveTo(batch, first, Math.Min(_rowsAtOnce, batch.RowCount - first));
+            KeepNumbers(_trials.AsSpan(_rows + first, _block.Count));
+            KeepFlags(_trials.AsSpan(_rows + first, _block.Count));
         }
 
         if (_hasHashes)
@@ -119,6 +103,43 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
         }
 
         _rows += batch.RowCount;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void KeepNumbers(Span<StoredTrial> trials)
+    {
+        ReadOnlySpan<double> recoveryS = _block[TrialValues.FirstRecoveryS], slowestS = _block[TrialValues.SlowestS];
+        ReadOnlySpan<double> withoutWritesS = _block[TrialValues.WithoutWritesS], rebuilds = _block[TrialValues.Rebuilds];
+        ReadOnlySpan<double> sentBytes = _block[TrialValues.SentBytes], walBytes = _block[TrialValues.WalPeakBytes];
+        ReadOnlySpan<double> lost = _block[TrialValues.LostEntries], returned = _block[TrialValues.LeakedEntries];
+        for (var row = 0; row < trials.Length; row++)
+        {
+            ref var trial = ref trials[row];
+            (trial.RecoveryS, trial.SlowestS, trial.WithoutWritesS) = (recoveryS[row], slowestS[row], withoutWritesS[row]);
+            (trial.SentBytes, trial.WalPeakBytes) = (sentBytes[row], walBytes[row]);
+            (trial.LostEntries, trial.ReturnedEntries) = ((float)lost[row], (float)returned[row]);
+            trial.Rebuilds = double.ConvertToIntegerNative<int>(rebuilds[row]);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void KeepFlags(Span<StoredTrial> trials)
+    {
+        ReadOnlySpan<double> lost = _block[Measure.Lost.Value!], returned = _block[Measure.Leaked.Value!];
+        ReadOnlySpan<double> stranded = _block[Measure.NotRecovered.Value!], rebuiltFirst = _block[Measure.FirstRebuilt.Value!];
+        ReadOnlySpan<double> rebuilt = _block[Measure.Rebuilt.Value!], failover = _block[Measure.Failover.Value!];
+        ReadOnlySpan<double> accidental = _block[Measure.NotExplicit.Value!], ended = _block[TrialValues.Ended];
+        for (var row = 0; row < trials.Length; row++)
+        {
+            ref var trial = ref trials[row];
+            (trial.HasRebuild, trial.HasFailover) = (rebuilt[row] > 0, failover[row] > 0);
+            trial.MayBeStuck = StoredTrial.MayBeStuckAfter((Ending)double.ConvertToIntegerNative<int>(ended[row]), trial.WithoutWritesS);
+            trial.Marks = If(lost[row], Marks.LostWrites) | If(returned[row], Marks.ReturnedWrites) | If(stranded[row], Marks.NotRecovered)
+                | If(rebuiltFirst[row], Marks.Rebuilt) | If(accidental[row], Marks.Accidental);
+        }
+
+        // Multiplying avoids branches that the CPU cannot predict.
+        static Marks If(double flag, Marks mark) => (Marks)((flag > 0 ? 1 : 0) * (int)mark);
     }
 
     private ParquetFormatException OtherScenarios() => new($"{scan.Files[_part]}: expected the scenarios of its receipt, found others");

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -47,13 +48,13 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
             yield return Share("writes lost, or back", totals => totals.UnsafeCount, TrialMarks.IsUnsafe);
         }
 
-        yield return Quantile("median first recovery", _median);
-        yield return Quantile("p99 first recovery", _p99);
+        yield return Quantile(Measure.FirstMedian.Heading, _median);
+        yield return Quantile(Measure.FirstP99.Heading, _p99);
         if (pairs?.Recovery is { Count: > 1 } recovery)
         {
             yield return
             [
-                "recovery, same scenario",
+                "first recovery, by pair",
                 "",
                 "",
                 recovery.Equal == recovery.Count

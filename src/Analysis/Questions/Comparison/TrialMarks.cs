@@ -96,13 +96,6 @@ internal static class TrialMarks
 
     public static List<string> WordsOf(Marks marks) => Worsenings(marks).ConvertAll(kind => kind.Word);
 
-    public static Marks MarksOf(OutcomeKind outcome) => outcome switch
-    {
-        OutcomeKind.CaughtUp => Marks.None,
-        OutcomeKind.NotRecovered => Marks.NotRecovered,
-        _ => Marks.Rebuilt,
-    };
-
     public static OutcomeKind OutcomeOf(Marks marks) => marks switch
     {
         _ when marks.HasFlag(Marks.NotRecovered) => OutcomeKind.NotRecovered,

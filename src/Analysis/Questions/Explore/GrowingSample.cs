@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
@@ -25,8 +26,7 @@ internal sealed class GrowingSample
     private readonly CutOffTrials?[] _cutOff;
     private readonly BatchSimulator[] _workers;
 
-    /// <summary>By version, the scenarios without writes for over a minute. A mean time would grow with the horizon.</summary>
-    private readonly int[] _longStops;
+    private readonly MeasureCounts _stalls;
 
     private readonly bool _losesPrimary;
     private SafetyTest? _safetyTest;
@@ -38,7 +38,7 @@ internal sealed class GrowingSample
         _totals = [.. config.Protocols.Select((_, index) => earlier?._totals.ElementAtOrDefault(index) ?? new ProtocolTotals())];
         Array.ForEach(_totals, totals => totals.Clear());
         _losesPrimary = SweepTally.CanLosePrimary(config);
-        _longStops = new int[config.Protocols.Count];
+        _stalls = new(Measure.WriteStall, config.Protocols.Count);
         var source = config.CreateSource();
         int threads = Math.Min(InParallel.Threads, _mostThreads);
         _workers = [.. Enumerable.Range(0, threads).Select(_ => new BatchSimulator(config, source))];
@@ -76,7 +76,7 @@ internal sealed class GrowingSample
 
                 lock (_totals)
                 {
-                    CountLongStops(batch);
+                    _stalls.Add(batch);
                 }
 
                 if (Stopwatch.GetElapsedTime(start) > time)
@@ -96,8 +96,8 @@ internal sealed class GrowingSample
         yield return (OutcomeKinds.Label(OutcomeKind.CaughtUp), Share(OutcomeKind.CaughtUp));
         yield return ("rebuilt", Share(OutcomeKind.RebuiltByDecision, OutcomeKind.RebuiltByAccident));
         yield return (OutcomeKinds.Label(OutcomeKind.NotRecovered), Share(OutcomeKind.NotRecovered));
-        yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
-        yield return (TableMeasure.WriteStall.Heading, NumberText.Percent((double)_longStops[version] / Count));
+        yield return ("recovery", Measure.FirstMedian.Text(totals.RecoveryOrNeverS(500)));
+        yield return (Measure.WriteStall.Heading, NumberText.Percent(_stalls.TotalOf(version).Estimate.Value));
         yield return ("writes lost", LostWrites(version));
     }
 
@@ -125,21 +125,12 @@ internal sealed class GrowingSample
             + (outages > 1 ? $" The recovery times are those of the first of {NumberText.Counted(outages, "outage")}." : ""));
     }
 
-    private void CountLongStops(TrialBatch batch)
-    {
-        for (int trial = 0; trial < batch.TrialCount; trial++)
-        {
-            var withoutWritesS = batch.BlockedS[trial] + batch.UnavailableS[trial];
-            _longStops[trial % _longStops.Length] += withoutWritesS >= FinishedTrial.LongStopS ? 1 : 0;
-        }
-    }
-
     private string LostWrites(int version)
     {
         var (totals, modes) = (_totals[version], VersionMeasure.ModesOf(Config, _totals[version]));
         var test = _safetyTest?.CountsOf(Config.Protocols[version], modes);
         return _losesPrimary ? TableCells.Harm((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text
-            : test is not null ? TableCells.Harm(test.ShareOf(test.Losses)).Text
+            : test is not null ? TableCells.Harm(test.ShareOf(Measure.Lost)).Text
             : "…";
     }
 

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
@@ -10,7 +11,7 @@ using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
 namespace WalSweep.Analysis.Goals;
 
 /// <summary>A limit on a measure, such as <c>recovery_p99&lt;2h</c>. It is an upper one, unless more of the measure is better.</summary>
-internal sealed partial record Goal(TableMeasure Measure, double Limit, bool AllowsEqual)
+internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEqual)
 {
     public const string Option = "--goal";
 
@@ -18,11 +19,11 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
     private const int _digitsOfShare = 12;
 
     /// <summary>The share of the scenarios that may miss the limit. It is 0 for a peak or a mean, and if none may.</summary>
-    public double AllowedShare => Measure == TableMeasure.RecoveryP99 ? 0.01 : Measure.IsShare ? HarmOf(Limit) : 0;
+    public double AllowedShare => Measure.Statistic == Statistic.P99 ? 0.01 : Measure.IsShare ? HarmOf(Limit) : 0;
 
     /// <summary>Whether stranding a replica could meet it. The others count that replica as rebuilt, or as infinitely slow.</summary>
-    public bool IgnoresStranding => Measure != TableMeasure.NoRebuild && Measure != TableMeasure.NeverRecovers
-        && Measure != TableMeasure.RecoveryP99 && Measure != TableMeasure.MeanRecovery;
+    public bool IgnoresStranding => Measure != Measure.NoRebuild && Measure != Measure.NotRecovered
+        && Measure != Measure.RecoveryP99 && Measure != Measure.MeanRecovery;
 
     /// <summary>The limit with all its digits.</summary>
     public string LimitText => Measure.IsShare ? NumberText.ExactPercent(Limit) : SpecText.AsWritten(Limit, KindOf(Measure.Unit));
@@ -39,7 +40,7 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
             throw Refusal($"{measure.Key} has no limit. Put the goal in quotes, or the shell takes < and > for a file: {Option} {example}");
         }
 
-        var hint = measure == TableMeasure.WriteStall ? $". To limit the time, use {TableMeasure.MeanStall.Key}" : "";
+        var hint = measure == Measure.WriteStall ? $". To limit the time, use {Measure.MeanStall.Key}" : "";
         var limit = LimitOf(amount, measure.Unit) ?? throw Refusal($"expected a limit as in {example}, found {QuotedText.Of(text)}{hint}");
         var goal = new Goal(measure, limit, AllowsEqual: sign.EndsWith('='));
         var isPerfect = goal.HarmOf(limit) == 0;
@@ -54,8 +55,8 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
         }
 
         // A replica that never recovers counts as rebuilt.
-        return measure == TableMeasure.Rebuilt
-            ? goal with { Measure = TableMeasure.NoRebuild, Limit = Math.Round(1 - limit, _digitsOfShare) }
+        return measure == Measure.Rebuilt
+            ? goal with { Measure = Measure.NoRebuild, Limit = Math.Round(1 - limit, _digitsOfShare) }
             : goal;
     }
 
@@ -66,7 +67,7 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
     /// <summary>Whether more scenarios would hardly change the verdict, because the whole interval is on one side of the limit.</summary>
     public bool IsDecidedBy(ComparedRow row)
     {
-        var (value, interval) = Measure.EstimateIn(row.ResultFor(Measure));
+        var (value, interval) = row.ResultFor(Measure).Shown(Measure);
         return Allows(interval.Low) == Allows(value) && Allows(interval.High) == Allows(value);
     }
 
@@ -96,20 +97,19 @@ internal sealed partial record Goal(TableMeasure Measure, double Limit, bool All
         }
 
         var allOrNone = Measure.IsMoreBetter ? "every scenario" : "no scenario";
-        var length = Measure == TableMeasure.WriteStall ? " of over a minute" : "";
-        return Measure == TableMeasure.NeverRecovers && AllowedShare == 0 ? "every replica recovers"
+        var length = Measure == Measure.WriteStall ? " of over a minute" : "";
+        return Measure == Measure.NotRecovered && AllowedShare == 0 ? "every replica recovers"
             : $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of scenarios")}";
     }
 
     private static UnitKind KindOf(AxisUnit unit) => unit == AxisUnit.Seconds ? UnitKind.Duration : UnitKind.Size;
 
-    private static TableMeasure MeasureNamed(string typed)
+    private static Measure MeasureNamed(string typed)
     {
         var name = typed.ToLowerInvariant().Replace(' ', '_');
-        bool HasName(TableMeasure one) => name == one.Key || name == one.Heading.ToLowerInvariant().Replace(' ', '_');
-        var keys = TableMeasure.All.Select(one => one.Key).ToList();
+        var keys = Measure.Named.Select(one => one.Key).ToList();
         var guess = NearestKey.Find(name, keys) is { } meant ? $". Did you mean {meant}?" : "";
-        return TableMeasure.All.FirstOrDefault(HasName)
+        return Measure.Named.FirstOrDefault(measure => measure.IsNamed(name))
             ?? throw Refusal($"expected one of {string.Join(", ", keys)}, found {QuotedText.Of(typed)}{guess}");
     }
 

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -48,7 +49,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
                 columns.Add(goal.Measure.Key, $"{goal.Measure.Heading} there", row => new(TextOf(row)));
             }
 
-            foreach (var measure in TableMeasure.OfAnswer.Where(measure => Rows.Exists(row => IsCost(row, measure))))
+            foreach (var measure in Measure.OfAnswer.Where(measure => Rows.Exists(row => IsCost(row, measure))))
             {
                 string TextOf(GoalRow row) =>
                     row.IsAny ? "–" : measure.Format(WorstIn(row, measure)) + (IsCost(row, measure) ? "\u00a0!" : "");
@@ -67,7 +68,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             var pairs = Rows.Where(row => row.SearchesKey).SelectMany(row => row.Search.Trials.Tried.Select(tried => (tried, row)));
             var owners = new OrderedDictionary<ComparedRow, GoalRow>(pairs.Select(pair => KeyValuePair.Create(pair.tried, pair.row)));
             var columns = ComparisonColumns.Of(Question);
-            foreach (var measure in new[] { TableMeasure.NoRebuild, TableMeasure.WriteStall })
+            foreach (var measure in new[] { Measure.NoRebuild, Measure.WriteStall })
             {
                 columns.Add(measure.Key, null, tried => EstimateCell.Percent(tried[measure]));
             }
@@ -96,14 +97,14 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     }
 
     /// <summary>At the worse end of a window.</summary>
-    public static double WorstIn(GoalRow row, TableMeasure measure) =>
+    public static double WorstIn(GoalRow row, Measure measure) =>
         row.Search.Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
 
     /// <summary>Whether a goal is about recoveries, and there are none.</summary>
     private static bool IsIdle(GoalRow row, Goal goal) =>
-        !goal.IgnoresStranding && row.Search.Shown.TrueForAll(shown => shown[TableMeasure.MeanRecovery] == 0);
+        !goal.IgnoresStranding && row.Search.Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
 
-    private bool IsCost(GoalRow row, TableMeasure measure)
+    private bool IsCost(GoalRow row, Measure measure)
     {
         if (!measure.IsShare || !row.IsMet || Question.Goals.Exists(goal => goal.Measure == measure))
         {
@@ -138,7 +139,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             yield return "– no replica falls behind, so the goal is not put to the test";
         }
 
-        if (TableMeasure.OfAnswer.Any(measure => Rows.Exists(row => IsCost(row, measure))))
+        if (Measure.OfAnswer.Any(measure => Rows.Exists(row => IsCost(row, measure))))
         {
             yield return "! worse than as configured";
         }
@@ -147,10 +148,10 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     /// <summary>"Any" meets the goals, and reads as if nothing else changed. Rebuilds are the usual cost.</summary>
     private IEnumerable<string> OnAny()
     {
-        var measure = TableMeasure.NoRebuild;
+        var measure = Measure.NoRebuild;
         bool RebuildsMore(GoalTrials trials) => trials.Tried.Exists(tried => trials.AsConfigured[measure] - tried[measure] >= _clearCost);
         var costly = Rows.FindAll(row => row is { IsAny: true, Kind: GoalRowKind.Version } && RebuildsMore(row.Search.Trials));
-        if (costly.Count > 0 && Question.Goals.TrueForAll(goal => goal.Measure != measure && goal.Measure != TableMeasure.RecoveryP99))
+        if (costly.Count > 0 && Question.Goals.TrueForAll(goal => goal.Measure != measure && goal.Measure != Measure.RecoveryP99))
         {
             yield return $"\"Any\" is only about the goal: some values make {DisplayText.Listed(costly.Select(row => row.Name))} rebuild "
                 + $"more often. To rule those out, add {Goal.Option} \"{measure.Key}>90%\".";
@@ -169,7 +170,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
     private IEnumerable<string> OnLostWrites()
     {
-        if (!Question.Goals.Exists(goal => goal.Measure == TableMeasure.LostWrites))
+        if (!Question.Goals.Exists(goal => goal.Measure == Measure.Lost))
         {
             yield break;
         }
@@ -189,7 +190,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     private IEnumerable<string> OnKey()
     {
         // Lost writes may come from the safety test, which has faults of its own.
-        var countsLosses = Question.Goals.Exists(goal => goal.Measure == TableMeasure.LostWrites);
+        var countsLosses = Question.Goals.Exists(goal => goal.Measure == Measure.Lost);
         var specs = countsLosses && !SweepTally.CanLosePrimary(Sweep) ? SafetyTest.ConfigOf(Sweep).Specs : Sweep.Specs;
         string[] idle = FaultSwitches.WhyIdle(specs, Question.Setting) is { } cause
             ? [$"{Question.Setting.Key} changes nothing in these scenarios, because {cause}."]

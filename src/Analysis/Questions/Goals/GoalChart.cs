@@ -90,7 +90,7 @@ internal sealed class GoalChart
     /// <summary>It has the goal, and the number of each row.</summary>
     private Axis AxisOf(Goal goal)
     {
-        var (key, heading, _, unit) = goal.Measure;
+        var (key, heading, _, unit, _) = goal.Measure;
         var values = _rows.Select(row => GoalAnswer.WorstIn(row, goal.Measure)).Append(goal.Limit).Where(double.IsFinite).ToList();
         if (goal.Measure.IsShare)
         {

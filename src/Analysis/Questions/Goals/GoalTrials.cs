@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
@@ -14,8 +15,6 @@ internal sealed class GoalTrials
     private const int _growth = 5;
 
     private const int _wantedPerScanned = 10;
-
-    private static readonly Measure[] _measures = [.. ComparedMeasure.OfTrials.Union(TableMeasure.CountedFor(TableMeasure.OfAnswer))];
 
     private readonly ConcurrentDictionary<(string Value, int Sample), Lazy<ComparedRow>> _rows = [];
     private readonly ExperimentRunner _runner;
@@ -107,7 +106,7 @@ internal sealed class GoalTrials
 
     private Goal ConditionOn(int sample, int condition) => condition < Question.Goals.Count
         ? Question.Goals[condition]
-        : new(TableMeasure.NeverRecovers, _asConfigured.RowOf(value: null, sample)[TableMeasure.NeverRecovers], AllowsEqual: true);
+        : new(Measure.NotRecovered, _asConfigured.RowOf(value: null, sample)[Measure.NotRecovered], AllowsEqual: true);
 
     private ComparedRow Simulate(ComparedValue[] values, int sample)
     {
@@ -116,9 +115,9 @@ internal sealed class GoalTrials
         var start = sample == Fresh ? Math.Max(count, Sweep.Count) : 0;
         ExperimentResult Run(Experiment one) => _runner.SimulateAll([one with { Scenarios = one.Scenarios with { Start = start } }])[0];
 
-        var result = Run(new(Version, new(config, count), _measures));
+        var result = Run(new(Version, new(config, count), ComparedColumn.OfTrials));
         var withFailingPrimary = SweepTally.CanLosePrimary(config) ? result : null;
-        if (withFailingPrimary is null && Question.Goals.Exists(goal => goal.Measure == TableMeasure.LostWrites))
+        if (withFailingPrimary is null && Question.Goals.Exists(goal => goal.Measure == Measure.Lost))
         {
             var test = ValueComparison.SafetyTestOf(config, values, Question.TestSizeFor(count));
             withFailingPrimary = test is null ? null : Run(test);

@@ -1,179 +1,129 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Plotting;
 
-/// <summary>A measure in every cell of a plot. All threads add to it, and only whole numbers, so their order does not matter.</summary>
-internal abstract class CellValues
+/// <summary>The version of <c>--minus</c>. Its row is at <c>Place</c> among the <c>RowsPerScenario</c> rows of each scenario.</summary>
+internal sealed record Baseline(ProtocolVersion Version, int Place, int RowsPerScenario);
+
+/// <summary>A measure in every cell of a plot, or its difference from a baseline in the same scenarios. All threads add to it.</summary>
+internal sealed class CellValues
 {
-    /// <summary>The columns that it reads; none if it needs only the outcomes.</summary>
-    internal abstract IReadOnlyList<RowField> Fields { get; }
+    private readonly Lock _gate = new();
+    private readonly Measure _shown;
+    private readonly Baseline? _baseline;
 
-    protected Lock Gate { get; } = new();
+    /// <summary>Of the plotted version, and with <c>--minus</c> of both.</summary>
+    private readonly Dictionary<Measure, Sums> _sums;
+    private readonly Dictionary<Measure, PairedTally> _pairs = [];
 
-    internal static CellValues For(PlotMeasure measure, Baseline? baseline, int cellCount)
+    internal CellValues(PlotMeasure shown, Baseline? baseline, int cellCount)
     {
-        if (measure.Field is not { } field)
+        (_shown, _baseline) = (shown.Measure, baseline);
+        Measure[] measures = shown.IsOfOutcomes ? [.. new[] { _shown }.Union([Measure.CaughtUp, Measure.NotRecovered])] : [_shown];
+        if (baseline is null)
         {
-            return baseline is null ? new CellShares(measure, cellCount) : new ShareDifferences(measure, baseline, cellCount);
+            var tally = new Tally(measures, cellCount);
+            _sums = measures.ToDictionary(measure => measure, measure => tally[measure]);
+        }
+        else
+        {
+            _pairs = measures.ToDictionary(measure => measure, measure => new PairedTally(measure, cellCount));
+            _sums = _pairs.ToDictionary(pair => pair.Key, pair => pair.Value.One);
         }
 
-        CellStatistics Statistics() =>
-            measure.PerMille is { } perMille ? new CellQuantiles(field, perMille, cellCount) : new CellMeans(field, cellCount);
-        return baseline is null ? Statistics() : new StatisticDifferences(Statistics(), Statistics(), baseline);
+        Own = _sums[_shown];
+        Pairs = _pairs.GetValueOrDefault(_shown);
     }
 
-    /// <summary>The trials with an outcome; 0 if the measure does not count outcomes.</summary>
-    internal virtual long CountOf(PlotMeasure share, int cell) => 0;
+    internal IEnumerable<TrialValue> Sources => _sums.Keys.Select(measure => measure.Value!);
 
-    internal virtual bool IsNever(int cell) => double.IsPositiveInfinity(ValueOf(cell));
+    internal bool HasOverflow => Own is MeanSums { HasOverflow: true };
 
-    internal abstract void Add(PlotBatch batch);
+    /// <summary>Among differences, only those of shares have an interval.</summary>
+    internal bool HasIntervals => Pairs is null || _shown.IsShare;
 
-    internal abstract long TrialsIn(int cell);
+    private Sums Own { get; }
 
-    /// <summary>NaN for an empty cell, and ∞ for "never".</summary>
-    internal abstract double ValueOf(int cell);
+    private PairedTally? Pairs { get; }
 
-    /// <summary>The 95 % interval of a cell that is not empty.</summary>
-    internal abstract Interval IntervalOf(int cell);
-}
-
-/// <summary>Counts the trials of each outcome, or those with and without a flag.</summary>
-internal sealed class CellShares(PlotMeasure measure, int cellCount) : CellValues
-{
-    internal const int Kinds = 4;
-
-    /// <summary>The first counters take the rows that are left out, which saves a branch.</summary>
-    private readonly long[] _counts = new long[(1 + cellCount) * Kinds];
-
-    internal override IReadOnlyList<RowField> Fields { get; } = measure.Flag is null ? [] : [measure.Flag];
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal override void Add(PlotBatch batch)
+    internal void Add(PlotBatch batch)
     {
-        var cells = batch.Cells;
-        var kinds = batch.KindsFor(measure);
-        lock (Gate)
+        foreach (var (measure, sums) in _sums)
         {
-            for (var row = 0; row < kinds.Length; row++)
+            var values = batch[measure.Value!];
+            var ofBaseline = _baseline is null ? [] : OfBaseline(values, batch.Scratch);
+            lock (_gate)
             {
-                _counts[((1 + cells[row]) * Kinds) + kinds[row]]++;
-            }
-        }
-    }
-
-    internal override long CountOf(PlotMeasure share, int cell) => _counts[((1 + cell) * Kinds) + share.Kind];
-
-    internal override long TrialsIn(int cell) => _counts.Skip((1 + cell) * Kinds).Take(Kinds).Sum();
-
-    internal override double ValueOf(int cell) => (double)CountOf(measure, cell) / TrialsIn(cell);
-
-    internal override Interval IntervalOf(int cell) => Proportion.Of(CountOf(measure, cell), TrialsIn(cell));
-}
-
-/// <summary>A statistic of one column. It skips NULL, and counts "never" apart from the finite values.</summary>
-internal abstract class CellStatistics(RowField source, int cellCount) : CellValues
-{
-    private readonly long[] _trials = new long[cellCount];
-
-    internal override IReadOnlyList<RowField> Fields => [source];
-
-    internal override void Add(PlotBatch batch) => Add(batch.Cells, batch.ValuesOf(source));
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal void Add(ReadOnlySpan<int> cells, ReadOnlySpan<double> values)
-    {
-        lock (Gate)
-        {
-            for (var row = 0; row < cells.Length; row++)
-            {
-                if (cells[row] >= 0 && !double.IsNaN(values[row]))
+                if (_baseline is null)
                 {
-                    _trials[cells[row]]++;
-                    if (double.IsFinite(values[row]))
-                    {
-                        AddFinite(cells[row], values[row]);
-                    }
+                    sums.Add(values, batch.Cells);
+                }
+                else
+                {
+                    _pairs[measure].Add(values, ofBaseline, batch.Cells);
                 }
             }
         }
     }
 
-    internal override long TrialsIn(int cell) => _trials[cell];
+    internal long TrialsIn(int cell) => Own.Trials[cell];
 
-    protected abstract void AddFinite(int cell, double value);
-}
-
-internal sealed class CellMeans : CellStatistics
-{
-    private readonly double _stepsPerUnit;
-    private readonly ExactMean[] _means;
-
-    internal CellMeans(RowField field, int cellCount)
-        : base(field, cellCount)
+    /// <summary>The trials with one of the three outcomes. The plot's own measure must be an outcome too.</summary>
+    internal long CountOf(PlotMeasure outcome, int cell)
     {
-        // As fine as the largest values allow, which must fit into 63 bits.
-        _stepsPerUnit = field.Unit switch
+        var (notCaughtUp, notRecovered) = (_sums[Measure.CaughtUp].Counts[cell], _sums[Measure.NotRecovered].Counts[cell]);
+        if (outcome == PlotMeasure.CaughtUp)
         {
-            AxisUnit.Seconds => 1e9,
-            AxisUnit.ByteSeconds => 1.0 / 4096,
-            AxisUnit.Bytes or AxisUnit.BytesPerSecond => 1,
-            _ => field.Parameter?.IsWhole ?? field.IsWhole ? 1 : 1e9,
-        };
-        _means = [.. Enumerable.Range(0, cellCount).Select(_ => new ExactMean(_stepsPerUnit))];
-    }
-
-    internal override double ValueOf(int cell) => HasNever(cell) ? double.PositiveInfinity : _means[cell].Value;
-
-    internal override Interval IntervalOf(int cell) =>
-        HasNever(cell) ? Interval.At(double.PositiveInfinity) : _means[cell].Measured.Interval;
-
-    protected override void AddFinite(int cell, double value) => _means[cell].Add(value * _stepsPerUnit < long.MaxValue
-        ? value
-        : throw PlotRequest.Refusal("--show", $"{Fields[0].Column} has values that are too large for a mean. Use its median or p99."));
-
-    private bool HasNever(int cell) => _means[cell].Count < TrialsIn(cell);
-}
-
-internal sealed class CellQuantiles(RowField field, int perMille, int cellCount) : CellStatistics(field, cellCount)
-{
-    private readonly SparseHistogram[] _histograms = [.. Enumerable.Range(0, cellCount).Select(_ => new SparseHistogram())];
-    private readonly bool _isWhole = field.IsWhole;
-
-    /// <summary>Bytes are counted in larger units, so that the largest results stay within the histogram's range.</summary>
-    private readonly double _unit = field.Unit is AxisUnit.Bytes or AxisUnit.BytesPerSecond or AxisUnit.ByteSeconds ? 1 << 16 : 1;
-
-    internal override double ValueOf(int cell)
-    {
-        var trials = TrialsIn(cell);
-        if (trials <= 0)
-        {
-            return double.NaN;
+            return TrialsIn(cell) - notCaughtUp;
         }
 
-        var (low, high) = At(cell, QuantileRanks.Nearest(trials, perMille));
-        return (low + high) / 2;
+        return outcome == PlotMeasure.NotRecovered ? notRecovered : notCaughtUp - notRecovered;
     }
 
-    internal override Interval IntervalOf(int cell)
+    internal long NotRecoveredInBaseline(int cell) => _pairs[Measure.NotRecovered].Other.Counts[cell];
+
+    internal bool IsNever(int cell) => double.IsPositiveInfinity(Own.ValueOf(cell));
+
+    /// <summary>NaN for an empty cell, and ∞ for never. A difference is −∞ if only the baseline has never, and NaN if both have.</summary>
+    internal double ValueOf(int cell)
     {
-        if (perMille == PlotMeasure.Largest)
+        if (!_shown.IsShare)
         {
-            return new(double.NaN, double.NaN);
+            return Own.ValueOf(cell) - (Pairs?.Other.ValueOf(cell) ?? 0);
         }
 
-        var (low, high) = QuantileRanks.Of(TrialsIn(cell), perMille);
-        return new(low < 1 ? double.NaN : At(cell, low).Low, high > TrialsIn(cell) ? double.NaN : At(cell, high).High);
+        return (double)(ShownCount(Own, cell) - (Pairs is null ? 0 : ShownCount(Pairs.Other, cell))) / TrialsIn(cell);
     }
 
-    protected override void AddFinite(int cell, double value) => _histograms[cell].Add(value / _unit);
-
-    /// <summary>A small integer is the lower edge of its slot and alone in it, so it is known exactly.</summary>
-    private Interval At(int cell, long rank)
+    /// <summary>The 95 % interval of a cell that is not empty.</summary>
+    internal Interval IntervalOf(int cell)
     {
-        var (low, high) = _histograms[cell].BoundsAtRank(rank);
-        return _isWhole && low * _unit < 1 / LogHistogram.RelativeError ? Interval.At(low * _unit) : new(low * _unit, high * _unit);
+        if (Pairs is null)
+        {
+            return _shown.IsShare ? Total.OfShare(ShownCount(Own, cell), TrialsIn(cell)).Estimate.Interval : Own.IntervalOf(cell);
+        }
+
+        var excess = _shown.IsShare ? Pairs.ExcessOf(cell).Interval : Interval.Unbounded;
+        return _shown.IsMoreBetter ? new(-excess.High, -excess.Low) : excess;
+    }
+
+    private long ShownCount(Sums share, int cell) => _shown.IsMoreBetter ? share.Trials[cell] - share.Counts[cell] : share.Counts[cell];
+
+    /// <summary>For each row, the baseline's value in the same scenario.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private ReadOnlySpan<double> OfBaseline(ReadOnlySpan<double> values, Span<double> buffer)
+    {
+        var (_, place, rowsPerScenario) = _baseline!;
+        for (var first = 0; first < values.Length; first += rowsPerScenario)
+        {
+            for (var row = first; row < first + rowsPerScenario; row++)
+            {
+                buffer[row] = values[first + place];
+            }
+        }
+
+        return buffer;
     }
 }

@@ -76,11 +76,11 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
     internal static FieldExtent? InRows(RowField field, PlotScan rows, int[] placeOfVersion, RowFilter[] filters)
     {
         var (distinct, min, leastPositive, max) = (new HashSet<double>(), double.PositiveInfinity, double.PositiveInfinity, 0.0);
-        rows.Run([field, .. filters.Select(filter => filter.Field)], needsOutcomes: false, batch =>
+        rows.Run([field, .. filters.Select(filter => filter.Field)], further: [], batch =>
         {
             batch.Select(placeOfVersion, filters);
             var cells = batch.Cells;
-            var values = batch.ValuesOf(field);
+            var values = batch[field.Value];
             lock (distinct)
             {
                 for (var row = 0; row < values.Length; row++)

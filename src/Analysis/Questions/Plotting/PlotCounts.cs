@@ -23,8 +23,14 @@ internal sealed class PlotCounts
             throw PlotRequest.Refusal("--by", $"this needs {maps} maps, but the limit is {_mostMaps}. Use --protocols or --where.");
         }
 
-        Values = CellValues.For(plan.Measure, plan.Baseline, plan.Versions.Length * _panelCount * Width * Height);
+        Values = new(plan.Measure, plan.Baseline, plan.Versions.Length * _panelCount * Width * Height);
         SelectedRows = Scan(rows);
+        if (Values.HasOverflow)
+        {
+            var column = plan.Measure.Field?.Column.Name ?? plan.Measure.Name;
+            throw PlotRequest.Refusal("--show", $"{column} has values that are too large for a mean. Use its median or p99.");
+        }
+
         var (versions, panels) = (Enumerable.Range(0, plan.Versions.Length), Enumerable.Range(0, _panelCount));
         long[][] trials = [.. versions.Select(version => panels.Select(panel => CellsOf(version, panel).Sum(Values.TrialsIn)).ToArray())];
         UsedRows = trials.Sum(ofVersion => ofVersion.Sum());
@@ -88,7 +94,7 @@ internal sealed class PlotCounts
             counts = new PlotCounts(plan, rows, audit);
         }
 
-        var needed = plan.Splits.Select(bins => bins.Field).Union(counts.Values.Fields).Select(field => field.Key);
+        var needed = plan.DrawnFields.Distinct().Select(field => field.Key);
         return counts switch
         {
             { SelectedRows: 0 } => throw plan.NoMatch(),
@@ -119,8 +125,8 @@ internal sealed class PlotCounts
     private long Scan(PlotScan rows)
     {
         var (splits, selected) = (Plan.Splits, 0L);
-        RowField[] fields = [.. splits.Select(bins => bins.Field), .. Plan.Filters.Select(filter => filter.Field), .. Values.Fields];
-        rows.Run(fields, needsOutcomes: Values.Fields.Count == 0, batch =>
+        var ofMeasures = Plan.Measure.Field is null ? Values.Sources.SelectMany(value => value.Columns) : [];
+        rows.Run([.. Plan.DrawnFields, .. Plan.Filters.Select(filter => filter.Field)], ofMeasures, batch =>
         {
             batch.Select(Plan.PlaceOfVersion, Plan.Filters);
             Interlocked.Add(ref selected, batch.Cells.Length - batch.Cells.Count(-1));

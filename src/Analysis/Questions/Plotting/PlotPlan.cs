@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
@@ -109,9 +110,13 @@ internal sealed record PlotPlan
         Request.Across is null && (Request.Up is null || Fields.Find("--up", Request.Up).Derived == DerivedValue.WriteBytes);
 
     /// <summary>Whether the versions share their panels, with a line each.</summary>
+    /// <summary>The fields on the axes, and the one that is shown.</summary>
+    internal IEnumerable<RowField> DrawnFields => Splits.Select(bins => bins.Field).Append(Measure.Field).OfType<RowField>();
+
     internal bool IsOfLines => Up is null && Measure != PlotMeasure.Outcome;
 
-    private int MostCells => (Measure.PerMille is null ? _mostCells : _mostHistograms) / (Baseline is null ? 1 : 2);
+    private int MostCells =>
+        (Measure.Measure.Statistic is Statistic.Median or Statistic.P99 ? _mostHistograms : _mostCells) / (Baseline is null ? 1 : 2);
 
     /// <summary>The plan with bins that suit this many scenarios; null if they are the same.</summary>
     internal PlotPlan? CoarserFor(long scenarios)
@@ -193,7 +198,7 @@ internal sealed record PlotPlan
             up ??= free.ElementAtOrDefault(1);
 
             // A durability mode decides whether writes can be lost at all.
-            by ??= Measure.Flag == TrialValues.LosesWrites
+            by ??= Measure.Measure.IsLostWrites
                 ? Fields.All.FirstOrDefault(one => one.Key == DurabilitySpec.Column)
                 : null;
             by ??= free.Where(one => one != across && one != up)
@@ -234,7 +239,8 @@ internal sealed record PlotPlan
     private int DefaultBins(long scenarios, FieldExtent? extent)
     {
         // Noise shows more in a line than in a colour, and most in a measure of rare events.
-        var cells = scenarios / (_up is null ? 300.0 : 30.0) / (Measure.PerMille > 500 || Measure.IsFailure ? 7 : 1);
+        var isRare = Measure.IsFailure || Measure.Measure.Statistic is Statistic.P99 or Statistic.Peak;
+        var cells = scenarios / (_up is null ? 300.0 : 30.0) / (isRare ? 7 : 1);
         var filled = BinsFor(cells);
 
         // Beyond a coarse grid, more rows give both smaller cells and less noise in each.

@@ -33,10 +33,11 @@ internal sealed class PlotScan
     internal CancellationToken Stop { get; init; }
 
     /// <summary>Passes every batch to <paramref name="take"/>, which several threads call at once.</summary>
-    internal void Run(IReadOnlyList<RowField> fields, bool needsOutcomes, Action<PlotBatch> take)
+    internal void Run(IReadOnlyList<RowField> fields, IEnumerable<RowColumn> further, Action<PlotBatch> take)
     {
-        RowColumn[] ofOutcomes = needsOutcomes || fields.Any(field => field.CanBeNever) ? [RowColumns.Ended, RowColumns.Path] : [];
-        RowColumn[] columns = [.. fields.SelectMany(field => field.Sources).Union(ofOutcomes)];
+        RowColumn[] columns = [.. fields.SelectMany(field => field.Sources).Union(further)];
+        RowField[] derived = [.. fields.Where(field => field.Derived is not null)];
+        PlotBatch NewBatch() => new(columns, derived, Schema.Protocols.Count, TakeAndReport);
         var (clock, gate, done) = (Stopwatch.StartNew(), new Lock(), 0L);
         var reportAt = Progress?.Interval;
         void TakeAndReport(PlotBatch batch)
@@ -54,6 +55,6 @@ internal sealed class PlotScan
         }
 
         var threads = Math.Min(InParallel.Threads, _mostThreads);
-        StorageException.Guard(Layout.Root, () => _scan.Run(columns, () => new PlotBatch(columns, TakeAndReport), threads, Stop));
+        StorageException.Guard(Layout.Root, () => _scan.Run(columns, NewBatch, threads, Stop));
     }
 }

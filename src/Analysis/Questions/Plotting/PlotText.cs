@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Rows;
 
@@ -40,8 +41,7 @@ internal static class PlotText
         var unused = counts.SelectedRows - counts.UsedRows;
         if (unused > 0)
         {
-            var optional = plan.Splits.Select(bins => bins.Field).Concat(counts.Values.Fields)
-                .FirstOrDefault(field => field.Column.NullMeans is not null);
+            var optional = plan.DrawnFields.FirstOrDefault(field => field.Column.NullMeans is not null);
             var reason = optional switch
             {
                 null => "",
@@ -101,13 +101,13 @@ internal static class PlotText
     /// <summary>A difference in catch-ups or rebuilds does not show that one side's replicas never came back.</summary>
     private static IEnumerable<string> NotRecoveredInPairs(PlotCounts counts)
     {
-        if (counts is not { Values: ShareDifferences pairs, Plan: { Measure.IsOfRegions: true, Baseline: { } baseline } plan })
+        if (counts.Plan is not { Measure.IsOfRegions: true, Baseline: { } baseline } plan)
         {
             yield break;
         }
 
         int[] cells = [.. counts.Versions.SelectMany(counts.AllCellsOf)];
-        var ofBaseline = (double)cells.Sum(cell => pairs.BaselineCountOf(PlotMeasure.NotRecovered, cell)) / counts.UsedRows;
+        var ofBaseline = (double)cells.Sum(counts.Values.NotRecoveredInBaseline) / counts.UsedRows;
         var shares = counts.Versions
             .Select(version => (plan.Versions[version].Label, Share: counts.ShareOf(PlotMeasure.NotRecovered, counts.AllCellsOf(version))))
             .Append((baseline.Version.Label, Share: ofBaseline)).ToList();

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
@@ -21,24 +22,24 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
         [RowColumns.BlockedS] = "time with writes stalled",
         [RowColumns.UnavailableS] = "time without a primary",
         [RowColumns.ExposedS] = "time under-replicated",
-        [RowColumns.WalPeakBytes] = "peak WAL",
+        [RowColumns.WalPeakBytes] = Measure.PeakWal.Heading,
         [RowColumns.WalPinnedByteS] = "WAL kept over time",
     };
+
+    /// <summary>NULL is NaN, and "never" is ∞.</summary>
+    internal TrialValue Value { get; } = ValueOf(Column);
 
     /// <summary>Null for a stored column.</summary>
     internal DerivedValue? Derived { get; init; }
 
-    /// <summary>For one of the <see cref="TrialValues"/>: its value, from those of its two terms.</summary>
-    internal Func<double, double, double>? Formula { get; init; }
-
-    /// <summary>Where to find each parameter of <see cref="Derived"/>, or each argument of <see cref="Formula"/>.</summary>
+    /// <summary>Where to find each parameter of <see cref="Derived"/>.</summary>
     internal RowTerm[] Terms { get; init; } = [];
 
     /// <summary>The entry size, if this is a rate of entries and the size is fixed. Its bins are then labelled in bytes.</summary>
     internal double? EntryBytes { get; init; }
 
     /// <summary>The columns that a scan must read for it.</summary>
-    internal IEnumerable<RowColumn> Sources => Terms.Length == 0 ? [Column] : Terms.Select(term => term.Column).OfType<RowColumn>();
+    internal IEnumerable<RowColumn> Sources => Terms.Length == 0 ? Value.Columns : Terms.Select(term => term.Column).OfType<RowColumn>();
 
     /// <summary>The config's key, or else the column's name without its unit.</summary>
     internal string Key => Derived?.Key ?? Parameter?.Key ?? Column.Unit switch
@@ -58,7 +59,7 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     internal bool IsWhole => Column.Type != ColumnType.Double;
 
     /// <summary>Whether a trial without a recovery has the value "never".</summary>
-    internal bool CanBeNever => Column.Unit == "s" && (Column.NullMeans is not null || Formula is not null);
+    internal bool CanBeNever => Value.Column is null;
 
     internal string WordForInfinity => CanBeNever ? NumberText.Never : Units.None;
 
@@ -78,4 +79,30 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
 
     internal string Text(double value) =>
         Names?[(int)value] ?? (double.IsInfinity(value) ? WordForInfinity : NumberText.Value(value, Unit));
+
+    internal Measure MeasureOf(string key, Statistic statistic) => new(key, $"{Spelling.Of(statistic)} {Label}", statistic, Unit, Value)
+    {
+        IsWhole = IsWhole,
+        StepsPerUnit = Unit switch
+        {
+            AxisUnit.Seconds => 1e9,
+            AxisUnit.ByteSeconds => 1.0 / 4096,
+            AxisUnit.Bytes or AxisUnit.BytesPerSecond => 1,
+            _ => Parameter?.IsWhole ?? IsWhole ? 1 : 1e9,
+        },
+    };
+
+    private static TrialValue ValueOf(RowColumn column)
+    {
+        var stored = TrialValue.Stored(column);
+        if (column.Unit != "s" || column.NullMeans is null)
+        {
+            return stored;
+        }
+
+        // A trial can have a recovery time and still fail after a later fault. The report counts that as "never" too.
+        var isOfRecovery = column == RowColumns.RecoveryS || column == RowColumns.WorstRecoveryS;
+        var counts = isOfRecovery ? TrialValues.Recovers : TrialValues.Recovers | !stored.IsMissing;
+        return TrialValue.If(counts, stored, double.PositiveInfinity);
+    }
 }

@@ -22,7 +22,7 @@ internal static class ValueScale
         }
 
         var max = values.Concat(bands.Select(band => band.High)).Where(double.IsFinite).DefaultIfEmpty().Max();
-        if (measure.Field is not { } field)
+        if (measure.Measure.IsShare)
         {
             // Failures are often rare, and would not show on a scale up to 100 %.
             var top = measure.IsFailure && max > 0 ? 1 / RoundNumber.AtMost(1 / max) : 1;
@@ -33,7 +33,8 @@ internal static class ValueScale
         var positive = values.Concat(bands.Select(band => band.Low)).Where(value => value > 0);
         var least = Math.Max(positive.Append(max).Min(), max / _widestRatio);
         var isLogarithmic = MapPlan.ScaleOf(least, max) == AxisScale.Logarithmic;
-        var axis = new Axis(measure.Name, measure.Label, field.Unit, MapPlan.ScaleOf(least, max), isLogarithmic ? least : 0, max, 1);
+        var unit = measure.Measure.Unit;
+        var axis = new Axis(measure.Name, measure.Label, unit, MapPlan.ScaleOf(least, max), isLogarithmic ? least : 0, max, 1);
         List<(double, string)> ownTicks = [];
         var (first, eighth) = (axis.Min, axis.ValueAt(1.0 / 8));
         if (values.Min() < first)
@@ -55,14 +56,15 @@ internal static class ValueScale
         var largest = differences.Where(double.IsFinite).Select(Math.Abs).DefaultIfEmpty().Max();
         var end = largest > 0 ? largest : 1;
         var label = $"difference in {measure.Label}";
-        if (measure.Field is null)
+        var (isShare, unit) = (measure.Measure.IsShare, measure.Measure.Unit);
+        if (isShare)
         {
             end = 1 / RoundNumber.AtMost(1 / Math.Min(end, 1));
             label += " (points)";
         }
 
-        string SizeOf(double value) => measure.Field?.Text(value) ?? NumberText.Plain(100 * value);
-        return new(new Axis(measure.Name, label, measure.Field?.Unit ?? AxisUnit.None, AxisScale.Linear, -end, end, 1))
+        string SizeOf(double value) => NumberText.Value(isShare ? 100 * value : value, unit);
+        return new(new Axis(measure.Name, label, unit, AxisScale.Linear, -end, end, 1))
         {
             LabelOf = tick => tick.Value switch
             {

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Running;
@@ -9,7 +10,15 @@ namespace WalSweep.Analysis.RuleOrder;
 /// <summary>Compares designs as a report compares versions: on the same scenarios, and with a failing primary.</summary>
 internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner)
 {
-    private static readonly Measure[] _measures = [.. Measure.OfTrials, TrialMeasures.LeftWithoutPrimary, TrialMeasures.ByAccident];
+    private static readonly Measure[] _measures =
+        [.. Measure.OfTrials, Measure.LostEntriesOrPayloads, Measure.LeftWithoutPrimary, Measure.FirstRebuilt, Measure.ByAccident];
+
+    /// <summary>If two designs agree in these, every scenario went the same way. The WAL that was kept may differ.</summary>
+    private static readonly Measure[] _course =
+    [
+        .. Measure.OfBrokenData, Measure.CaughtUp, Measure.NotRecovered, Measure.ByAccident, Measure.FirstTime, Measure.Blocked,
+        Measure.WithoutWrites,
+    ];
 
     private readonly ScenarioSet _own = scenarios with { SkipsBestEffort = scenarios.Config.Durability.Modes.Count > 1 };
 
@@ -51,7 +60,7 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
         ExperimentResult For(BothResults results, Measure measure) =>
             measure == Measure.WithoutWrites ? results.AsSwept : results.For(measure);
 
-        return Measure.All.Except([.. twins, otherStall, Measure.TwoPrimariesPossible, Measure.Mean])
+        return Measure.OfVerdict.Except([.. twins, otherStall, Measure.TwoPrimariesPossible])
             .Select(measure => For(own, measure).Against(For(rival, measure), measure));
     }
 
@@ -62,7 +71,7 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
         var (one, rival) = (verdict.Alternatives[0], verdict.Alternatives[1]);
         return new(verdict.GainsOf(one, rival), verdict.PricesOf(one, rival), verdict.Beats(one, rival))
         {
-            ChangesNothing = this[design].AsSwept.IsSameAs(this[before].AsSwept)
+            ChangesNothing = this[design].AsSwept.IsSameIn(_course, this[before].AsSwept)
                 && this[design].InFailovers.IsSameIn(_measures.Where(measure => measure.IsOfFailovers), this[before].InFailovers),
         };
     }
@@ -74,7 +83,8 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
         return verdict.Alternatives.ToList().IndexOf(verdict.Choice);
     }
 
-    private static Measure ShareOf(Promise promise) => Measure.For(promise) ?? TrialMeasures.LeftWithoutPrimary;
+    private static Measure ShareOf(Promise promise) =>
+        promise == Promise.Lost ? Measure.LostEntriesOrPayloads : Measure.For(promise) ?? Measure.LeftWithoutPrimary;
 
     private ExperimentResult Run(Design design, ScenarioSet set) => runner.Run(new Experiment(design.AsVariant(), set, _measures).Paired());
 

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -6,26 +7,20 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.RuleOrder;
 
-/// <summary>A number of each row of a route. Less is better.</summary>
-/// <param name="Name">Its name in files.</param>
-/// <param name="Heading">Its name for people.</param>
-/// <param name="Brief">The same for a terminal.</param>
-/// <param name="Of">Its value.</param>
-/// <param name="Text">Its value for people.</param>
-internal sealed record RouteColumn(string Name, string Heading, string Brief, Func<BothResults, double> Of, Func<double, string> Text)
+/// <summary>A measure of each row of a route, with its name in files and a heading that fits a terminal.</summary>
+internal sealed record RouteColumn(Measure Measure, string Name, string Brief)
 {
     /// <summary>The five measures of V2's design, and then the times and the WAL.</summary>
     public static IReadOnlyList<RouteColumn> All { get; } =
     [
-        new("loss_share", "loses writes", "lost", sample => sample[Measure.Lost], Rare),
-        new("leak_share", "discarded writes come back", "come back", sample => sample[Measure.Leaked], Rare),
-        new("not_recovered_share", "not recovered", "not recovered", sample => sample[Measure.NotRecovered], NumberText.Percent),
-        new("rebuilt_share", "rebuilt", "rebuilt", RebuiltShare, NumberText.Percent),
-        new("rebuilt_by_accident_share", "rebuilt by accident", "by accident",
-            sample => sample[TrialMeasures.ByAccident], NumberText.Percent),
-        new("recovery_s_median", "recovery time, median", "median recovery", sample => sample[Measure.Median], NumberText.DurationOrNever),
-        For(Measure.WithoutWrites, "without writes"),
-        .. Measure.InEveryTable.Select(measure => For(measure, measure.Heading.Split(',')[0])),
+        new(Measure.Lost, "loss_share", "lost"),
+        new(Measure.Leaked, "leak_share", "come back"),
+        new(Measure.NotRecovered, "not_recovered_share", Measure.NotRecovered.Heading),
+        new(Measure.FirstRebuilt, "rebuilt_share", Measure.FirstRebuilt.Heading),
+        new(Measure.ByAccident, "rebuilt_by_accident_share", "by accident"),
+        new(Measure.FirstMedian, Measure.FirstMedian.Name, Measure.FirstMedian.Heading),
+        new(Measure.WithoutWrites, Measure.WithoutWrites.Name, "without writes"),
+        new(Measure.WalKept, Measure.WalKept.Name, Measure.WalKept.Heading),
     ];
 
     /// <summary>A row for each step, with what it changes.</summary>
@@ -51,13 +46,5 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         return columns.Of("rules", "", answer.Rows.Index());
     }
 
-    public ReportCell CellOf(RouteRow row) => TableCells.Number(Of(row.Sample), Text(Of(row.Sample)));
-
-    private static RouteColumn For(Measure measure, string brief) =>
-        new(measure.Name, measure.Heading, brief, sample => sample[measure], measure.Text);
-
-    private static double RebuiltShare(BothResults results) =>
-        results.AsSwept.Trials!.Outcomes.Average(kind => kind is OutcomeKind.RebuiltByDecision or OutcomeKind.RebuiltByAccident ? 1 : 0);
-
-    private static string Rare(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
+    public ReportCell CellOf(RouteRow row) => TableCells.Number(row.Sample[Measure], Measure.Text(row.Sample[Measure]));
 }

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -20,7 +21,7 @@ internal static class RouteFigure
     internal static Figure Of(RulesAnswer answer)
     {
         var rows = Enumerable.Range(0, answer.Rows.Count).Select(index => RowOf(answer, index));
-        var table = new BarTable(["", .. RouteColumn.All.Select(column => column.Heading)], [.. rows]);
+        var table = new BarTable(["", .. RouteColumn.All.Select(column => column.Measure.Heading)], [.. rows]);
         var legend = new Legend(
             LegendItem.OfArea("better than the row above", _better), LegendItem.OfArea("worse", Theme.Worse),
             LegendItem.OfArea("within 10 %", Theme.Plain));
@@ -81,10 +82,10 @@ internal static class RouteFigure
 
     private static CellLine[] CellOf(RulesAnswer answer, int index, RouteColumn column)
     {
-        var row = answer.Rows[index];
-        var (value, before) = (column.Of(row.Sample), column.Of(answer.Rows[Math.Max(0, index - 1)].Sample));
-        var most = answer.Rows.Select(one => column.Of(one.Sample)).Where(double.IsFinite).Append(0).Max();
-        var isSame = column.Text(value) == column.Text(before) || Math.Max(value, before) <= _clearly * Math.Min(value, before);
+        var (row, measure) = (answer.Rows[index], column.Measure);
+        var (value, before) = (row.Sample[measure], answer.Rows[Math.Max(0, index - 1)].Sample[measure]);
+        var most = answer.Rows.Select(one => one.Sample[measure]).Where(double.IsFinite).Append(0).Max();
+        var isSame = measure.Text(value) == measure.Text(before) || Math.Max(value, before) <= _clearly * Math.Min(value, before);
         var fill = isSame ? Theme.Plain : value < before ? _better : Theme.Worse;
         return [new(column.CellOf(row).Text, isSame ? TextStyle.Detail : TextStyle.Strong), CellLine.Bar(value / most, fill)];
     }

@@ -94,7 +94,7 @@ internal static class RulesFiles
         };
         foreach (var column in RouteColumn.All)
         {
-            json[column.Name] = Number(column.Of(row.Sample));
+            json[column.Name] = Number(row.Sample[column.Measure]);
         }
 
         return json;

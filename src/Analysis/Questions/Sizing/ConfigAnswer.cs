@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -48,7 +49,7 @@ internal sealed class ConfigAnswer(
 
     public JsonObject Json(double? todayBytes)
     {
-        double ShareToday(RetentionCurve curve) => TableMeasure.NoRebuild.ValueIn(Versions.Find(one => one.Curve == curve)!.Today);
+        double ShareToday(RetentionCurve curve) => Versions.Find(one => one.Curve == curve)!.Today.Shown(Measure.NoRebuild).Value;
         var json = SizingJson.Of(Versions.ConvertAll(one => one.Curve), SharesWith(target), todayBytes, ShareToday, areDrawn: true);
         foreach (var (version, place) in Versions.Zip(json["versions"]!.AsArray()))
         {
@@ -68,8 +69,8 @@ internal sealed class ConfigAnswer(
         : plan.Settings.Exists(setting => setting.Name == VolumeParameters.Replicas.Key) ? " with a second replica"
         : $" with {Spelling.Of(mode)}";
 
-    private static string WordsFor(TableMeasure harm) =>
-        harm == TableMeasure.RecoveryP99 ? "today's rebuilds are faster" : $"\"{harm.Heading}\" gets worse";
+    private static string WordsFor(Measure harm) =>
+        harm == Measure.RecoveryP99 ? "today's rebuilds are faster" : $"\"{harm.Heading}\" gets worse";
 
     private static ReportRow RowOf(string label, IEnumerable<string> cells) => new([.. cells.Prepend(label).Select(ReportCell.Of)]);
 
@@ -126,10 +127,10 @@ internal sealed class ConfigAnswer(
     private ReportTable Outcomes()
     {
         var results = Versions.SelectMany(version => version.Plans.Select(plan => plan.Result).Append(version.Today));
-        var losesWrites = results.Any(result => TableMeasure.LostWrites.ValueIn(result) > 0);
-        var measures = TableMeasure.OfAnswer.Where(measure => losesWrites || measure != TableMeasure.LostWrites).ToList();
+        var losesWrites = results.Any(result => result.Shown(Measure.Lost).Value > 0);
+        var measures = Measure.OfAnswer.Where(measure => losesWrites || measure != Measure.Lost).ToList();
         ReportRow Row(SizePlanner version, string label, ExperimentResult result) => RowOf(
-            label, measures.Select(measure => measure.TextIn(result) + (version.IsWorseThanToday(result, measure) ? " !" : "")));
+            label, measures.Select(measure => result.TextOf(measure) + (version.IsWorseThanToday(result, measure) ? " !" : "")));
         var rows = Versions.SelectMany(version => version.Plans.Where(plan => plan.Settings.Count > 0)
             .Select(plan => Row(version, $"{(plan.IsAdvised ? '>' : ' ')} resized{With(plan)}", plan.Result))
             .Prepend(Row(version, $"{version.Curve.Version.Label} today", version.Today)));

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -16,7 +17,7 @@ namespace WalSweep.Analysis.Sizing;
 /// <param name="Harm">What gets clearly worse, so that the plan is not advised; null if nothing does.</param>
 internal sealed record SizePlan(
     RetentionCurve Curve, double Share, Durability? Mode, List<(string Name, string Value)> Settings, ExperimentResult Result,
-    TableMeasure? Harm)
+    Measure? Harm)
 {
     /// <summary>Only the user can decide to risk acknowledged writes.</summary>
     public bool IsAdvised => Harm is null && Settings.Count > 0 && Mode != Durability.BestEffort;
@@ -33,10 +34,10 @@ internal sealed class SizePlanner
     private static readonly ParameterDefinition[] _limits =
         [VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl, VolumeParameters.WalCapacityBytes];
 
-    private static readonly TableMeasure[] _harms = [TableMeasure.LostWrites, TableMeasure.NeverRecovers, TableMeasure.WriteStall];
+    private static readonly Measure[] _harms = [Measure.Lost, Measure.NotRecovered, Measure.WriteStall];
 
     /// <summary>The table counts stalls of over a minute. A device that is slightly too small causes shorter ones.</summary>
-    private static readonly Measure _anyStall = Measure.Unweighed("any_stall", trial => trial.Outcome.BlockedS > 1 ? 1 : 0);
+    private static readonly Measure _anyStall = Measure.Share("any_stall", "writes blocked", TrialValues.BlockedS.Exceeds(1));
 
     private readonly double _target;
     private readonly bool _isDecimal;
@@ -66,12 +67,12 @@ internal sealed class SizePlanner
 
     public List<SizePlan> Plans { get; }
 
-    public bool IsWorseThanToday(ExperimentResult result, TableMeasure measure)
+    public bool IsWorseThanToday(ExperimentResult result, Measure measure)
     {
-        var (value, today) = (result[measure.Counted], Today[measure.Counted]);
+        var (value, today) = (result[measure], Today[measure]);
         return measure.IsShare
-            ? Margins.IsMoreOften(value, today) && (value - today > _leastShare || measure == TableMeasure.LostWrites)
-            : measure == TableMeasure.RecoveryP99 && Margins.IsLonger(value, today);
+            ? Margins.IsMoreOften(value, today) && (value - today > _leastShare || measure == Measure.Lost)
+            : measure == Measure.RecoveryP99 && Margins.IsLonger(value, today);
     }
 
     private static SweepConfig With(SweepConfig config, ParameterDefinition setting, ParameterSpec value) =>
@@ -148,11 +149,11 @@ internal sealed class SizePlanner
     }
 
     /// <summary>As in the advice of <c>run</c>, a slower recovery is a fair cost only for a severe harm.</summary>
-    private TableMeasure? HarmOf(ExperimentResult result)
+    private Measure? HarmOf(ExperimentResult result)
     {
         var gains = StallsWrites || RowRules.CutsSevereHarm(result, Today);
         var isOnlySlower = RowRules.IsWorse(result, Today, RowRules.Time) && !gains;
-        return Array.Find(_harms, harm => IsWorseThanToday(result, harm)) ?? (isOnlySlower ? TableMeasure.RecoveryP99 : null);
+        return Array.Find(_harms, harm => IsWorseThanToday(result, harm)) ?? (isOnlySlower ? Measure.RecoveryP99 : null);
     }
 
     /// <summary>
@@ -161,15 +162,15 @@ internal sealed class SizePlanner
     /// </summary>
     private Predicate<SweepConfig> TestAgainst(SweepConfig justEnough, SweepConfig ample)
     {
-        var rebuilt = Simulate(justEnough, _searchedScenarios)[TrialMeasures.NoRebuild];
+        var rebuilt = Simulate(justEnough, _searchedScenarios)[Measure.NoRebuild];
         var best = Simulate(ample, _searchedScenarios);
-        var stalled = Math.Max(best[_anyStall], Math.Min(rebuilt, Today[TableMeasure.WriteStall.Counted]));
+        var stalled = Math.Max(best[_anyStall], Math.Min(rebuilt, Today[Measure.WriteStall]));
         bool IsAsGood(ExperimentResult result) =>
-            result[TrialMeasures.NoRebuild] <= rebuilt && result[Measure.NotRecovered] <= best[Measure.NotRecovered]
+            result[Measure.NoRebuild] <= rebuilt && result[Measure.NotRecovered] <= best[Measure.NotRecovered]
             && result[_anyStall] <= stalled;
         return config => IsValid(config) && IsAsGood(Simulate(config, _searchedScenarios));
     }
 
     private ExperimentResult Simulate(SweepConfig config, int scenarios) => new ExperimentRunner(_stop)
-        .SimulateAll([new(config.Protocols[0], new(config, scenarios), [.. TableMeasure.CountedFor(TableMeasure.OfAnswer), _anyStall])])[0];
+        .SimulateAll([new(config.Protocols[0], new(config, scenarios), [.. Measure.OfAnswer, _anyStall])])[0];
 }

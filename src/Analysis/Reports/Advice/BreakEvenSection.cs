@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -77,8 +78,8 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
         ChartRow RowOf(ParameterDefinition setting, TriedBoundary point, string label) => new(
             setting.Key, point.At, label, study.Compared,
             [
-                new("worst_recovery_s_mean", "mean recovery", point.SlowestS, NumberText.Duration(point.SlowestS.Value)),
-                new("wal_peak_bytes_mean", "mean peak WAL", point.PeakBytes, NumberText.Bytes(point.PeakBytes.Value)),
+                new(Measure.CompletedRecovery, point.SlowestS) { Name = "worst_recovery_s_mean" },
+                new(Measure.WalKept, point.PeakBytes),
             ]);
         static string Factor(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);
         List<ChartRow> rows =
@@ -108,7 +109,8 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
     internal DeckSlide Slide()
     {
         var longestS = study.Retentions.Append(_own).Max(point => point.SlowestS.Value);
-        var time = new ChartAxis(new Axis("time", "mean recovery", AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
+        var heading = Measure.CompletedRecovery.Heading;
+        var time = new ChartAxis(new Axis("time", heading, AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
         var best = new CurveDot(Best.At, Best.SlowestS.Value, $"best fixed retention: {TimeOf(Best)}") { LabelStyle = DeckStyles.BlueText };
         var across = RetentionSection.AxisOver(study.Retentions[0].At, study.Retentions[^1].At);
         var level = new Guide(_own.SlowestS.Value, DeckStyles.GoodCurve, $"rebuild only if faster: {TimeOf(_own)}");

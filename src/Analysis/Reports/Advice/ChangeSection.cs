@@ -4,6 +4,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -72,7 +73,7 @@ internal static class ChangeSection
             return new(Id, $"{DisplayText.Capital(choices.Changes)} to V2, not advised here", table, SayObjection(findings, choices));
         }
 
-        var isFaster = choices.OfBreakEven.Before.IsWorseThan(choices.OfBreakEven.After, TrialMeasures.CountedMean);
+        var isFaster = choices.OfBreakEven.Before.IsWorseThan(choices.OfBreakEven.After, Measure.CompletedRecovery);
         var survivesDisk = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
         var purpose = survivesDisk && isFaster && choices.WithStreaming is null ? ": two for dead disks, one for speed" : "";
         return new(Id, choices.Advice + purpose, table, choices.IsSound ? SayAdvice(findings, choices) : SayObjection(findings, choices));
@@ -142,7 +143,7 @@ internal static class ChangeSection
 
     private static Row Establish(OpenChoices choices, SweepFindings findings)
     {
-        var pause = TrialMeasures.ReadPause;
+        var pause = Measure.ReadPause;
         var beforeS = choices.OfEstablishing.Before[pause];
         var afterS = choices.OfEstablishing.After[pause];
         var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTest.Fault}";
@@ -174,13 +175,13 @@ internal static class ChangeSection
         const string NoGain = "No large gain in this sweep.";
         var (before, after) = choices.OfBreakEven;
         List<Measure> measures =
-            [Measure.NotRecovered, TrialMeasures.CountedMean, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
+            [Measure.NotRecovered, Measure.CompletedRecovery, Measure.Sent, Measure.Blocked, Measure.WithoutWrites, Measure.WalKept];
         var ifBothStream = choices.WithStreaming is null ? "" : "if both stream, ";
         string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + LimitText.Changes(before, after, changed))}.";
 
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
-        var walBytes = findings.Deciding?.ResultOf(choices.Recommended)?.MostWalBytes ?? after.MostWalBytes;
-        var slower = prices.Contains(TrialMeasures.CountedMean) ? "slower recovery, and " : "";
+        var walBytes = findings.Deciding?.ResultOf(choices.Recommended)?[Measure.PeakWal] ?? after[Measure.PeakWal];
+        var slower = prices.Contains(Measure.CompletedRecovery) ? "slower recovery, and " : "";
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return new(
             OnPage:
@@ -195,7 +196,7 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Rebuild only if faster",
-                before.IsWorseThan(after, TrialMeasures.CountedMean) ? "faster recovery" : "nothing to tune",
+                before.IsWorseThan(after, Measure.CompletedRecovery) ? "faster recovery" : "nothing to tune",
                 $"{slower}keeps missed WAL, up\u00a0to\u00a0{NumberText.Bytes(walBytes)}",
             ]);
     }

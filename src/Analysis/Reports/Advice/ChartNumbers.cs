@@ -1,10 +1,17 @@
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>One measure at one point of a chart.</summary>
-internal sealed record ChartValue(string Measure, string Heading, Measured Number, string Text);
+internal sealed record ChartValue(Measure Measure, Measured Number)
+{
+    /// <summary>In the file.</summary>
+    internal string Name { get; init; } = Measure.Name;
+
+    internal string Text => Measure.Format(Number.Value);
+}
 
 /// <summary>A point of a chart. <c>Line</c> and <c>X</c> name it in the file, and <c>Label</c> on the page.</summary>
 internal sealed record ChartRow(string Line, double X, string Label, long Scenarios, List<ChartValue> Values);
@@ -20,7 +27,7 @@ internal sealed record ChartNumbers(string Chart, string Corner, string Changes,
         var columns = new TableColumns<ChartRow> { { Words("point", Corner), row => ReportCell.Of(row.Label) } };
         foreach (var (index, value) in Rows[0].Values.Index())
         {
-            columns.Add(value.Measure, value.Heading, row => ReportCell.Of(row.Values[index].Text));
+            columns.Add(value.Name, value.Measure.Heading, row => ReportCell.Of(row.Values[index].Text));
         }
 
         columns.Add("scenarios", "scenarios", row => TableCells.Count(row.Scenarios));
@@ -40,7 +47,7 @@ internal sealed record ChartNumbers(string Chart, string Corner, string Changes,
         var table = new TableColumns<Point>
         {
             { Words("chart", "chart"), point => ReportCell.Of(point.Chart.Chart) },
-            { Words("measure", "measure"), point => ReportCell.Of(point.Value.Measure) },
+            { Words("measure", "measure"), point => ReportCell.Of(point.Value.Name) },
             { Words("line", "line"), point => ReportCell.Of(point.Row.Line) },
             { "x", "x", point => TableCells.Value(point.Row.X, Maps.AxisUnit.None) },
             { "scenarios", "scenarios", point => TableCells.Count(point.Row.Scenarios) },

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -26,7 +27,7 @@ internal static class ChaseSection
         var chase = findings.LimitEvidence!.Chase!;
         var bars = DrawnOf(chase).ConvertAll(one => BarOf(chase, one));
         var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
-        var slide = new DeckSlide(Id, title, new HarmBars(TableMeasure.NeverRecovers.Heading, bars), LineOf(findings, chase));
+        var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), LineOf(findings, chase));
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
         {
@@ -49,7 +50,7 @@ internal static class ChaseSection
         ChartRow RowOf(ChasedVersion one)
         {
             var share = new Measured(ShareOf(chase, one), Proportion.Wilson(one.Stranded, chase.Scenarios));
-            var value = new ChartValue(TableMeasure.NeverRecovers.Key, TableMeasure.NeverRecovers.Heading, share, TextOf(share.Value));
+            var value = new ChartValue(Measure.NotRecovered, share);
             return new(one.Version.Name, double.NaN, one.Version.Label, chase.Scenarios, [value]);
         }
 

@@ -1,43 +1,35 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>How the file, the page and the slide name one cost of a limit, and write its values.</summary>
-/// <param name="Kind">The cost.</param>
+/// <summary>How the file and the slide name one cost of a limit.</summary>
+/// <param name="Measure">The cost.</param>
 /// <param name="Name">Its name in the file.</param>
-/// <param name="Heading">Its column on the page.</param>
-/// <param name="Noun">Its name on the slide.</param>
-/// <param name="Format">Writes a value for the page.</param>
-/// <param name="RoughFormat">Writes it with two digits, for the slide.</param>
-internal sealed record CostWords(
-    CostKind Kind, string Name, string Heading, string Noun, Func<double, string> Format, Func<double, string> RoughFormat)
+/// <param name="More">The slide's words if a limit raises it.</param>
+internal sealed record CostWords(Measure Measure, string Name, string More)
 {
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
 
-    /// <summary>By <see cref="CostKind"/>.</summary>
     public static CostWords[] All { get; } =
     [
-        new(CostKind.WithoutWritesS, "without_writes_s_mean", "write stall", "write stall", NumberText.CountedDuration, RoughTime)
-        { More = "longer write stalls" },
-        new(CostKind.PeakWalBytes, "wal_peak_bytes_mean", "peak WAL", "peak WAL", NumberText.Bytes, NumberText.RoughBytes),
-        new(CostKind.SentBytes, "transferred_bytes_mean", "data sent", "traffic", NumberText.Bytes, NumberText.RoughBytes),
-        new(CostKind.RecoveryS, "slowest_s_mean", "slowest recovery", "recovery", NumberText.CountedDuration, RoughTime)
-        { More = "slower recovery" },
-        new(CostKind.NotRecovered, "not_recovered_share", "never recovers", "never recovers", NumberText.Percent, NumberText.Percent)
-        { More = "stranded replicas" },
+        new(Measure.MeanStall, "without_writes_s_mean", "longer write stalls"),
+        new(Measure.WalKept, "wal_peak_bytes_mean", "more peak WAL"),
+        new(Measure.MeanSent, "transferred_bytes_mean", "more traffic"),
+        new(Measure.CompletedRecovery, "slowest_s_mean", "slower recovery"),
+        new(Measure.NotRecovered, "not_recovered_share", "stranded replicas"),
     ];
 
-    /// <summary>The slide's words if a limit raises it.</summary>
-    public string More { get; private init; } = $"more {Noun}";
+    public static CostWords Of(Measure measure) => Array.Find(All, words => words.Measure == measure)!;
 
-    public static CostWords Of(PairedCost cost) => All[(int)cost.Kind];
+    public static CostWords Of(PairedCost cost) => Of(cost.Measure);
 
-    /// <summary>Such as "peak WAL (40 → 3.6 GiB)".</summary>
-    public static string SayCut(PairedCost cost) =>
-        $"{(cost.Kind == CostKind.NotRecovered ? "stranded replicas" : Of(cost).Noun)} ({FromTo(cost)})";
+    /// <summary>Such as "mean peak WAL (40 → 3.6 GiB)".</summary>
+    public static string SayCut(PairedCost cost) => $"{(cost.Measure.IsShare ? Of(cost).More : cost.Measure.Heading)} ({FromTo(cost)})";
 
     public static LimitPair PairOf(V2Limit limit, PairedCost cost)
     {
@@ -45,25 +37,17 @@ internal sealed record CostWords(
         LimitBar BarOf(MeanCost side) => isEndless
             ? new(side.EndlessShare, $"no end in {NumberText.Percent(side.EndlessShare)}")
             : new(side.Mean, Of(cost).RoughFormat(side.Mean));
-        var name = cost.Kind switch
-        {
-            CostKind.PeakWalBytes => "disk use",
-            CostKind.WithoutWritesS => "write stalls",
-            CostKind.SentBytes => "traffic",
-            CostKind.RecoveryS => "recovery time",
-            _ => "stranded replicas",
-        };
         var action = limit switch
         {
             _ when limit == V2Limit.Retention => "Cap the WAL",
             _ when limit == V2Limit.FullDevice => "Drop the replica*",
             _ => "Abort a slow replay",
         };
-        return new(name, action, BarOf(cost.Without), BarOf(cost.With), isEndless);
+        return new(cost.Measure.Heading, action, BarOf(cost.Without), BarOf(cost.With), isEndless);
     }
 
     /// <summary>Null if few recover later, or if the mean already says so.</summary>
-    public static string? SayLater(LimitEffect effect) => effect.DelaysMany && effect[CostKind.RecoveryS].Impact != Impact.Worse
+    public static string? SayLater(LimitEffect effect) => effect.DelaysMany && effect[Measure.CompletedRecovery].Impact != Impact.Worse
         ? $"{NumberText.Percent(effect.LaterShare)} recover at least a quarter later"
         : null;
 
@@ -80,7 +64,7 @@ internal sealed record CostWords(
         { EndlessShare: >= _mostlyEndless } => new("no end", double.PositiveInfinity),
         { IsEndless: true } => new($"no end in {NumberText.Percent(side.EndlessShare)}", double.PositiveInfinity),
         { Mean: double.NaN } => new("–"),
-        _ => EstimateCell.Of(side.Mean, isRough ? RoughFormat : Format),
+        _ => EstimateCell.Of(side.Mean, isRough ? RoughFormat : Measure.Format),
     };
 
     private static string FromTo(PairedCost cost)
@@ -90,6 +74,11 @@ internal sealed record CostWords(
         return $"{WithoutSharedUnit(without, with)}\u00a0→\u00a0{with}";
     }
 
-    /// <summary>Rounding can leave a time that is not quite 0.</summary>
-    private static string RoughTime(double seconds) => NumberText.RoughDuration(Math.Round(seconds, digits: 6));
+    /// <summary>Two digits, for the slide.</summary>
+    private string RoughFormat(double value) => Measure.Unit switch
+    {
+        AxisUnit.Seconds => NumberText.RoughDuration(Math.Round(value, digits: 6)),
+        AxisUnit.Bytes => NumberText.RoughBytes(value),
+        _ => Measure.Format(value),
+    };
 }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -67,7 +68,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
         };
         foreach (var cost in CostWords.All)
         {
-            columns.Add(cost.Name, cost.Heading, effect => CellOf(effect[cost.Kind]));
+            columns.Add(cost.Name, cost.Measure.Heading, effect => CellOf(effect[cost.Measure]));
         }
 
         columns.Add("advice", "advice", ColumnRole.Remark, effect => new(Summary.AdviceOn(effect.Limit)));
@@ -90,19 +91,19 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
         void AddMeans(CostWords cost)
         {
             EstimateCell Mean(MeanCost side) => cost.CellOf(side) with { Value = side.IsEndless ? double.NaN : side.Mean };
-            columns.Add($"{cost.Name}_with", cost.Heading, effect => Mean(effect[cost.Kind].With));
-            columns.Add($"{cost.Name}_without", $"{cost.Heading} without it", effect => Mean(effect[cost.Kind].Without));
+            columns.Add($"{cost.Name}_with", cost.Measure.Heading, effect => Mean(effect[cost.Measure].With));
+            columns.Add($"{cost.Name}_without", $"{cost.Measure.Heading} without it", effect => Mean(effect[cost.Measure].Without));
         }
 
-        void AddEndlessShares(string name, CostKind kind)
+        void AddEndlessShares(string name, Measure kind)
         {
             columns.Add($"{name}_with", null, effect => new("", effect[kind].With.EndlessShare));
             columns.Add($"{name}_without", null, effect => new("", effect[kind].Without.EndlessShare));
         }
 
         Array.ForEach(CostWords.All, AddMeans);
-        AddEndlessShares("endless_stop_share", CostKind.WithoutWritesS);
-        AddEndlessShares("endless_traffic_share", CostKind.SentBytes);
+        AddEndlessShares("endless_stop_share", Measure.MeanStall);
+        AddEndlessShares("endless_traffic_share", Measure.MeanSent);
         columns.Add("full_device_share", null, effect => new("", effect.FullDeviceShare ?? double.NaN));
         columns.Add("changes_with", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).With));
         columns.Add("changes_without", null, ColumnRole.Remark, effect => Spelled(LimitTrials.SidesOf(effect.Limit, study).Without));
@@ -113,7 +114,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
     private static string WhyNotComparable(PairedCost cost) => cost switch
     {
         _ when cost.With.IsEndless || cost.Without.IsEndless => $"A cost is {_notComparable} if it often has no end on both sides.",
-        { Kind: CostKind.RecoveryS } =>
+        _ when cost.Measure == Measure.CompletedRecovery =>
             $"Recovery times are {_notComparable} if over {NumberText.Percent(LimitEffect.MostStrandedShare)} do not recover.",
         _ => $"The retention's traffic is {_notComparable}, because the two sides refuse different copies.",
     };
@@ -127,7 +128,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
             { Impact: Impact.NotComparable } => new(_notComparable),
 
             // "Similar" alone would not tell whether all replicas recover, or none.
-            { Impact: Impact.Similar, Kind: CostKind.NotRecovered } when limited.Text == free.Text => new($"both {limited.Text}"),
+            { Impact: Impact.Similar, Measure.IsShare: true } when limited.Text == free.Text => new($"both {limited.Text}"),
             { Impact: Impact.Similar } => new("similar"),
             { IsUnsteady: false } => limited with { Baseline = free, FullScale = cost.FullScale, Impact = cost.Impact },
             { Impact: Impact.Better } => new("less"),

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
@@ -31,7 +32,7 @@ internal sealed class LimitSummary
         {
             var owner = $"{_study.Version.Label}'s";
             var savings = Rows.Select(row => row.Main(Impact.Better)).OfType<PairedCost>().Where(cost => !cost.IsUnsteady);
-            List<string> cuts = [.. savings.DistinctBy(cost => cost.Kind).Take(_mostInTitle).Select(CostWords.SayCut)];
+            List<string> cuts = [.. savings.DistinctBy(cost => cost.Measure).Take(_mostInTitle).Select(CostWords.SayCut)];
             if (cuts.Count == 0)
             {
                 return $"{owner} limits save nothing clear, and affect up to {NumberText.RarePercent(Rows.Max(row => row.AffectedShare))} "
@@ -122,10 +123,10 @@ internal sealed class LimitSummary
     private static string SayPrice(List<LimitEffect> effects)
     {
         var worse = effects.SelectMany(effect => effect.Costs).Where(cost => cost.Impact == Impact.Worse);
-        List<string> prices = [.. worse.OrderByDescending(cost => cost.Kind).Select(cost => CostWords.Of(cost).More).Distinct()];
+        List<string> prices = [.. CostWords.All.Intersect(worse.Select(CostWords.Of)).Reverse().Select(cost => cost.More)];
         if (effects.Where(effect => effect.DelaysMany).MaxBy(effect => effect.LaterShare) is { } slowest)
         {
-            prices.Remove(CostWords.All[(int)CostKind.RecoveryS].More);
+            prices.Remove(CostWords.Of(Measure.CompletedRecovery).More);
             prices.Add($"{(effects.Count > 1 ? "up to " : "")}{NumberText.Percent(slowest.LaterShare)} recover more slowly");
         }
 

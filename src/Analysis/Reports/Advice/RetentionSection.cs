@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -17,7 +18,7 @@ internal static class RetentionSection
 {
     internal const string Id = "boundary-retention";
 
-    /// <summary>More retention "buys little" if the largest adds less than this share of catch-ups.</summary>
+    /// <summary>More retention "buys little" if the largest adds less than this share with no rebuild.</summary>
     private const double _littleGain = 0.1;
 
     /// <summary>The curve ends at the WAL device. It says what more retention buys only if it goes this many times further.</summary>
@@ -39,8 +40,8 @@ internal static class RetentionSection
         var (study, points) = (findings.LimitStudy!, PointsOf(findings));
         var curve = study.Retention!;
         var chosen = points.Find(point => point.At == curve.Value)!;
-        var best = points.Find(point => CaughtUp(point) >= points.Max(CaughtUp) - Margins.InPicture.LeastChange / 4)!;
-        var isCutOff = points[^1].At < _leastReach * chosen.At && CaughtUp(chosen) < 1 - Margins.InPicture.LeastChange;
+        var best = points.Find(point => NoRebuild(point) >= points.Max(NoRebuild) - Margins.InPicture.LeastChange / 4)!;
+        var isCutOff = points[^1].At < _leastReach * chosen.At && NoRebuild(chosen) < 1 - Margins.InPicture.LeastChange;
         var isAdvised = study.ChangesOf(V2Limit.Retention).Count > 0;
         var compared = isAdvised ? points.FindAll(point => point.At >= curve.Own.Min && point.At <= curve.Own.Max) : points[..1];
         List<ExperimentResult> marked =
@@ -48,16 +49,16 @@ internal static class RetentionSection
 
         // The slide of outcomes has today's share already, from more scenarios.
         string ShareAt(ExperimentResult point) =>
-            isAdvised && curve.Own == new OwnRange(point.At, point.At) ? "today" : NumberText.Percent(CaughtUp(point));
+            isAdvised && curve.Own == new OwnRange(point.At, point.At) ? "today" : NumberText.Percent(NoRebuild(point));
         CurveDot DotOf(ExperimentResult point) =>
-            new(point.At, CaughtUp(point), $"{SizeOf(point.At)}: {ShareAt(point)}", IsGood: isAdvised && point == chosen);
+            new(point.At, NoRebuild(point), $"{SizeOf(point.At)}: {ShareAt(point)}", IsGood: isAdvised && point == chosen);
 
-        var share = new Axis("share", "catches up", AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
+        var share = new Axis("share", Measure.NoRebuild.Heading, AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
         var up = new ChartAxis(share) { LabelOf = null, OwnTicks = Array.ConvertAll([0, 0.5, 1], at => (at, NumberText.ExactPercent(at))) };
-        var line = points.Select(point => new ChartPoint(point.At, CaughtUp(point)));
+        var line = points.Select(point => new ChartPoint(point.At, NoRebuild(point)));
         var dots = marked.DistinctBy(point => point.At).Select(DotOf);
         var picture = CurvePicture.InDeck(AxisOver(points[0].At, points[^1].At), up, line) with { Dots = [.. dots] };
-        var slide = new DeckSlide(Id, TitleOf(study, chosen, best, isCutOff), picture, LineOf(study, chosen, best));
+        var slide = new DeckSlide(Id, TitleOf(study, findings.Noun, chosen, best, isCutOff), picture, LineOf(study, chosen, best));
         var values = string.Join(',', marked.Select(point => point.At).Distinct().Order().Select(at => Units.Format(at, UnitKind.Size)));
         ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", study.Scenarios);
         return ReportSection.Of(Id, slide) with
@@ -71,7 +72,7 @@ internal static class RetentionSection
     internal static ChartNumbers? NumbersOf(SweepFindings findings)
     {
         var points = PointsOf(findings);
-        if (points.Count == 0 || points.Max(CaughtUp) - points.Min(CaughtUp) < Margins.InPicture.LeastChange)
+        if (points.Count == 0 || points.Max(NoRebuild) - points.Min(NoRebuild) < Margins.InPicture.LeastChange)
         {
             return null;
         }
@@ -79,7 +80,7 @@ internal static class RetentionSection
         var study = findings.LimitStudy!;
         ChartRow RowOf(ExperimentResult point) => new(
             study.Version.Name, point.At, SizeOf(point.At), point.Scenarios,
-            [.. ValueCurve.Measures.Select(measure => ValueOf(point, measure))]);
+            [.. ValueCurve.Measures.Select(measure => new ChartValue(measure, point.Shown(measure)))]);
         return new(_setting.Key, "retention", string.Join(' ', OtherChanges(study)), points.ConvertAll(RowOf));
     }
 
@@ -90,20 +91,11 @@ internal static class RetentionSection
             Title = "retention",
         };
 
-    private static double CaughtUp(ExperimentResult point) => Measure.CaughtUp.Shown(point[Measure.CaughtUp]);
+    private static double NoRebuild(ExperimentResult point) => point.Shown(Measure.NoRebuild).Value;
 
     private static string SizeOf(double bytes) => LimitText.ValueOf(new(_setting, bytes));
 
     private static List<SettingChange> OtherChanges(LimitStudy study) => study.SettingChanges.FindAll(change => change.Setting != _setting);
-
-    private static ChartValue ValueOf(ExperimentResult point, Measure measure)
-    {
-        var shown = measure.Shown(point[measure]);
-        var interval = measure.Statistic is null
-            ? Proportion.Wilson((long)Math.Round(shown * point.Scenarios), point.Scenarios)
-            : point.Estimate(measure).Interval;
-        return new(measure.Name, measure.Heading, new(shown, interval), measure.Text(point[measure]));
-    }
 
     /// <summary>A design that is a row of the answer takes that row's result, so that it has one number.</summary>
     private static List<ExperimentResult> PointsOf(SweepFindings findings)
@@ -125,18 +117,18 @@ internal static class RetentionSection
         return curve.Points.FindAll(point => point.At > 0).ConvertAll(point => RowWith(point.At) ?? point);
     }
 
-    private static string TitleOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best, bool isCutOff)
+    private static string TitleOf(LimitStudy study, string noun, ExperimentResult chosen, ExperimentResult best, bool isCutOff)
     {
-        var more = (CaughtUp(best) - CaughtUp(chosen)) switch
+        var more = (NoRebuild(best) - NoRebuild(chosen)) switch
         {
             _ when isCutOff => "much more needs a larger WAL device",
             <= 0 => "more buys nothing",
             < _littleGain => "more buys little",
-            _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(CaughtUp(best))}",
+            _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(NoRebuild(best))}",
         };
-        var share = NumberText.Percent(CaughtUp(chosen));
+        var share = NumberText.Percent(NoRebuild(chosen));
         var others = OtherChanges(study).Count > 0 ? " and raised limits" : "";
-        return $"With {SizeOf(chosen.At)} of retention{others}, {study.Version.Label} catches up in {share} of outages; {more}";
+        return $"With {SizeOf(chosen.At)} of retention{others}, {study.Version.Label} needs no rebuild in {share} of {noun}s; {more}";
     }
 
     private static string LineOf(LimitStudy study, ExperimentResult chosen, ExperimentResult best)
@@ -146,7 +138,9 @@ internal static class RetentionSection
         {
             1 => $" All points have {LimitText.SettingOf(others[0])}.",
             > 1 => " The other limits are as advised.",
-            _ => Margins.IsLonger(best[Measure.Mean], chosen[Measure.Mean]) ? " More of it recovers more slowly here." : "",
+            _ when Margins.IsLonger(best[Measure.CompletedRecovery], chosen[Measure.CompletedRecovery]) =>
+                " More of it recovers more slowly here.",
+            _ => "",
         };
         return $"{study.Version.Label} keeps its retention on disk at all times.{remark}";
     }

@@ -2,6 +2,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -106,7 +107,7 @@ internal static class AnswerWarnings
 
         bool EndsStalls(DecidingRow row) => row.Version.Equals(deciding.Advised)
             && row.Changes is [var only] && only.Parameter == WeatherParameters.ControlOutageProbability
-            && RowRules.IsClear(row.Result, deciding.ResultOf(row.Version)!, TrialMeasures.LongStop);
+            && RowRules.IsClear(row.Result, deciding.ResultOf(row.Version)!, Measure.WriteStall);
 
         var endsLeases = findings.Config.Specs.For(deciding.Advised).LosesControlPlaneWith(LeaseRenewal.Required);
         return endsLeases && deciding.Rows.Exists(EndsStalls)

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
@@ -9,58 +10,35 @@ namespace WalSweep.Analysis.Reports;
 /// What a headline can be about. Its shares are those of the answer's table, or of the counts if the report has no table.
 /// </summary>
 /// <param name="Findings">The sweep.</param>
-/// <param name="Column">Its column in that table.</param>
+/// <param name="Measure">Its column in that table.</param>
 /// <param name="Verb">What a version does in the share that the column shows.</param>
 /// <param name="Plural">The same for two versions.</param>
-internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string Verb, string Plural)
+internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb, string Plural)
 {
     private const double _leastNotableShare = 0.01;
 
-    internal Measure Measure => Column.Counted;
-
-    internal bool IsOfLosses => Column == TableMeasure.LostWrites;
-
-    internal bool IsOfCatchups { get; private init; }
+    internal bool IsOfLosses => Measure == Measure.Lost;
 
     /// <summary>The worst first.</summary>
     internal static Harm[] In(SweepFindings findings) =>
     [
-        new(findings, TableMeasure.LostWrites, "loses writes", "lose writes"),
-        new(findings, TableMeasure.NeverRecovers, "never recovers", "never recover"),
-        new(findings, TableMeasure.WriteStall, "stalls writes for over a minute", "stall writes for over a minute"),
-        Rebuilds(findings),
+        new(findings, Measure.Lost, "loses writes", "lose writes"),
+        new(findings, Measure.NotRecovered, "never recovers", "never recover"),
+        new(findings, Measure.WriteStall, "stalls writes for over a minute", "stall writes for over a minute"),
+        VersionMeasure.OfRebuilds(findings) == Measure.NoRebuild
+            ? new(findings, Measure.NoRebuild, "needs no rebuild", "need no rebuild")
+            : new(findings, Measure.CaughtUp, "catches up", "catch up"),
     ];
 
     /// <summary>Whether a share of a harm is worth a sentence. Any lost write is.</summary>
-    internal static bool IsNotable(Measure harm, double share) => harm == TrialMeasures.Lost ? share > 0 : share >= _leastNotableShare;
-
-    /// <summary>A replica can catch up, and be rebuilt after a later outage. "Catches up" would then have two numbers.</summary>
-    internal static Harm Rebuilds(SweepFindings findings)
-    {
-        static bool Agrees(ExperimentResult result) =>
-            TableMeasure.NoRebuild.TextIn(result) == Measure.CaughtUp.Text(result[Measure.CaughtUp]);
-
-        var isCatchUp = findings.Versions.TrueForAll(version => findings.Deciding?.ResultOf(version) is not { } result || Agrees(result));
-        return isCatchUp
-            ? new(findings, TableMeasure.NoRebuild, "catches up", "catch up") { IsOfCatchups = true }
-            : new(findings, TableMeasure.NoRebuild, "needs no rebuild", "need no rebuild");
-    }
+    internal static bool IsNotable(Measure harm, double share) => harm == Measure.Lost ? share > 0 : share >= _leastNotableShare;
 
     /// <summary>The share of scenarios that have the harm; NaN if that is unknown.</summary>
-    internal double ShareOf(ProtocolVersion version)
-    {
-        if (Findings.Deciding?.ResultOf(version) is { } result)
-        {
-            return result[Measure];
-        }
+    internal double ShareOf(ProtocolVersion version) =>
+        Findings.Deciding?.ResultOf(version)?[Measure] ?? VersionMeasure.Of(Findings, Measure, version).Value;
 
-        var counted = IsOfLosses ? Measure.Lost : Column == TableMeasure.NoRebuild ? Measure.CaughtUp : Measure;
-        return Column == TableMeasure.WriteStall ? double.NaN : VersionMeasure.Of(Findings, counted, version).Value;
-    }
-
-    internal string TextOf(ProtocolVersion version) => Findings.Deciding?.ResultOf(version) is { } result
-        ? Column.TextIn(result)
-        : Column.Format(Measure.Shown(ShareOf(version)));
+    internal string TextOf(ProtocolVersion version) =>
+        Findings.Deciding?.ResultOf(version)?.TextOf(Measure) ?? Measure.Text(ShareOf(version));
 
     internal bool Separates(ProtocolVersion one, ProtocolVersion other) =>
         SayCheapCopies(one, other) is null && (IsClearGap(one, other) || IsClearGap(other, one));
@@ -77,14 +55,14 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
                 : null;
         }
 
-        return Column == TableMeasure.NoRebuild ? Say(one, other) ?? Say(other, one) : null;
+        return Measure == Measure.NoRebuild ? Say(one, other) ?? Say(other, one) : null;
     }
 
     /// <summary>A design's cost, as in "But it stalls writes for over a minute in 42 %, and V2 as advised in 23 %."</summary>
     internal string SayBeside(ExperimentResult design, ExperimentResult other, string nameOfOther) =>
-        $"But it {Verb} in {Column.TextIn(design)}, and {nameOfOther} in {Column.TextIn(other)}.";
+        $"But it {Verb} in {design.TextOf(Measure)}, and {nameOfOther} in {other.TextOf(Measure)}.";
 
-    /// <summary>The larger share comes first, as in "V2 catches up in 60 % of outages, and V1.5 in 40 %."</summary>
+    /// <summary>The larger share comes first, as in "V2 needs no rebuild in 60 % of outages, and V1.5 in 40 %."</summary>
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {
         var (first, second) = Measure.Shown(ShareOf(other)) > Measure.Shown(ShareOf(one)) ? (other, one) : (one, other);
@@ -107,16 +85,16 @@ internal sealed record Harm(SweepFindings Findings, TableMeasure Column, string 
         }
 
         // Stalls may differ by only a few seconds around the minute. The gap counts only if the longer stalls do not contradict it.
-        double? LongerStalls(ProtocolVersion version) => Findings.Deciding?.ResultOf(version)?[TrialMeasures.LongerStop];
-        if (Column == TableMeasure.WriteStall && LongerStalls(worse) <= LongerStalls(better))
+        double? LongerStalls(ProtocolVersion version) => Findings.Deciding?.ResultOf(version)?[Measure.LongerStop];
+        if (Measure == Measure.WriteStall && LongerStalls(worse) <= LongerStalls(better))
         {
             return false;
         }
 
         // Trials that the simulator cut off might have recovered.
-        high -= Column == TableMeasure.NeverRecovers ? Findings.ShareCutOff(worse) : 0;
+        high -= Measure == Measure.NotRecovered ? Findings.ShareCutOff(worse) : 0;
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
-        var leastGap = Column == TableMeasure.NoRebuild ? Margins.InHeadline.WideGap : Margins.InHeadline.LeastGap(low, high);
+        var leastGap = Measure.IsMoreBetter ? Margins.InHeadline.WideGap : Margins.InHeadline.LeastGap(low, high);
         return high - low >= Math.Max(Margins.InHeadline.LeastStandardErrors * standardError, leastGap);
     }
 }

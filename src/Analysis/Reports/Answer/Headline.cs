@@ -55,11 +55,11 @@ internal static class Headline
         return [.. pair.Named(findings).Select(Say)];
     }
 
-    /// <summary>How often it catches up, and its worst other harm.</summary>
+    /// <summary>How often it needs no rebuild, and its worst other harm.</summary>
     private static string OfOneVersion(SweepFindings findings, ProtocolVersion version, Harm[] harms)
     {
-        var catchesUp = $"{version.Label} {harms[^1].Verb} in {harms[^1].TextOf(version)} of {findings.Noun}s";
+        var noRebuild = $"{version.Label} {harms[^1].Verb} in {harms[^1].TextOf(version)} of {findings.Noun}s";
         var worst = Array.Find(harms[..^1], harm => harm.ShareOf(version) > 0);
-        return worst is null ? $"{catchesUp}." : $"{catchesUp}, and {worst.Verb} in {worst.TextOf(version)}.";
+        return worst is null ? $"{noRebuild}." : $"{noRebuild}, and {worst.Verb} in {worst.TextOf(version)}.";
     }
 }

@@ -36,7 +36,7 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
         var harms = Harm.In(findings);
         var own = Array.Find(harms[..^1], harm => Harm.IsNotable(harm.Measure, harm.ShareOf(Subject)));
         Harm?[] named = [Harm, own, harms[^1]];
-        return [.. named.OfType<Harm>().DistinctBy(harm => harm.Column).OrderByDescending(harm => harm.IsOfLosses)];
+        return [.. named.OfType<Harm>().DistinctBy(harm => harm.Measure).OrderByDescending(harm => harm.IsOfLosses)];
     }
 
     /// <summary>The row of V1.5 patched, if it makes up half of a clear difference that the headline names. Otherwise null.</summary>

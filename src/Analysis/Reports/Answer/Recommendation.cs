@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -84,11 +85,11 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
     private static string SayTimeAndWal(ExperimentResult design, ExperimentResult tuned, string nameOfTuned)
     {
         static (string Time, string Wal) TextsOf(ExperimentResult result) =>
-            (CheapCopies.MeanIn(result), TableMeasure.PeakWal.TextIn(result));
+            (CheapCopies.MeanIn(result), result.TextOf(Measure.PeakWal));
 
         var own = TextsOf(design);
         var other = TextsOf(tuned);
-        var areTimed = double.IsFinite(design[CheapCopies.RecoveredS]) && double.IsFinite(tuned[CheapCopies.RecoveredS]);
+        var areTimed = double.IsFinite(design[Measure.CompletedRecovery]) && double.IsFinite(tuned[Measure.CompletedRecovery]);
         return areTimed && own != other
             ? $" It recovers in a mean of {own.Time} with up to {own.Wal} of WAL; {nameOfTuned} takes {other.Time} and {other.Wal}."
             : "";

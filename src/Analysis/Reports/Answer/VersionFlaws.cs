@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
@@ -53,7 +54,7 @@ internal static class VersionFlaws
         ]);
         var ofStuckWrites =
             from version in findings.Versions
-            let share = findings.Sampled[version][TrialMeasures.NeverResumes]
+            let share = findings.Sampled[version][Measure.NeverResumes]
             where share > 0
             select $"Under {version.Label}, writes never resume in {NumberText.Percent(share)} of failovers.";
         return ofPromises.Concat(ofStuckWrites);

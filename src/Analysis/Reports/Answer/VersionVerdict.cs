@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Verdicts;
@@ -41,10 +42,10 @@ internal static class StepSection
             { Words("step"), line => ReportCell.Of(line.Row.Name) },
             { Words("measure"), line => ReportCell.Of(NameOf(line.Measure)) },
             { "value", "value", line => TableCells.Number(line.Measure.Shown(line.Value), line.Measure.Text(line.Value)) },
-            { "scenarios", "scenarios", line => TableCells.Count(line.Row.Results.For(line.Measure).CountOf(line.Measure).Trials) },
+            { "scenarios", "scenarios", line => TableCells.Count(line.Row.Results.For(line.Measure).TotalOf(line.Measure).Trials) },
             { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
         };
-        var lines = rows.SelectMany(row => TrialMeasures.OfSteps.Select(measure => new Line(row, measure)));
+        var lines = rows.SelectMany(row => Measure.OfSteps.Select(measure => new Line(row, measure)));
         return columns.Of(Id, "Every measure after each step", lines) with { IsFileOnly = true };
     }
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -15,15 +16,6 @@ internal static class DecidingSection
 
     /// <summary>The terminal's labels wrap rather than leave its numbers less room than this.</summary>
     private const int _widthOfNumbers = 52, _leastWidthOfLabels = 28;
-
-    /// <summary>The documented columns of deciding.csv, where they differ from a measure's key.</summary>
-    private static readonly Dictionary<TableMeasure, string> _namesInFile = new()
-    {
-        [TableMeasure.WriteStall] = "no_writes_over_a_minute",
-        [TableMeasure.LostWrites] = "losses",
-        [TableMeasure.RecoveryP99] = "slowest_s_p99",
-        [TableMeasure.PeakWal] = "wal_peak_bytes_max",
-    };
 
     private static readonly string[] _guide =
     [
@@ -84,20 +76,20 @@ internal static class DecidingSection
         ReportCell LabelOf(DecidingRow row) =>
             new(RowText.Description(row), string.Join(' ', row.Changes.Select(RowText.Spelled))) { Lines = [Indented(deciding, row)] };
 
-        var hasLosses = deciding.Rows.Exists(row => row.Result[TrialMeasures.Lost] > 0);
+        var hasLosses = deciding.Rows.Exists(row => row.Result[Measure.Lost] > 0);
         var columns = new TableColumns<DecidingRow>
         {
             { Words("change", Corner(deciding.Scenarios)), LabelOf },
             { Words("protocol", null), row => TableCells.Version(row.Version) },
             { "scenarios", null, row => TableCells.Count(row.Result.Scenarios) },
         };
-        foreach (var measure in TableMeasure.OfAnswer)
+        foreach (var measure in Measure.OfAnswer)
         {
-            var isShown = hasLosses || measure != TableMeasure.LostWrites;
-            columns.Add(NameInFile(measure), isShown ? measure.Heading : null, row => Cell(deciding, row, measure));
+            var isShown = hasLosses || measure != Measure.Lost;
+            columns.Add(measure.Name, isShown ? measure.Heading : null, row => Cell(deciding, row, measure));
         }
 
-        columns.Add(Words("worse", null), row => ReportCell.Of(string.Join(' ', deciding.WorseIn(row).Select(NameInFile))));
+        columns.Add(Words("worse", null), row => ReportCell.Of(string.Join(' ', deciding.WorseIn(row).Select(measure => measure.Name))));
         columns.Add(Words("advised", null), row => ReportCell.Of(row == deciding.Advice ? "true" : "false"));
         return columns.Of(Id, "Each version and change, on the same scenarios", rows, row => row.Version.Name);
     }
@@ -119,8 +111,6 @@ internal static class DecidingSection
         return [.. layout.InOneBlock(width) ?? layout.Lines(width, isTerminal)];
     }
 
-    private static string NameInFile(TableMeasure measure) => _namesInFile.GetValueOrDefault(measure, measure.Key);
-
     private static string Corner(ScenarioSet scenarios)
     {
         var config = scenarios.Config;
@@ -132,13 +122,13 @@ internal static class DecidingSection
     private static string Indented(DecidingFindings deciding, DecidingRow row) =>
         row == deciding.Advice ? $"{AdviceMark} {RowText.Label(row)}" : $"{(row.Changes.Count > 0 ? "  " : "")}{RowText.Label(row)}";
 
-    private static ReportCell Cell(DecidingFindings deciding, DecidingRow row, TableMeasure measure)
+    private static ReportCell Cell(DecidingFindings deciding, DecidingRow row, Measure measure)
     {
         var result = row.Result;
-        var fallsBehind = result.SumsOf(Measure.Mean).Count > 0 || result[TrialMeasures.NoRebuild] > 0;
-        var isOfRecovery = measure == TableMeasure.NoRebuild || measure == TableMeasure.NeverRecovers
-            || measure == TableMeasure.RecoveryP99;
-        var value = isOfRecovery && !fallsBehind ? double.NaN : measure.ValueIn(result);
+        var fallsBehind = result.TotalOf(Measure.FirstMean).Trials > 0 || result[Measure.NoRebuild] > 0;
+        var isOfRecovery = measure == Measure.NoRebuild || measure == Measure.NotRecovered
+            || measure == Measure.RecoveryP99;
+        var value = isOfRecovery && !fallsBehind ? double.NaN : result.Shown(measure).Value;
         var isWorse = deciding.WorseIn(row).Contains(measure);
         var text = measure.Format(value);
         return TableCells.Number(value, isWorse ? $"{text}\u00a0{_worseMark}" : text) with { IsBroken = isWorse };

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -41,6 +42,6 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
     };
 
     /// <summary>The numbers that are worse than those of the row's version as configured.</summary>
-    internal IEnumerable<TableMeasure> WorseIn(DecidingRow row) => TableMeasure.OfAnswer
-        .Where(measure => measure != TableMeasure.PeakWal && RowRules.IsWorse(row.Result, ResultOf(row.Version)!, measure.Counted));
+    internal IEnumerable<Measure> WorseIn(DecidingRow row) => Measure.OfAnswer
+        .Where(measure => measure != Measure.PeakWal && RowRules.IsWorse(row.Result, ResultOf(row.Version)!, measure));
 }

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
@@ -21,7 +22,7 @@ internal sealed record OpenChoices(
 
     /// <summary>Whether V2 recommended keeps acknowledged writes, in the search and in the scenarios.</summary>
     internal Kept KeepsWrites =>
-        Search.Keeps(Promise.Lost) == Kept.Yes && Results[TrialMeasures.Lost] > 0 ? Kept.No : Search.Keeps(Promise.Lost);
+        Search.Keeps(Promise.Lost) == Kept.Yes && Results[Measure.Lost] > 0 ? Kept.No : Search.Keeps(Promise.Lost);
 
     /// <summary>Null unless rebuilding beside the old data prevents a loss.</summary>
     internal InPlaceLoss? Losses { get; init; }

@@ -7,6 +7,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -77,8 +78,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Null if the answer compares no two versions whose rules we know.</summary>
     internal StepChart? Steps { get; set; }
 
-    /// <summary>Caches <see cref="VersionMeasure.Tested"/>, which a verdict needs for every pair of versions.</summary>
-    internal ConcurrentDictionary<ProtocolVersion, SafetyCounts> Tested { get; } = [];
+    /// <summary>Caches what <see cref="VersionMeasure"/> finds in the counts. A verdict needs it for every pair of versions.</summary>
+    internal ConcurrentDictionary<(Measure, ProtocolVersion), Total?> Totals { get; } = [];
 
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
     internal FailureCounts? Failures => Counts.Find<FailureCounts>();

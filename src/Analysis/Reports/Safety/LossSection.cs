@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -46,10 +47,10 @@ internal static class LossSection
     }
 
     private static double ShareOf(SweepFindings findings, ProtocolVersion version) => findings.SafetyTest is null
-        ? findings.Deciding?.ResultOf(version)?[TrialMeasures.Lost] ?? VersionMeasure.Of(findings, Measure.Lost, version).Value
+        ? findings.Deciding?.ResultOf(version)?[Measure.Lost] ?? VersionMeasure.Of(findings, Measure.Lost, version).Value
         : VersionMeasure.Of(findings, Measure.LostInTest, version).Value;
 
-    private static string ShareText(double share) => TableMeasure.LostWrites.Format(share);
+    private static string ShareText(double share) => Measure.Lost.Format(share);
 
     private static List<HarmBar> BarsOf(SweepFindings findings, List<ProtocolVersion> versions)
     {
@@ -59,7 +60,7 @@ internal static class LossSection
         var hasOwnBar = versions.Exists(version => version.IsBuiltIn && Design.Of(version) == Design.Of(Variant.V15WithLagLimit));
         if (findings.WithLagLimit is { } result && !hasOwnBar)
         {
-            bars.Insert(versions.IndexOf(ProtocolVersion.V15) + 1, BarOf(Variant.V15WithLagLimit, result[TrialMeasures.Lost]));
+            bars.Insert(versions.IndexOf(ProtocolVersion.V15) + 1, BarOf(Variant.V15WithLagLimit, result[Measure.Lost]));
         }
 
         return bars;
@@ -111,7 +112,7 @@ internal static class LossSection
     /// <summary>A version that promotes nobody loses nothing, so the bar comes with its cost, on the same scenarios.</summary>
     private static string SayLagLimit(ExperimentResult result)
     {
-        var neverResume = (double)result.CountOf(TrialMeasures.NeverResumes).Count / result.CountOf(TrialMeasures.Lost).Trials;
+        var neverResume = (double)result.TotalOf(Measure.NeverResumes).Count / result.TotalOf(Measure.Lost).Trials;
         var cost = neverResume > 0 ? $" With it, writes never resume in {ShareText(neverResume)}." : "";
         return $"SeaweedFS dropped the lag limit on 2 April 2026.{cost}";
     }

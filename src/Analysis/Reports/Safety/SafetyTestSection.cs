@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -31,28 +32,30 @@ internal static class SafetyTestSection
     private static ReportTable Table(SafetyTest test)
     {
         static ReportCell Example(FailureCases found) => found.First is [var first, ..] ? TableCells.Count(first) : new("", "");
-        static (double, Interval) Mean(SafetyCounts counts) => (counts.MeanWithoutWritesS, counts.WithoutWritesS.Measured.Interval);
+        static (double, Interval) Mean(Total total) => (total.Estimate.Value, total.Estimate.Interval);
         static ReportCell Share((long Count, long Trials) harm) => SafetySection.Share(harm.Count, harm.Trials);
 
         // Every trial that was cut short might have done the harm.
-        static ReportCell UpperLimit(SafetyCounts counts, FailureCases harm) =>
-            SafetySection.UpperLimit(harm.Count + counts.Hiding(harm), counts.Scenarios);
+        static ReportCell UpperLimit(SafetyCounts counts, Measure harm) =>
+            SafetySection.UpperLimit(counts[harm].Count + counts.Hiding(harm), counts.Scenarios);
         static string Time(Line line, double timeS) => NumberText.Duration(timeS);
+        static ReportColumn Group(string name, Measure measure) => new(name, measure.Heading, BeginsGroup: true);
+        var unavailable = Measure.MeanUnavailable;
         var columns = new TableColumns<Line>
         {
             { new ReportColumn("mode", "durability", IsNumber: false), line => ReportCell.Of(Spelling.Of(line.Mode)) },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "trials", "scenarios", line => TableCells.Count(line.Counts.Scenarios) },
-            { new ReportColumn("losses", "writes lost", BeginsGroup: true), line => TableCells.Count(line.Counts.Losses.Count) },
-            { "loss_share", "share", line => Share(line.Counts.ShareOf(line.Counts.Losses)) },
-            { "loss_high", "at most", line => UpperLimit(line.Counts, line.Counts.Losses) },
-            { new ReportColumn("leaks", "writes return", BeginsGroup: true), line => TableCells.Count(line.Counts.Leaks.Count) },
-            { "leak_share", "share", line => Share(line.Counts.ShareOf(line.Counts.Leaks)) },
-            { "leak_high", null, line => UpperLimit(line.Counts, line.Counts.Leaks) },
-            { new ReportColumn("without_writes_s_mean", "no writes, mean", BeginsGroup: true), line => Mean(line.Counts), Time },
-            { "unavailable_s_mean", "no primary, mean", line => TableCells.Time(line.Counts.MeanWithoutPrimaryS) },
-            { "first_loss_scenario", null, line => Example(line.Counts.Losses) },
-            { "first_leak_scenario", null, line => Example(line.Counts.Leaks) },
+            { Group("losses", Measure.Lost), line => TableCells.Count(line.Counts[Measure.Lost].Count) },
+            { "loss_share", "share", line => Share(line.Counts.ShareOf(Measure.Lost)) },
+            { "loss_high", "at most", line => UpperLimit(line.Counts, Measure.Lost) },
+            { Group("leaks", Measure.Leaked), line => TableCells.Count(line.Counts[Measure.Leaked].Count) },
+            { "leak_share", "share", line => Share(line.Counts.ShareOf(Measure.Leaked)) },
+            { "leak_high", null, line => UpperLimit(line.Counts, Measure.Leaked) },
+            { Group("without_writes_s_mean", Measure.MeanStall), line => Mean(line.Counts[Measure.MeanStall]), Time },
+            { "unavailable_s_mean", unavailable.Heading, line => TableCells.Time(line.Counts[unavailable].Estimate.Value) },
+            { "first_loss_scenario", null, line => Example(line.Counts.Failures[RareFailure.LostWrites]) },
+            { "first_leak_scenario", null, line => Example(line.Counts.Failures[RareFailure.ReturnedWrites]) },
         };
         List<Line> lines = [];
         foreach (var mode in test.Config.Durability.Modes)

@@ -77,7 +77,7 @@ internal static class AnswerStudy
         var surveyed = scenarios.Take(WorkBudget.Scenarios);
         var key = new SavedKey(Study.BoundaryOfTheHarm, scenarios.Config, surveyed.Count, row.Version)
         {
-            Options = [worst.Id, row.Version.Label],
+            Options = [worst.Key, row.Version.Label],
         };
         var sentence = saved.GetOrSimulate(key, () => HarmBoundary.Find(surveyed, row.Version, worst, stop));
         return sentence.Length > 0 ? sentence : null;

@@ -2,6 +2,7 @@ using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Running;
@@ -117,8 +118,8 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         // The design is tried on at least as many scenarios as V2's limits are.
         var scenarios = Math.Max(findings.First.Count, findings.LimitStudy!.Scenarios);
         var sample = Run(findings.First with { Count = scenarios }, _recommended);
-        var harmsSample = Measure.OfSafety.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
-        Measure[] inFailovers = [TrialMeasures.Lost, Measure.Leaked, TrialMeasures.LeftWithoutPrimary];
+        var harmsSample = Measure.OfBrokenData.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
+        Measure[] inFailovers = [Measure.Lost, Measure.Leaked, Measure.LeftWithoutPrimary];
         var harmsFailovers = inFailovers.Any(harm => choices.Results[harm] > 0);
         return !(failsLikeV2 || keepsLosses || harmsSample || harmsFailovers || choices.RareRetries.BreaksPromise);
     }

@@ -3,6 +3,7 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
@@ -67,7 +68,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
     {
         findings.Safety = new SafetyStudy(findings, _runner).Run();
         var hasV15 = findings.Versions.Contains(ProtocolVersion.V15);
-        if (hasV15 && _runner.Run(ProtocolVersion.V15, findings.ForLosses)[TrialMeasures.Lost] > 0)
+        if (hasV15 && _runner.Run(ProtocolVersion.V15, findings.ForLosses)[Measure.Lost] > 0)
         {
             findings.WithLagLimit = _runner.Run(Variant.V15WithLagLimit, findings.ForLosses);
         }
@@ -95,8 +96,7 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
             StepRow[] before = startsWithV1 ? [StepRow.StartingAt(ProtocolVersion.V1)] : [];
             var after = findings.Choices?.Version == plan.To ? findings.Choices.Steps() : [];
             var table = StepTable.Simulate(plan, findings.First, findings.Failovers, _runner, before, after);
-            var headline = answer.Pair.Harm is { } harm ? (harm.IsOfCatchups ? Measure.CaughtUp : harm.Measure) : null;
-            findings.Steps = new(table, headline);
+            findings.Steps = new(table, answer.Pair.Harm?.Measure);
         }
     }
 

@@ -6,6 +6,7 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -19,9 +20,9 @@ namespace WalSweep.Analysis.Reports;
     NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
     Converters =
     [
-        typeof(LimitAsIndex), typeof(ParameterAsIndex),
+        typeof(CostAsIndex), typeof(LimitAsIndex), typeof(ParameterAsIndex),
         typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
-        typeof(ArrayAsBytes<MeanSums>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
+        typeof(ArrayAsBytes<Total>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
         typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>),
         typeof(ArrayAsBytes<ChoicePoint>), typeof(ValueAsBytes<CutOffTrials>),
     ])]
@@ -46,6 +47,8 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(SavedCheck))]
 [JsonSerializable(typeof(List<SavedPanel>))]
 internal sealed partial class SavedTypes : JsonSerializerContext;
+
+internal sealed class CostAsIndex() : AsIndex<Measure>([.. FinalCosts.Measures]);
 
 internal sealed class LimitAsIndex() : AsIndex<V2Limit>([.. V2Limit.All]);
 

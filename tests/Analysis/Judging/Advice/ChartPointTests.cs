@@ -14,7 +14,7 @@ public sealed class ChartPointTests
     private static readonly string[] _inputs =
     [
         "backlog_entries", "volume_bytes", "write_rate_per_s", "catchup_rate_per_s", "rebuild_rate_bytes_per_s", "wal_capacity_bytes",
-        "retention_bytes", "worst_recovery_s",
+        "retention_bytes", "worst_recovery_s", "rebuilds",
     ];
 
     [Fact]
@@ -36,6 +36,8 @@ public sealed class ChartPointTests
         "losses" => Math.Sign(row.Number("lost_entries")),
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
+        "no_rebuild" => row["ended"] == "completed" && row["rebuilds"] == "0" ? 1 : 0,
+        "recovered_s_mean" => row["ended"] == "completed" ? double.MaxNumber(0, Optional(row, "worst_recovery_s")) : double.NaN,
         "writes_stuck" => row["ended"] == "completed" ? 0 : row.Number("stuck"),
         "held_back_share" when row.ContainsKey("held_back_at_end") => row.Number("held_back_at_end"),
         "blocked_s_mean" or "without_writes_s_mean" or "transferred_bytes_mean" when row.ContainsKey("unsettled") => double.NaN,
@@ -59,7 +61,10 @@ public sealed class ChartPointTests
     private static void Check(Row point, IEnumerable<double> values)
     {
         var mean = values.Where(double.IsFinite).Average();
-        Assert.True(Math.Abs(point.Number("value") - mean) <= 1e-9 * (1 + mean), $"{string.Join(' ', point.Values)}: the rows give {mean}");
+
+        // A mean rounds each value to a byte or a microsecond.
+        var step = point["measure"] == "wal_peak_bytes_mean" ? 1 : 1e-6;
+        Assert.True(Math.Abs(point.Number("value") - mean) <= step / 2, $"{string.Join(' ', point.Values)}: the rows give {mean}");
     }
 
     private static void CheckValues(List<Row> points)

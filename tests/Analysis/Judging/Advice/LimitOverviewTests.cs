@@ -7,8 +7,9 @@ namespace WalSweep.Tests.Analysis.Advice;
 public sealed class LimitOverviewTests
 {
     [Theory]
-    [InlineData("boundaries", "V2's limits cut peak WAL (… → … GiB), write stall (… min → … s) and recovery (… → … min)")]
-    [InlineData("regions", "V2's retention cuts peak WAL (… → …)")]
+    [InlineData(
+        "boundaries", "V2's limits cut mean peak WAL (… → … GiB), mean write stall (… min → … s) and mean completed recovery (… → … min)")]
+    [InlineData("regions", "V2's retention cuts mean peak WAL (… → …)")]
     public void The_title_gives_what_the_limits_save(string sweep, string title) =>
         MessageAssert.Fits(title, OverviewOf(sweep, count: 30_000).Summary.Title.Replace('\u00a0', ' '));
 
@@ -20,8 +21,8 @@ public sealed class LimitOverviewTests
         var pairs = ((LimitBars)slide.Picture).Pairs;
 
         // A few long replays decide what aborting saves in so small a sample.
-        Assert.Equal(["disk use", "write stalls"], pairs.Select(pair => pair.Cost));
-        var wal = summary.Rows[0][CostKind.PeakWalBytes];
+        Assert.Equal(["mean peak WAL", "mean write stall"], pairs.Select(pair => pair.Cost));
+        var wal = summary.Rows[0][Measure.WalKept];
         Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
         var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
         MessageAssert.Names(slide.Title, $"by over {Math.Floor(10 * leastCut)}0 %");
@@ -33,8 +34,10 @@ public sealed class LimitOverviewTests
     {
         var slide = OverviewOf("regions").Summary.Slide()!;
         var pairs = ((LimitBars)slide.Picture).Pairs;
-        Assert.Equal([("disk use", true), ("recovery time", false)], pairs.Select(pair => (pair.Cost, pair.With.Size < pair.Without.Size)));
-        MessageAssert.Fits("V2's retention cuts peak WAL (…), at the cost of slower recovery", slide.Title);
+        Assert.Equal(
+            [("mean peak WAL", true), ("mean completed recovery", false)],
+            pairs.Select(pair => (pair.Cost, pair.With.Size < pair.Without.Size)));
+        MessageAssert.Fits("V2's retention cuts mean peak WAL (…), at the cost of slower recovery", slide.Title);
     }
 
     [Fact]
@@ -65,7 +68,7 @@ public sealed class LimitOverviewTests
     public void The_page_tells_costs_that_it_cannot_compare_from_those_without_a_clear_effect()
     {
         var overview = OverviewOf("boundaries", change: new("--set", "parameters.rebuild_tail", "held"));
-        var traffic = overview.Table().Columns.Index().Single(column => column.Item.Heading == "data sent").Index;
+        var traffic = overview.Table().Columns.Index().Single(column => column.Item.Heading == "mean data sent").Index;
         var ofRetention = overview.Table().Rows[0].Cells[traffic];
         Assert.True(ofRetention is { Text: "not comparable", Baseline: null });
         MessageAssert.Names(string.Join(' ', overview.Notes), "the two sides refuse different copies");
@@ -99,7 +102,7 @@ public sealed class LimitOverviewTests
     public void A_write_stall_does_not_depend_on_the_horizon()
     {
         static PairedCost Stall(string horizon) => OverviewOf("boundaries", change: new("--set", "parameters.horizon", horizon))
-            .Summary.Rows.Single(row => row.Limit == V2Limit.FullDevice)[CostKind.WithoutWritesS];
+            .Summary.Rows.Single(row => row.Limit == V2Limit.FullDevice)[Measure.MeanStall];
         Assert.Equal(Stall("30d").Without, Stall("35h").Without);
     }
 

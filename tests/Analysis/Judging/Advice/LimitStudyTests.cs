@@ -43,20 +43,20 @@ public sealed class LimitStudyTests
         string[] asMeasured = ["parameters.reservation_ttl=5min", "parameters.max_rounds=32", "parameters.lease_renewal=assumed"];
         var study = LimitStudy.For(Shipped("boundaries", ["count=2000", "seed=152", .. asMeasured]), new(), default)!;
         var effects = LimitEffects.For(study, swept: 10_000_000, new(), default);
-        void AssertMeans(int group, Impact impact, CostKind kind, double without, double with)
+        void AssertMeans(int group, Impact impact, Measure kind, double without, double with)
         {
             var cost = effects[group].Main(impact)!;
-            Assert.Equal(kind, cost.Kind);
+            Assert.Equal(kind, cost.Measure);
             Assert.InRange(cost.Without.Mean / without, 0.8, 1.25);
             Assert.InRange(cost.With.Mean, 0.8 * with - Minute, 1.25 * with + Minute);
         }
 
         Assert.Equal(V2Limit.Groups, effects.Take(3).Select(effect => effect.Limit));
-        AssertMeans(0, Impact.Better, CostKind.PeakWalBytes, 40 * GiB, 3.6 * GiB);
-        AssertMeans(0, Impact.Worse, CostKind.RecoveryS, 14 * Minute, 21 * Minute);
-        AssertMeans(1, Impact.Better, CostKind.WithoutWritesS, 49 * Minute, 3);
-        AssertMeans(2, Impact.Better, CostKind.RecoveryS, 41 * Minute, 18 * Minute);
-        Assert.InRange(effects[2][CostKind.NotRecovered].Without.Mean, 0.02, 0.06);
+        AssertMeans(0, Impact.Better, Measure.WalKept, 40 * GiB, 3.6 * GiB);
+        AssertMeans(0, Impact.Worse, Measure.CompletedRecovery, 14 * Minute, 21 * Minute);
+        AssertMeans(1, Impact.Better, Measure.MeanStall, 49 * Minute, 3);
+        AssertMeans(2, Impact.Better, Measure.CompletedRecovery, 41 * Minute, 18 * Minute);
+        Assert.InRange(effects[2][Measure.NotRecovered].Without.Mean, 0.02, 0.06);
         Assert.InRange(effects[2].LaterShare, 0.24, 0.33);
     }
 

@@ -67,7 +67,7 @@ public sealed class AdvisedSettingsTests
         var row = sweep.Table.Rows.Single(row => row.Changes is [{ Key: "barrier_timeout" }]);
         var timeoutS = row.Changes[0].Number;
         Assert.InRange(timeoutS, 10, 30);
-        Assert.InRange(row.Result.MostWalBytes / (20_000 * 4096.0), 0.8 * timeoutS, timeoutS);
+        Assert.InRange(row.Result[Measure.PeakWal] / (20_000 * 4096.0), 0.8 * timeoutS, timeoutS);
     }
 
     [Fact]
@@ -78,9 +78,9 @@ public sealed class AdvisedSettingsTests
 
         var table = AnswerStudy.Run(disks, new(), default)!;
 
-        Assert.True(table.Rows[0].Result[TrialMeasures.Lost] > 0);
+        Assert.True(table.Rows[0].Result[Measure.Lost] > 0);
         Assert.Contains("rebuild_target=beside", table.Advice!.Changes.Select(RowText.Spelled));
-        Assert.Equal(0, table.Advice.Result[TrialMeasures.Lost]);
+        Assert.Equal(0, table.Advice.Result[Measure.Lost]);
     }
 
     /// <summary>In one scenario, the replicas replay too slowly together, and both are copied. The primary fails meanwhile.</summary>

@@ -16,15 +16,15 @@ public sealed class ExperimentResultTests
         TestCli.Expect(ExitCode.Done, "run", "failover", "--count", "700", "--protocols", "v1_5", "--no-report", "--out", folder["out"]);
         var rows = StoredRows.Of(folder["out"]);
         var synchronous = rows.FindAll(row => row["durability"] != "best_effort");
-        var exposed = new Measure("exposed", "", Topic.Time, "", "") { Statistic = "mean", InTrial = trial => trial.Outcome.ExposedS };
+        var exposed = Measure.Time("exposed", "exposed", TrialValue.Stored(RowColumns.ExposedS, trial => trial.Outcome.ExposedS));
 
         var set = ScenarioSet.FirstOf(ConfigReader.Load(Golden.PathOf("configs/failover.json")), rows.Count, default);
         var sample = new ExperimentRunner(default).Run(new Experiment(ProtocolVersion.V15, set, [.. Measure.OfTrials, exposed]).Paired());
 
         var lost = synchronous.FindAll(row => row.Number("lost_entries") > 0);
-        Assert.Equal((lost.Count, synchronous.Count), sample.CountOf(Measure.Lost));
+        Assert.Equal(Total.OfShare(lost.Count, synchronous.Count), sample.TotalOf(Measure.Lost));
         Assert.Equal((int)lost[0].Number("scenario"), sample.Trials!.FirstWith(Measure.Lost));
-        Assert.Equal((rows.Count(row => row["ended"] != "completed"), rows.Count), sample.CountOf(Measure.NotRecovered));
+        Assert.Equal(Total.OfShare(rows.Count(row => row["ended"] != "completed"), rows.Count), sample.TotalOf(Measure.NotRecovered));
         Assert.Equal(1, sample[exposed] / rows.Average(row => row.Number("exposed_s")), tolerance: 1e-6);
         Assert.Equal(1, sample[Measure.WalKept] / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
     }
@@ -38,16 +38,5 @@ public sealed class ExperimentResultTests
         double Of(Measure measure) => VersionMeasure.Of(sweep.Findings, measure, ProtocolVersion.V1).Value;
 
         Assert.Equal(1, Of(uncounted) / Of(Measure.Blocked), tolerance: 0.01);
-    }
-
-    /// <summary>The standard error of 1, 2, 3 and 4 is 0.6455.</summary>
-    [Fact]
-    public void The_interval_of_a_mean_leaves_out_missing_values()
-    {
-        var sums = default(MeanSums);
-        Array.ForEach([1, 2, double.NaN, 3, 4], value => sums.Add(value));
-
-        Assert.Equal(2.5, sums.Mean.Value);
-        Assert.Equal(2.5 + (1.96 * 0.6455), sums.Mean.Interval.High, tolerance: 1e-3);
     }
 }

@@ -21,14 +21,14 @@ public sealed class StepGrowthTests
         var step = new ExperimentRunner(default).Run(ProtocolVersion.V15, First.WithFailingPrimary());
 
         Assert.Equal(_sampled, step.Scenarios);
-        Assert.NotEqual(0, tested.Losses.Count);
-        Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(TrialMeasures.Lost));
-        var overAllTrials = Measure.Unweighed("unavailable", trial => trial.Outcome.UnavailableS) with { IsOfFailovers = true };
+        Assert.NotEqual(0, tested[Measure.Lost].Count);
+        Assert.Equal(Total.OfShare(tested[Measure.Lost].Count, tested.Scenarios), step.TotalOf(Measure.Lost));
+        var overAllTrials = Measure.Time("unavailable", "unavailable", TrialValues.UnavailableS) with { IsOfFailovers = true };
         var ofAll = new ExperimentRunner(default).Run(new(ProtocolVersion.V15, First.WithFailingPrimary(), [overAllTrials]));
-        Assert.Equal(tested.MeanWithoutPrimaryS, ofAll[overAllTrials], tolerance: 1e-3);
+        Assert.Equal(tested[Measure.MeanUnavailable].Estimate.Value, ofAll[overAllTrials], tolerance: 1e-3);
 
         var loss = new CommonLoss(First.WithFailingPrimary(), ProtocolVersion.V15, _night.Protocols, new(default));
-        Assert.Equal(tested.Losses.Count, loss.Find(_night.Durability.Modes)!.Counts!.Losses);
+        Assert.Equal(tested[Measure.Lost].Count, loss.Find(_night.Durability.Modes)!.Counts!.Losses);
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class StepGrowthTests
         var onAll = new ExperimentRunner(default).Run(ProtocolVersion.V2, First);
 
         Assert.Equal(_sampled, onAll.Scenarios);
-        Assert.Equal(TrialMeasures.OfReport.Select(onOne.Estimate), TrialMeasures.OfReport.Select(onAll.Estimate));
+        Assert.Equal(Measure.OfReport.Select(onOne.TotalOf), Measure.OfReport.Select(onAll.TotalOf));
     }
 
     /// <summary>Primaries fail in this sweep, so it has no safety test that could grow.</summary>

@@ -33,7 +33,10 @@ public sealed class StepSweepTests : IDisposable
             var rows = line["measure"].StartsWith("test_", StringComparison.Ordinal) ? inTest : asSwept;
             var values = ValuesOf(line["measure"].Replace("test_", "", StringComparison.Ordinal), rows[line["protocol"]]).ToList();
             Assert.Equal(values.Count, line.Number("scenarios"));
-            Assert.Equal(values.Average(), line.Number("value"), tolerance: 1e-9 * Math.Max(1, values.Average()));
+
+            // A mean rounds each value to a byte or a microsecond.
+            var step = line["measure"] == "wal_peak_bytes_mean" ? 1 : 1e-6;
+            Assert.Equal(values.Average(), line.Number("value"), tolerance: step / 2);
         }
     }
 
@@ -59,6 +62,8 @@ public sealed class StepSweepTests : IDisposable
             "not_recovered" => Share(rows, row => !Recovers(row)),
             "wal_peak_bytes_mean" => rows.Select(row => row.Number("wal_peak_bytes")),
             "recovery_s_mean" => rows.Where(row => row["recovery_s"] != "NULL").Select(row => row.Number("recovery_s")),
+            "recovered_s_mean" =>
+                rows.Where(Recovers).Select(row => row["worst_recovery_s"] == "NULL" ? 0 : row.Number("worst_recovery_s")),
             _ => throw new ArgumentException($"no recount for {measure}", nameof(measure)),
         };
     }

@@ -32,6 +32,8 @@ internal sealed class JudgedSweep : IDisposable
 
     public SweepFindings Findings { get; }
 
+    public ResultsLayout Layout => new(_folder["out"]);
+
     public SweepAnswer Opening { get; }
 
     public StepChart Steps => Findings.With(all => [() => all.Steps(Opening)]).Steps!;

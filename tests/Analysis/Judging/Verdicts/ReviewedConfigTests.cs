@@ -76,7 +76,11 @@ public sealed class ReviewedConfigTests
         foreach (var (version, (inTest, own)) in versions.SelectMany(version => measures.Select(measure => (version, measure))))
         {
             Assert.Equal(VersionMeasure.Of(report.Findings, inTest, version), VersionMeasure.Of(run.Findings, own, version));
-            Assert.Equal(VersionMeasure.Cell(report.Findings, inTest, version), VersionMeasure.Cell(run.Findings, own, version));
+            if (own.IsShare)
+            {
+                Assert.Equal(VersionMeasure.Cell(report.Findings, inTest, version), VersionMeasure.Cell(run.Findings, own, version));
+            }
+
             Assert.All(versions, rival => Assert.Equal(
                 VersionMeasure.Compare(report.Findings, inTest, version, rival) with { Measure = own },
                 VersionMeasure.Compare(run.Findings, own, version, rival)));

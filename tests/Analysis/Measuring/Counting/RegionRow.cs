@@ -16,6 +16,7 @@ public readonly record struct RegionRow(
     {
         Ended = Ended,
         Path = Path,
+        Rebuilds = Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild ? 1 : 0,
         Explicit = IsExplicit,
         NeedlessRebuild = NeedlessRebuild,
         RecoveryS = RecoveryS,

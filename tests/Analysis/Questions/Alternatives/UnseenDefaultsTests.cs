@@ -130,7 +130,7 @@ public sealed class UnseenDefaultsTests
     public void A_missing_mean_says_whether_any_replica_recovers(string outage, string text)
     {
         string[] settings = [$"weather.outage={outage}", "weather.correlated_probability=0", "protocols=['v2']", Held];
-        var mean = ComparedMeasure.All.Single(measure => measure.Name == "slowest_s_mean");
+        var mean = ComparedColumn.All.Single(measure => measure.Name == "slowest_s_mean");
         Assert.Equal(text, mean.CellOf(Compare("wal_capacity_bytes=99MiB,1GiB", settings).Rows[0]).EndlessText);
     }
 

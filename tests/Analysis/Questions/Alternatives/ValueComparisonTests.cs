@@ -20,7 +20,7 @@ public sealed class ValueComparisonTests
     {
         var comparison = Compare("durability=sync_quorum,best_effort", "weather.correlated_probability=1", "parameters.latency=9ms");
 
-        Assert.All(comparison.Rows.Where(row => row.Version == ProtocolVersion.V15), row => Assert.True(row[TableMeasure.LostWrites] > 0));
+        Assert.All(comparison.Rows.Where(row => row.Version == ProtocolVersion.V15), row => Assert.True(row[Measure.Lost] > 0));
         Assert.DoesNotMatch("built|lag limit", ComparisonPage.Write(comparison, slideSvg: null).Replace("rebuilt", ""));
     }
 
@@ -59,7 +59,7 @@ public sealed class ValueComparisonTests
         var late = Compare(Keys, [.. failovers, Held, "parameters.horizon=60d"]);
 
         var stranding = soon.Rows.First(row => row.Version == ProtocolVersion.V2);
-        MessageAssert.Names(string.Join('|', ComparedMeasure.All.Select(measure => measure.TextOf(stranding))), "|–|never|–|");
+        MessageAssert.Names(string.Join('|', ComparedColumn.All.Select(measure => measure.TextOf(stranding))), "|–|never|–|");
         Assert.Equal(CsvOf(soon), CsvOf(late));
         Assert.All(soon.Table.Lines(200), line => Assert.InRange(line.Length, 0, 100));
     }
@@ -68,8 +68,8 @@ public sealed class ValueComparisonTests
     public void Stuck_writes_show_their_share_instead_of_a_mean()
     {
         var comparison = Compare("replicas=1,2", "weather.address_change_probability=1", "parameters.restart_notice=1h");
-        Assert.Equal(double.NaN, comparison.Rows[0][TableMeasure.MeanStall]);
-        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedMeasure.All.Single(one => one.Shown == TableMeasure.MeanStall)
+        Assert.Equal(double.NaN, comparison.Rows[0][Measure.MeanStall]);
+        Assert.Matches(@"^\d\d\s%\sstuck$", ComparedColumn.All.Single(one => one.Shown == Measure.MeanStall)
             .TextOf(comparison.Rows[0]));
     }
 

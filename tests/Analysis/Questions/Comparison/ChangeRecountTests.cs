@@ -78,7 +78,7 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
 
         var (before, after) = (PartsOf("a"), PartsOf("b"));
         var totals = SweepPairs.Count(before, after, SweepPairs.VersionsOf(before.Config, after.Config), null, default)[0].MeasuresAfter;
-        foreach (var (measure, text) in ComparedMeasure.All.Zip(answer))
+        foreach (var (measure, text) in ComparedColumn.All.Zip(answer))
         {
             var expected = text == "null" ? double.NaN : double.Parse(text, CultureInfo.InvariantCulture);
             var tolerance = measure.Name switch
@@ -87,7 +87,7 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
                 "sent_bytes_mean" => 1,
                 _ => 1e-6,
             };
-            Assert.Equal(expected, totals.ValueOf(measure), tolerance);
+            Assert.Equal(expected, totals[measure.Shown], tolerance);
         }
     }
 

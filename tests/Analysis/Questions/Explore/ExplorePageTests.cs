@@ -229,9 +229,8 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         var findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted.WithSafety();
         string Cell(string name, int version) => name switch
         {
-            _ when name == names[3] => VersionMeasure.Cell(
-                findings, VersionMeasure.All.First(one => one.Heading.StartsWith(name, StringComparison.OrdinalIgnoreCase)),
-                findings.Versions[version - 1]).Text,
+            _ when name == names[3] =>
+                Measure.FirstMedian.Text(VersionMeasure.Of(findings, Measure.FirstMedian, findings.Versions[version - 1]).Value),
             "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),
             "not recovered" => NumberText.Percent(Count(version, "not_recovered") / 3000),
             "write stall" => NumberText.Percent(Share(version, "no_writes_over_a_minute")),

@@ -26,7 +26,8 @@ public sealed class RulesStudyTests
             var variant = Design.Of(question.From).With(rules).AsVariant();
             var counts = new SafetyJudge(CheckPlan.Of(_fleet, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
             var sample = SafetyTest.Of(_fleet.With([variant]).EndingAt(2000), default)!.CountsOf(variant, Durability.SyncQuorum);
-            return (counts.BrokenPromises & Promises.OfSafety) + counts.Undecided + sample.Losses.Count + sample.Leaks.Count == 0;
+            var harmed = sample[Measure.Lost].Count + sample[Measure.Leaked].Count;
+            return (counts.BrokenPromises & Promises.OfSafety) + counts.Undecided + harmed == 0;
         }
 
         var subsets = Enumerable.Range(0, 32).Select(bits => question.Changes.Where((_, at) => (bits >> at & 1) != 0).ToList());
@@ -165,7 +166,7 @@ public sealed class RulesStudyTests
         var question = _usual with { Config = calm, From = _safe, Faults = 1, Scenarios = 400, Extremes = moving };
         var progress = new Progress();
         var answer = new RulesStudy(question with { Changes = Only("a faster control plane") }, _threads) { Progress = progress }.Run();
-        Assert.Equal(Measure.Median, Assert.Single(answer.LeftOut).InExtremes?.Effect.Gains[0].Measure);
+        Assert.Equal(Measure.FirstMedian, Assert.Single(answer.LeftOut).InExtremes?.Effect.Gains[0].Measure);
         Assert.InRange(progress.Shares[^1], 2 * progress.Shares[0], 1);
     }
 

@@ -3,10 +3,10 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A version's outcomes. <c>Harms</c> has a share for each heading of the picture; the first is "never recovers".</summary>
-internal sealed record OutcomeBar(string Label, double CaughtUp, List<double> Harms);
+internal sealed record OutcomeBar(string Label, double NoRebuild, List<double> Harms);
 
-/// <summary>A bar for each version, divided into the three outcomes. The harms follow as columns of numbers.</summary>
-internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> Bars) : IPicture
+/// <summary>A bar for each version, in three parts. <c>Heading</c> names the first. The harms follow as columns of numbers.</summary>
+internal sealed record OutcomeBars(string Heading, List<string> HarmHeadings, List<OutcomeBar> Bars) : IPicture
 {
     private const double _headingPx = 2 * DeckStyles.LinePx, _insetPx = 6, _thinnestPx = 1.5;
 
@@ -42,35 +42,35 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
     private static string TextOf(double share) => share == 0 ? "none" : NumberText.RarePercent(share);
 
     /// <summary>Above a short bar, the two names need a line each.</summary>
-    private static void DrawOutcomeHeadings(ICanvas canvas, BoxPx box)
+    private void DrawOutcomeHeadings(ICanvas canvas, BoxPx box)
     {
         var lowerPx = box.Bottom - (DeckStyles.LinePx / 2);
-        var fitsOneLine = DeckStyles.Strong.WidthPx("catches up rebuilds") < box.Width;
-        DeckStyles.BlueText.Draw(canvas, new(box.X, lowerPx), "catches up");
+        var fitsOneLine = DeckStyles.Strong.WidthPx($"{Heading} rebuilds") < box.Width;
+        DeckStyles.BlueText.Draw(canvas, new(box.X, lowerPx), Heading);
         var rebuildsAt = new PointPx(box.Right - _insetPx, fitsOneLine ? lowerPx : lowerPx - DeckStyles.LinePx);
         DeckStyles.SandText.Draw(canvas, rebuildsAt, "rebuilds", Anchor.End);
     }
 
     private static void DrawBar(ICanvas canvas, OutcomeBar bar, BoxPx whole)
     {
-        var caughtUp = whole with { Width = bar.CaughtUp * whole.Width };
+        var noRebuild = whole with { Width = bar.NoRebuild * whole.Width };
         var strandedPx = bar.Harms[0] > 0 ? Math.Max(_thinnestPx, bar.Harms[0] * whole.Width) : 0;
         canvas.Rectangle(whole, DeckStyles.Rebuilds);
-        canvas.Rectangle(caughtUp, DeckStyles.CatchesUp);
+        canvas.Rectangle(noRebuild, DeckStyles.CatchesUp);
         canvas.Rectangle(whole with { X = whole.Right - strandedPx, Width = strandedPx }, DeckStyles.Harm);
 
         // The share goes into its own part, or else just after it.
-        var text = bar.CaughtUp == 0 ? "no catch-up" : NumberText.Percent(bar.CaughtUp);
+        var text = NumberText.Percent(bar.NoRebuild);
         var neededPx = DeckStyles.Strong.WidthPx(text) + _insetPx;
-        var fitsInside = neededPx <= caughtUp.Width;
-        var fitsOnSand = caughtUp.Width + neededPx <= whole.Width - strandedPx;
-        if (bar.CaughtUp == 0 && !fitsOnSand)
+        var fitsInside = neededPx <= noRebuild.Width;
+        var fitsOnSand = noRebuild.Width + neededPx <= whole.Width - strandedPx;
+        if (bar.NoRebuild == 0 && !fitsOnSand)
         {
             return;
         }
 
         var ink = !fitsInside && fitsOnSand ? DeckStyles.OnLight : DeckStyles.OnDark;
-        var leftPx = fitsInside ? whole.X : fitsOnSand ? caughtUp.Right : whole.Right - strandedPx;
+        var leftPx = fitsInside ? whole.X : fitsOnSand ? noRebuild.Right : whole.Right - strandedPx;
         DeckStyles.Strong.In(ink).Draw(canvas, new(leftPx + _insetPx, whole.Middle.Y), text);
     }
 
@@ -83,6 +83,6 @@ internal sealed record OutcomeBars(List<string> HarmHeadings, List<OutcomeBar> B
     private string Describe(OutcomeBar bar)
     {
         var harms = HarmHeadings.Zip(bar.Harms, (heading, share) => $"{heading} {TextOf(share)}");
-        return $"{bar.Label}: catches up {NumberText.Percent(bar.CaughtUp)}, {string.Join(", ", harms)}";
+        return $"{bar.Label}: {Heading} {NumberText.Percent(bar.NoRebuild)}, {string.Join(", ", harms)}";
     }
 }

@@ -1,15 +1,16 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>A measure, with its heading in the chart and its noun in a title.</summary>
-internal sealed record StepColumn(Measure Measure, string Heading, string Noun)
+/// <summary>A measure, with its noun in a title. A footnote says that it needs a failing primary.</summary>
+internal sealed record StepColumn(Measure Measure, string Noun, bool HasFootnote = false)
 {
-    internal bool HasFootnote => Heading.EndsWith('*');
+    internal string Heading => HasFootnote ? $"{Measure.Heading}*" : Measure.Heading;
 }
 
 /// <summary>The chart of the steps: its columns and its words.</summary>
@@ -44,7 +45,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         get
         {
             var set = Table.Scenarios;
-            var failing = Table.Rows[0].Results.InFailovers.CountOf(TrialMeasures.NeverResumes).Trials;
+            var failing = Table.Rows[0].Results.InFailovers.TotalOf(Measure.NeverResumes).Trials;
             var starred = failing == set.Count || !HasFootnote ? "" : $" (*\u00a0{NumberText.Count(failing)})";
             var strands = Table.Rows.Any(row => row[Measure.NotRecovered] > 0);
             var leftOut = strands ? " Means leave out failed recoveries." : "";
@@ -61,20 +62,18 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         {
             List<StepColumn> all =
             [
-                new(TrialMeasures.Lost, Table.HasSafetyTest ? "loses writes*" : "loses writes", "lost writes"),
-                Headline == TrialMeasures.NoRebuild
-                    ? new(TrialMeasures.NoRebuild, "avoids a rebuild", "recoveries without a rebuild")
-                    : new(Measure.CaughtUp, "catches up", "catch-ups"),
-                new(Measure.NotRecovered, "not recovered", "failed recoveries"),
+                new(Measure.Lost, "lost writes", Table.HasSafetyTest),
+                new(Measure.NoRebuild, "the share with no rebuild"),
+                new(Measure.NotRecovered, "failed recoveries"),
             ];
-            if (Headline == TrialMeasures.LongStop)
+            if (Headline == Measure.WriteStall)
             {
-                all.Add(new(TrialMeasures.LongStop, "no writes for over 1\u00a0min", "long write stops"));
+                all.Add(new(Measure.WriteStall, "write stalls"));
             }
 
-            all.Add(new(Measure.Mean, "mean time to first recovery", "the mean recovery time"));
-            all.Add(new(TrialMeasures.WritePause, "median write pause*", "the median write pause"));
-            all.Add(new(TrialMeasures.NeverResumes, "writes never resume*", "permanent write stops"));
+            all.Add(new(Measure.CompletedRecovery, "the mean completed recovery"));
+            all.Add(new(Measure.WritePause, "the median write pause", HasFootnote: true));
+            all.Add(new(Measure.NeverResumes, "permanent write stops", HasFootnote: true));
             return all.FindAll(column => Table.Rows.Any(row => !double.IsNaN(row[column.Measure])));
         }
     }
@@ -91,9 +90,6 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         }
     }
 
-    internal static string TextOf(Measure measure, double value) =>
-        measure.Statistic is null && measure.Shown(value) == 0 ? "none" : measure.Text(value);
-
     /// <summary>Whether somebody could run a row's design under a name of its own.</summary>
     internal bool IsVersion(StepRow row) => row == Table.Start || row.Version == Table.Plan.To || row.Name == StepTable.Recommended;
 
@@ -109,7 +105,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
         var measure = column.Measure;
         var star = column.HasFootnote ? "*" : "";
         var verb = measure.Shown(after) > measure.Shown(before) ? "raises" : "cuts";
-        var change = $"from {TextOf(measure, before)} to {TextOf(measure, after)}";
+        var change = $"from {measure.Text(before)} to {measure.Text(after)}";
 
         double ShareOf(StepRow step) => Table.ClearChange(step, measure) / (after - before);
         var mainStep = Table.PlannedRows.MaxBy(ShareOf)!;
@@ -125,7 +121,7 @@ internal sealed record StepChart(StepTable Table, Measure? Headline)
             get
             {
                 var (less, more) = (Math.Min(Before, After), Math.Max(Before, After));
-                return more >= _largeFactor * less || (Column.Measure.Statistic is null && more - less >= _largeShare);
+                return more >= _largeFactor * less || (Column.Measure.IsShare && more - less >= _largeShare);
             }
         }
     }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Verdicts;
 
@@ -26,6 +27,6 @@ internal static class StepFigure
             > 0 => (TextStyle.Strong.In(Theme.Worse), Theme.Worse),
             _ => (TextStyle.Detail.In(Theme.Muted), Theme.Neutral),
         };
-        return [new(StepChart.TextOf(measure, row[measure]), style), CellLine.Bar(measure.Shown(row[measure]) / longest, fill)];
+        return [new(measure.Text(row[measure]), style), CellLine.Bar(measure.Shown(row[measure]) / longest, fill)];
     }
 }

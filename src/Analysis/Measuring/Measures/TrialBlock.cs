@@ -1,0 +1,164 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Parquet;
+using WalSweep.Sweep.Rows;
+
+namespace WalSweep.Analysis.Measures;
+
+/// <summary>
+/// Some trials as columns. A column is loaded or computed when it is first needed, and allocates only the first time. Each thread needs
+/// its own block.
+/// </summary>
+/// <param name="capacity">The most trials at once. It must be a whole number of vectors.</param>
+internal abstract class TrialBlock(int capacity)
+{
+    private readonly Dictionary<TrialValue, Slot> _slots = [];
+    private long _filling;
+
+    public int Count { get; private set; }
+
+    /// <summary>It is valid until the block moves on to other trials.</summary>
+    public ReadOnlySpan<double> this[TrialValue value] => ValuesOf(value).AsSpan(0, Count);
+
+    /// <summary>Forgets all columns, because the block now has other trials.</summary>
+    protected void Begin(int count) => (Count, _filling) = (count, _filling + 1);
+
+    /// <summary>Fills a column, if the source has it. Otherwise the value must be a formula.</summary>
+    protected abstract bool TryLoad(TrialValue value, Span<double> column);
+
+    /// <summary>Fills a column with every <paramref name="step"/>th number.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    protected static void Gather<T>(ReadOnlySpan<T> numbers, int step, Span<double> column)
+        where T : INumber<T>
+    {
+        for (int index = 0, at = 0; index < column.Length; index++, at += step)
+        {
+            column[index] = double.CreateTruncating(numbers[at]);
+        }
+    }
+
+    private double[] ValuesOf(TrialValue value)
+    {
+        if (!_slots.TryGetValue(value, out var slot))
+        {
+            slot = new(new double[capacity]);
+            Array.Fill(slot.Values, value.Constant ?? 0);
+            _slots.Add(value, slot);
+        }
+
+        var isKnown = value.Constant is not null || slot.Filling == _filling;
+        if (!isKnown && !TryLoad(value, slot.Values.AsSpan(0, Count)))
+        {
+            var operands = value.Operands;
+            value.Compute(
+                VectorsOf(ValuesOf(operands[0])), VectorsOf(ValuesOf(operands[1])), VectorsOf(ValuesOf(operands[^1])),
+                VectorsOf(slot.Values));
+        }
+
+        slot.Filling = _filling;
+        return slot.Values;
+    }
+
+    private Span<Vector<double>> VectorsOf(Span<double> values) =>
+        MemoryMarshal.Cast<double, Vector<double>>(values)[..((Count + Vector<double>.Count - 1) / Vector<double>.Count)];
+
+    private sealed record Slot(double[] Values)
+    {
+        public long Filling { get; set; }
+    }
+}
+
+/// <summary>Trials that come from the simulator.</summary>
+internal sealed class SimulatedBlock() : TrialBlock(_capacity)
+{
+    /// <summary>More would put the records on the heap for large objects.</summary>
+    private const int _capacity = 256;
+
+    private readonly TrialRecord[] _records = new TrialRecord[_capacity];
+    private readonly FinishedTrial _trial = new();
+
+    /// <summary>Each element is the same block, with the next trials.</summary>
+    public static IEnumerable<SimulatedBlock> Of(IEnumerable<FinishedTrial> trials)
+    {
+        var (block, count) = (new SimulatedBlock(), 0);
+        foreach (var trial in trials)
+        {
+            block._records[count++] = trial.Record;
+            if (count == _capacity)
+            {
+                block.Begin(count);
+                count = 0;
+                yield return block;
+            }
+        }
+
+        block.Begin(count);
+        yield return block;
+    }
+
+    public FinishedTrial TrialAt(int index) => _trial.PointAt(_records, index);
+
+    protected override bool TryLoad(TrialValue value, Span<double> column)
+    {
+        for (var index = 0; value.Operands.Length == 0 && index < column.Length; index++)
+        {
+            column[index] = value.In(TrialAt(index));
+        }
+
+        return value.Operands.Length == 0;
+    }
+}
+
+/// <summary>Stored rows, from a scan of these columns.</summary>
+internal class RowBlock(RowColumn[] columns) : TrialBlock(Capacity)
+{
+    /// <summary>A few columns of this length fit the fastest CPU caches.</summary>
+    public const int Capacity = 2048;
+
+    private RowCursor _rows = null!;
+    private int _first;
+
+    public void MoveTo(RowCursor rows, int first, int count)
+    {
+        (_rows, _first) = (rows, first);
+        Begin(count);
+    }
+
+    protected override bool TryLoad(TrialValue value, Span<double> column)
+    {
+        if (value.Column is not null)
+        {
+            Copy(value.Column, column);
+        }
+
+        return value.Column is not null;
+    }
+
+    /// <summary>NULL becomes NaN.</summary>
+    protected void Copy(RowColumn column, Span<double> values)
+    {
+        var stored = _rows[Array.IndexOf(columns, column)];
+        switch (column.Type)
+        {
+            case ColumnType.Double:
+                stored.Doubles.AsSpan(_first, values.Length).CopyTo(values);
+                return;
+            case ColumnType.Int32:
+                Gather<int>(stored.Int32s.AsSpan(_first), step: 1, values);
+                break;
+            case ColumnType.Int64:
+                Gather<long>(stored.Int64s.AsSpan(_first), step: 1, values);
+                break;
+            default:
+                Gather<byte>(stored.Bytes.AsSpan(_first), step: 1, values);
+                break;
+        }
+
+        for (var row = 0; stored.Column.IsOptional && row < values.Length; row++)
+        {
+            values[row] = stored.IsValid(_first + row) ? values[row] : double.NaN;
+        }
+    }
+}
