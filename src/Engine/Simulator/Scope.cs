@@ -108,7 +108,9 @@ internal enum Scope : byte
 internal static class Scopes
 {
     /// <summary>The narrowest scope that covers a scenario. A kind of fault that is not named here gets the full one.</summary>
-    public static Scope Of(in Scenario scenario)
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="hasLease">False gives the scope for versions without a lease, whose primary needs no control plane.</param>
+    public static Scope Of(in Scenario scenario, bool hasLease = true)
     {
         ref readonly var p = ref scenario.Parameters;
         if (p.RebuildTail is RebuildTail.Rolling or RebuildTail.Shared || p.RebuildTarget != RebuildTarget.InPlace
@@ -145,7 +147,7 @@ internal static class Scopes
         }
 
         const int Primary = 1 << 0, FirstReplica = 1 << 1;
-        var mayEndLease = (kinds & Bit(FaultKind.ControlPlaneDown)) != 0 && ControlOutageEndsLease(in scenario);
+        var mayEndLease = hasLease && (kinds & Bit(FaultKind.ControlPlaneDown)) != 0 && ControlOutageEndsLease(in scenario);
         return (kinds & ofFailovers) != 0 || (nodes & Primary) != 0 || mayEndLease ? Scope.Failover
             : OthersCommit(in p) && (kinds & spikes) == 0 && (nodes & ~FirstReplica) == 0 ? Scope.OneFaultyReplica
             : p.Replicas == 2 ? Scope.TwoReplicas
@@ -160,9 +162,9 @@ internal static class Scopes
     /// Like <see cref="Of"/>, for callers that read only the outcome. A harmless spike changes how far its replica lags, but not
     /// the outcome.
     /// </summary>
-    public static Scope ForOutcomeOf(in Scenario scenario)
+    public static Scope ForOutcomeOf(in Scenario scenario, bool hasLease = true)
     {
-        var scope = Of(in scenario);
+        var scope = Of(in scenario, hasLease);
         return scope == Scope.TwoReplicas && OthersCommit(in scenario.Parameters) && OthersHaveOnlyHarmlessSpikes(in scenario)
             ? Scope.OneFaultyReplica
             : scope;

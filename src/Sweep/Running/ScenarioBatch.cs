@@ -64,7 +64,9 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         int faults = source.DrawOver(number, ref _values, ref _parameters[place], timeline, varied, out _weather[place], out var extent);
         var scenario = new Scenario(in _parameters[place], timeline[..faults]);
         var scope = Scopes.ForOutcomeOf(in scenario);
-        _drawn[place] = new DrawnScenario(place, _faultCount, faults, scope, GroupOf(in scenario, scope, in _weather[place]));
+        var mayEndLease = scope == Scope.Failover && _weather[place].ControlOutage;
+        var withoutLease = mayEndLease ? Scopes.ForOutcomeOf(in scenario, hasLease: false) : scope;
+        _drawn[place] = new(place, _faultCount, faults, scope, withoutLease, GroupOf(in scenario, scope, in _weather[place]));
         _faultCount += faults;
         variants?.Keep(place, ref _parameters[place], in extent);
         return _drawn[place];
@@ -181,4 +183,5 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
 }
 
 /// <summary>Where a scenario and its faults are in a <see cref="ScenarioBatch"/>, and how to run it.</summary>
-internal readonly record struct DrawnScenario(int Place, int FirstFault, int FaultCount, Scope Scope, ushort Group);
+internal readonly record struct DrawnScenario(
+    int Place, int FirstFault, int FaultCount, Scope Scope, Scope ScopeWithoutLease, ushort Group);

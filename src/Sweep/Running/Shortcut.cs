@@ -12,12 +12,14 @@ internal sealed class Shortcut
 {
     private readonly ProtocolVersion _rules, _withoutFailover;
     private readonly Difference _difference;
-    private readonly bool _hasSettings;
+    private readonly bool _hasSettings, _ignoresLease;
 
     private Shortcut(ProtocolVersion version, ProtocolVersion withoutFailover, int twin = -1, Difference difference = Difference.Unknown)
     {
         (_rules, _withoutFailover, Twin, _difference) = (version.Base, withoutFailover, twin, difference);
         _hasSettings = version is Variant { Settings.Count: > 0 };
+        var fencing = _rules.Rules?[Rule.Fencing];
+        _ignoresLease = !_hasSettings && (fencing == Behaviour.V1 || fencing == Behaviour.V15);
     }
 
     /// <summary>In the order of how often a scenario leaves them unreached.</summary>
@@ -82,7 +84,7 @@ internal sealed class Shortcut
             return ref batch.OutcomeAt(drawn.Place, Twin);
         }
 
-        RulesIn(scope).Run(in scenario, scope, ref state);
+        RulesIn(scope).Run(in scenario, _ignoresLease ? drawn.ScopeWithoutLease : scope, ref state);
         return ref state.Result;
     }
 

@@ -21,6 +21,7 @@ public sealed class ShortcutTests
     [InlineData("fleet")]
     [InlineData("extremes")]
     [InlineData("failover")]
+    [InlineData("boundaries")]
     [Heavy]
     public void A_part_has_the_rows_and_counts_of_a_run_that_simulates_every_trial(string name)
     {

@@ -115,7 +115,6 @@ internal sealed class CellKinds : CountGroup
         ArgumentOutOfRangeException.ThrowIfLessThan(protocolCount, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(protocolCount, MaxProtocolCount);
         Cells = new CellNumbers(x, y);
-        ProtocolCount = protocolCount;
         _kinds = new CountTable(protocolCount * Cells.PerProtocol * TrialKind.CountInCells);
     }
 
@@ -127,9 +126,6 @@ internal sealed class CellKinds : CountGroup
 
     /// <summary>How cells are numbered.</summary>
     public CellNumbers Cells { get; }
-
-    /// <summary>Number of protocols.</summary>
-    public int ProtocolCount { get; }
 
     /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [_kinds];
