@@ -64,12 +64,8 @@ internal sealed class OwnFiles
     /// <summary>Keeps a file that is on the list, if there is one.</summary>
     public void Keep(string name) => _wanted.Add(name);
 
-    /// <summary>Removes a file if it is on the list.</summary>
+    /// <summary>Removes a file if it is on the list. Returns false if the file is open and was skipped.</summary>
     /// <exception cref="StorageException">It could not be removed.</exception>
-    public void Remove(string name) => TryRemove(name);
-
-    /// <summary>Returns false if the file is open and was skipped.</summary>
-    /// <inheritdoc cref="Remove"/>
     internal bool TryRemove(string name)
     {
         string path = PathOf(name);

@@ -241,9 +241,6 @@ internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecis
 
     internal long Rebuilt => RebuiltByDecision + RebuiltByAccident;
 
-    internal static OutcomeCounts Sum(IEnumerable<OutcomeCounts> counts) =>
-        counts.Aggregate(default(OutcomeCounts), (sum, cell) => sum.Plus(cell));
-
     internal OutcomeCounts Plus(OutcomeCounts other) => new(
         CaughtUp + other.CaughtUp, RebuiltByDecision + other.RebuiltByDecision, RebuiltByAccident + other.RebuiltByAccident,
         NotRecovered + other.NotRecovered);
