@@ -188,6 +188,14 @@ public sealed class UnreadDataTests : IDisposable
         Assert.DoesNotContain("restarts", reply.Errors, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_same_counter_without_NUL_bytes_does_restart()
+    {
+        var reply = _files.Writes(Table("time,wal_mb_total", 30, row => $"{At(row * 300)},{5000 + (row * 1800)}") + $"{At(9000)},59");
+        AssertGives(10_806e6, reply);
+        MessageAssert.Names(reply.Errors, "The counter restarts once.");
+    }
+
     [Theory]
     [InlineData("""{ "db7": { "start": "2026-03-01 10:00:00" } }""", true)]
     [InlineData("""{ "db7": "2026-03-01 10:00:00" }""", true)]

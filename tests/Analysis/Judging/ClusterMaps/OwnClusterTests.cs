@@ -39,6 +39,25 @@ public sealed class OwnClusterTests
         Assert.InRange((double)agreeing / rows.Count, moves == 1 ? 0.95 : 0.99, 1);
     }
 
+    /// <summary>A retention of 1 GiB holds 262,144 entries. V2 finds the replica up to a second after the outage.</summary>
+    [Fact]
+    public void The_edge_of_V2_is_where_the_missed_WAL_fills_the_retention()
+    {
+        const double RetainedEntries = 262_144;
+        var config = Configs.Parse(Json(_writes + """ "retention_bytes": "1GiB" """, "40min", """, "restart_probability": 0 """));
+        var map = ClusterRow.Of(ClusterView.Simulate(config, new(), default))!;
+        var panel = map.Panels.Single(one => one.WithTwins.Any(twin => twin.Version == ProtocolVersion.V2));
+        OutcomeKind OutcomeAt(double outageS, double writesPerS) =>
+            PointKind.OutcomeOf(panel.Outlines.KindAt(map.X.FractionOf(outageS), map.Y.FractionOf(writesPerS)));
+
+        Assert.All([250, 700, 2_000, 6_000], writesPerS =>
+        {
+            var edgeS = RetainedEntries / writesPerS;
+            Assert.Equal(OutcomeKind.CaughtUp, OutcomeAt((0.96 * edgeS) - 1, writesPerS));
+            Assert.Equal(OutcomeKind.RebuiltByDecision, OutcomeAt(1.04 * edgeS, writesPerS));
+        });
+    }
+
     [Theory]
     [InlineData("0", "1", "disconnect")]
     [InlineData("0.6", "0.5", "disconnect")]

@@ -1,6 +1,8 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Deciding;
 
@@ -50,5 +52,21 @@ public sealed class LinkSearchTests
         var onOwnLink = Stranded("streamed", ownMiB);
         Assert.InRange(Stranded("shared", linkMiB), 0, onOwnLink);
         Assert.InRange(Stranded("shared", linkMiB - stepMiB), onOwnLink + 1, count);
+    }
+
+    [Fact]
+    public void The_price_of_a_shared_link_is_that_of_a_sweep_on_one()
+    {
+        const int Count = 3_000;
+        using var folder = new TemporaryFolder();
+        string[] options = ["--count", $"{Count}", "--protocols", "v2", "--set", "rows=all", "--set", "rebuild_tail=shared"];
+        TestCli.Expect(ExitCode.Done, ["run", "boundaries", .. options, "--no-report", "--out", folder.Path]);
+        var stranded = StoredRows.Of(folder.Path).Count(row => row["ended"] != "completed");
+
+        var sweep = new DecidedSweep(ConfigReader.Load(ShippedConfigs.PathOf("boundaries")).With([ProtocolVersion.V2]).EndingAt(Count));
+
+        Assert.InRange(stranded, 10, Count / 10);
+        Assert.Equal("0", sweep.Rows[0]["not_recovered"]);
+        Assert.Equal(stranded, Count * sweep.Rows.Single(row => row["change"] == "rebuild_tail=shared").Number("not_recovered"), 1e-6);
     }
 }
