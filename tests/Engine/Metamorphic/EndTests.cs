@@ -66,12 +66,10 @@ public class EndTests(ITestOutputHelper output)
                     (expected.ExposedS, expected.LostEntries) = (longer.ExposedS, longer.LostEntries);
                 }
 
-                if (scenario.Timeline.Any(fault => fault.Kind is FaultKind.SpikeStart or FaultKind.WriteRate))
-                {
-                    // After the last spike or change of rate, the WAL in flight can still be growing.
-                    Assert.InRange(longer.WalPeakBytes, outcome.WalPeakBytes * (1 - 1e-9), scenario.Parameters.WalCapacityBytes * 1.01);
-                    expected.WalPeakBytes = longer.WalPeakBytes;
-                }
+                // When a trial completes, the WAL in flight can still be growing towards a round trip of writes.
+                var mostBytes = Math.Max(outcome.WalPeakBytes, MostBytesInFlight(scenario));
+                Assert.InRange(longer.WalPeakBytes, outcome.WalPeakBytes * (1 - 1e-9), mostBytes * (1 + 1e-9));
+                expected.WalPeakBytes = longer.WalPeakBytes;
 
                 if (InFlight.CanFill(scenario.Scenario))
                 {
@@ -162,5 +160,15 @@ public class EndTests(ITestOutputHelper output)
     {
         var (wanted, found) = (OutcomeText.Of(expected), OutcomeText.Of(actual));
         Assert.True(wanted == found, $"{what}\n{wanted}\n{found}");
+    }
+
+    private static double MostBytesInFlight(TestScenario scenario)
+    {
+        var p = scenario.Parameters;
+        double Most(FaultKind kind, double usual) =>
+            scenario.Timeline.Where(fault => fault.Kind == kind).Select(fault => fault.Value).Append(usual).Max();
+
+        var roundTripS = (2 * (p.LatencyS + Most(FaultKind.SpikeStart, 0))) + p.FsyncS;
+        return Most(FaultKind.WriteRate, p.WriteRatePerS) * roundTripS * p.EntryBytes;
     }
 }
