@@ -14,8 +14,8 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="counts">Their counts, as from <see cref="SweepTally.CountsOf"/>.</param>
 internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
-    private SweepFindings? _findings;
-    private Lazy<SweepAnswer>? _answer;
+    private SweepFindings? _counted;
+    private Lazy<(SweepFindings Findings, SweepAnswer Answer)>? _studied;
     private Lazy<List<ReportSection>>? _sections;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
@@ -26,10 +26,12 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
     /// <summary>What the counts cannot show about the folder that they come from.</summary>
     internal IReadOnlyList<string> FolderWarnings { get; init; } = [];
 
-    /// <summary>The findings as far as the <see cref="Studies"/> have run. At first, they have only the counts.</summary>
-    internal SweepFindings Counted => LazyInitializer.EnsureInitialized(ref _findings, () => new(config, scenarios, Summarize(), counts));
+    /// <summary>The findings without any study.</summary>
+    internal SweepFindings Counted => LazyInitializer.EnsureInitialized(ref _counted, () => new(config, scenarios, Summarize(), counts));
 
-    internal ReportStudies Studies => new(Counted, Start, Stop);
+    /// <summary>The first use runs all studies, and other threads wait for it.</summary>
+    private (SweepFindings Findings, SweepAnswer Answer) Studied =>
+        LazyInitializer.EnsureInitialized(ref _studied, () => new(() => new ReportStudies(Counted, Start.Saved, Stop).RunAll())).Value;
 
     private string Origin => $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, "
         + (config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version")
@@ -60,19 +62,15 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
         };
     }
 
-    /// <summary>The first call runs all studies, and other threads wait for it.</summary>
-    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, () => new(() => Studies.RunAll())).Value;
+    /// <inheritdoc cref="Studied"/>
+    internal SweepAnswer Answer() => Studied.Answer;
 
     /// <summary>The page and the slides share them.</summary>
     internal List<ReportSection> Sections() =>
         LazyInitializer.EnsureInitialized(ref _sections, () => new(() => ReportSections.Build(Findings()))).Value;
 
-    /// <inheritdoc cref="Answer"/>
-    internal SweepFindings Findings()
-    {
-        Answer();
-        return Counted;
-    }
+    /// <inheritdoc cref="Studied"/>
+    internal SweepFindings Findings() => Studied.Findings;
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {

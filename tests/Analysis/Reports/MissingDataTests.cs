@@ -33,7 +33,7 @@ public sealed partial class MissingDataTests
     {
         var sweep = ConfigReader.Load(ShippedConfigs.PathOf(config));
         var findings = section == nameof(LimitSection)
-            ? new SimulatedFindings(sweep, 2000).Findings.WithLimits().With(all => [all.EffectsOfLimits])
+            ? WithEffects(new SimulatedFindings(sweep, 2000).Findings.WithLimits())
             : new SimulatedFindings(sweep, 400).Findings.WithMaps();
         var built = section == nameof(LimitSection) ? LimitSection.Of(findings) : RecoverySection.Of(findings);
         Assert.Null(built.Missing);
@@ -74,4 +74,7 @@ public sealed partial class MissingDataTests
 
     [GeneratedRegex("new MissingData\\(")]
     private static partial Regex MadeMissing();
+
+    private static SweepFindings WithEffects(SweepFindings findings) =>
+        findings with { LimitEffects = findings.Studies().EffectsOf(findings.LimitStudy) };
 }

@@ -185,7 +185,7 @@ public sealed partial class OpeningTests
     [Fact]
     public void Sections_appear_in_a_fixed_order()
     {
-        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).With(all => [() => all.RunAll()]));
+        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).Studies().RunAll().Findings);
         Assert.Equal(
             [
                 "deciding", "setup", "outcomes", "regions", "v2-boundaries", "boundary-retention", "build", "promises", "cluster",
@@ -227,15 +227,11 @@ public sealed partial class OpeningTests
         };
         var check = _flawless.Value with { Versions = [.. config.Protocols.Zip(versions, ResultOf)] };
         var findings = SimulatedFindings.In(counts, config, 1_000, hasFailover: false);
-        findings.Safety = new() { Check = check };
-        return findings.With(all => [all.Versions, all.Limits, all.Choices]);
+        return (findings.WithSafetyTest() with { Safety = new() { Check = check } }).WithChoicesForItsSafety();
     }
 
-    private static SweepFindings WithKnownLosses(SweepFindings findings)
-    {
-        findings.Safety = findings.Safety.WithKnownLosses(findings.Config);
-        return findings;
-    }
+    private static SweepFindings WithKnownLosses(SweepFindings findings) =>
+        findings with { Safety = findings.Safety.WithKnownLosses(findings.Config) };
 
     private static string Screen(SweepAnswer answer) => string.Join('\n', answer.Lines(200, isTerminal: false)).Replace('\u00a0', ' ');
 

@@ -74,8 +74,7 @@ public sealed class OverviewMapsTests
     [Fact]
     public void Every_map_gives_the_write_rate_in_bytes()
     {
-        _findings.With(all => [all.MapOfCluster]);
-        var figures = new[] { RegionSection.Of(_findings), ClusterSection.Of(_findings) }
+        var figures = new[] { RegionSection.Of(_findings), ClusterSection.Of(_findings.WithCluster()) }
             .SelectMany(section => section!.AllFigures).Select(figure => figure.Wide)
             .Where(figure => figure.Picture.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
         string[] expected = ["regions", "cluster-map"];

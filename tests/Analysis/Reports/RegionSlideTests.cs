@@ -166,6 +166,6 @@ public sealed class RegionSlideTests
               "parameters": { "write_rate": { "log_uniform": ["500/s", "20k/s"] }, {{parameters}} }
             }
             """);
-        return new SimulatedFindings(config, 1500).Findings.With(all => [all.Maps, all.MapOfCluster]);
+        return new SimulatedFindings(config, 1500).Findings.WithMaps().WithCluster();
     }
 }

@@ -16,7 +16,7 @@ public sealed class SafetyCaseTests
     public void A_failure_of_ours_is_not_hidden()
     {
         var findings = new SimulatedFindings(Configs.With("\"protocols\": [\"v1\"]"), 10).Findings with { Summary = null! };
-        Assert.Throws<NullReferenceException>(() => findings.With(all => [all.Promises]));
+        Assert.Throws<NullReferenceException>(() => findings.Studies().Safety(findings));
     }
 
     private readonly struct WithoutFailover : IVariantOfV2

@@ -7,30 +7,50 @@ namespace WalSweep.Tests.Analysis;
 internal static class Studied
 {
     /// <summary>Tests with the same config share their results, as two reports on one folder do.</summary>
-    private static readonly HeadStart _shared = new();
+    private static readonly SavedTrials _shared = new();
 
-    public static SweepFindings With(this SweepFindings findings, Func<ReportStudies, Action[]> studies)
+    public static ReportStudies Studies(this SweepFindings findings) => new(findings, _shared, default);
+
+    public static SweepFindings WithMaps(this SweepFindings findings) => findings with { RegionSample = findings.Studies().Map() };
+
+    public static SweepFindings WithCluster(this SweepFindings findings) =>
+        findings with { ClusterView = findings.Studies().MapOfCluster() };
+
+    public static SweepFindings WithSafetyTest(this SweepFindings findings) => findings.Studies().Sample();
+
+    public static SweepFindings WithSafety(this SweepFindings findings)
     {
-        Array.ForEach(studies(new(findings, _shared, default)), study => study());
-        return findings;
+        var (sampled, studies) = (findings.WithSafetyTest(), findings.Studies());
+        return sampled with { Safety = studies.Safety(sampled), WithLagLimit = studies.WithLagLimit(sampled.ForLosses) };
     }
 
-    public static SweepFindings WithMaps(this SweepFindings findings) => findings.With(all => [all.Maps]);
+    public static SweepFindings WithLimits(this SweepFindings findings)
+    {
+        var limits = findings.Studies().Limits();
+        return findings.WithSafetyTest() with { LimitStudy = limits, LimitEvidence = findings.Studies().ChartsOf(limits) };
+    }
 
-    public static SweepFindings WithSafetyTest(this SweepFindings findings) => findings.With(all => [all.Versions]);
+    public static SweepFindings WithChoices(this SweepFindings findings) => findings.WithSafety().WithChoicesForItsSafety();
 
-    public static SweepFindings WithSafety(this SweepFindings findings) => findings.With(all => [all.Versions, all.Promises]);
+    /// <summary>The findings must have their samples.</summary>
+    public static SweepFindings WithChoicesForItsSafety(this SweepFindings findings)
+    {
+        var limits = findings.Studies().Limits();
+        return findings with { LimitStudy = limits, Choices = findings.Studies().Choices(findings, findings.Safety, limits) };
+    }
 
-    public static SweepFindings WithLimits(this SweepFindings findings) =>
-        findings.With(all => [all.Versions, all.Limits, all.LimitCharts]);
+    /// <summary>With the answer's table. The counts must be those of the config's own scenarios.</summary>
+    public static SweepFindings WithRows(this SweepFindings findings)
+    {
+        var sampled = findings.WithSafetyTest();
+        return sampled with { Deciding = findings.Studies().Rows(sampled) };
+    }
 
-    public static SweepFindings WithChoices(this SweepFindings findings) => findings.WithSafety().With(all => [all.Limits, all.Choices]);
-
-    /// <summary>The answer with its table. The counts must be those of the config's own scenarios.</summary>
-    public static SweepAnswer AnswerWithRows(this SweepFindings findings) => findings.With(all => [all.Versions, all.Rows]).Answer();
+    /// <inheritdoc cref="WithRows"/>
+    public static SweepAnswer AnswerWithRows(this SweepFindings findings) => findings.WithRows().Answer();
 
     /// <summary>The answer from the counts alone, which may be made up.</summary>
-    public static SweepAnswer Answer(this SweepFindings findings) => new ReportStudies(findings.WithChoices(), _shared, default).Answer();
+    public static SweepAnswer Answer(this SweepFindings findings) => SweepAnswer.For(findings.WithChoices());
 
     /// <summary>What the verdict decides, such as "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean".</summary>
     public static string Decision(this SweepFindings findings)

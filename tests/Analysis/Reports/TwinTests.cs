@@ -40,8 +40,6 @@ public sealed class TwinTests
             ? original.Config.With([registered])
             : ConfigOf($$"""{ "name": "twin", "of": "{{name}}", "parameters": {} }"""));
 
-        original.Findings.WithSafety();
-        twin.Findings.WithSafety();
         Assert.Equal(original.Outcomes, twin.Outcomes);
         Assert.Equal(FirstTable(original), FirstTable(twin));
         Assert.Equal(PromisesOf(original), PromisesOf(twin));
@@ -130,12 +128,12 @@ public sealed class TwinTests
 
     private static List<string> FirstTable(DecidedSweep sweep)
     {
-        var table = AnswerTable.Build(sweep.Findings);
+        var table = AnswerTable.Build(sweep.Findings.WithSafety());
         return [.. table.Columns.Zip(table.Rows[0].Cells, (column, cell) => $"{column.Heading}: {cell.Text} {cell.Value}").Skip(1)];
     }
 
     private static List<Kept> PromisesOf(DecidedSweep sweep) =>
-        [.. Promises.InOrder.Select(promise => sweep.Findings.Keeps(sweep.Config.Protocols[0], promise))];
+        [.. Promises.InOrder.Select(promise => sweep.Findings.WithSafety().Keeps(sweep.Config.Protocols[0], promise))];
 
     private static string WithoutName(Dictionary<string, string> row) => string.Join(' ', row.Where(cell => cell.Key != "protocol"));
 }

@@ -17,69 +17,69 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The data from which the page and the slides are built: a sweep's counts, and the properties that <c>ReportStudies</c> has set. Reading
+/// The data from which the page and the slides are built: a sweep's counts, and the results of <c>ReportStudies</c>. Reading
 /// it simulates nothing. For an unfinished sweep, it covers the finished parts.
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
     /// <summary>The scenarios on which the report compares designs that the sweep did not run.</summary>
-    internal ScenarioSet First { get; set; } = new(Config, Count: 0);
+    internal ScenarioSet First { get; init; } = new(Config, Count: 0);
 
     internal ScenarioSet Failovers => First.WithFailingPrimary(SafetyTest);
 
     /// <summary>Each shown version on <see cref="First"/> and <see cref="Failovers"/>, for the measures that the counts lack.</summary>
-    internal Dictionary<ProtocolVersion, BothResults> Sampled { get; } = [];
+    internal Dictionary<ProtocolVersion, BothResults> Sampled { get; init; } = [];
 
-    internal Dictionary<ProtocolVersion, CutOffTrials> CutOff { get; } = [];
+    internal Dictionary<ProtocolVersion, CutOffTrials> CutOff { get; init; } = [];
 
     /// <summary>Null if primaries fail in the sweep itself.</summary>
-    internal SafetyTest? SafetyTest { get; set; }
+    internal SafetyTest? SafetyTest { get; init; }
 
-    internal SafetyCase Safety { get; set; } = new();
+    internal SafetyCase Safety { get; init; } = new();
 
     /// <summary>The warning that the durability mode stops writes in most outages; null if it does not.</summary>
-    internal string? StoppedWrites { get; set; }
+    internal string? StoppedWrites { get; init; }
 
     /// <summary>The answer's table. Null if this program cannot simulate one of the versions.</summary>
-    internal DecidingFindings? Deciding { get; set; }
+    internal DecidingFindings? Deciding { get; init; }
 
     /// <summary>V1.5 with a lag limit on <see cref="ForLosses"/>, for the slide of lost writes. Null unless V1.5 loses some.</summary>
-    internal ExperimentResult? WithLagLimit { get; set; }
+    internal ExperimentResult? WithLagLimit { get; init; }
 
     /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
-    internal ScenarioSet ForLosses { get; set; } = null!;
+    internal ScenarioSet ForLosses { get; init; } = null!;
 
     /// <summary>Whether V2 strands clearly more replicas if its rebuild shares a link with the writes.</summary>
     internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink is { } row && row.Version.Base == ProtocolVersion.V2
         && RowRules.StrandsMore(row.Result, than: Deciding.ResultOf(row.Version)!);
 
-    internal RegionSample? RegionSample { get; set; }
+    internal RegionSample? RegionSample { get; init; }
 
-    internal ClusterView? ClusterView { get; set; }
+    internal ClusterView? ClusterView { get; init; }
 
-    internal RightChoice? RightChoice { get; set; }
+    internal RightChoice? RightChoice { get; init; }
 
     /// <summary>Null without results, or if another program defines the main version.</summary>
-    internal LimitStudy? LimitStudy { get; set; }
+    internal LimitStudy? LimitStudy { get; init; }
 
-    internal List<LimitEffect> LimitEffects { get; set; } = [];
+    internal List<LimitEffect> LimitEffects { get; init; } = [];
 
-    internal LimitEvidence? LimitEvidence { get; set; }
+    internal LimitEvidence? LimitEvidence { get; init; }
 
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
-    internal OpenChoices? Choices { get; set; }
+    internal OpenChoices? Choices { get; init; }
 
     /// <summary>The design that the answer says to build; null if it names none.</summary>
-    internal ProtocolVersion? ToBuild { get; set; }
+    internal ProtocolVersion? ToBuild { get; init; }
 
     /// <summary>Whether that is V2 recommended.</summary>
     internal bool RecommendsChoices => ToBuild is not null && ToBuild.Equals(Choices?.Recommended);
 
     /// <summary>Null if the answer compares no two versions whose rules we know.</summary>
-    internal StepChart? Steps { get; set; }
+    internal StepChart? Steps { get; init; }
 
     /// <summary>Caches what <see cref="VersionMeasure"/> finds in the counts. A verdict needs it for every pair of versions.</summary>
-    internal ConcurrentDictionary<(Measure, ProtocolVersion), Total?> Totals { get; } = [];
+    internal ConcurrentDictionary<(Measure, ProtocolVersion), Total?> Totals { get; init; } = [];
 
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
     internal FailureCounts? Failures => Counts.Find<FailureCounts>();

@@ -11,23 +11,20 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all as V2 recommended.</summary>
-/// <param name="findings">With the safety of the versions, and the study of limits.</param>
+/// <param name="findings">With their samples.</param>
+/// <param name="safety">The safety of the versions.</param>
+/// <param name="limits">The study of V2's limits.</param>
 /// <param name="ofV2">What the report's search finds for V2 without the choices.</param>
 /// <param name="runner">Runs the experiments.</param>
-internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, ExperimentRunner runner)
+internal sealed class ChoiceStudy(SweepFindings findings, SafetyCase safety, LimitStudy limits, VersionResult ofV2, ExperimentRunner runner)
 {
     private readonly ProtocolVersion _version = ofV2.Version;
     private readonly ProtocolVersion _recommended = RecommendedChanges.MadeBy(ofV2.Version, findings.Config.Protocols);
 
-    /// <inheritdoc cref="SweepFindings.Choices"/>
-    internal static OpenChoices? Run(SweepFindings findings, ExperimentRunner runner) =>
-        findings.LimitStudy is { HasLimits: true } study && findings.Safety.Check?.ResultOf(study.Version) is { } ofV2
-            ? new ChoiceStudy(findings, ofV2, runner).Run()
-            : null;
-
-    private OpenChoices? Run()
+    /// <summary>Null if V2 needs none of the choices.</summary>
+    internal OpenChoices? Run()
     {
-        var losses = findings.Safety.InPlaceLosses.FirstOrDefault(loss => loss.Version == _version);
+        var losses = safety.InPlaceLosses.FirstOrDefault(loss => loss.Version == _version);
         var ofStream = TryOutStream();
         Change?[] needed =
         [
@@ -89,7 +86,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
 
     private VersionResult SearchRecommended()
     {
-        var check = findings.Safety.Check!;
+        var check = safety.Check!;
         var plan = CheckPlan.OfReport(findings.Config, [_recommended], check.Plan.Modes[0]);
         return check.ResultOf(_recommended) ?? SafetyStudy.Ask(findings.Config, plan, runner.Saved, runner.Stop).Versions[0];
     }
@@ -116,7 +113,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, VersionResult ofV2, Ex
         var keepsLosses = choices.Losses?.Removed != choices.Losses?.Tried;
 
         // The design is tried on at least as many scenarios as V2's limits are.
-        var scenarios = Math.Max(findings.First.Count, findings.LimitStudy!.Scenarios);
+        var scenarios = Math.Max(findings.First.Count, limits.Scenarios);
         var sample = Run(findings.First with { Count = scenarios }, _recommended);
         var harmsSample = Measure.OfBrokenData.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
         Measure[] inFailovers = [Measure.Lost, Measure.Leaked, Measure.LeftWithoutPrimary];

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
@@ -16,100 +17,114 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// Everything that a report simulates. Each study fills in its part of the <see cref="SweepFindings"/>, and the page and the slides only
-/// read those. A result is simulated once, and most are saved for the next report.
+/// Everything that a report simulates. Each study takes what it needs, and returns its result. The page and the slides only read the
+/// results. Each is simulated once, and most are saved for the next report.
 /// </summary>
-internal sealed class ReportStudies(SweepFindings findings, HeadStart start, CancellationToken stop)
+/// <param name="counted">The findings without any study.</param>
+/// <param name="saved">Keeps the results.</param>
+/// <param name="stop">Cancels the trials.</param>
+internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, CancellationToken stop)
 {
-    private readonly ExperimentRunner _runner = new(stop, start.Saved);
-    private readonly SavedTrials _saved = start.Saved;
-    private readonly SweepConfig _config = findings.Config, _done = findings.Config.EndingAt(findings.Scenarios);
+    private readonly ExperimentRunner _runner = new(stop, saved);
+    private readonly SweepConfig _config = counted.Config, _done = counted.Config.EndingAt(counted.Scenarios);
 
-    /// <summary>Three rounds. A study may read the findings of an earlier round, and of the studies before it in its own list.</summary>
-    internal SweepAnswer RunAll()
+    /// <summary>Studies that do not need each other get a thread each, because one may have to wait for its head start.</summary>
+    internal (SweepFindings Findings, SweepAnswer Answer) RunAll()
     {
-        SweepAnswer? answer = null;
-        if (findings.Scenarios > 0)
+        if (counted.Scenarios == 0)
         {
-            AtOnce([Limits], [Versions, Promises, Rows], [Maps], [MapOfCluster]);
-            AtOnce([Choices], [EffectsOfLimits]);
-            AtOnce([() => answer = Answer(), () => Steps(answer!)], [LimitCharts], [MapOfChoices]);
-            findings.RightChoice = findings.RightChoice?.WithSweepOf(findings.LimitEvidence);
-            findings.ToBuild = answer!.ToBuild?.Design;
+            return (counted, SweepAnswer.For(counted));
         }
 
-        return answer ?? Answer();
+        var limits = InParallel.Begin(Limits);
+        var map = InParallel.Begin(Map);
+        var cluster = InParallel.Begin(MapOfCluster);
+        var answered = InParallel.Begin(() => Answer(limits));
+        var effects = InParallel.Begin(() => EffectsOf(ResultOf(limits)));
+        var charts = InParallel.Begin(() => ChartsOf(ResultOf(limits)));
+        var choices = InParallel.Begin(() => MapOfChoices(ResultOf(limits)));
+        Task.WhenAll(limits, map, cluster, answered, effects, charts, choices).GetAwaiter().GetResult();
+
+        var (judged, answer) = answered.Result;
+        var findings = judged with
+        {
+            RegionSample = map.Result,
+            ClusterView = cluster.Result,
+            LimitEffects = effects.Result,
+            LimitEvidence = charts.Result,
+            RightChoice = choices.Result?.WithSweepOf(charts.Result),
+        };
+        return (findings, answer);
     }
 
-    /// <summary>The safety test, the sets of scenarios, and what the counts do not say about each version.</summary>
-    internal void Versions()
+    /// <summary>The findings with the safety test, the sets of scenarios, and what the counts do not say about each version.</summary>
+    internal SweepFindings Sample()
     {
-        findings.SafetyTest = findings.Summary.HasFailover ? null : SafetyTest.Of(_config, stop, _saved, swept: findings.Scenarios);
-        findings.First = ScenarioSet.FirstOf(_config, findings.Scenarios, stop);
-        var countsInTable = findings.SafetyTest is null && AnswerStudy.CanRun(_done);
-        findings.ForLosses = countsInTable ? new DecidingStudy(_done, _saved, stop).Scenarios : findings.Failovers;
-        findings.StoppedWrites = WriteStops.Find(_config, stop)?.Fact;
+        var test = counted.Summary.HasFailover ? null : SafetyTest.Of(_config, stop, saved, swept: counted.Scenarios);
+        var first = ScenarioSet.FirstOf(_config, counted.Scenarios, stop);
+        var failovers = first.WithFailingPrimary(test);
+        var countsInTable = test is null && AnswerStudy.CanRun(_done);
+        CutOffTrials CutOff(ProtocolVersion version) => CutOffTrials.OfFailures(_config, version, counted.TotalsOf(version), stop, saved);
+        BothResults Run(ProtocolVersion version) => new(_runner.Run(version, first), _runner.Run(version, failovers));
 
-        foreach (var version in findings.Versions)
+        return counted with
         {
-            findings.CutOff[version] = CutOffTrials.OfFailures(_config, version, findings.TotalsOf(version), stop, _saved);
-            findings.Sampled[version] = new(_runner.Run(version, findings.First), _runner.Run(version, findings.Failovers));
-        }
+            SafetyTest = test,
+            First = first,
+            ForLosses = countsInTable ? new DecidingStudy(_done, saved, stop).Scenarios : failovers,
+            StoppedWrites = WriteStops.Find(_config, stop)?.Fact,
+            CutOff = counted.Versions.ToDictionary(version => version, CutOff),
+            Sampled = counted.Versions.ToDictionary(version => version, Run),
+            Totals = [],
+        };
     }
 
     /// <summary>The answer's table. A sweep whose numbers cannot be trusted gets its rows, but no advice.</summary>
-    internal void Rows()
+    internal DecidingFindings? Rows(SweepFindings sampled)
     {
-        var rows = AnswerStudy.Run(_done, _saved, stop);
-        findings.Deciding = rows is null || Headline.IfUntrustworthy(findings) is null ? rows : rows with { Advice = null, Where = null };
+        var rows = AnswerStudy.Run(_done, saved, stop);
+        return rows is null || Headline.IfUntrustworthy(sampled) is null ? rows : rows with { Advice = null, Where = null };
     }
 
-    internal void Promises()
+    internal SafetyCase Safety(SweepFindings sampled) => new SafetyStudy(sampled, _runner).Run();
+
+    /// <inheritdoc cref="SweepFindings.WithLagLimit"/>
+    internal ExperimentResult? WithLagLimit(ScenarioSet forLosses)
     {
-        findings.Safety = new SafetyStudy(findings, _runner).Run();
-        var hasV15 = findings.Versions.Contains(ProtocolVersion.V15);
-        if (hasV15 && _runner.Run(ProtocolVersion.V15, findings.ForLosses)[Measure.Lost] > 0)
-        {
-            findings.WithLagLimit = _runner.Run(Variant.V15WithLagLimit, findings.ForLosses);
-        }
+        var losesWrites = counted.Versions.Contains(ProtocolVersion.V15) && _runner.Run(ProtocolVersion.V15, forLosses)[Measure.Lost] > 0;
+        return losesWrites ? _runner.Run(Variant.V15WithLagLimit, forLosses) : null;
     }
 
-    internal void Maps() => findings.RegionSample = RegionSample.Simulate(_done, findings.MainVersion, _saved, stop);
+    internal RegionSample? Map() => RegionSample.Simulate(_done, counted.MainVersion, saved, stop);
 
-    internal void MapOfCluster() => findings.ClusterView = ClusterView.Simulate(_config, _saved, stop);
+    internal ClusterView MapOfCluster() => ClusterView.Simulate(_config, saved, stop);
 
-    internal void Limits() => findings.LimitStudy = LimitStudy.For(_done, _saved, stop);
+    internal LimitStudy? Limits() => LimitStudy.For(_done, saved, stop);
 
-    internal void EffectsOfLimits() =>
-        findings.LimitEffects = findings.LimitStudy is { } study ? LimitEffects.For(study, findings.Scenarios, _saved, stop) : [];
+    internal List<LimitEffect> EffectsOf(LimitStudy? limits) =>
+        limits is null ? [] : LimitEffects.For(limits, counted.Scenarios, saved, stop);
 
-    internal void Choices() => findings.Choices = ChoiceStudy.Run(findings, _runner);
+    internal LimitEvidence? ChartsOf(LimitStudy? limits) => limits is null ? null : LimitEvidence.Simulate(limits, saved, stop);
 
-    internal SweepAnswer Answer() => SweepAnswer.For(findings);
+    /// <inheritdoc cref="SweepFindings.Choices"/>
+    internal OpenChoices? Choices(SweepFindings sampled, SafetyCase safety, LimitStudy? limits) =>
+        limits is { HasLimits: true } && safety.Check?.ResultOf(limits.Version) is { } ofV2
+            ? new ChoiceStudy(sampled, safety, limits, ofV2, _runner).Run()
+            : null;
 
     /// <summary>The steps between the two versions that the answer compares.</summary>
-    internal void Steps(SweepAnswer answer)
+    internal StepChart? Steps(SweepFindings sampled, HeadlinePair? pair, OpenChoices? choices)
     {
-        if (answer.Pair?.Plan is { } plan)
+        if (pair?.Plan is not { } plan)
         {
-            var startsWithV1 = plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
-            StepRow[] before = startsWithV1 ? [StepRow.StartingAt(ProtocolVersion.V1)] : [];
-            var after = findings.Choices?.Version == plan.To ? findings.Choices.Steps() : [];
-            var table = StepTable.Simulate(plan, findings.First, findings.Failovers, _runner, before, after);
-            findings.Steps = new(table, answer.Pair.Harm?.Measure);
+            return null;
         }
-    }
 
-    internal void LimitCharts()
-    {
-        if (findings.LimitStudy is { } study)
-        {
-            findings.LimitEvidence = LimitEvidence.Simulate(study, _saved, stop);
-        }
+        var startsWithV1 = plan.From == ProtocolVersion.V15 && counted.Versions.Contains(ProtocolVersion.V1);
+        StepRow[] before = startsWithV1 ? [StepRow.StartingAt(ProtocolVersion.V1)] : [];
+        var after = choices?.Version == plan.To ? choices.Steps() : [];
+        return new(StepTable.Simulate(plan, sampled.First, sampled.Failovers, _runner, before, after), pair.Harm?.Measure);
     }
-
-    internal void MapOfChoices() => findings.RightChoice =
-        findings.LimitStudy is { } study ? RightChoice.Of(_config, study.Version, study.SettingChanges, _saved, stop) : null;
 
     /// <summary>
     /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.
@@ -131,12 +146,28 @@ internal sealed class ReportStudies(SweepFindings findings, HeadStart start, Can
         return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 
-    /// <summary>Each list gets a thread of its own, because a study may have to wait for its <see cref="HeadStart"/>.</summary>
-    private static void AtOnce(params Action[][] lists)
+    /// <summary>Unlike <see cref="Task{TResult}.Result"/>, this does not wrap a failure.</summary>
+    private static TResult ResultOf<TResult>(Task<TResult> study) => study.GetAwaiter().GetResult();
+
+    /// <summary>The answer, and the findings that it rests on or that follow from it.</summary>
+    private (SweepFindings Findings, SweepAnswer Answer) Answer(Task<LimitStudy?> limits)
     {
-        var tasks = Array.ConvertAll(lists, studies => InParallel.Begin(() => Array.ForEach(studies, study => study())));
-        Task.WhenAll(tasks).GetAwaiter().GetResult();
+        var sampled = Sample();
+        var safety = Safety(sampled);
+        var judged = sampled with
+        {
+            Safety = safety,
+            WithLagLimit = WithLagLimit(sampled.ForLosses),
+            Deciding = Rows(sampled),
+            LimitStudy = ResultOf(limits),
+            Choices = Choices(sampled, safety, ResultOf(limits)),
+        };
+        var answer = SweepAnswer.For(judged);
+        return (judged with { ToBuild = answer.ToBuild?.Design, Steps = Steps(sampled, answer.Pair, judged.Choices) }, answer);
     }
+
+    private RightChoice? MapOfChoices(LimitStudy? limits) =>
+        limits is null ? null : RightChoice.Of(_config, limits.Version, limits.SettingChanges, saved, stop);
 }
 
 /// <summary>Results from the previous report, and those simulated while the sweep ran.</summary>

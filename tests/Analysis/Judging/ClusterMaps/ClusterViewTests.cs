@@ -25,7 +25,7 @@ public sealed class ClusterViewTests
     public void The_configs_own_fault_and_retention_win()
     {
         var config = Small(""" "v1", "v1_5", "v1_5_built" """, """ "restart_probability": 0, "retention_bytes": "1GiB" """);
-        var section = ClusterSection.Of(new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster, all.Maps]));
+        var section = ClusterSection.Of(new SimulatedFindings(config, 1).Findings.WithMaps().WithCluster());
         var svg = Drawn.ForPage(section.Figures[0].Wide);
         MessageAssert.InOrder(
             svg, "1 GiB retention", "is disconnected", "v1_5|v1_5_built", "V1.5, V1.5 with a lag limit", "V1: always rebuilt");
@@ -35,7 +35,7 @@ public sealed class ClusterViewTests
     public void A_map_without_edges_is_a_sentence()
     {
         var findings = new SimulatedFindings(Small(""" "v1" """, """ "restart_probability": 0 """), 1).Findings;
-        var section = ClusterSection.Of(findings.With(all => [all.MapOfCluster]));
+        var section = ClusterSection.Of(findings.WithCluster());
         Assert.Empty(section.Figures);
         MessageAssert.Names(section.Paragraphs[0], "V1: always rebuilt by accident");
     }

@@ -74,7 +74,7 @@ public sealed class OwnClusterTests
     public void If_nothing_differs_the_title_says_so_and_the_page_has_a_sentence_instead_of_a_map()
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
-        var findings = new SimulatedFindings(config, 1).Findings.With(all => [all.MapOfCluster]);
+        var findings = new SimulatedFindings(config, 1).Findings.WithCluster();
         var section = ClusterSection.Of(findings);
         MessageAssert.InOrder(ClusterRow.Of(findings.ClusterView!)!.Title, "V1.5 and V2 agree", "always catches up");
         Assert.Empty(section.Figures);

@@ -17,8 +17,7 @@ internal sealed class DecidedSweep
         var simulated = new SimulatedFindings(config, (int)config.Count);
         Config = config;
         Outcomes = simulated.Trials.ConvertAll(trial => trial.Outcome);
-        Findings = simulated.Findings;
-        Findings.Deciding = AnswerStudy.Run(Config, new(), default);
+        Findings = simulated.Findings with { Deciding = AnswerStudy.Run(Config, new(), default) };
     }
 
     public SweepConfig Config { get; }

@@ -24,8 +24,8 @@ internal sealed class JudgedSweep : IDisposable
         TestCli.Expect(ExitCode.Done, ["run", config, "--out", _folder["out"], "--no-report", .. options]);
         var (sweep, counted) = StoredSweep.Count(
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
-        Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted;
-        Opening = Findings.AnswerWithRows();
+        Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted.WithRows().WithChoices();
+        Opening = SweepAnswer.For(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
         Table = Opening.Measures!;
     }
@@ -36,7 +36,7 @@ internal sealed class JudgedSweep : IDisposable
 
     public SweepAnswer Opening { get; }
 
-    public StepChart Steps => Findings.With(all => [() => all.Steps(Opening)]).Steps!;
+    public StepChart Steps => Findings.Studies().Steps(Findings, Opening.Pair, Findings.Choices)!;
 
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
