@@ -37,8 +37,9 @@ public sealed partial class NotebookTests(ITestOutputHelper output, NotebookSwee
     {
         // A line without a mean has only replicas that never recovered.
         string[][] answer = [.. Answer("lead-query").Where(row => row[4] != "NULL")];
-        var pair = RareSectionTests.FindingsIn(sweep.Results).Pairs
-            .Single(one => (one.First, one.Second) == (ProtocolVersion.V15, ProtocolVersion.V2)).Counts;
+        var findings = RareSectionTests.FindingsIn(sweep.Results);
+        var versions = new ProtocolPair(findings.IndexOf(ProtocolVersion.V15), findings.IndexOf(ProtocolVersion.V2));
+        var pair = findings.Counts.CountsOf(findings.Counts.Pairs.ToList().IndexOf(versions));
         OutcomeKind[] KindsOf(bool copies) =>
             copies ? [OutcomeKind.RebuiltByDecision, OutcomeKind.RebuiltByAccident] : [OutcomeKind.CaughtUp];
         double Stored(bool oldCopies, bool newCopies) => OutcomeKinds.All.Where(old => old != OutcomeKind.CaughtUp == oldCopies)

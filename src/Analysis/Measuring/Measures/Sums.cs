@@ -281,22 +281,26 @@ internal sealed class QuantileSums(int groups, Measure measure, Sums? ranksLast)
     }
 }
 
-/// <summary>The p99 of a known number of trials, which all have a value. A goal needs it exactly.</summary>
+/// <summary>The exact p99 of a known number of trials, which all have a value. It keeps at most about two in a hundred of them.</summary>
 internal sealed class ExactP99Sums(int trials) : Sums(groups: 1)
 {
-    private readonly ExactP99 _largest = new(trials);
+    private const int _perMille = 990;
 
-    public override double ValueOf(int group = 0) => _largest.Finish().Value;
+    private readonly QuantileRanks _ends = QuantileRanks.Of(trials, _perMille);
+    private readonly List<double> _largest = [];
 
-    public override Interval IntervalOf(int group) => _largest.Finish().Interval;
+    /// <summary>Enough values are at least this large, so a smaller one cannot matter.</summary>
+    private double _floor = double.NegativeInfinity;
+
+    private int Needed => (int)(trials + 1 - Math.Max(1, _ends.Low));
+
+    public override double ValueOf(int group = 0) => ValueAt(QuantileRanks.Nearest(trials, _perMille));
+
+    public override Interval IntervalOf(int group) => new(ValueAt(_ends.Low), ValueAt(_ends.High));
 
     public override void Add(ReadOnlySpan<double> values, int group)
     {
-        foreach (var value in values)
-        {
-            _largest.Add(value);
-        }
-
+        Keep(values);
         Trials[group] += values.Length;
         Counts[group] += values.Count(double.PositiveInfinity);
     }
@@ -304,6 +308,31 @@ internal sealed class ExactP99Sums(int trials) : Sums(groups: 1)
     public override void Merge(int group, Sums other, int otherGroup)
     {
         base.Merge(group, other, otherGroup);
-        _largest.Merge(((ExactP99Sums)other)._largest);
+        Keep(CollectionsMarshal.AsSpan(((ExactP99Sums)other)._largest));
+    }
+
+    private void Keep(ReadOnlySpan<double> values)
+    {
+        foreach (var value in values)
+        {
+            if (value > _floor)
+            {
+                _largest.Add(value);
+            }
+
+            if (_largest.Count == 2 * Needed)
+            {
+                _largest.Sort();
+                _largest.RemoveRange(0, Needed);
+                _floor = _largest[0];
+            }
+        }
+    }
+
+    /// <summary>NaN for a rank that a small sample lacks.</summary>
+    private double ValueAt(long rank)
+    {
+        _largest.Sort();
+        return rank < 1 || rank > trials ? double.NaN : _largest[^(int)(trials + 1 - rank)];
     }
 }

@@ -26,8 +26,6 @@ internal sealed class ExactMean(double stepsPerUnit) : ICounts
         }
     }
 
-    internal static ExactMean OfSeconds() => new(1e6);
-
     internal void Add(double value) => AddEvery(1, [value]);
 
     /// <summary>Adds every <paramref name="step"/>th number, starting with the first.</summary>

@@ -31,8 +31,6 @@ internal sealed class FinishedTrial
 
     public double FirstOutageS => Record.FirstOutageS;
 
-    public bool ReachesHorizon => Outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
-
     public bool LosesDisk => Record.LosesDisk;
 
     /// <summary>Whether a primary fails in the scenario.</summary>

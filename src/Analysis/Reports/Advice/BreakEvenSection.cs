@@ -89,7 +89,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
             .. study.Retentions.Select(point =>
                 RowOf(VolumeParameters.RetentionBytes, point, $"beyond a retention of {NumberText.Bytes(point.At)}")),
         ];
-        return new("break_even", "rebuild", string.Join(' ', BreakEvenStudy.LimitsOf(findings.LimitStudy!)), rows);
+        return new("break_even", "V2 recommended rebuilds", string.Join(' ', BreakEvenStudy.LimitsOf(findings.LimitStudy!)), rows);
     }
 
     private static string SayGap(SweepFindings findings)

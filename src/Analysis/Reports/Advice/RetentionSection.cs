@@ -81,7 +81,8 @@ internal static class RetentionSection
         ChartRow RowOf(ExperimentResult point) => new(
             study.Version.Name, point.At, SizeOf(point.At), point.Scenarios,
             [.. ValueCurve.Measures.Select(measure => new ChartValue(measure, point.Shown(measure)))]);
-        return new(_setting.Key, "retention", string.Join(' ', OtherChanges(study)), points.ConvertAll(RowOf));
+        var corner = $"{study.Version.Label}'s retention";
+        return new(_setting.Key, corner, string.Join(' ', OtherChanges(study)), points.ConvertAll(RowOf));
     }
 
     /// <summary>A logarithmic axis of retentions.</summary>

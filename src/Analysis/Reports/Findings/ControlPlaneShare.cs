@@ -12,7 +12,8 @@ internal static class ControlPlaneShare
     /// <summary>Whether V2 is also compared with an older version on the same control plane.</summary>
     internal static bool IsCompared(SweepFindings findings) =>
         findings.Config.Protocols.Contains(ProtocolVersion.V2)
-        && findings.Pairs.Exists(pair => pair.Second == Shared && pair.First != ProtocolVersion.V2);
+        && findings.Counts.Pairs.Any(
+            pair => pair.Second == findings.IndexOf(Shared) && pair.First != findings.IndexOf(ProtocolVersion.V2));
 
     /// <summary>Null unless the sweep has versions with either control plane.</summary>
     internal static string? Assumption(SweepFindings findings)

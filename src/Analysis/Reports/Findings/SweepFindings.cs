@@ -84,8 +84,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
     internal FailureCounts? Failures => Counts.Find<FailureCounts>();
 
-    internal List<ComparedPair> Pairs => field ??= ComparedPair.All(this);
-
     /// <summary>The share of all scenarios that a limit of the simulator cut off under a version.</summary>
     internal double ShareCutOff(ProtocolVersion version) => CutOff[version].All * ShareUnrecovered(version);
 

@@ -176,15 +176,25 @@ internal static class VersionMeasure
             _ => double.NaN,
         };
 
-    private static ComparedPair? PairOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival) =>
-        findings.Pairs.Find(found => (found.First, found.Second) == (one, rival) || (found.First, found.Second) == (rival, one));
+    /// <summary>The index of the pair with these versions in this order; null if the sweep did not count it.</summary>
+    private static int? PairOf(SweepFindings findings, ProtocolVersion first, ProtocolVersion second)
+    {
+        var index = findings.Counts.Pairs.ToList().IndexOf(new(findings.IndexOf(first), findings.IndexOf(second)));
+        return index < 0 ? null : index;
+    }
 
     /// <summary>The scenarios in which one version recovers clearly later than its rival; 0 if the counts lack that.</summary>
     private static long LaterOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
     {
-        var pair = PairOf(findings, one, rival);
-        var ofPair = pair?.Second == one ? pair.Clearly?.Later : pair?.Clearly?.Sooner;
-        return findings.Counts.Find<VerdictCounts>()?.LaterOf(findings.IndexOf(one), findings.IndexOf(rival)) ?? ofPair ?? 0;
+        if (findings.Counts.Find<VerdictCounts>() is { } counts)
+        {
+            return counts.LaterOf(findings.IndexOf(one), findings.IndexOf(rival));
+        }
+
+        var timings = findings.Counts.Find<TimingCounts>();
+        var asFirst = PairOf(findings, one, rival) is { } pair ? timings?.Of(pair).Sooner : null;
+        var asSecond = PairOf(findings, rival, one) is { } reversed ? timings?.Of(reversed).Later : null;
+        return asFirst ?? asSecond ?? 0;
     }
 
     /// <summary>The scenarios that a share counts under both versions; 0, the cautious choice, if the counts lack that.</summary>
@@ -193,20 +203,17 @@ internal static class VersionMeasure
         { IsOfSafetyTest: true } => findings.SafetyTest?.BothHarm(share, one, rival, ModesOf(findings)),
         { Topic: Topic.Safety } =>
             findings.Counts.Find<FailoverCounts>()?.BothHarm(share, findings.IndexOf(one), findings.IndexOf(rival), ModesOf(findings)),
-        _ when share == Measure.NotRecovered =>
-            PairOf(findings, one, rival)?.Counts.OutcomesOf(OutcomeKind.NotRecovered, OutcomeKind.NotRecovered),
-        _ => null,
+        _ when share == Measure.NotRecovered && (PairOf(findings, one, rival) ?? PairOf(findings, rival, one)) is { } pair =>
+            findings.Counts.CountsOf(pair).OutcomesOf(OutcomeKind.NotRecovered, OutcomeKind.NotRecovered),
+        _ => (long?)null,
     } ?? 0;
 
     /// <summary>The interval of one version's mean minus its rival's; null unless the sweep counted that pair.</summary>
     private static Interval? BlockedExcess(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
     {
-        if (PairOf(findings, one, rival) is not { } pair)
-        {
-            return null;
-        }
-
-        var ofSecond = pair.Counts.BlockedS.MeanIntervalS();
-        return pair.Second == one ? ofSecond : new(-ofSecond.High, -ofSecond.Low);
+        Interval? SecondMinusFirst(int? pair) => pair is null ? null : findings.Counts.CountsOf(pair.Value).BlockedS.MeanIntervalS();
+        return SecondMinusFirst(PairOf(findings, one, rival)) is { } ofRival
+            ? new(-ofRival.High, -ofRival.Low)
+            : SecondMinusFirst(PairOf(findings, rival, one));
     }
 }

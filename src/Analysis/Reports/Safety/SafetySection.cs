@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -28,21 +29,21 @@ internal static class SafetySection
             { new ReportColumn("mode", "durability", IsNumber: false), line => ReportCell.Of(Spelling.Of(line.Mode)) },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "trials", "scenarios", line => TableCells.Count(line.Totals.CountOf(line.Mode)) },
-            { new ReportColumn("losses", "writes lost", BeginsGroup: true), line => TableCells.Count(line.Totals.LossCountOf(line.Mode)) },
+            { Group("losses", Measure.Lost), line => TableCells.Count(line.Totals.LossCountOf(line.Mode)) },
             { "loss_share", "share", line => Share(line.Totals.LossCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
             { "loss_high", "at most", line => UpperLimit(line.Totals.LossCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
-            { new ReportColumn("leaks", "writes return", BeginsGroup: true), line => TableCells.Count(line.Totals.LeakCountOf(line.Mode)) },
+            { Group("leaks", Measure.Leaked), line => TableCells.Count(line.Totals.LeakCountOf(line.Mode)) },
             { "leak_share", "share", line => Share(line.Totals.LeakCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
             { "leak_high", "at most", line => UpperLimit(line.Totals.LeakCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
             {
-                new ReportColumn("unavailable_s_mean", Heading("no primary, mean"), BeginsGroup: true),
+                new ReportColumn("unavailable_s_mean", Heading(Measure.MeanUnavailable.Heading), BeginsGroup: true),
                 line => TimesOf(line.Version, line.Mode) is { } times
                     ? (times.Mean, times.MeanInterval())
                     : (double.NaN, Interval.Unbounded),
                 (_, timeS) => NumberText.Duration(timeS)
             },
             { "unavailable_s_median", null, line => Quantile(line.Version, line.Mode, 500) },
-            { "unavailable_s_p99", Heading("no primary, p99"), line => Quantile(line.Version, line.Mode, 990) },
+            { "unavailable_s_p99", Heading("p99 time unavailable"), line => Quantile(line.Version, line.Mode, 990) },
         };
         var lines = from mode in findings.Config.Durability.Modes
                     from version in findings.Config.Protocols.Index()
@@ -52,6 +53,8 @@ internal static class SafetySection
             Tables = [columns.Of(Id, "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name)],
         };
     }
+
+    internal static ReportColumn Group(string name, Measure measure) => new(name, measure.Heading, BeginsGroup: true);
 
     internal static ReportCell Share(long count, long trials) => trials == 0 ? new("–", "") : Rare((double)count / trials);
 

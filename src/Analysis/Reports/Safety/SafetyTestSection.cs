@@ -39,20 +39,19 @@ internal static class SafetyTestSection
         static ReportCell UpperLimit(SafetyCounts counts, Measure harm) =>
             SafetySection.UpperLimit(counts[harm].Count + counts.Hiding(harm), counts.Scenarios);
         static string Time(Line line, double timeS) => NumberText.Duration(timeS);
-        static ReportColumn Group(string name, Measure measure) => new(name, measure.Heading, BeginsGroup: true);
         var unavailable = Measure.MeanUnavailable;
         var columns = new TableColumns<Line>
         {
             { new ReportColumn("mode", "durability", IsNumber: false), line => ReportCell.Of(Spelling.Of(line.Mode)) },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "trials", "scenarios", line => TableCells.Count(line.Counts.Scenarios) },
-            { Group("losses", Measure.Lost), line => TableCells.Count(line.Counts[Measure.Lost].Count) },
+            { SafetySection.Group("losses", Measure.Lost), line => TableCells.Count(line.Counts[Measure.Lost].Count) },
             { "loss_share", "share", line => Share(line.Counts.ShareOf(Measure.Lost)) },
             { "loss_high", "at most", line => UpperLimit(line.Counts, Measure.Lost) },
-            { Group("leaks", Measure.Leaked), line => TableCells.Count(line.Counts[Measure.Leaked].Count) },
+            { SafetySection.Group("leaks", Measure.Leaked), line => TableCells.Count(line.Counts[Measure.Leaked].Count) },
             { "leak_share", "share", line => Share(line.Counts.ShareOf(Measure.Leaked)) },
             { "leak_high", null, line => UpperLimit(line.Counts, Measure.Leaked) },
-            { Group("without_writes_s_mean", Measure.MeanStall), line => Mean(line.Counts[Measure.MeanStall]), Time },
+            { SafetySection.Group("without_writes_s_mean", Measure.MeanStall), line => Mean(line.Counts[Measure.MeanStall]), Time },
             { "unavailable_s_mean", unavailable.Heading, line => TableCells.Time(line.Counts[unavailable].Estimate.Value) },
             { "first_loss_scenario", null, line => Example(line.Counts.Failures[RareFailure.LostWrites]) },
             { "first_leak_scenario", null, line => Example(line.Counts.Failures[RareFailure.ReturnedWrites]) },

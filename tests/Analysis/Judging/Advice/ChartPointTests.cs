@@ -38,11 +38,6 @@ public sealed class ChartPointTests
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
         "no_rebuild" => row["ended"] == "completed" && row["rebuilds"] == "0" ? 1 : 0,
         "recovered_s_mean" => row["ended"] == "completed" ? double.MaxNumber(0, Optional(row, "worst_recovery_s")) : double.NaN,
-        "writes_stuck" => row["ended"] == "completed" ? 0 : row.Number("stuck"),
-        "held_back_share" when row.ContainsKey("held_back_at_end") => row.Number("held_back_at_end"),
-        "blocked_s_mean" or "without_writes_s_mean" or "transferred_bytes_mean" when row.ContainsKey("unsettled") => double.NaN,
-        "held_back_share" => row["blocked_s"] == "0" ? 0 : row.Number("blocked_s") / row.Number("end_s"),
-        "without_writes_s_mean" => row.Number("blocked_s") + row.Number("unavailable_s"),
         _ => Optional(row, measure[..^"_mean".Length]),
     };
 
@@ -132,30 +127,6 @@ public sealed class ChartPointTests
 
         JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
         var rows = RowsOf("boundaries", [$"count={count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
-
-        // Rows do not say when a trial ended, or whether its writes were stuck.
-        var config =
-            ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols.ToJsonString())]);
-        var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
-        foreach (var row in rows.Where(row => row["blocked_s"] != "0"))
-        {
-            row["end_s"] = trials[row["protocol"]].Run((long)row.Number("scenario")).Result.EndS.ToString(CultureInfo.InvariantCulture);
-        }
-
-        foreach (var row in rows.Where(row => row["ended"] != "completed"))
-        {
-            var trial = trials[row["protocol"]].Finish((long)row.Number("scenario"));
-            row["stuck"] = trial.HeldBackAtEnd > 0 ? "1" : "0";
-            if (trial.ReachesHorizon)
-            {
-                row["held_back_at_end"] = trial.HeldBackAtEnd.ToString(CultureInfo.InvariantCulture);
-            }
-
-            if (!trial.IsSettled)
-            {
-                row["unsettled"] = "";
-            }
-        }
 
         return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));
     }

@@ -5,7 +5,7 @@ public sealed class ExactMeanTests
     [Fact]
     public void Saved_parts_add_up_to_the_mean_and_interval_of_all_numbers()
     {
-        var (part, sum, writer) = (ExactMean.OfSeconds(), ExactMean.OfSeconds(), new CountWriter());
+        var (part, sum, writer) = (new ExactMean(1e6), new ExactMean(1e6), new CountWriter());
         part.AddEvery(2, [10, 99, 12, 99, 14]);
         part.Save(writer);
         sum.Add(16);
@@ -25,7 +25,7 @@ public sealed class ExactMeanTests
         Assert.Throws<InvalidDataException>(() =>
         {
             var reader = new CountReader(writer.ToArray());
-            ExactMean.OfSeconds().AddSaved(ref reader);
+            new ExactMean(1e6).AddSaved(ref reader);
         });
     }
 }

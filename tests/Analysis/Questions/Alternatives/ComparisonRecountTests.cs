@@ -65,9 +65,11 @@ public sealed class ComparisonRecountTests(ITestOutputHelper output)
     {
         foreach (var (column, theirs) in answer[0].Zip(answer[1]))
         {
+            // A mean rounds each value to a byte or a microsecond.
+            var rounding = column == "sent_bytes_mean" ? 0.5 : column.EndsWith("_s_mean", StringComparison.Ordinal) ? 0.5e-6 : 0;
             var isClose = double.TryParse(theirs, CultureInfo.InvariantCulture, out var expected)
                 && double.TryParse(row[column], CultureInfo.InvariantCulture, out var found)
-                && Math.Abs((found / expected) - 1) < 1e-9;
+                && Math.Abs(found - expected) <= rounding + (1e-9 * expected);
             var spelled = theirs switch { "null" => "", "Infinity" => "inf", _ => theirs };
             Assert.True(isClose || spelled == row[column], $"{column}: expected {theirs}, in {string.Join(',', row.Values)}");
         }

@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Analysis.Statistics;
+namespace WalSweep.Tests.Analysis.Measures;
 
 public sealed class ExactP99Tests
 {
@@ -13,16 +13,16 @@ public sealed class ExactP99Tests
         var random = new Random(count);
         double Draw(int _) => random.Next(500) == 0 ? double.PositiveInfinity : random.Next(distinct);
         var values = Enumerable.Range(0, count).Select(Draw).ToList();
-        var p99 = new ExactP99(count);
+        var p99 = new ExactP99Sums(count);
         foreach (var block in values.Chunk(3_000))
         {
-            var ofBlock = new ExactP99(count);
-            Array.ForEach(block, ofBlock.Add);
-            p99.Merge(ofBlock);
+            var ofBlock = new ExactP99Sums(count);
+            ofBlock.Add(block, group: 0);
+            p99.Merge(0, ofBlock, 0);
         }
 
         double[] byRank = [double.NaN, .. values.Order(), double.NaN];
         var ends = QuantileRanks.Of(count, 990);
-        Assert.Equal(new(byRank[(int)Math.Ceiling(0.99m * count)], new(byRank[ends.Low], byRank[ends.High])), p99.Finish());
+        Assert.Equal(new(byRank[(int)Math.Ceiling(0.99m * count)], new(byRank[ends.Low], byRank[ends.High])), p99.TotalOf().Estimate);
     }
 }
