@@ -2,7 +2,6 @@ using ScottPlot;
 using ScottPlot.Plottables;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Plotting;
 
 namespace WalSweep.Slides;

@@ -1,7 +1,6 @@
 using ScottPlot;
 using ScottPlot.Colormaps;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Plotting;
 using Palette = WalSweep.Analysis.Charts.Palette;
 

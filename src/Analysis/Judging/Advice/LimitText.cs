@@ -2,7 +2,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;

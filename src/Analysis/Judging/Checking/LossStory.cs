@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Deciding;
 

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Experiments;

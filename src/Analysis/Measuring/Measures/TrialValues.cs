@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Rows;
 using static WalSweep.Analysis.Measures.TrialValue;
 

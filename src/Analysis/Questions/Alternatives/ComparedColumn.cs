@@ -1,9 +1,6 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Alternatives;
 

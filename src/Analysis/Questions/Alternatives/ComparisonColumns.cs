@@ -1,8 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Alternatives;

@@ -1,11 +1,9 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 

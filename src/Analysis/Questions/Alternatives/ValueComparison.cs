@@ -5,7 +5,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;

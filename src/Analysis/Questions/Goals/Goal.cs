@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Alternatives;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;

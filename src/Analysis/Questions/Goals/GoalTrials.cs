@@ -3,7 +3,6 @@ using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Goals;

@@ -1,9 +1,7 @@
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Plotting;
 

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Rows;
 

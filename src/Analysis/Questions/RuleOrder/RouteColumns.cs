@@ -1,9 +1,5 @@
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.RuleOrder;
 

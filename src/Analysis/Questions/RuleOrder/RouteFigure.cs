@@ -2,7 +2,6 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.RuleOrder;
 

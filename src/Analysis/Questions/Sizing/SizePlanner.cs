@@ -2,7 +2,6 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 

@@ -5,10 +5,8 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;

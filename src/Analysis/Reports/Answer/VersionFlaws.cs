@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 

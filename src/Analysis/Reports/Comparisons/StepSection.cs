@@ -1,9 +1,7 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Steps;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 

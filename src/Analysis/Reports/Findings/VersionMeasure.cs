@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;

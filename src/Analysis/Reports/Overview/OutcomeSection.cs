@@ -5,7 +5,6 @@ using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 

@@ -4,7 +4,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 

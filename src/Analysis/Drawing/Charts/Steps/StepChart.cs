@@ -1,9 +1,7 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Charts;
 

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Steps;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Charts;
 
