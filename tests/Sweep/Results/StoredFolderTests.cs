@@ -86,12 +86,23 @@ public sealed class StoredFolderTests
     [Theory]
     [InlineData("model-4")]
     [InlineData("counts-10")]
+    [InlineData("counts-14")]
     public void Rows_and_counts_of_model_4_are_still_reproduced_exactly(string name)
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         Assert.Equal(ExitCode.Done, TestCli.Run("verify", folder.Path).ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder.Path, "--rows", "--table", "summary").ExitCode);
+    }
+
+    /// <summary>The folder has every block of the first counts 14. One that this program skipped would not be saved again.</summary>
+    [Fact]
+    public void Every_stored_block_is_still_read_under_its_name()
+    {
+        string root = StoredFolder.PathOf("counts-14");
+        var counts = StoredFolder.CountsOf(root);
+        Assert.Equal(ReceiptFile.Read(new ResultsLayout(root), 0, withTally: true)!.Tally, counts.Save());
+        Assert.Equal((100, 131), (counts.TotalsOf(2).TrialCount, counts.TotalsOf(2).LostEntries));
     }
 
     /// <summary>Unless the model has changed: then see <see cref="RefusedRunTests"/>.</summary>
