@@ -35,7 +35,10 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
     private const double _farPx = 24, _leastApartPx = 5;
 
     /// <summary>The distance between the places that are tried for a curve's name, and how far it may be from them.</summary>
-    private const double _stepPx = 6, _reachPx = 10, _insetPx = 4;
+    private const double _stepPx = 6, _reachPx = 12;
+
+    /// <summary>Labels keep this far from an axis or a frame.</summary>
+    private const double _insetPx = 3;
 
     internal IReadOnlyList<CurveDot> Dots { get; init; } = [];
 
@@ -71,7 +74,8 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
 
     private void DrawContent(ICanvas canvas, PlotArea area)
     {
-        var labels = new LabelRoom(area.Box, stepPx: Panel.IsLarge ? 5 : 3);
+        var inner = area.Box.Grown(-_insetPx);
+        var labels = new LabelRoom(Panel.IsLarge ? inner with { Y = area.Box.Y, Height = area.Box.Height } : inner, stepPx: 4);
         foreach (var guide in Guides)
         {
             var box = BoxOf(guide, area);
@@ -129,7 +133,7 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
         foreach (var guide in Guides)
         {
             var box = BoxOf(guide, area);
-            var near = guide.IsLabelledAtEnd ? new PointPx(box.Right, box.Y + _insetPx) : new(box.X, box.Bottom);
+            var near = guide.IsLabelledAtEnd ? new PointPx(box.Right, box.Y) : new(box.X, box.Bottom);
             var beside = box.Grown(guide.LabelStyle.SizePx);
             Label(near, guide.Label, guide.LabelStyle, place => place.Y > box.Y && beside.Overlaps(place), beside.Overlaps);
             levelPx = guide.IsUpright ? levelPx : box.Y;

@@ -11,8 +11,10 @@ internal sealed class TimelinePlot(IReadOnlyList<TimelineCurve> curves, TimeScal
     private const double _mostStretch = 2.5;
 
     private const double _roomAbove = 1.06;
-    private const double _labelStepPx = 14;
-    private const double _labelGapPx = 8;
+    private const double _labelStepPx = 14, _labelGapPx = 8, _finestPx = 0.01;
+
+    /// <summary>How far the name of a curve that ends before the trial may be from that end.</summary>
+    private const double _reachPx = 50;
 
     /// <summary>
     /// The last panel labels the time axis. It shows distances, which have no minus sign even if they are drawn downwards. Returns where
@@ -41,61 +43,48 @@ internal sealed class TimelinePlot(IReadOnlyList<TimelineCurve> curves, TimeScal
 
     private void DrawCurves(ICanvas canvas, PlotArea area)
     {
-        List<(double Y, TimelineCurve Curve)> ends = [];
-        List<BoxPx> taken = [];
+        var labels = new LabelRoom(area.Box);
+        List<(PointPx At, TimelineCurve Curve)> ends = [], earlyEnds = [];
         foreach (var curve in curves)
         {
             foreach (var part in area.Clip([.. curve.Points.Select(point => (scale.PxOf(point.TimeS), valueOf(point)))]))
             {
-                canvas.Line(Polyline.Thinned(part, Polyline.SamePx), curve.Style);
+                canvas.Line([.. Polyline.Simplified([.. part], _finestPx)], curve.Style);
+                labels.Avoid(part);
             }
 
             var end = curve.Drawn.LastOrDefault();
-            if (!curve.Drawn.Any() || valueOf(end) < area.Y.Min || valueOf(end) > area.Y.Max)
+            if (curve.Drawn.Any() && valueOf(end) >= area.Y.Min && valueOf(end) <= area.Y.Max)
             {
-                continue;
+                var isEarly = curve.Kind == TimelineCurveKind.StaleHead && end.TimeS < scale.EndS;
+                (isEarly ? earlyEnds : ends).Add((area.PointOf(scale.PxOf(end.TimeS), valueOf(end)), curve));
             }
+        }
 
-            if (curve.Kind == TimelineCurveKind.StaleHead && end.TimeS < scale.EndS)
+        foreach (var (at, curve) in earlyEnds)
+        {
+            var name = new TextBlock([curve.Label], StyleOf(curve));
+            if (labels.TakeNear(at, name, _reachPx, _ => true) is { } place)
             {
-                DrawNameInside(canvas, new PointPx(area.Box.X + scale.PxOf(end.TimeS), area.YOf(valueOf(end))), curve, area.Box, taken);
-            }
-            else
-            {
-                ends.Add((area.YOf(valueOf(end)), curve));
+                name.Draw(canvas, place.Middle, Anchor.Middle);
             }
         }
 
         DrawNames(canvas, ends, area.Box);
     }
 
-    /// <summary>
-    /// Labels a curve that ends before the trial: left of its end, or right of it near the edge. A label that would overlap another is
-    /// dropped.
-    /// </summary>
-    private static void DrawNameInside(ICanvas canvas, PointPx at, TimelineCurve curve, BoxPx plot, List<BoxPx> taken)
-    {
-        var widthPx = TextStyle.Label.WidthPx(curve.Label);
-        var left = at.X - widthPx - _labelGapPx < plot.X ? at.X + _labelGapPx : at.X - widthPx - _labelGapPx;
-        var baseline = at.Y - _labelStepPx - 6 > plot.Y ? at.Y - 6 : at.Y + _labelStepPx + 3;
-        var place = new BoxPx(left, baseline - _labelStepPx, widthPx, _labelStepPx);
-        if (!taken.Exists(place.Overlaps))
-        {
-            canvas.Text(new PointPx(left, baseline), curve.Label, TimelineTheme.LabelOf(curve.Style));
-            taken.Add(place);
-        }
-    }
+    private static TextStyle StyleOf(TimelineCurve curve) => TextStyle.Label.In(TimelineTheme.LabelOf(curve.Style));
 
     /// <summary>Labels the curves at their ends, moving labels apart where they would touch.</summary>
-    private static void DrawNames(ICanvas canvas, List<(double Y, TimelineCurve Curve)> ends, BoxPx plot)
+    private static void DrawNames(ICanvas canvas, List<(PointPx At, TimelineCurve Curve)> ends, BoxPx plot)
     {
         // Where curves meet, the head is named first, because it is drawn on top.
-        var ordered = ends.OrderBy(end => Math.Round(end.Y / _labelStepPx)).ThenBy(end => end.Curve.Kind).ToList();
+        var ordered = ends.OrderBy(end => Math.Round(end.At.Y / _labelStepPx)).ThenBy(end => end.Curve.Kind).ToList();
         var freeFrom = double.NegativeInfinity;
         foreach (var (index, (at, curve)) in ordered.Index())
         {
-            var y = Math.Max(freeFrom, Math.Min(plot.Bottom - ((ordered.Count - 1 - index) * _labelStepPx), at));
-            canvas.Text(new PointPx(plot.Right + _labelGapPx, y + 4), curve.Label, TimelineTheme.LabelOf(curve.Style));
+            var y = Math.Max(freeFrom, Math.Min(plot.Bottom - ((ordered.Count - 1 - index) * _labelStepPx), at.Y));
+            StyleOf(curve).Draw(canvas, new(plot.Right + _labelGapPx, y), curve.Label);
             freeFrom = y + _labelStepPx;
         }
     }

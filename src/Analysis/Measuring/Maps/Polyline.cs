@@ -9,24 +9,6 @@ internal sealed record LinePiece(PointPx From, PointPx To);
 
 internal static class Polyline
 {
-    /// <summary>The resolution of a canvas.</summary>
-    internal const double SamePx = 0.01;
-
-    /// <summary>Drops points closer than <paramref name="leastPx"/> to the previous one, but keeps the line's end.</summary>
-    internal static PointPx[] Thinned(List<PointPx> line, double leastPx)
-    {
-        var kept = new List<PointPx> { line[0] };
-        for (var i = 1; i < line.Count; i++)
-        {
-            if (ApartPx(line[i], kept[^1]) >= (i == line.Count - 1 ? SamePx : leastPx))
-            {
-                kept.Add(line[i]);
-            }
-        }
-
-        return [.. kept];
-    }
-
     /// <summary>Drops points as long as the line moves by at most <paramref name="mostPx"/> (Douglas and Peucker, 1973).</summary>
     internal static List<PointPx> Simplified(ReadOnlySpan<PointPx> line, double mostPx)
     {

@@ -10,5 +10,5 @@ internal sealed record DeckSlide(string Name, string Title, IPicture Picture, st
     /// <summary>The name of the page's figure, if another figure has the slide's name.</summary>
     internal string FigureName { get; init; } = Name;
 
-    internal Figure Figure => new(FigureName, Title, Picture) { Note = Line, NoteStyle = DeckStyles.Muted, WidthPx = 760 };
+    internal Figure Figure => new(FigureName, Title, Picture) { Note = Line, NoteStyle = DeckStyles.Muted, WidthPx = 760, NarrowPx = 400 };
 }

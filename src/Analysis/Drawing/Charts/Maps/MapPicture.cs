@@ -24,10 +24,13 @@ internal sealed record PlacedMap(Panel Panel, BoxPx Box, TextBlock Heading, Trac
 /// <summary>Groups of traced maps below each other. Their legend ends with the names of the edges that only have a number.</summary>
 internal sealed record MapPicture(string Description, List<MapGroup> Groups, MapSize Wide, MapSize Narrow) : IPicture
 {
-    private const double _gapPx = 23, _headingGapPx = 2, _belowPx = 4, _mostMapPx = 590;
+    private const double _gapPx = 20, _headingGapPx = 2, _belowPx = 4, _mostMapPx = 590;
 
     /// <summary>A heading may reach this far into the gap after its map.</summary>
     private const double _overhangPx = 9;
+
+    /// <summary>The last map reaches this far into the margin, because a phone has little room for the names on a map.</summary>
+    private const double _beyondPx = 6;
 
     /// <summary>The first line of the legend.</summary>
     internal List<LegendItem> Colours { get; init; } = [];
@@ -58,7 +61,7 @@ internal sealed record MapPicture(string Description, List<MapGroup> Groups, Map
     {
         var size = room.IsNarrow ? Narrow : Wide;
         var leftPx = Groups.Max(group => new Panel(group.X, group.Y).LeftPx(size.HeightPx));
-        var roomPx = room.Width - leftPx + _gapPx;
+        var roomPx = room.Width + _beyondPx - leftPx + _gapPx;
         var y = room.Y;
         foreach (var group in Groups)
         {

@@ -10,7 +10,7 @@ internal sealed record Figure(string Name, string Title, IPicture Picture)
 {
     internal const double MarginPx = 16;
 
-    private const double _narrowPx = 420, _gapPx = 9;
+    private const double _gapPx = 9;
 
     public string Title { get; } = DisplayText.Clean(Title);
 
@@ -26,11 +26,13 @@ internal sealed record Figure(string Name, string Title, IPicture Picture)
 
     internal double WidthPx { get; init; } = 900;
 
+    internal double NarrowPx { get; init; } = 420;
+
     /// <summary>
     /// The layout for phones. A wide one would shrink to 5 px text, and drawing by script would fail without JavaScript. So a page
     /// contains both, and CSS shows one.
     /// </summary>
-    internal Figure Narrow() => this with { Name = $"{Name}-narrow", WidthPx = _narrowPx };
+    internal Figure Narrow() => this with { Name = $"{Name}-narrow", WidthPx = NarrowPx };
 
     /// <summary>Returns the figure's height.</summary>
     internal double Draw(ICanvas canvas)

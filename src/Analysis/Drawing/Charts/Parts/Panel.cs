@@ -35,7 +35,8 @@ internal sealed record Panel(ChartAxis X, ChartAxis Y)
     internal double LeftPx(double heightPx)
     {
         var labelsPx = TicksUp(heightPx).Select(tick => TickStyle.WidthPx(tick.Label) + _gapPx + _markPx).DefaultIfEmpty().Max();
-        return Math.Max(LeastLeftPx, Math.Ceiling(labelsPx + (Y.Title.Length > 0 ? TitleStyle.LinePx + _gapPx : 0)));
+        var titlePx = (IsLarge ? TitleStyle.LinePx : TitleStyle.SizePx) + _gapPx;
+        return Math.Max(LeastLeftPx, Math.Floor(labelsPx + (Y.Title.Length > 0 ? titlePx : 0)));
     }
 
     /// <summary>The plot that fills a room together with its axes. In a room without a height, it has its own.</summary>
@@ -55,7 +56,7 @@ internal sealed record Panel(ChartAxis X, ChartAxis Y)
         // A separate group, so that the labels stay if the reader hides the first panel of a row.
         canvas.BeginGroup("rows");
         up.ForEach(tick => TickStyle.Draw(canvas, new(plot.X - _markPx - _gapPx, plot.Bottom - tick.AtPx), tick.Label, Anchor.End));
-        var titlePx = plot.X - LeftPx(plot.Height) + TitleStyle.SizePx - 2;
+        var titlePx = plot.X - LeftPx(plot.Height) + TitleStyle.SizePx - _gapPx;
         canvas.Text(new(titlePx, plot.Middle.Y), Y.Title, TitleStyle.Name, Anchor.Middle, turned: true);
         canvas.EndGroup();
 

@@ -76,8 +76,7 @@ internal static class TimelineTheme
         .ws .committed{stroke-width:1.4px;stroke-dasharray:1 3}
         .ws .leader{stroke-width:.8px}
         .ws .moment{stroke-width:.8px;stroke-dasharray:2 3}
-        .ws .headlabel,.ws .staleheadlabel,.ws .taillabel,.ws .committedlabel{font-size:11.5px;font-weight:600}
-        .ws .staleheadlabel,.ws .onhatch{paint-order:stroke;stroke-width:3.2px;stroke-linejoin:round}
+        .ws .onhatch{paint-order:stroke;stroke-width:3.2px;stroke-linejoin:round}
 
         """);
 
@@ -93,9 +92,10 @@ internal static class TimelineTheme
         return string.Concat([.. states, .. nodes, .. roles]) + $$"""
             .ws .{{HeadStyle}},.ws .{{CommittedStyle}}{stroke:{{ink}}}
             .ws .{{StaleHeadStyle}}{stroke:{{Tint(Palette.Vermillion, 50)}}}
-            .ws .{{LabelOf(StaleHeadStyle)}}{fill:{{Palette.VermillionText(isDark)}};stroke:{{ground}}}
+            .ws .{{LabelOf(StaleHeadStyle)}}{fill:{{Palette.VermillionText(isDark)}}}
             .ws .{{TailStyle}}{stroke:{{Tint(muted, 45)}}}
             .ws .leader,.ws .moment{stroke:{{muted}}}
+            .ws .headlabel,.ws .committedlabel{fill:{{ink}}}
             .ws .taillabel{fill:{{muted}}}
             .ws .{{WritesStyle}}{fill:{{Tint(ink, 22)}}}
             .ws .{{BlockedStyle}}{fill:{{Tint(Palette.Vermillion, 60)}}}
@@ -122,7 +122,6 @@ internal static class TimelineTheme
             Palette.GreenLine(isDark),
         ];
         var shape = isDark ? "" : $"fill:none;stroke-width:3px;stroke-dasharray:{_dashes[node]};";
-        var type = isDark ? "" : "font-size:11.5px;font-weight:600;";
-        return $".ws .{StyleOf(node)}{{{shape}stroke:{colours[node]}}}\n.ws .{LabelOf(StyleOf(node))}{{{type}fill:{colours[node]}}}\n";
+        return $".ws .{StyleOf(node)}{{{shape}stroke:{colours[node]}}}\n.ws .{LabelOf(StyleOf(node))}{{fill:{colours[node]}}}\n";
     }
 }
