@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Xml.Linq;
-using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Pages;

@@ -1,9 +1,7 @@
 using System.Text.RegularExpressions;
-using System.Xml.Linq;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Analysis.Advice;
 using WalSweep.Tests.Analysis.Charts;
-using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Config;
 using Xunit.Abstractions;
 
