@@ -10,6 +10,7 @@ internal sealed record LimitPair(string Cost, string Limit, LimitBar Without, Li
 internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
 {
     private const double _pairPx = 84, _barPx = 28, _shortestPx = 2;
+    private const string _without = "no\u00a0limit", _with = "with\u00a0limit";
 
     /// <summary>The bars leave the rest of the room to their values.</summary>
     private const double _barShare = 0.55;
@@ -23,11 +24,17 @@ internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
         var namesPx = Pairs.Max(pair => Math.Max(DeckStyles.Strong.WidthPx(pair.Limit), DeckStyles.Plain.WidthPx(pair.Cost)));
         var leftPx = box.X + namesPx + BarRows.GapPx;
         var roomPx = box.Right - leftPx - BarRows.GapPx;
+
+        // On a phone, the words after the longest bar still need two lines.
+        string[] WordsOf(LimitPair pair) =>
+            pair.Without.Size > pair.With.Size ? [$"{_without}:", pair.Without.Text] : [$"{_with}:", pair.With.Text];
+        var wordsPx = Pairs.SelectMany(WordsOf).Max(DeckStyles.Strong.WidthPx);
+        var longestPx = Math.Min(_barShare * roomPx, roomPx - wordsPx);
         void DrawBar(double topPx, LimitBar own, LimitBar other, string name)
         {
             var isWorse = own.Size > other.Size;
             var share = isWorse ? 1 : own.Size / other.Size;
-            var bar = new BoxPx(leftPx, topPx, Math.Max(_shortestPx, share * _barShare * roomPx), _barPx);
+            var bar = new BoxPx(leftPx, topPx, Math.Max(_shortestPx, share * longestPx), _barPx);
             var style = isWorse ? DeckStyles.HarmText : DeckStyles.GoodText;
             canvas.Rectangle(bar, isWorse ? DeckStyles.Harm : DeckStyles.Good);
             style.Wrap($"{name}: {own.Text}", roomPx - bar.Width, mostLines: 2).Draw(canvas, new(bar.Right + BarRows.GapPx, bar.Middle.Y));
@@ -38,8 +45,8 @@ internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
             var middlePx = box.Y + (box.Height * (row + 0.5) / Pairs.Count);
             DeckStyles.Strong.Draw(canvas, new(box.X, middlePx - (DeckStyles.LinePx / 2)), pair.Limit);
             DeckStyles.Plain.Draw(canvas, new(box.X, middlePx + (DeckStyles.LinePx / 2)), pair.Cost);
-            DrawBar(middlePx - _barPx - 2, pair.Without, pair.With, "no\u00a0limit");
-            DrawBar(middlePx + 2, pair.With, pair.Without, "with\u00a0limit");
+            DrawBar(middlePx - _barPx - 2, pair.Without, pair.With, _without);
+            DrawBar(middlePx + 2, pair.With, pair.Without, _with);
         }
 
         return box.Bottom;
