@@ -64,9 +64,12 @@ internal sealed class TimelinePlot(IReadOnlyList<TimelineCurve> curves, TimeScal
         foreach (var (at, curve) in earlyEnds)
         {
             var name = new TextBlock([curve.Label], StyleOf(curve));
-            if (labels.TakeNear(at, name, _reachPx, _ => true) is { } place)
+
+            // The name goes left of the end, where its curve is. Only near the frame does it go to the right.
+            var place = labels.TakeNear(at, name, _reachPx, box => box.Right < at.X) ?? labels.TakeNear(at, name, _reachPx, _ => true);
+            if (place is { } found)
             {
-                name.Draw(canvas, place.Middle, Anchor.Middle);
+                name.Draw(canvas, found.Middle, Anchor.Middle);
             }
         }
 
