@@ -13,7 +13,7 @@ internal sealed class SparseHistogram
     private readonly long[]?[] _pages = new long[(LogHistogram.SlotOf(LogHistogram.Highest) / _pageSlots) + 1][];
     private double _min = double.PositiveInfinity, _max;
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Add(double value)
     {
         var (page, slot) = Math.DivRem(LogHistogram.SlotOf(value), _pageSlots);

@@ -29,6 +29,10 @@ internal struct StoredTrial
     /// <summary>If so, <see cref="WithoutWritesS"/> is only a lower bound, so no other pause counts as longer.</summary>
     public bool MayBeStuck;
 
+    /// <summary>Multiplying avoids a branch that the CPU cannot predict.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Marks If(bool applies, Marks mark) => (Marks)((applies ? 1 : 0) * (int)mark);
+
     public static bool MayBeStuckAfter(Ending ended, double withoutWritesS) => ended switch
     {
         Ending.Completed or Ending.Failed => false,
@@ -43,8 +47,8 @@ internal struct StoredTrial
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly Marks MarksAgainst(in StoredTrial other)
     {
-        var pause = !other.MayBeStuck && Margins.IsLonger(WithoutWritesS, other.WithoutWritesS) ? Marks.LongerPause : Marks.None;
-        var recovery = BothRecover(in this, in other) && Margins.IsLonger(SlowestS, other.SlowestS) ? Marks.SlowerRecovery : Marks.None;
+        var pause = If(!other.MayBeStuck & Margins.IsLonger(WithoutWritesS, other.WithoutWritesS), Marks.LongerPause);
+        var recovery = If(BothRecover(in this, in other) & Margins.IsLonger(SlowestS, other.SlowestS), Marks.SlowerRecovery);
         return Marks | pause | recovery;
     }
 
@@ -52,10 +56,10 @@ internal struct StoredTrial
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly Marks GrownSince(in StoredTrial old)
     {
-        var lost = HasGrown(old.LostEntries, LostEntries) ? Marks.LostWrites : Marks.None;
-        var returned = HasGrown(old.ReturnedEntries, ReturnedEntries) ? Marks.ReturnedWrites : Marks.None;
-        var rebuildsMore = Rebuilds > old.Rebuilds && BothRecover(in this, in old);
-        var rebuilt = rebuildsMore && !Margins.IsLonger(old.SlowestS, SlowestS) ? Marks.Rebuilt : Marks.None;
+        var lost = If(HasGrown(old.LostEntries, LostEntries), Marks.LostWrites);
+        var returned = If(HasGrown(old.ReturnedEntries, ReturnedEntries), Marks.ReturnedWrites);
+        var rebuildsMore = (Rebuilds > old.Rebuilds) & BothRecover(in this, in old);
+        var rebuilt = If(rebuildsMore & !Margins.IsLonger(old.SlowestS, SlowestS), Marks.Rebuilt);
         var gained = Marks & ~old.Marks;
         return (lost | returned | rebuilt) & ~gained;
     }

@@ -138,8 +138,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
                 | If(rebuiltFirst[row], Marks.Rebuilt) | If(accidental[row], Marks.Accidental);
         }
 
-        // Multiplying avoids branches that the CPU cannot predict.
-        static Marks If(double flag, Marks mark) => (Marks)((flag > 0 ? 1 : 0) * (int)mark);
+        static Marks If(double flag, Marks mark) => StoredTrial.If(flag > 0, mark);
     }
 
     private ParquetFormatException OtherScenarios() => new($"{scan.Files[_part]}: expected the scenarios of its receipt, found others");
