@@ -8,7 +8,9 @@ namespace WalSweep.Analysis.Counting;
 /// <summary>
 /// Converts counts of formats 9 to 13 to named blocks, and skips those that nothing reads. They have no names and no lengths. Each
 /// format only appended to the one before, so the bytes simply end earlier in an older one.
-/// <para>Nothing writes these formats, so this file is frozen: its numbers are those of the releases, not of today's classes.</para>
+/// <para>Nothing writes these formats, so this file is frozen: its numbers are those of the releases. It takes from other
+/// classes only which maps, pairs and optional counts a config has. Changing those for a stored config makes its receipts unreadable.
+/// </para>
 /// </summary>
 internal sealed class EarlierCounts(SweepConfig config)
 {

@@ -60,6 +60,10 @@ internal sealed partial record Measure
     /// <summary>The mean recovery in the scenarios in which every replica recovers.</summary>
     internal static readonly Measure CompletedRecovery = Time("recovered_s_mean", "mean completed recovery", SlowestS.OnlyIf(Recovers));
 
+    /// <summary>The same in the scenarios that every design of one chart recovers. Its study picks those.</summary>
+    internal static readonly Measure CommonRecovery =
+        CompletedRecovery with { Key = "worst_recovery_s_mean", Heading = "mean recovery where all designs recover" };
+
     /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
     internal static readonly Measure WalKept =
         Size("wal_peak_bytes_mean", "mean peak WAL", WalPeakBytes).Weighed(Topic.Wal, "keeps less WAL", "keeps more WAL");

@@ -60,8 +60,14 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
         ExperimentResult For(BothResults results, Measure measure) =>
             measure == Measure.WithoutWrites ? results.AsSwept : results.For(measure);
 
-        return Measure.OfVerdict.Except([.. twins, otherStall, Measure.TwoPrimariesPossible])
-            .Select(measure => For(own, measure).Against(For(rival, measure), measure));
+        // A plan must see every way to break the promise, so lost payloads count as lost writes here.
+        Contrast ContrastIn(Measure measure)
+        {
+            var counted = measure.IsLostWrites ? Measure.LostEntriesOrPayloads : measure;
+            return For(own, measure).Against(For(rival, measure), counted) with { Measure = measure };
+        }
+
+        return Measure.OfVerdict.Except([.. twins, otherStall, Measure.TwoPrimariesPossible]).Select(ContrastIn);
     }
 
     /// <summary>What a design gains and pays against the one before it.</summary>

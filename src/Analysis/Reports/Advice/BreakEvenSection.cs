@@ -78,7 +78,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
         ChartRow RowOf(ParameterDefinition setting, TriedBoundary point, string label) => new(
             setting.Key, point.At, label, study.Compared,
             [
-                new(Measure.CompletedRecovery, point.SlowestS) { Name = "worst_recovery_s_mean" },
+                new(Measure.CommonRecovery, point.SlowestS),
                 new(Measure.WalKept, point.PeakBytes),
             ]);
         static string Factor(double factor) => factor < 1 ? $"1/{NumberText.Plain(1 / factor)}" : NumberText.Plain(factor);
@@ -109,7 +109,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
     internal DeckSlide Slide()
     {
         var longestS = study.Retentions.Append(_own).Max(point => point.SlowestS.Value);
-        var heading = Measure.CompletedRecovery.Heading;
+        var heading = Measure.CommonRecovery.Heading;
         var time = new ChartAxis(new Axis("time", heading, AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
         var best = new CurveDot(Best.At, Best.SlowestS.Value, $"best fixed retention: {TimeOf(Best)}") { LabelStyle = DeckStyles.BlueText };
         var across = RetentionSection.AxisOver(study.Retentions[0].At, study.Retentions[^1].At);

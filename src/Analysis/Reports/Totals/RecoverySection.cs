@@ -50,7 +50,7 @@ internal static class RecoverySection
         }
 
         var (lowest, highest) = (medians[0], medians[^1]);
-        var start = $"Half of the replicas recover within {lowest.Time}";
+        var start = $"Half of the first recoveries end within {lowest.Time}";
         if (medians.Count == curves.Length && lowest.Time == highest.Time)
         {
             return start;
