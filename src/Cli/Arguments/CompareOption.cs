@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Goals;
 using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
