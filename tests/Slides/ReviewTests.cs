@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Tests.Analysis.Reports;
 
 namespace WalSweep.Tests.Slides;

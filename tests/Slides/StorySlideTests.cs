@@ -1,7 +1,4 @@
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Deciding;
-using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;

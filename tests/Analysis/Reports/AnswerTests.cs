@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Tests.Analysis.Deciding;
-using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 

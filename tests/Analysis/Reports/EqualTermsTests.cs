@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Steps;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 

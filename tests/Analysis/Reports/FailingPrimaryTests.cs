@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Experiments;
-
 namespace WalSweep.Tests.Analysis.Reports;
 
 /// <summary>What the steps, the choices and the rare failures say about a primary that fails.</summary>

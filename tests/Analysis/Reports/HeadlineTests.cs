@@ -1,6 +1,3 @@
-using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Why;
 using WalSweep.Tests.Analysis.Deciding;
 using WalSweep.Tests.Sweep.Config;

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Experiments;
 using WalSweep.Tests.Slides;
 
 namespace WalSweep.Tests.Analysis.Reports;

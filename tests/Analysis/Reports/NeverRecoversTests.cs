@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Running;

@@ -1,9 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.Slides.ReviewTests;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Running;
 

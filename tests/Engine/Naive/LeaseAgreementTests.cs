@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, in scenarios whose control plane fails, with either lease_renewal.</summary>

@@ -1,5 +1,3 @@
-using WalSweep.Sweep.Space;
-
 namespace WalSweep.Tests.Engine;
 
 /// <summary>A lease ends when nobody renews it (docs/model.md §12). Leases last 10 s here.</summary>

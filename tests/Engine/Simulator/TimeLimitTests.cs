@@ -1,4 +1,3 @@
-using WalSweep.Sweep.Space;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Engine;

@@ -1,7 +1,5 @@
 using UglyToad.PdfPig;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Steps;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Repository.Claims;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Deciding;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Deciding;

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;

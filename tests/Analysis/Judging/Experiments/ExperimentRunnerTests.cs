@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Experiments;

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Analysis.Steps;
 

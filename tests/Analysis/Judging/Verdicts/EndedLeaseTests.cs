@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;

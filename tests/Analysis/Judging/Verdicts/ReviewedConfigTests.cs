@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Running;
 

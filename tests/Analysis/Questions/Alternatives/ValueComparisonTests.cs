@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using WalSweep.Analysis.Alternatives;
-using WalSweep.Analysis.Experiments;
 
 namespace WalSweep.Tests.Analysis.Alternatives;
 

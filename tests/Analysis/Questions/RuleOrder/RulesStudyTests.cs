@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.RuleOrder;
-using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Analysis.RuleOrder;
 
