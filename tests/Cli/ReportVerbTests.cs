@@ -30,7 +30,7 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.Matches("^Drawing the report\nV.* catch up (.*\n)+Acknowledged writes are safe(.*\n)+Slides: .*\nReport: ", errors);
+        Assert.Matches("^Drawing the report\nV.* no rebuild (.*\n)+Acknowledged writes are safe(.*\n)+Slides: .*\nReport: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.HashesOf(ReportOf(folder["a"]));

@@ -29,11 +29,11 @@ public sealed class EqualTermsTests
     {
         using var sweep = new JudgedSweep("boundaries", "--count", "8000", "--protocols", "v1_5,v2");
         var chart = sweep.Steps;
-        Assert.Contains(chart.Columns, column => column.Measure == Measure.FirstMean);
+        Assert.Contains(chart.Columns, column => column.Measure == Measure.CompletedRecovery);
 
         var steps = chart.Table;
         (int Stranded, int Time) ChangeIn(StepRow row) =>
-            (Math.Sign(steps.ClearChange(row, Measure.NotRecovered)), Math.Sign(steps.ClearChange(row, Measure.FirstMean)));
+            (Math.Sign(steps.ClearChange(row, Measure.NotRecovered)), Math.Sign(steps.ClearChange(row, Measure.CompletedRecovery)));
         var (keeping, boundary) = (steps.Rows[^2], steps.Rows[^1]);
         Assert.Equal(-1, ChangeIn(steps.Rows.Single(row => row.Name == StepPlan.Streaming)).Stranded);
         Assert.Equal((0, -1), ChangeIn(keeping));

@@ -31,7 +31,7 @@ public sealed class OneNumberTests : IDisposable
         double Share(string version, string column) => Of("summary", version).Number(column) / count;
         string Cells(Func<string, double> shareOf) => string.Concat(versions.Select(shareOf).Select(NumberText.Percent));
         AssertIn([page], "Does recovery complete?" + Cells(version => 1 - Share(version, "not_recovered")));
-        AssertIn([page], "Is the first recovery a catch-up?" + Cells(version => Share(version, "caught_up")));
+        AssertIn([page], "Catch-up in the first recovery?" + Cells(version => Share(version, "caught_up")));
         Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Of("deciding", version).Number("not_recovered")));
         foreach (var row in Table("deciding")
             .Where(row => row["advised"] == "true" || (row["change"] == "" && versions.Contains(row["protocol"]))))

@@ -166,7 +166,15 @@ public sealed class LaterReleaseTests
         string released = File.ReadAllText(table);
         File.Delete(table);
         Resume(folder);
-        Assert.Equal(released, File.ReadAllText(table));
+        var (before, after) = (released.Split(',', '\n'), File.ReadAllText(table).Split(',', '\n'));
+        Assert.Equal(before.Length, after.Length);
+        foreach (var (old, now) in before.Zip(after).Where(cell => cell.First != cell.Second))
+        {
+            // Sums are integers now, such as microseconds. Those of the release were doubles, which blurred narrow intervals.
+            var expected = double.Parse(old, CultureInfo.InvariantCulture);
+            Assert.Equal(expected, double.Parse(now, CultureInfo.InvariantCulture), tolerance: 1e-6 + (1e-8 * expected));
+        }
+
         AssertSameParts(11, "compared", folder.Path);
         Assert.All(["index.html", "comparison.png", "comparison.svg"], file => Assert.True(File.Exists(folder[$"comparison/{file}"])));
     }

@@ -62,7 +62,7 @@ internal sealed partial record Measure
 
     /// <summary>The same in the scenarios that every design of one chart recovers. Its study picks those.</summary>
     internal static readonly Measure CommonRecovery =
-        CompletedRecovery with { Key = "worst_recovery_s_mean", Heading = "mean recovery where all designs recover" };
+        CompletedRecovery with { Key = "worst_recovery_s_mean", Heading = "mean compared recovery" };
 
     /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
     internal static readonly Measure WalKept =

@@ -59,7 +59,7 @@ internal static class AnswerTable
             { "finds_primary", IfBroken(Promise.NoPrimary, "Does failover find a primary?"), Keeps(Promise.NoPrimary) },
             { "recovered", "Does recovery complete?", Share(totals => totals.TrialCount - totals.CountOf(OutcomeKind.NotRecovered)) },
             { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOff[version])) },
-            { Measure.CaughtUp.Name, "Is the first recovery a catch-up?", Share(totals => totals.CountOf(OutcomeKind.CaughtUp)) },
+            { Measure.CaughtUp.Name, "Catch-up in the first recovery?", Share(totals => totals.CountOf(OutcomeKind.CaughtUp)) },
             { "explicit", "Is the outcome explicit?", Share(totals => totals.ExplicitCount) },
         };
     }
