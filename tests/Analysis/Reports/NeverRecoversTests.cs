@@ -129,11 +129,12 @@ public sealed class NeverRecoversTests
                 1, double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture) / meanS, tolerance: LogHistogram.RelativeError);
         }
 
-        MessageAssert.InOrder(simulated.Findings.WithSafety().Decision(), "V2 over V1.5 for safety");
+        var findings = simulated.Findings.WithSafety();
+        MessageAssert.InOrder(findings.Decision(), "V2 over V1.5 for safety");
         var withoutWritesS = simulated.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && trial.Mode != Durability.BestEffort)
             .Average(trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS);
         Assert.Equal(
-            1, VersionMeasure.Of(simulated.Findings, Measure.WithoutWrites, ProtocolVersion.V2).Value / withoutWritesS,
+            1, VersionMeasure.Of(findings, Measure.WithoutWrites, ProtocolVersion.V2).Value / withoutWritesS,
             LogHistogram.RelativeError);
     }
 

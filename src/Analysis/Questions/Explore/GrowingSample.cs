@@ -35,7 +35,12 @@ internal sealed class GrowingSample
     {
         (Config, Axes, _cutOff) = (config, DotAxis.Of(config), new CutOffTrials?[config.Protocols.Count]);
         _totals = [.. config.Protocols.Select((_, index) => earlier?._totals.ElementAtOrDefault(index) ?? new ProtocolTotals())];
-        Array.ForEach(_totals, totals => totals.Clear());
+        foreach (var totals in _totals)
+        {
+            totals.Clear();
+            totals.WithoutTime.Clear();
+        }
+
         _losesPrimary = SweepTally.CanLosePrimary(config);
         _stalls = new(Measure.WriteStall, config.Protocols.Count);
         var source = config.CreateSource();
