@@ -36,7 +36,11 @@ public sealed class RecoveryLimitTests
         99 + 2,
         _cluster with
         {
-            RetentionBytes = 1, ReservationBytes = 0, ControlCycleS = 1000, PlanDelayS = 1000, LeaseRenewal = LeaseRenewal.Assumed,
+            RetentionBytes = 1,
+            ReservationBytes = 0,
+            ControlCycleS = 1000,
+            PlanDelayS = 1000,
+            LeaseRenewal = LeaseRenewal.Assumed,
         },
         new(10, FaultKind.ControlPlaneDown), new(5000, FaultKind.ControlPlaneUp));
 
