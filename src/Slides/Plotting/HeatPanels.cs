@@ -106,7 +106,7 @@ internal sealed class HeatPanels
         var (word, isNever) = (_plan.Measure.WordForInfinity, _counts.Values.IsNever(cell));
         Swatch? swatch = _counts.Values.ValueOf(cell) switch
         {
-            _ when isNever && _plan.Measure.Field is not { CanBeNever: false } => new(PlotColours.NotRecovered, "never recovers"),
+            _ when isNever && _plan.Measure.CauseOfInfinity is { } cause => new(PlotColours.NotRecovered, cause),
             _ when isNever => new(PlotStyles.Muted, word),
             double.NegativeInfinity => new(PlotColours.Grey, $"{word}, but only under {_plan.Baseline!.Version.Label}"),
             0 when _plan is { Measure.IsFailure: true, Baseline: null } => new(PlotColours.Zero, "exactly 0 %"),

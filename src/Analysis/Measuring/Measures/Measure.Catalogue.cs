@@ -42,13 +42,17 @@ internal sealed partial record Measure
     internal static readonly Measure PeakWal =
         InAnswer(Size("peak_wal", "peak WAL", WalPeakBytes, Statistic.Peak) with { Name = "wal_peak_bytes_max" });
 
-    internal static readonly Measure Rebuilt = Listed(Share("rebuilt", "rebuilt", HasRebuild));
+    internal static readonly Measure Rebuilt =
+        Listed(Share("rebuilt", "rebuilt", HasRebuild) with { Title = "How often any replica is rebuilt" });
 
     internal static readonly Measure Failover =
         Listed(Share("failover", "failover", Failovers.Exceeds(0)) with { Title = "How often there is a failover" });
 
     internal static readonly Measure MeanStall =
         Listed(Time("write_stall_mean", "mean write stall", WithoutWritesS) with { VoidedBy = Stuck });
+
+    internal static readonly Measure LongestStall =
+        Listed(Time("write_stall_max", "longest write stall", WithoutWritesS, Statistic.Peak) with { VoidedBy = Stuck });
 
     internal static readonly Measure MeanRecovery =
         Listed(Time("recovery_mean", "mean recovery", SlowestS) with { Name = "slowest_s_mean", VoidedBy = NotRecovered });
@@ -62,7 +66,7 @@ internal sealed partial record Measure
 
     /// <summary>The same in the scenarios that every design of one chart recovers. Its study picks those.</summary>
     internal static readonly Measure CommonRecovery =
-        CompletedRecovery with { Key = "worst_recovery_s_mean", Heading = "mean compared recovery" };
+        CompletedRecovery with { Key = "compared_s_mean", Heading = "mean compared recovery" };
 
     /// <summary>A peak cannot exceed the device, so endless replays count too. Leaving them out would flatter their version.</summary>
     internal static readonly Measure WalKept =
@@ -74,7 +78,7 @@ internal sealed partial record Measure
     { Title = "How often the replica catches up", IsMoreBetter = true };
 
     internal static readonly Measure FirstRebuilt = Share("first_rebuilt", "rebuilt first", CopiesFirst & Recovers) with
-    { Name = "rebuilt", Title = "How often the replica is rebuilt" };
+    { Name = "rebuilt", Title = "How often the first recovery is a rebuild" };
 
     internal static readonly Measure ByAccident = Share("rebuilt_by_accident", "rebuilt by accident", FirstRebuilt.Value! & !IsExplicit);
 
@@ -88,8 +92,8 @@ internal sealed partial record Measure
         .Weighed(Topic.Time, "has a shorter tail", "has a longer tail", OfTailS) with
     { RanksLast = NotRecovered };
 
-    /// <summary>Over the first recoveries that end.</summary>
-    internal static readonly Measure FirstMean = Time("recovery_s_mean", "mean first recovery", FirstRecoveryS);
+    /// <summary>Over the first recoveries that end. A plot's mean of that column includes the others, as never.</summary>
+    internal static readonly Measure FirstMean = Time("recovery_s_mean", "mean completed first recovery", FirstRecoveryS);
 
     /// <summary>Every trial has this time, so any two can be compared. It is 0 if there was nothing to recover from.</summary>
     internal static readonly Measure FirstTime = Time("first_s", "first recovery", If(FirstOrNeverS.IsMissing, 0, FirstOrNeverS));
@@ -108,7 +112,7 @@ internal sealed partial record Measure
     { IsOfFailovers = true };
 
     internal static readonly Measure WithoutPrimary =
-        Time("unavailable_s_mean", "mean time without a primary", UnavailableS).IfSettled() with { IsOfFailovers = true };
+        Time("unavailable_s_mean", "mean settled time without a primary", UnavailableS).IfSettled() with { IsOfFailovers = true };
 
     internal static readonly Measure Sent = Size("transferred_bytes_mean", "mean traffic", SentBytes).IfSettled();
 
@@ -118,7 +122,7 @@ internal sealed partial record Measure
     internal static readonly Measure LongerStop =
         Share("no_writes_over_70_s", "no writes for over 70 s", WithoutWritesS.Reaches(_longerStopS));
 
-    internal static readonly Measure OutOfEvents = Share("out_of_events", "out of events", Ended.Is((int)Ending.EventBudget));
+    internal static readonly Measure OutOfEvents = Share("out_of_events", "out of events", EndsAs(Ending.EventBudget));
 
     // What a failing primary does.
     internal static readonly Measure Leaked =
@@ -148,7 +152,7 @@ internal sealed partial record Measure
         MayHideLeak = Share("may_hide_leak", "cut off before any write came back", OutOfEvents.Value! & !Leaked.Value!);
 
     /// <summary>Unlike <see cref="WithoutPrimary"/>, it covers all trials.</summary>
-    internal static readonly Measure MeanUnavailable = Time("unavailable_mean", "mean time unavailable", UnavailableS);
+    internal static readonly Measure MeanUnavailable = Time("unavailable_mean", "mean time without a primary", UnavailableS);
 
     internal static readonly Measure EverWithoutPrimary =
         Share("ever_unavailable", "ever without a primary", UnavailableS.Exceeds(0)) with { IsOfFailovers = true };
@@ -160,7 +164,7 @@ internal sealed partial record Measure
         Time("write_pause_s_median", "median write pause", If(IsStuck, double.PositiveInfinity, WithoutWritesS), Statistic.Median));
 
     internal static readonly Measure ReadPause = InFailovers(Time(
-        "read_pause_s_median", "median read pause", If(Ended.Is((int)Ending.Unavailable), double.PositiveInfinity, UnavailableS),
+        "read_pause_s_median", "median read pause", If(EndsAs(Ending.Unavailable), double.PositiveInfinity, UnavailableS),
         Statistic.Median));
 
     internal static readonly Measure LostInTest = Lost.InTest(), LeakedInTest = Leaked.InTest();

@@ -50,7 +50,7 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
     /// <summary>Whether it leaves out the trials that never settle, because their values grow with the horizon.</summary>
     internal bool SkipsUnsettled { get; private init; }
 
-    /// <summary>A table shows no mean if any trial has this. With those trials, the mean would grow with the horizon.</summary>
+    /// <summary>It has no value if any trial has this. With those trials, it would grow with the horizon.</summary>
     internal Measure? VoidedBy { get; private init; }
 
     /// <summary>In a quantile, as many trials as have this rank last, as never.</summary>

@@ -102,12 +102,12 @@ internal sealed class SimulatedBlock() : TrialBlock(_capacity)
 
     protected override bool TryLoad(TrialValue value, Span<double> column)
     {
-        for (var index = 0; value.Operands.Length == 0 && index < column.Length; index++)
+        for (var index = 0; value.Reader is not null && index < column.Length; index++)
         {
-            column[index] = value.In(TrialAt(index));
+            column[index] = value.Reader(TrialAt(index));
         }
 
-        return value.Operands.Length == 0;
+        return value.Reader is not null;
     }
 }
 

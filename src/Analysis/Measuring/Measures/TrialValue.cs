@@ -37,7 +37,8 @@ internal sealed class TrialValue
 
     public TrialValue IsMissing => !new TrialValue(Operation.Equals, this, this);
 
-    private Func<FinishedTrial, double>? Reader { get; init; }
+    /// <summary>Null unless it can be read directly from a simulated trial.</summary>
+    public Func<FinishedTrial, double>? Reader { get; private init; }
 
     public static implicit operator TrialValue(double constant) => new(Operation.Read) { Constant = constant, Reader = _ => constant };
 
@@ -56,6 +57,10 @@ internal sealed class TrialValue
     /// <summary>A flag that rows do not store, so only an experiment can measure it.</summary>
     public static TrialValue Simulated(Func<FinishedTrial, bool> isSet) => new(Operation.Read) { Reader = trial => isSet(trial) ? 1 : 0 };
 
+    /// <summary>A flag that rows do not store. An experiment knows it, and rows and counts use a formula that comes close.</summary>
+    public static TrialValue Simulated(Func<FinishedTrial, bool> isSet, TrialValue inRows) =>
+        new(inRows._operation, inRows.Operands) { Reader = Simulated(isSet).Reader };
+
     public static TrialValue If(TrialValue flag, TrialValue then, TrialValue otherwise) => new(Operation.Choose, flag, then, otherwise);
 
     public TrialValue Is(double value) => new(Operation.Equals, this, value);
@@ -70,9 +75,9 @@ internal sealed class TrialValue
     /// <summary>Its value in a single trial.</summary>
     public double In(FinishedTrial trial)
     {
-        if (_operation == Operation.Read)
+        if (Reader is not null)
         {
-            return Reader!(trial);
+            return Reader(trial);
         }
 
         var last = new Vector<double>(Operands[^1].In(trial));

@@ -8,9 +8,13 @@ internal static class TrialValues
 {
     private const double _never = double.PositiveInfinity;
 
+    /// <summary>Even slowed writes mostly exceed this time, because the default horizon is 8 h or more.</summary>
+    private const double _stuckAfterS = 600;
+
     public static readonly TrialValue
         Ended = Stored(RowColumns.Ended, trial => (int)trial.Outcome.Ended),
         Route = Stored(RowColumns.Path, trial => (int)trial.Outcome.Path),
+        Reason = Stored(RowColumns.Reason, trial => Causes.NumberOf(trial.Outcome.Reason)),
         IsExplicit = Stored(RowColumns.Explicit, trial => trial.Outcome.Explicit ? 1 : 0),
         Rebuilds = Stored(RowColumns.Rebuilds, trial => trial.Outcome.Rebuilds),
         Failovers = Stored(RowColumns.Promotions, trial => trial.Outcome.Promotions),
@@ -24,13 +28,11 @@ internal static class TrialValues
         SentBytes = Stored(RowColumns.TransferredBytes, trial => trial.Outcome.TransferredBytes);
 
     public static readonly TrialValue
-        IsSettled = Simulated(trial => trial.IsSettled),
         IsBestEffort = Simulated(trial => trial.Durability == Durability.BestEffort),
-        LosesPrimary = Simulated(trial => trial.LosesPrimary),
-        IsStuck = Simulated(trial => trial.HeldBackAtEnd > 0);
+        LosesPrimary = Simulated(trial => trial.LosesPrimary);
 
     /// <summary>Whether every replica is in sync at the end.</summary>
-    public static readonly TrialValue Recovers = Ended.Is((int)Ending.Completed);
+    public static readonly TrialValue Recovers = EndsAs(Ending.Completed);
 
     /// <summary>The paths that involve no copy come first.</summary>
     public static readonly TrialValue CopiesFirst = Route.Exceeds((int)RecoveryPath.Catchup);
@@ -39,9 +41,21 @@ internal static class TrialValues
 
     public static readonly TrialValue WithoutWritesS = UnavailableS + BlockedS;
 
+    /// <summary>Whether writes are still blocked or slowed at the end.</summary>
+    public static readonly TrialValue IsStuck = Simulated(
+        trial => trial.HeldBackAtEnd > 0,
+        inRows: EndsAs(Ending.Unavailable) | ((EndsAs(Ending.Stalled) | EndsAs(Ending.Degraded)) & WithoutWritesS.Exceeds(_stuckAfterS)));
+
+    /// <summary>Whether a longer horizon would add nothing to the trial's times and bytes.</summary>
+    public static readonly TrialValue IsSettled = Simulated(
+        trial => trial.IsSettled,
+        inRows: Recovers | EndsAs(Ending.Failed) | (Reason.Is(Causes.NumberOf(Cause.ReservationRefused)) & !IsStuck));
+
     /// <summary>The longest recovery of any replica. It is 0 if none fell behind, and never if one does not recover.</summary>
     public static readonly TrialValue SlowestS = If(Recovers, If(WorstRecoveryS.Exceeds(0), WorstRecoveryS, 0), _never);
 
     /// <summary>The first recovery; never if it did not end, and no value if there was nothing to recover from.</summary>
     public static readonly TrialValue FirstOrNeverS = If(FirstRecoveryS.IsMissing & !Recovers, _never, FirstRecoveryS);
+
+    public static TrialValue EndsAs(Ending ending) => Ended.Is((int)ending);
 }

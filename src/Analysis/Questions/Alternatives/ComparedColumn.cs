@@ -28,9 +28,11 @@ internal sealed record ComparedColumn(string Name, Measure Shown, string? IfZero
     /// <summary>The columns above tell as much as these two.</summary>
     private static readonly Measure[] _implied = [Measure.NoRebuild, Measure.WriteStall];
 
-    /// <summary>Any other named measure follows the documented ones.</summary>
-    public static IReadOnlyList<ComparedColumn> All { get; } =
-        [.. _documented, .. Measure.Named.Except(_implied).Except(_documented.Select(column => column.Shown)).Select(For)];
+    /// <summary>The columns that people see. Any other measure of the report's answer follows the documented ones.</summary>
+    public static IReadOnlyList<ComparedColumn> All { get; } = [.. _documented, .. OthersOf(Measure.OfAnswer)];
+
+    /// <summary>The remaining named measures, which only the file has.</summary>
+    public static IReadOnlyList<ComparedColumn> OfFile { get; } = [.. OthersOf(Measure.Named.Except(Measure.OfAnswer))];
 
     public static IReadOnlyList<Measure> OfSafetyTest { get; } = [Measure.Lost, Measure.LostWithoutDiskLoss, Measure.OutOfEvents];
 
@@ -63,10 +65,13 @@ internal sealed record ComparedColumn(string Name, Measure Shown, string? IfZero
         _ => IfEqual.Replace("{0}", TextOf(row), StringComparison.Ordinal),
     };
 
+    private static IEnumerable<ComparedColumn> OthersOf(IEnumerable<Measure> measures) =>
+        measures.Except(_implied).Except(_documented.Select(column => column.Shown)).Select(For);
+
     private static ComparedColumn For(Measure measure) =>
         new(measure.Key, measure, $"\"{measure.Heading}\" is {measure.Format(0)}", $"\"{measure.Heading}\" is {{0}}");
 
     private static string StuckShare(ComparedRow row) => NumberText.Percent(row.Result[Measure.Stuck]);
 
-    private bool IsStuck(ComparedRow row) => Shown == Measure.MeanStall && row.Result[Measure.Stuck] > 0;
+    private bool IsStuck(ComparedRow row) => Shown.VoidedBy == Measure.Stuck && row.Result[Measure.Stuck] > 0;
 }

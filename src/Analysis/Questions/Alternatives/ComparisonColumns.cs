@@ -19,10 +19,11 @@ internal static class ComparisonColumns
         }
 
         columns.Add("scenarios", null, row => EstimateCell.Count(row.Result.Scenarios));
-        foreach (var measure in ComparedColumn.All)
+        foreach (var measure in ComparedColumn.All.Concat(ComparedColumn.OfFile))
         {
+            var heading = ComparedColumn.All.Contains(measure) ? measure.Shown.Heading : null;
             var interval = measure.Shown.Statistic == Statistic.Peak ? IntervalColumns.None : IntervalColumns.Last;
-            columns.Add(new(measure.Name, measure.Shown.Heading) { Interval = interval }, measure.CellOf);
+            columns.Add(new(measure.Name, heading) { Interval = interval }, measure.CellOf);
         }
 
         columns.Add(_reason, "stated reason", ColumnRole.Remark, row => EstimateCell.Of(row.Reason, ReasonInFile(row)));

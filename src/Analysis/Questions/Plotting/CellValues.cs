@@ -41,8 +41,8 @@ internal sealed class CellValues
 
     internal bool HasOverflow => Own is MeanSums { HasOverflow: true };
 
-    /// <summary>Among differences, only those of shares have an interval.</summary>
-    internal bool HasIntervals => Pairs is null || _shown.IsShare;
+    /// <summary>A peak has no interval. Among differences, only those of shares have one.</summary>
+    internal bool HasIntervals => _shown.IsShare || (Pairs is null && _shown.Statistic != Statistic.Peak);
 
     private Sums Own { get; }
 

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
@@ -19,7 +20,7 @@ internal sealed record PlotMeasure(Measure Measure)
 
     /// <summary>The measures that need no column.</summary>
     internal static readonly PlotMeasure[] Named =
-        [Outcome, .. Outcomes.UnionBy(Measure.Named.Append(Measure.MedianRecovery).Select(one => new PlotMeasure(one)), one => one.Name)];
+        [Outcome, .. Outcomes.UnionBy(Measure.Named.Append(Measure.MedianRecovery).Select(For), one => one.Name)];
 
     private const string _option = "--show";
 
@@ -44,7 +45,24 @@ internal sealed record PlotMeasure(Measure Measure)
 
     internal bool IsOfOutcomes => IsOfRegions || this == NotRecovered;
 
-    internal string WordForInfinity => Field?.WordForInfinity ?? NumberText.Never;
+    /// <summary>The failure that leaves a cell without a finite value; null if ∞ only means that there is no limit.</summary>
+    internal string? CauseOfInfinity => Field is { CanBeNever: false } ? null : (Measure.VoidedBy ?? Measure.NotRecovered).Heading;
+
+    /// <summary>The same in a word, for an axis.</summary>
+    internal string WordForInfinity => this switch
+    {
+        { Field: not null } => Field.WordForInfinity,
+        _ when Measure.VoidedBy == Measure.Stuck => "stuck",
+        _ => Measure.Unit == AxisUnit.Seconds ? NumberText.Never : "no mean",
+    };
+
+    /// <summary>A trial that voids a measure has the value ∞, so its cell gets no number.</summary>
+    internal static PlotMeasure For(Measure measure) => measure switch
+    {
+        _ when measure == Measure.Rebuilt => new(measure) { Name = "any_rebuild" },
+        { VoidedBy.Value: { } voids } => new(measure with { Value = TrialValue.If(voids, double.PositiveInfinity, measure.Value!) }),
+        _ => new(measure),
+    };
 
     /// <exception cref="ConfigException">There is no such measure.</exception>
     internal static PlotMeasure Parse(string? typed, SweepFields fields)

@@ -20,7 +20,7 @@ internal sealed record CostWords(Measure Measure, string Name, string More)
         new(Measure.MeanStall, "without_writes_s_mean", "longer write stalls"),
         new(Measure.WalKept, "wal_peak_bytes_mean", "more peak WAL"),
         new(Measure.MeanSent, "transferred_bytes_mean", "more traffic"),
-        new(Measure.CompletedRecovery, "slowest_s_mean", "slower recovery"),
+        new(Measure.CompletedRecovery, Measure.CompletedRecovery.Name, "slower recovery"),
         new(Measure.NotRecovered, "not_recovered_share", "stranded replicas"),
     ];
 

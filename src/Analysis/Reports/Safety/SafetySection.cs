@@ -43,7 +43,7 @@ internal static class SafetySection
                 (_, timeS) => NumberText.Duration(timeS)
             },
             { "unavailable_s_median", null, line => Quantile(line.Version, line.Mode, 500) },
-            { "unavailable_s_p99", Heading("p99 time unavailable"), line => Quantile(line.Version, line.Mode, 990) },
+            { "unavailable_s_p99", Heading("p99 time without a primary"), line => Quantile(line.Version, line.Mode, 990) },
         };
         var lines = from mode in findings.Config.Durability.Modes
                     from version in findings.Config.Protocols.Index()

@@ -103,7 +103,7 @@ public sealed class ChartPointTests
         var compared = recovered.Take((int)points[0].Number("scenarios")).ToList();
         foreach (var point in points)
         {
-            var column = point["measure"][..^"_mean".Length];
+            var column = point["measure"] == "compared_s_mean" ? "worst_recovery_s" : point["measure"][..^"_mean".Length];
             Check(point, compared.Select(at => rows[DesignOf(point)][at]).Select(row => row[column] == "NULL" ? 0 : row.Number(column)));
         }
     }

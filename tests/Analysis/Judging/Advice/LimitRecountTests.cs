@@ -39,8 +39,8 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
           avg(a.wal) as wal_peak_bytes_mean_with, avg(b.wal) as wal_peak_bytes_mean_without,
           avg(a.sent) as transferred_bytes_mean_with,
           if(avg(b.endless) < 0.01, avg(b.sent) filter (b.endless = 0), null) as transferred_bytes_mean_without,
-          if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as slowest_s_mean_with,
-          if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as slowest_s_mean_without,
+          if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(a.slowest + 0 * b.slowest), null) as recovered_s_mean_with,
+          if(greatest(avg(a.stranded), avg(b.stranded)) <= 0.1, avg(b.slowest + 0 * a.slowest), null) as recovered_s_mean_without,
           avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
           avg(b.endless) as endless_traffic_share_without, avg(coalesce(a.slowest > 1.25 * b.slowest, false)::int) as later_share,
           if("limit" = 'full_device', (select avg(full_device::int) from trials where protocol = 'v2'), null) as full_device_share

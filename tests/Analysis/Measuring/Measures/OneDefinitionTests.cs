@@ -28,6 +28,7 @@ public sealed class OneDefinitionTests
         ["rebuilt"] = rows => Share(rows, row => row["rebuilds"] != "0"),
         ["failover"] = rows => Share(rows, row => row["promotions"] != "0"),
         ["write_stall_mean"] = rows => rows.Average(StallS),
+        ["write_stall_max"] = rows => rows.Max(StallS),
         ["recovery_mean"] = rows => rows.Average(SlowestS),
         ["sent_mean"] = rows => rows.Average(row => row.Number("transferred_bytes")),
         ["caught_up"] = rows => Share(rows, row => Recovers(row) && row["path"] is "catchup" or "no_gap"),
@@ -67,11 +68,8 @@ public sealed class OneDefinitionTests
                     AssertNear(plain, measure.Shown(VersionMeasure.Of(findings, measure, version).Value), measure, "a report");
                 }
 
-                if (measure != Measure.Rebuilt)
-                {
-                    AssertNear(plain, Plotted(sweep, measure, version), measure, "a plot");
-                }
-
+                var isVoid = double.IsNaN(experiment.Shown(measure).Value);
+                AssertNear(isVoid ? double.PositiveInfinity : plain, Plotted(sweep, measure, version), measure, "a plot");
                 telling.UnionWith(plain > 0 && double.IsFinite(plain) ? [measure] : []);
             }
         }
@@ -79,20 +77,53 @@ public sealed class OneDefinitionTests
         Assert.Empty(Measures.Except(telling));
     }
 
+    /// <summary>Under V1 and V1.5, replicas that replay too slowly never recover, and writes are then stuck.</summary>
+    [Fact]
+    [Heavy]
+    public void A_plot_voids_the_same_measures_as_an_experiment()
+    {
+        using var sweep = new JudgedSweep($$"""
+            {
+              "name": "void", "count": {{_scenarios}}, "seed": {{161 + TestSample.Seed}}, "protocols": ["v1", "v1_5", "v2"],
+              "parameters": { "write_rate": { "log_uniform": ["100/s", "30k/s"] }, "catchup_rate": "10k/s", "volume_bytes": "500GiB" },
+              "weather": {
+                "outage": { "log_uniform": ["1s", "5min"] }, "correlated_probability": 1,
+                "primary_losses": 1, "disk_loss_probability": 1, "primary_loss_delay": "6min", "primary_loss": "2min"
+              }
+            }
+            """);
+        HashSet<Measure> voided = [];
+        foreach (var version in sweep.Findings.Versions)
+        {
+            var experiment = new ExperimentRunner(default).Run(new(version, new(sweep.Findings.Config, _scenarios), Measure.Named));
+            foreach (var measure in Measure.Named)
+            {
+                var shown = experiment.Shown(measure).Value;
+                AssertNear(double.IsNaN(shown) ? double.PositiveInfinity : shown, Plotted(sweep, measure, version), measure, "a plot");
+                voided.UnionWith(double.IsNaN(shown) ? [measure] : []);
+            }
+        }
+
+        Assert.Equal(Measure.Named.Where(measure => measure.VoidedBy is not null).ToHashSet(), voided);
+    }
+
     [Fact]
     public void Each_named_measure_is_a_goal_and_a_plot_and_is_measured_for_a_comparison() => Assert.All(Measure.Named, measure =>
     {
         var goal = Goal.Parse($"{measure.Key}={(measure.IsMoreBetter ? "100%" : "0")}");
         Assert.Equal(measure == Measure.Rebuilt ? Measure.NoRebuild : measure, goal.Measure);
-        Assert.Contains(PlotMeasure.Named, shown => shown.Name == measure.Key);
+        Assert.Contains(PlotMeasure.Named, shown => shown.Label == measure.Heading);
         Assert.Contains(measure, ComparedColumn.OfTrials);
+        var columns = ComparedColumn.All.Concat(ComparedColumn.OfFile).Select(column => column.Shown);
+        Assert.Contains(measure, columns.Concat([Measure.NoRebuild, Measure.WriteStall]));
     });
 
-    /// <summary>No scenario has a burst, so the first cell has all rows. In a plot, "rebuilt" is the outcome.</summary>
+    /// <summary>No scenario has a burst, so the first cell has all rows.</summary>
     private static double Plotted(JudgedSweep sweep, Measure measure, ProtocolVersion version)
     {
         var (layout, config, audit) = StoredSweep.Find(sweep.Layout);
-        var request = new PlotRequest { Across = "burst", Show = measure == Measure.FirstRebuilt ? "rebuilt" : measure.Key };
+        var name = Array.Find(PlotMeasure.Named, one => one.Label == measure.Heading)?.Name ?? measure.Key;
+        var request = new PlotRequest { Across = "burst", Show = name };
         var cells = PlotCounts.Of(layout, config, audit, request with { Protocols = [version.Name] }, progress: null, default).Values;
         Assert.Equal(_scenarios, cells.TrialsIn(0));
         return cells.ValueOf(0);

@@ -14,6 +14,8 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
     private const string Failed = "(ended <> 'completed' or path = 'none')";
     private const string Recovery = $"(case when {Failed} then 'inf'::double else recovery_s end)";
     private const string Slowest = $"(case when {Failed} then 'inf'::double else coalesce(worst_recovery_s, 0) end)";
+    private const string Stuck = "ended = 'unavailable' or (ended in ('stalled', 'degraded') and blocked_s + unavailable_s > 600)";
+    private const string Stall = $"(case when {Stuck} then 'inf'::double else blocked_s + unavailable_s end)";
 
     private static readonly (string Key, string Column)[] _axes =
     [
@@ -40,7 +42,9 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
         ("no_rebuild", $"(not {Failed} and rebuilds = 0)::int", "avg(v)", 1e-12),
         ("write_stall", "(blocked_s + unavailable_s >= 60.5)::int", "avg(v)", 1e-12),
         ("failover", "(promotions > 0)::int", "avg(v)", 1e-12),
-        ("write_stall_mean", "blocked_s + unavailable_s", "avg(v)", 1e-6),
+        ("write_stall_mean", Stall, "avg(v)", 1e-6),
+        ("write_stall_max", Stall, "max(v)", 1e-12),
+        ("any_rebuild", "(rebuilds > 0)::int", "avg(v)", 1e-12),
         ("peak_wal", "wal_peak_bytes", "max(v)", LogHistogram.RelativeError),
         ("recovery_mean", Slowest, "avg(v)", 1e-6),
         ("recovery_s_median", Recovery, "quantile_disc(v, 0.5)", LogHistogram.RelativeError),
