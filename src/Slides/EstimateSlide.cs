@@ -23,7 +23,7 @@ internal static class EstimateSlide
         List<string> Wrap(IEnumerable<string> texts) =>
             [.. texts.SelectMany(text => font.Wrap(DisplayText.Clean(text, int.MaxValue), _widthPx, int.MaxValue))];
         var warnings = Wrap(comparison.Defaults.Select(notice => notice.Text).Concat(comparison.Warnings));
-        var notes = Wrap(comparison.Notes);
+        var notes = Wrap(comparison.AllNotes);
         var (abovePx, belowPx) = (warnings.Count * font.LinePx, notes.Count * font.LinePx);
         var picture = EstimateChart.Of(comparison.Table);
         void Draw(SKCanvas canvas, SKRect box)

@@ -22,7 +22,7 @@ public sealed class GoalOptionTests : IDisposable
     [InlineData("outage", "peak_wal<", "expected a limit as in \"peak_wal<20GiB\"")]
     [InlineData("outage", "rebuilt<1", "expected a limit as in \"rebuilt<1%\"")]
     [InlineData("outage", "rebuilt<101%", "expected a limit")]
-    [InlineData("outage", "write_stall<5s", "use write_stall_mean")]
+    [InlineData("outage", "write_stall<5s", "use write_stall_max")]
     [InlineData("outage", "recovery_p99>2h", "recovery_p99 takes < or <=")]
     [InlineData("outage", "no_rebuild=90%", "no_rebuild takes > or >=")]
     [InlineData("outage", "lost_writes<0%", "Did you mean \"lost_writes=0%\"?")]
@@ -51,8 +51,8 @@ public sealed class GoalOptionTests : IDisposable
         string[] goal = ["--compare", "rebuild_rate", "--goal", "p99 recovery < 2 h"];
         var (table, _) = TestCli.Expect(ExitCode.Done, [.. Run, .. goal]);
 
-        Assert.Matches(@"\nv2,56MiB/s,10000,[^\n]*,,false,[^\n]*\nv2,57MiB/s,10000,[^\n]*,,true,", Csv);
-        Assert.Matches(@"\nv2,87MiB/s,10000,[^\n]*,rebuild_tail=shared,true,", Csv);
+        Assert.Matches(@"\nv2,56MiB/s,16384,[^\n]*,,false,[^\n]*\nv2,57MiB/s,16384,[^\n]*,,true,", Csv);
+        Assert.Matches(@"\nv2,87MiB/s,16384,[^\n]*,rebuild_tail=shared,true,", Csv);
         MessageAssert.Names(File.ReadAllText(_folder["out/comparison/index.html"]), "on a shared link", "<img", "write_rate 30MiB/s");
         Assert.Matches(@"goal: 2\sh", File.ReadAllText(_folder["out/comparison/comparison.svg"]));
 

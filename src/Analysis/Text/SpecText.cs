@@ -37,6 +37,6 @@ internal static partial class SpecText
     /// <summary>Times and bytes get a space before their unit. Counts, such as 10k and 5k/s, do not.</summary>
     private static string Spaced(string written) => Unit().Replace(written, UnitText.Space);
 
-    [GeneratedRegex(@"(?<=\d)(?=(us|ms|s|min|h|d|[kKMGT]?i?B(/s)?)$)")]
+    [GeneratedRegex(@"(?<=\d)(?=(us|ms|s|min|h|d|[kKMGT]?i?(B|bit)(/s)?)$)")]
     private static partial Regex Unit();
 }

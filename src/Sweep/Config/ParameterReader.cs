@@ -9,6 +9,7 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
 {
     private readonly Dictionary<ParameterDefinition, ParameterSpec> _given = [];
     private readonly Dictionary<ParameterDefinition, TextPlace> _places = [];
+    private readonly Dictionary<ParameterDefinition, string> _typedRates = [];
 
     public SpecReader Specs { get; } = new(errors, numbers, folder);
 
@@ -32,6 +33,11 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
                 {
                     _given[definition] = spec;
                 }
+
+                if (definition.Unit is UnitKind.EntryRate or UnitKind.ByteRate && FirstRateIn(own) is { } rate)
+                {
+                    _typedRates[definition] = rate;
+                }
             }
         }
     }
@@ -42,6 +48,8 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
     /// <summary>For a lock or a scenario file: what it leaves out keeps the value that it had when users stored such files.</summary>
     public void UseStoredDefaults()
     {
+        // A lock has every rate in its base unit, whatever the user typed.
+        _typedRates.Clear();
         foreach (var definition in ParameterSpace.All.Where(definition => !_places.ContainsKey(definition)))
         {
             _given[definition] = definition.StoredDefault;
@@ -58,7 +66,7 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
         }
 
         // Skip the rules that involve an invalid parameter.
-        var specs = new SpaceSpecs(_given);
+        var specs = new SpaceSpecs(_given) { TypedRates = _typedRates };
         foreach (var breach in SpaceRules.Check(specs, unknown: _places.Keys.Except(_given.Keys)))
         {
             errors.Add(Locate(breach));
@@ -134,5 +142,14 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
         // If a default conflicts with an explicit value, blame the explicit one.
         var blamed = breach.Concerned.FirstOrDefault(_places.ContainsKey) ?? breach.Concerned[0];
         return new(PlaceOf(blamed), blamed.Path, breach.Message);
+    }
+
+    /// <summary>Measured values have their unit alone, so a number is put in front of each text.</summary>
+    private static string? FirstRateIn(LocatedValue value)
+    {
+        var text = $"1{value.Text}";
+        var isRate = value.Kind == JsonKind.Text && Units.WrittenAs(UnitKind.EntryRate).Any(kind => Quantity.TryParse(text, kind, out _));
+        var parts = value.Items.Concat(value.Members.Select(member => member.Value));
+        return isRate ? text : parts.Select(FirstRateIn).FirstOrDefault(rate => rate is not null);
     }
 }

@@ -23,6 +23,9 @@ public sealed class SpaceSpecs
         }
     }
 
+    /// <summary>For each rate, a value in the unit that the user typed. Locks and changed copies do not keep that.</summary>
+    internal IReadOnlyDictionary<ParameterDefinition, string>? TypedRates { get; init; }
+
     /// <summary>The spec of one parameter.</summary>
     public ParameterSpec this[ParameterDefinition definition] => _bySlot[definition.Purpose];
 

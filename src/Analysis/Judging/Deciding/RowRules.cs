@@ -65,12 +65,11 @@ internal static class RowRules
 
     public static bool Helps(ExperimentResult row, ExperimentResult than) => CutsHarm(row, than) || IsClear(row, than, Time);
 
+    public static bool DoesHarm(ExperimentResult row, ExperimentResult than) => Harms.Append(Time).Any(harm => DoesHarm(row, than, harm));
+
     /// <summary>A slower recovery is a fair cost only for a severe harm. A rebuild matters only because it takes time.</summary>
-    public static bool DoesHarm(ExperimentResult row, ExperimentResult than)
-    {
-        var isOnlySlower = IsWorse(row, than, Time) && !CutsSevereHarm(row, than);
-        return isOnlySlower || Harms.Any(harm => Worsens(row, than, harm));
-    }
+    public static bool DoesHarm(ExperimentResult row, ExperimentResult than, Measure harm) =>
+        harm == Time ? IsWorse(row, than, Time) && !CutsSevereHarm(row, than) : Worsens(row, than, harm);
 
     /// <summary>Whether it gains a point in any harm.</summary>
     public static bool AddsAPoint(ExperimentResult row, ExperimentResult than) => Harms.Any(harm => IsWorse(than, row, harm));

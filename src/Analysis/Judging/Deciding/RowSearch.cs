@@ -188,17 +188,9 @@ internal sealed class RowSearch
 
     private List<ComparedValue> TakeBack(List<ComparedValue> row, Func<ComparedValue, ExperimentResult, ExperimentResult, bool> isNeeded)
     {
-        var kept = row;
-        foreach (var change in row)
-        {
-            var others = kept.FindAll(other => other != change);
-            if (_list.Allows(others) && !isNeeded(change, Simulate(kept), Simulate(others)))
-            {
-                kept = others;
-            }
-        }
-
-        return kept;
+        bool IsNeeded(ComparedValue change, List<ComparedValue> others) =>
+            !_list.Allows(others) || isNeeded(change, Simulate([.. others, change]), Simulate(others));
+        return NeededChanges.Among(row, IsNeeded);
     }
 
     private bool GainsAnything(ComparedValue change, ExperimentResult with, ExperimentResult without)

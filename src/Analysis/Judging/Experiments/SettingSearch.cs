@@ -17,9 +17,11 @@ internal sealed class SettingSearch
     private const double _gridRatio = 2;
 
     /// <summary>It takes the values with which the version can run in this sweep, up to <paramref name="most"/>.</summary>
-    public SettingSearch(SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double most = double.PositiveInfinity)
+    public SettingSearch(
+        SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double most = double.PositiveInfinity,
+        IReadOnlyDictionary<ParameterDefinition, string>? typed = null)
     {
-        Values = ValueLadder.Of(setting, sweep.Specs).FindAll(value => value.Number <= most && IsValid(sweep, version, value));
+        Values = ValueLadder.Of(setting, sweep.Specs, typed).FindAll(value => value.Number <= most && IsValid(sweep, version, value));
         for (var index = 0; index < Values.Count; index++)
         {
             var isEnd = index == 0 || index == Values.Count - 1 || double.IsInfinity(Values[index + 1].Number);

@@ -17,21 +17,32 @@ internal static class ComparisonNotes
     private static readonly string[] _keysOfCommitLatency =
         [ConfigKeys.Durability, VolumeParameters.Latency.Key, VolumeParameters.Fsync.Key];
 
-    /// <summary>What follows the table, a line each.</summary>
-    public static List<string> Of(ValueComparison comparison)
+    private static readonly string[] _keysOfSafety =
+        [ConfigKeys.Durability, VolumeParameters.Replicas.Key, RecoveryParameters.RebuildTarget.Key];
+
+    private static readonly string[] _keysOfCopies =
+        [RecoveryParameters.RebuildTail.Key, RecoveryParameters.RebuildRate.Key, VolumeParameters.WriteRate.Key];
+
+    /// <summary>What follows the table, a line each. The brief form, for the terminal, has only what the question is about.</summary>
+    public static List<string> Of(ValueComparison comparison, bool isBrief = false)
     {
+        var keys = comparison.Question.Keys.Select(key => key.Name).ToList();
+        var safety = OnSafety(comparison.Safety).ToList();
+        var showsSafety = !isBrief || keys.Count == 0 || keys.Intersect(_keysOfSafety).Any() || safety.Count > 1;
+        var showsLosses = showsSafety || comparison.Rows.Any(row => row[Measure.Lost] > 0);
         string?[] notes =
         [
-            ComparedCluster.Describe(comparison.Sweep, comparison.Question),
+            isBrief ? null : ComparedCluster.Describe(comparison.Sweep, comparison.Question),
             ComparisonColumns.InEveryRow(comparison.Table, comparison.Rows[0]),
             .. OnIdleKeys(comparison),
             .. OnMissingMeans(comparison),
-            OnLostWrites(comparison),
-            .. OnSafety(comparison.Safety),
+            showsLosses ? OnLostWrites(comparison) : null,
+            .. showsSafety ? safety : [],
             .. OnCutOffTrials(comparison),
             .. comparison.Question.Keys.SelectMany(key => OnTiedSettings(comparison.Sweep, comparison.Rows[0].Values, key.Parameter)),
             .. OnMildFaults(comparison),
             .. OnAssumptions(comparison),
+            !isBrief || keys.Intersect(_keysOfCopies).Any() ? OnFreeStream(comparison) : null,
             OnMissingVersion(comparison),
         ];
         return [.. notes.OfType<string>()];
@@ -167,7 +178,6 @@ internal static class ComparisonNotes
     {
         var keys = comparison.Question.Keys.Select(key => key.Name).ToList();
         var ofRows = comparison.Rows.Select(row => SpecsOf(comparison, row)).ToList();
-        bool HasFreeStream(ComparedRow row) => SpecsOf(comparison, row).StreamsOnOwnLink(row.Version);
         if (keys.Intersect(_keysOfCommitLatency).Any())
         {
             yield return "The table leaves out the latency of a commit. A commit that waits for a replica takes 2 × latency + fsync.";
@@ -188,15 +198,16 @@ internal static class ComparisonNotes
             yield return "Even the shortest outage breaks the connection, and is noticed only at the timeout. "
                 + $"A longer timeout rides out only latency spikes ({WeatherParameters.SpikeProbability.Path}).";
         }
+    }
 
-        if (comparison.Rows.Any(row => row[Measure.Rebuilt] > 0 && HasFreeStream(row)))
-        {
-            var tail = RecoveryParameters.RebuildTail;
-            var remedy = keys.Contains(tail.Key)
-                ? "The value \"shared\" puts them on the copy's link."
-                : $"To put them on the copy's link, run the sweep with --set {tail.Path}=shared";
-            yield return $"Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. {remedy}";
-        }
+    private static string? OnFreeStream(ValueComparison comparison)
+    {
+        var tail = RecoveryParameters.RebuildTail;
+        var remedy = comparison.Question.Keys.Any(key => key.Parameter == tail)
+            ? "The value \"shared\" puts them on the copy's link."
+            : $"To put them on the copy's link, run the sweep with --set {tail.Path}=shared";
+        var streams = comparison.Rows.Any(row => row[Measure.Rebuilt] > 0 && SpecsOf(comparison, row).StreamsOnOwnLink(row.Version));
+        return streams ? $"Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. {remedy}" : null;
     }
 
     /// <summary>A config that lists no versions gets the three generations, so its user may not know that there is a fourth.</summary>

@@ -19,7 +19,7 @@ internal sealed record DefaultNotice(string Text, string Purpose = "", params st
 /// <summary>Finds by experiment the defaults that decide a comparison, although the user has never seen them.</summary>
 internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
 {
-    private const int _mostScenarios = 2_000, _mostHalvings = 12;
+    private const int _mostScenarios = 2_048, _mostHalvings = 12;
     private const double _clearShare = 0.2, _clearFactor = 2, _clearTimeS = 10;
 
     /// <summary>The ratio of two values' recovery times from which one clearly leads, and up to which it does not.</summary>
@@ -98,7 +98,7 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         };
     }
 
-    /// <summary>Defaults hide each other, so all are lifted together. Then each is put back, and stays if that changes little.</summary>
+    /// <summary>The defaults that change a row clearly if they are put back, while the others are lifted.</summary>
     private List<Found> FindDeciding(List<ComparedRow> asGiven)
     {
         // A size to which another is tied cannot take its largest value.
@@ -114,18 +114,14 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
         var versions = ChangedVersions(lifted, asGiven);
         lifted.RemoveAll(row => !versions.Contains(row.Version));
         List<Found> deciding = [];
-        foreach (var lift in lifts.ToList())
+        bool Decides(Lift lift, List<Lift> others)
         {
-            if (ChangedVersions(lifted, Simulate(lifted, [.. lifts.Except([lift])])) is [var first, ..])
-            {
-                deciding.Add(new(lift, first));
-            }
-            else
-            {
-                lifts.Remove(lift);
-            }
+            var changed = ChangedVersions(lifted, Simulate(lifted, others));
+            deciding.AddRange(changed.Take(1).Select(version => new Found(lift, version)));
+            return changed.Count > 0;
         }
 
+        NeededChanges.Among(lifts, Decides);
         return deciding;
     }
 

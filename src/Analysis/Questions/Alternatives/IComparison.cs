@@ -16,7 +16,7 @@ internal interface IComparison
 
     ReportTable ForFile { get; }
 
-    /// <summary>What follows the table, a line each.</summary>
+    /// <summary>What follows the table on the terminal, a line each.</summary>
     List<string> Notes { get; }
 
     List<string> Warnings => [];
@@ -24,7 +24,7 @@ internal interface IComparison
     IReadOnlyList<DefaultNotice> Defaults => [];
 
     /// <summary>The notes of the page, which has room for more.</summary>
-    List<string> AllNotes => Notes;
+    List<string> AllNotes { get; }
 
     /// <summary>What its picture shows, for a screen reader.</summary>
     string PictureText { get; }

@@ -37,7 +37,9 @@ internal sealed record ValueComparison(
 
     public string PictureText => "The table as bars, with a panel for each measure that moves";
 
-    public List<string> Notes => ComparisonNotes.Of(this);
+    public List<string> Notes => ComparisonNotes.Of(this, isBrief: true);
+
+    public List<string> AllNotes => ComparisonNotes.Of(this);
 
     /// <summary>The table for people, in which a version whose rows are all equal has only one.</summary>
     public EstimateTable Table => _allRows.Folded(runLength: Rows.Count / Sweep.Protocols.Count);

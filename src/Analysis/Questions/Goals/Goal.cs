@@ -10,12 +10,16 @@ using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
 namespace WalSweep.Analysis.Goals;
 
 /// <summary>A limit on a measure, such as <c>recovery_p99&lt;2h</c>. It is an upper one, unless more of the measure is better.</summary>
-internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEqual)
+internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEqual) : ICondition
 {
     public const string Option = "--goal";
 
     /// <summary>Keeps 1 − 0.9 from being 0.0999….</summary>
     private const int _digitsOfShare = 12;
+
+    /// <summary>Each group measures one harm. A rebuild matters only because it takes time.</summary>
+    private static readonly Measure[][] _alike =
+        [[Measure.NoRebuild, Measure.RecoveryP99, Measure.MeanRecovery], [Measure.WriteStall, Measure.MeanStall, Measure.LongestStall]];
 
     /// <summary>The share of the scenarios that may miss the limit. It is 0 for a peak or a mean, and if none may.</summary>
     public double AllowedShare => Measure.Statistic == Statistic.P99 ? 0.01 : Measure.IsShare ? HarmOf(Limit) : 0;
@@ -39,7 +43,7 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
             throw Refusal($"{measure.Key} has no limit. Put the goal in quotes, or the shell takes < and > for a file: {Option} {example}");
         }
 
-        var hint = measure == Measure.WriteStall ? $". To limit the time, use {Measure.MeanStall.Key}" : "";
+        var hint = measure == Measure.WriteStall ? $". To limit the time, use {Measure.LongestStall.Key}" : "";
         var limit = LimitOf(amount, measure.Unit) ?? throw Refusal($"expected a limit as in {example}, found {QuotedText.Of(text)}{hint}");
         var goal = new Goal(measure, limit, AllowsEqual: sign.EndsWith('='));
         var isPerfect = goal.HarmOf(limit) == 0;
@@ -61,13 +65,17 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
 
     public static ConfigException Refusal(string message) => new([new(new(Option), "", message)]);
 
-    public bool IsMetBy(ComparedRow row) => Allows(row[Measure]);
+    /// <summary>Whether the user has said by this goal how much of a harm is acceptable.</summary>
+    public bool Covers(Measure harm) => harm == Measure || _alike.Any(group => group.Contains(harm) && group.Contains(Measure));
 
-    /// <summary>Whether more scenarios would hardly change the verdict, because the whole interval is on one side of the limit.</summary>
-    public bool IsDecidedBy(ComparedRow row)
+    public bool IsMetBy(ComparedRow row, ComparedRow asConfigured) => Allows(row[Measure]);
+
+    /// <summary>More scenarios never lower a peak, and never bring back a mean that has no value.</summary>
+    public bool IsClearlyMissedBy(ComparedRow row, ComparedRow asConfigured)
     {
         var (value, interval) = row.ResultFor(Measure).Shown(Measure);
-        return Allows(interval.Low) == Allows(value) && Allows(interval.High) == Allows(value);
+        var isFinal = Measure.Statistic == Statistic.Peak || double.IsNaN(value);
+        return !Allows(value) && (isFinal || !Allows(Measure.IsMoreBetter ? interval.High : interval.Low));
     }
 
     /// <summary>The harm as a multiple of the allowed one. Where none is allowed, any harm gives a huge number.</summary>

@@ -14,9 +14,6 @@ namespace WalSweep.Analysis.Goals;
 /// <summary>The result of <c>--goal</c>: for each version, the values of a key that meet the goals.</summary>
 internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int Scenarios, List<GoalRow> Rows) : IComparison
 {
-    /// <summary>A share that no goal limits is shown if it gets this much worse than as configured.</summary>
-    private const double _clearCost = 0.05;
-
     public string Title => $"{(Question.Goals.Count == 1 ? "Goal" : "Goals")}: {string.Join(", and ", Question.Goals)}.";
 
     public string Origin => $"These are the first {NumberText.Counted(Scenarios, "scenario")}. As many fresh ones confirm each value.";
@@ -28,7 +25,8 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
     public bool IsMet => Rows.Exists(row => row is { Kind: GoalRowKind.Version, IsMet: true });
 
-    public List<string> Notes => [.. OnMisses(), .. OnAny(), .. OnStranding(), .. OnLostWrites(), .. OnKey()];
+    public List<string> Notes =>
+        [.. OnMisses(), .. OnHarm(), .. OnShortStalls(), .. OnSlowReplay(), .. OnLostWrites(), .. OnKey()];
 
     public List<string> AllNotes => [.. Notes, ComparedCluster.Describe(Sweep, Question)];
 
@@ -44,14 +42,13 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             };
             foreach (var goal in Question.Goals)
             {
-                string TextOf(GoalRow row) => IsIdle(row, goal) ? "–" : goal.Format(WorstIn(row, goal.Measure));
+                string TextOf(GoalRow row) => IsIdle(row, goal) ? "–" : goal.Format(row.WorstIn(goal.Measure));
                 columns.Add(goal.Measure.Key, $"{goal.Measure.Heading} there", row => new(TextOf(row)));
             }
 
-            foreach (var measure in Measure.OfAnswer.Where(measure => Rows.Exists(row => IsCost(row, measure))))
+            foreach (var measure in Measure.OfAnswer.Intersect(Rows.SelectMany(row => row.Costs)))
             {
-                string TextOf(GoalRow row) =>
-                    row.IsAny ? "–" : measure.Format(WorstIn(row, measure)) + (IsCost(row, measure) ? "\u00a0!" : "");
+                string TextOf(GoalRow row) => measure.Format(row.WorstIn(measure)) + (row.Costs.Contains(measure) ? "\u00a0!" : "");
                 columns.Add(measure.Key, $"{measure.Heading} there", row => new(TextOf(row)));
             }
 
@@ -64,7 +61,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     {
         get
         {
-            var pairs = Rows.Where(row => row.SearchesKey).SelectMany(row => row.Search.Trials.Tried.Select(tried => (tried, row)));
+            var pairs = Rows.Where(row => row.HasCurve).SelectMany(row => row.Search.Trials.Tried.Select(tried => (tried, row)));
             var owners = new OrderedDictionary<ComparedRow, GoalRow>(pairs.Select(pair => KeyValuePair.Create(pair.tried, pair.row)));
             var columns = ComparisonColumns.Of(Question);
             foreach (var measure in new[] { Measure.NoRebuild, Measure.WriteStall })
@@ -95,33 +92,14 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         return answer with { Chart = new(answer) };
     }
 
-    /// <summary>At the worse end of a window.</summary>
-    public static double WorstIn(GoalRow row, Measure measure) =>
-        row.Search.Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
-
     /// <summary>Whether a goal is about recoveries, and there are none.</summary>
     private static bool IsIdle(GoalRow row, Goal goal) =>
-        !goal.IgnoresStranding && row.Search.Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
-
-    private bool IsCost(GoalRow row, Measure measure)
-    {
-        if (!measure.IsShare || !row.IsMet || Question.Goals.Exists(goal => goal.Measure == measure))
-        {
-            return false;
-        }
-
-        // The fault's own length or rate is no choice, so what comes with it is no cost. And "any" has no value to stand for.
-        var isChoice = Question.Setting.Section != ParameterSection.Weather && row.Search.Edges.Count > 0;
-        var change = isChoice ? WorstIn(row, measure) - row.Search.Trials.AsConfigured[measure] : 0;
-        return (measure.IsMoreBetter ? -change : change) >= _clearCost;
-    }
+        !goal.IgnoresStranding && row.Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
 
     private IEnumerable<string> OnMisses()
     {
         var key = Question.Setting.Key;
-        static string PlaceOf(GoalRow row) => row.BestValue is not { } best ? "" : best == row.Search.Values[0] ? "its lowest value"
-            : SpecText.Spaced(best) + (row.Search.Best.Contains(row.Search.Values[0]) ? " or less" : "");
-        var missed = Rows.Where(row => !row.IsMet).ToLookup(PlaceOf, row => row.Name);
+        var missed = Rows.Where(row => !row.IsMet && !row.AvoidsHarm).ToLookup(row => row.BestText, row => row.Name);
         var places = missed.Where(same => same.Key.Length > 0).Select(same => $"at {same.Key} under {DisplayText.Listed(same)}").ToList();
         if (places.Count > 0)
         {
@@ -137,33 +115,46 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         {
             yield return "– no replica falls behind, so the goal is not put to the test";
         }
-
-        if (Measure.OfAnswer.Any(measure => Rows.Exists(row => IsCost(row, measure))))
-        {
-            yield return "! worse than as configured";
-        }
     }
 
-    /// <summary>"Any" meets the goals, and reads as if nothing else changed. Rebuilds are the usual cost.</summary>
-    private IEnumerable<string> OnAny()
+    private IEnumerable<string> OnHarm()
     {
-        var measure = Measure.NoRebuild;
-        bool RebuildsMore(GoalTrials trials) => trials.Tried.Exists(tried => trials.AsConfigured[measure] - tried[measure] >= _clearCost);
-        var costly = Rows.FindAll(row => row is { IsAny: true, Kind: GoalRowKind.Version } && RebuildsMore(row.Search.Trials));
-        if (costly.Count > 0 && Question.Goals.TrueForAll(goal => goal.Measure != measure && goal.Measure != Measure.RecoveryP99))
+        if (Rows.Exists(row => row.Costs.Count > 0))
         {
-            yield return $"\"Any\" is only about the goal: some values make {DisplayText.Listed(costly.Select(row => row.Name))} rebuild "
-                + $"more often. To rule those out, add {Goal.Option} \"{measure.Key}>90%\".";
+            var howToAccept = Rows.Exists(row => row.AvoidsHarm) ? ". To accept some of a harm, give it a goal too." : "";
+            yield return $"! worse than as configured{howToAccept}";
         }
-    }
 
-    private IEnumerable<string> OnStranding()
-    {
-        bool MeetsByStranding(GoalTrials trials) => trials.Tried.Exists(tried => Question.Goals.TrueForAll(goal => goal.IsMetBy(tried))
-            && trials.StrandsMore(tried.Values[0], trials.LargestSampleOf(tried.Values[0])));
+        static bool MeetsByStranding(GoalTrials trials) => trials.Tried.Exists(tried => trials.MeetsOnlyGoals(tried.Values[0]));
         if (Rows.Exists(row => row.Kind != GoalRowKind.Changed && MeetsByStranding(row.Search.Trials)))
         {
             yield return "Values are left out if more replicas never recover with them than as configured.";
+        }
+    }
+
+    private IEnumerable<string> OnShortStalls()
+    {
+        var measures = Question.Goals.ConvertAll(goal => goal.Measure);
+        if (measures.Contains(Measure.WriteStall) && !measures.Contains(Measure.LongestStall))
+        {
+            yield return $"This allows stalls of up to a minute. To limit those, use {Goal.Option} \"{Measure.LongestStall.Key}<1s\".";
+        }
+    }
+
+    /// <summary>In the model, a replica that is nearly in sync keeps up at any rate. A real one that is too slow does not.</summary>
+    private IEnumerable<string> OnSlowReplay()
+    {
+        var (catchup, writes) = (VolumeParameters.CatchupRate, VolumeParameters.WriteRate);
+        bool IsTooSlow(GoalRow row, ComparedValue value)
+        {
+            var specs = ComparedValue.SetAll(row.Search.Trials.Sweep, [value]).Specs.For(row.Version);
+            return specs.Support(catchup).Max < specs.Support(writes).Min;
+        }
+
+        if (Rows.Exists(row => row.Search.EndsOf(row.Search.Ranges).Any(end => IsTooSlow(row, end.Value))))
+        {
+            yield return $"Where {catchup.Key} is below {writes.Key}, a replica recovers only because live replication takes over a "
+                + "small backlog or a finished copy. If it really replays so slowly, it never catches up.";
         }
     }
 

@@ -24,17 +24,17 @@ internal sealed class GoalChart
     /// <summary>The curves take a few more trials.</summary>
     public GoalChart(GoalAnswer answer)
     {
-        (_answer, _rows) = (answer, answer.Rows.FindAll(row => row.SearchesKey));
+        (_answer, _rows) = (answer, answer.Rows.FindAll(row => row.HasCurve));
         var setting = answer.Question.Setting;
         static bool IsDrawn(double value) => value is > 0 and < double.PositiveInfinity;
         var valid = _rows[0].Search.Values.Select(value => value.Number).Where(IsDrawn).ToList();
-        var marked = _rows.SelectMany(row => row.BestValue is { } best ? [best] : row.Search.Edges);
+        var marked = _rows.SelectMany(row => row.Search.Edges);
         var (least, most) = answer.Sweep.Specs.Support(setting);
         var around = marked.Select(value => value.Number).Where(IsDrawn).DefaultIfEmpty(Math.Sqrt(least * most)).Where(IsDrawn).ToList();
         var low = Math.Max(valid.DefaultIfEmpty(1).Min(), around.DefaultIfEmpty(0).Min() / _keyMargin);
         var high = Math.Min(valid.DefaultIfEmpty(1).Max(), around.DefaultIfEmpty(double.PositiveInfinity).Max() * _keyMargin);
         var unit = setting.Unit == UnitKind.ByteRate ? AxisUnit.BytesPerSecond : MapPlan.UnitOf(setting.Unit);
-        var isInBytes = _rows[0].Search.Values[0].Text.Contains('B', StringComparison.Ordinal);
+        var isInBytes = Quantity.TryParse(_rows[0].Search.Values[0].Text, UnitKind.ByteRate, out _);
         _key = new Axis(setting.Column, setting.Key, unit, AxisScale.Logarithmic, low, Math.Max(high, 2 * low), 1)
             .InEntriesOf(isInBytes ? MapPlan.EntryBytesOf(setting, answer.Sweep.Specs, []) : null);
         Charts = answer.Question.Goals.ConvertAll(ChartOf);
@@ -47,9 +47,11 @@ internal sealed class GoalChart
         {
             var key = _answer.Question.Setting.Key;
             var row = _rows.Where(row => row.IsMet && row.Kind != GoalRowKind.SharedLink)
-                .OrderBy(row => row.Search.Edges.Count > 0).ThenBy(row => row.Version == ProtocolVersion.V2).LastOrDefault();
+                .OrderBy(row => row.Search.Edges.Count > 0).ThenBy(row => row.Version == ProtocolVersion.V2)
+                .ThenBy(row => row.Kind == GoalRowKind.Version).LastOrDefault();
             return row switch
             {
+                null when _rows.Exists(one => one.AvoidsHarm) => $"{_answer.Title} Every value of {key} that is enough does harm.",
                 null => $"{_answer.Title} No value of {key} is enough.",
                 { Search.Edges: [] } => $"{_answer.Title} Any {key} will do for {row.Name}.",
                 _ => $"{_answer.Title} {row.Name} needs {key} {row.Answer}.",
@@ -77,7 +79,7 @@ internal sealed class GoalChart
         var curves = _rows.ConvertAll(row => CurveOf(row, goal, axis));
         IEnumerable<CurveDot> CrossingsOf(GoalRow row, Series curve) =>
             from point in curve.Points
-            where row.Search.Edges.Any(edge => edge.Number == point.X)
+            where row.IsMet && row.Search.Edges.Any(edge => edge.Number == point.X)
             select new CurveDot(point.X, point.Y, Label: "") { Style = VersionTheme.FillOf(curve.Style) };
         List<CurveDot> crossings = [.. _rows.Zip(curves, CrossingsOf).SelectMany(dots => dots)];
         var panel = new Panel(new(_key), goal.Measure.IsShare ? ChartAxis.InPercent(axis) : new(axis)) { HasGrid = true };
@@ -91,7 +93,7 @@ internal sealed class GoalChart
     private Axis AxisOf(Goal goal)
     {
         var (key, heading, _, unit, _) = goal.Measure;
-        var values = _rows.Select(row => GoalAnswer.WorstIn(row, goal.Measure)).Append(goal.Limit).Where(double.IsFinite).ToList();
+        var values = _rows.Select(row => row.WorstIn(goal.Measure)).Append(goal.Limit).Where(double.IsFinite).ToList();
         if (goal.Measure.IsShare)
         {
             var reach = goal.Measure.IsMoreBetter || values.Max() == 0 ? 1 : Math.Min(1, _shareMargin * values.Max());
@@ -126,6 +128,7 @@ internal sealed class GoalChart
         var newer = _answer.Sweep.Protocols.SkipWhile(version => version != row.Version).Skip(1).Except([ProtocolVersion.V2Recommended]);
         var dashes = row.Kind == GoalRowKind.Version ? "solid" : "dashed";
         var line = $"{VersionTheme.StyleOf(style)} width{Math.Min(2, newer.Count())} {dashes}";
-        return new($"{row.Name}: {row.Answer}", style, [.. values.Select(PointOf)]) { LineStyle = line };
+        var why = row is { AvoidsHarm: true, IsMet: true } ? ", to avoid harm" : "";
+        return new($"{row.Name}: {row.Answer}{why}", style, [.. values.Select(PointOf)]) { LineStyle = line };
     }
 }

@@ -1,4 +1,6 @@
+using System.Numerics;
 using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -10,25 +12,57 @@ namespace WalSweep.Analysis.Goals;
 internal sealed record GoalQuestion : ComparisonQuestion
 {
     /// <summary>No verdict rests on fewer, whatever the config's count.</summary>
-    public const int LeastScenarios = 2_000;
+    public const int LeastScenarios = 2_048;
 
     /// <summary>With this many expected cases, a share is known to a fifth. With the least, a sample that has none confirms it.</summary>
     private const double _wantedCases = 100, _leastCases = 3;
 
     /// <summary>A rare share gets more scenarios than the config has, but not more than this.</summary>
-    private const int _mostAddedScenarios = 1_000_000, _mostScenarios = 1_000_000_000;
+    private const int _mostAddedScenarios = 1 << 20, _mostScenarios = 1_000_000_000;
+
+    /// <summary>The parameters that nobody chooses, besides the weather.</summary>
+    private static readonly ParameterDefinition[] _facts =
+    [
+        VolumeParameters.WriteRate, VolumeParameters.EntryBytes, VolumeParameters.Latency, VolumeParameters.Fsync,
+        VolumeParameters.ExtentFraction, RecoveryParameters.VolumeBytes, RecoveryParameters.ChangedFraction,
+        RecoveryParameters.StaleClientShare, RecoveryParameters.RateEstimate,
+    ];
 
     private GoalQuestion(ComparisonQuestion question, List<Goal> goals)
-        : base(question) => Goals = goals;
+        : base(question)
+    {
+        Goals = goals;
+        Costs = HarmLimit.All.FindAll(harm => !goals.Exists(goal => goal.Measure == harm.Measure));
+        var limits = Costs.FindAll(harm => !goals.Exists(goal => goal.Covers(harm.Measure)));
+        var mayStrand = goals.Exists(goal => goal.IgnoresStranding);
+        Conditions = [.. goals, .. limits.Where(harm => mayStrand && harm.Measure == Measure.NotRecovered)];
+        Harmless = [.. goals, .. limits];
+    }
 
     public List<Goal> Goals { get; }
+
+    /// <summary>The goals, and a limit on stranded replicas if those could meet one.</summary>
+    public List<ICondition> Conditions { get; }
+
+    /// <summary>The goals, and a limit on each harm that they do not cover. Only such settings are offered.</summary>
+    public List<ICondition> Harmless { get; }
+
+    /// <summary>The harms that get a mark.</summary>
+    public List<HarmLimit> Costs { get; }
+
+    /// <inheritdoc cref="SpaceSpecs.TypedRates"/>
+    public IReadOnlyDictionary<ParameterDefinition, string>? TypedRates { get; private init; }
+
+    /// <summary>Whether the key is given to the user, and is no setting to choose.</summary>
+    public bool IsAboutFact => Setting.Section == ParameterSection.Weather || _facts.Contains(Setting);
 
     public ParameterDefinition Setting => Keys[0].Parameter!;
 
     /// <summary>The smallest share that a goal allows, other than 0. It is 1 if there is none.</summary>
     public double RarestShare => Goals.Select(goal => goal.AllowedShare).Where(share => share > 0).Append(1).Min();
 
-    public double WantedScenarios => Math.Round(_wantedCases / RarestShare);
+    /// <summary>A power of two, because that many scenarios are spread most evenly.</summary>
+    public double WantedScenarios => BitOperations.RoundUpToPowerOf2((ulong)Math.Round(_wantedCases / RarestShare));
 
     /// <summary>What <c>--compare</c> and <c>--goal</c> ask. Without goals, that is a plain comparison or nothing.</summary>
     /// <exception cref="ConfigException">A goal or a key is invalid.</exception>
@@ -54,7 +88,12 @@ internal sealed record GoalQuestion : ComparisonQuestion
                 $"{twice.Heading} has two goals. Keep the stricter one",
             _ => null,
         };
-        var search = problem is null ? new GoalQuestion(question!, goals) : throw Goal.Refusal(problem);
+        if (problem is not null)
+        {
+            throw Goal.Refusal(problem);
+        }
+
+        var search = new GoalQuestion(question!, goals) { TypedRates = sweep.Specs.TypedRates };
         return search.WhyTooRare(sweep) is { } tooRare ? throw Goal.Refusal(tooRare) : search;
     }
 

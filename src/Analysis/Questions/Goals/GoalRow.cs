@@ -1,8 +1,9 @@
+using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Goals;
 
@@ -10,10 +11,13 @@ internal enum GoalRowKind
 {
     Version,
 
+    /// <summary>The version above, with the values that it leaves out because they do harm.</summary>
+    IgnoringHarm,
+
     /// <summary>The version above, if live writes and the copy share a link.</summary>
     SharedLink,
 
-    /// <summary>The version above, with a change that meets a goal which the key alone cannot.</summary>
+    /// <summary>The version above, without the limits that decide its answer, or with a change that meets the goals after all.</summary>
     Changed,
 }
 
@@ -23,26 +27,31 @@ internal enum GoalRowKind
 /// <param name="Changes">What differs from the config, besides the searched key.</param>
 internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<ComparedValue> Changes)
 {
-    /// <summary>The list of changes takes these to their extremes, so a row narrows them.</summary>
-    private static readonly ParameterDefinition[] _sizes = [VolumeParameters.RetentionBytes, VolumeParameters.WalCapacityBytes];
-
     public ProtocolVersion Version => Search.Trials.Version;
 
-    public bool IsMet => Search.Ranges.Count > 0;
+    public bool IsMet => Search.IsMet;
 
-    /// <summary>Whether every valid value meets the goals.</summary>
-    public bool IsAny => IsMet && Search.Edges.Count == 0;
+    /// <summary>Whether it leaves out values that meet the goals, because they do harm.</summary>
+    public bool AvoidsHarm { get; private init; }
 
-    /// <summary>If no value meets the goals, the one that comes closest. Null if all come equally close.</summary>
-    public ComparedValue? BestValue => IsMet || Search.Best.Count == Search.Grid.Count() ? null : Search.Shown[0].Values[0];
+    /// <summary>The results of the values that stand for it. If only the fresh scenarios miss a goal, it shows those.</summary>
+    public List<ComparedRow> Shown { get; } = ValuesOf(Search, Changes).ConvertAll(value =>
+        Search.Trials.RowOf(value, !Search.IsMet && Search.Meets(value, Search.Trials.Full) ? Search.Trials.Fresh : Search.Trials.Full));
+
+    /// <summary>What the values that it names make clearly worse than as configured, unless a goal limits it.</summary>
+    public List<Measure> Costs { get; } = Search.IsMet || Search.Edges.Count > 0 ? Search.Trials.CostsOf(ValuesOf(Search, Changes)) : [];
 
     /// <summary>False if the key keeps the config's value, and one of the changes was searched instead.</summary>
     public bool SearchesKey => Search.Setting == Search.Trials.Question.Setting;
+
+    /// <summary>Whether it has trials of the key that no other row has.</summary>
+    public bool HasCurve => SearchesKey && Kind != GoalRowKind.IgnoringHarm;
 
     /// <summary>What sets it apart from its version's own row.</summary>
     public string Condition => Kind switch
     {
         GoalRowKind.Version => "",
+        GoalRowKind.IgnoringHarm => "ignoring harm",
         GoalRowKind.SharedLink => "on a shared link",
         _ => $"with {DisplayText.Listed(Changes.Select(change => $"{change.Key} {SpecText.Spaced(change)}"))}",
     };
@@ -50,90 +59,87 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     public string Name => $"{Version.Label} {Condition}".TrimEnd();
 
     /// <summary>Such as "at least 57 MiB/s", "2 GiB to 9 GiB" or "any".</summary>
-    public string Answer => SearchesKey ? RangesText : "as configured";
+    public string Answer => this switch
+    {
+        { SearchesKey: false } => "as configured",
+        { IsMet: true } => string.Join(", or ", Search.Ranges.Select(TextOf)),
+        { AvoidsHarm: true } => "no harmless value",
+        _ => "no value",
+    };
 
-    private string RangesText => IsMet ? string.Join(", or ", Search.Ranges.Select(TextOf)) : "no value";
+    /// <summary>If no value meets the goals, those that come closest, such as "9 GiB or more". Empty if all come equally close.</summary>
+    public string BestText => Search.Best is not { } best ? "" : EndsOf(best) switch
+    {
+        (null, null) => "",
+        (null, _) when best.Last == 0 => "its lowest value",
+        (var first, _) when best.First == best.Last => first!,
+        (null, var last) => $"{last} or less",
+        (var first, null) => $"{first} or more",
+        var (first, last) => $"{first} to {last}",
+    };
 
-    /// <summary>A version's row, and then the one on a shared link or with a change, if it says more.</summary>
+    /// <summary>A version's row, and then those that say more.</summary>
     public static List<GoalRow> Of(SweepConfig sweep, GoalQuestion question, int scenarios, ExperimentRunner runner)
     {
-        GoalSearch SearchIn(SweepConfig config) => new(new(config, question, scenarios, runner), question.Setting);
-        var search = SearchIn(sweep);
-        var scanned = search.Scan(GoalTrials.Scan);
-        var own = new GoalRow(GoalRowKind.Version, search.Run());
-        if (!own.IsMet)
+        GoalSearch SearchIn(SweepConfig config) => new(new(config, question, scenarios, runner), question.Setting, question.Conditions);
+        var meeting = SearchIn(sweep).Run();
+        var own = Offer(GoalRowKind.Version, meeting);
+        var mayShareLink = own.IsMet && sweep.Specs.StreamsOnOwnLink(own.Version);
+        GoalRow?[] rows =
+        [
+            own,
+            own.AvoidsHarm ? new(GoalRowKind.IgnoringHarm, meeting) : null,
+            mayShareLink ? OnSharedLink(SearchIn(ChangeList.With(sweep, own.Version, [ChangeList.SharedLink]))) : null,
+            new GoalChanges(own.Search).Find(),
+        ];
+        return [.. rows.OfType<GoalRow>()];
+
+        GoalRow? OnSharedLink(GoalSearch shared)
         {
-            return WithChange(search) is { } changed ? [own, changed] : [own];
-        }
-
-        if (!sweep.Specs.StreamsOnOwnLink(own.Version))
-        {
-            return [own];
-        }
-
-        var onSharedLink = SearchIn(new ChangeList(sweep, own.Version).With([ChangeList.SharedLink]));
-        bool IsKept(IndexRange range) => onSharedLink.Ranges.Exists(other => other.First <= range.First && other.Last >= range.Last);
-        var differs = !onSharedLink.Scan(GoalTrials.Scan).SequenceEqual(scanned);
-        if (!differs)
-        {
-            return [own];
-        }
-
-        onSharedLink.Run();
-        return search.Ranges.TrueForAll(IsKept) ? [own] : [own, new(GoalRowKind.SharedLink, onSharedLink, ChangeList.SharedLink)];
-    }
-
-    /// <summary>Takes the first change of the report's list that seems to do it, with the key as configured or at its best.</summary>
-    private static GoalRow? WithChange(GoalSearch failed)
-    {
-        var (trials, best) = (failed.Trials, failed.Best);
-        var list = new ChangeList(trials.Sweep, trials.Version);
-        ComparedValue?[] probes = [null, best[0], best[^1]];
-        Dictionary<string, GoalTrials> known = [];
-        GoalTrials TrialsWith(List<ComparedValue> changes)
-        {
-            var name = ComparedValue.Describe(changes);
-            return known[name] = known.GetValueOrDefault(name) ?? trials.For(list.With(changes));
-        }
-
-        bool Works(List<ComparedValue> changes) => Array.Exists(probes, TrialsWith(changes).SeemsToMeet);
-
-        // Nobody can switch a fault off. And limits hide each other, so they are also lifted together.
-        bool IsChoice(ComparedValue change) => change.Parameter != failed.Setting && change.Parameter != VolumeParameters.Latency
-            && change.Parameter?.Section != ParameterSection.Weather;
-        var limits = list.Lifts.Append(list.Retention).OfType<ComparedValue>().Where(IsChoice).ToList();
-        var others = list.All.Where(IsChoice).Except(limits).Select(change => new List<ComparedValue> { change });
-        foreach (var all in others.Prepend(limits).Where(changes => changes.Count > 0 && Works(changes)))
-        {
-            var needed = all;
-            foreach (var change in all)
+            if (shared.Scanned.SequenceEqual(meeting.Scanned))
             {
-                var without = needed.FindAll(other => other != change);
-                needed = without.Count > 0 && Works(without) ? without : needed;
+                return null;
             }
 
-            var size = TrialsWith(needed).SeemsToMeet(value: null) ? needed.Find(change => _sizes.Contains(change.Parameter)) : null;
-            var rest = needed.FindAll(change => change != size);
-            var search = new GoalSearch(trials.For(list.With(rest)), size?.Parameter ?? failed.Setting).Run();
-            if (search.Ranges is [var first, ..])
-            {
-                return new(GoalRowKind.Changed, search, size is null ? rest : [search.Values[first.First], .. rest]);
-            }
+            var row = Offer(GoalRowKind.SharedLink, shared.Run(), ChangeList.SharedLink);
+            bool IsKept(IndexRange range) => row.Search.Ranges.Exists(other => other.First <= range.First && other.Last >= range.Last);
+            return own.Search.Ranges.TrueForAll(IsKept) ? null : row;
         }
-
-        return null;
     }
 
-    private string TextOf(IndexRange range)
+    /// <summary>The worst among its values.</summary>
+    public double WorstIn(Measure measure) => Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
+
+    /// <summary>If one of the changes was searched, the row has only the value that it names.</summary>
+    private static List<ComparedValue> ValuesOf(GoalSearch search, List<ComparedValue> changes) =>
+        search.Setting == search.Trials.Question.Setting ? search.Shown : [changes[0]];
+
+    /// <summary>Leaves out the values of a setting that do harm. A fact is no choice, so it keeps them.</summary>
+    private static GoalRow Offer(GoalRowKind kind, GoalSearch meeting, params List<ComparedValue> changes)
     {
-        var (first, last) = (SpecText.Spaced(Search.Values[range.First]), SpecText.Spaced(Search.Values[range.Last]));
-        return (range.First == 0, range.Last == Search.Values.Count - 1) switch
+        var (trials, question) = (meeting.Trials, meeting.Trials.Question);
+        bool IsHarmless(ComparedValue value) => trials.Meets(value, question.Harmless, trials.Full);
+        if (question.IsAboutFact || !meeting.IsMet || meeting.Shown.TrueForAll(IsHarmless))
         {
-            (true, true) => "any",
-            _ when range.First == range.Last => $"only {first}",
-            (true, false) => $"at most {last}",
-            (false, true) => $"at least {first}",
-            _ => $"{first} to {last}",
-        };
+            return new(kind, meeting, changes);
+        }
+
+        return new(kind, new GoalSearch(trials, meeting.Setting, question.Harmless).Run(), changes) { AvoidsHarm = true };
+    }
+
+    private string TextOf(IndexRange range) => EndsOf(range) switch
+    {
+        (null, null) => "any",
+        var (first, last) when range.First == range.Last => $"only {first ?? last}",
+        (null, var last) => $"at most {last}",
+        (var first, null) => $"at least {first}",
+        var (first, last) => $"{first} to {last}",
+    };
+
+    /// <summary>An end is null where the valid values end.</summary>
+    private (string? First, string? Last) EndsOf(IndexRange range)
+    {
+        var ends = Search.EndsOf([range]).Select(end => end.IsEdge ? SpecText.Spaced(end.Value) : null).ToList();
+        return (ends[0], ends[1]);
     }
 }

@@ -1,17 +1,16 @@
-using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Goals;
 
-/// <summary>Finds the values of one setting that meet the goals under one version.</summary>
-internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting)
+/// <summary>Finds the values of one setting that meet all conditions. It never sees a result: the trials judge each value.</summary>
+internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting, List<ICondition> conditions)
 {
     /// <summary>Values that miss the goals by at most this many times the least miss are equally good.</summary>
-    private const double _equalMiss = 1.05;
+    private const double _equalMiss = 1.01;
 
-    private readonly SettingSearch _search = new(trials.Sweep, trials.Version, setting);
+    private readonly SettingSearch _search = trials.SearchOf(setting);
 
     public GoalTrials Trials => trials;
 
@@ -19,42 +18,35 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting)
 
     public List<ComparedValue> Values => _search.Values;
 
-    /// <summary>Empty if no value meets the goals.</summary>
-    public List<IndexRange> Ranges { get; private set; } = [];
-
-    /// <summary>The ends of the ranges, except those at which the valid values end.</summary>
-    public List<ComparedValue> Edges =>
-    [
-        .. Ranges.Where(range => range.First > 0).Select(range => Values[range.First]),
-        .. Ranges.Where(range => range.Last < Values.Count - 1).Select(range => Values[range.Last]),
-    ];
-
-    /// <summary>On all scenarios: the edges, or the worst value if any will do, or the best if none does.</summary>
-    public List<ComparedRow> Shown { get; private set; } = [];
-
-    /// <summary>If no value meets the goals, those of the grid that come closest. The nearest to the config is first.</summary>
-    public List<ComparedValue> Best { get; private set; } = [];
-
     public IEnumerable<ComparedValue> Grid => _search.Grid.Select(index => Values[index]);
 
-    public bool Includes(ComparedValue value) =>
-        Ranges.Exists(range => value.Number >= Values[range.First].Number && value.Number <= Values[range.Last].Number);
+    /// <summary>The rough ranges, which <see cref="Run"/> confirms. They leave out no value that comes close.</summary>
+    public List<IndexRange> Scanned => field ??= Scan(GoalTrials.Scan);
 
-    /// <summary>Finds the ranges roughly. Each goal is searched alone, because together they may leave only a narrow window.</summary>
-    public List<IndexRange> Scan(int largestSample)
-    {
-        List<IndexRange> Meeting(int condition) => _search.Find(value => trials.SeemsToMeet(value, condition, largestSample), trials.Stop);
-        static List<IndexRange> Common(List<IndexRange> some, List<IndexRange> others) =>
-        [
-            .. from one in some
-               from other in others
-               where one.First <= other.Last && other.First <= one.Last
-               select new IndexRange(Math.Max(one.First, other.First), Math.Min(one.Last, other.Last)),
-        ];
-        return Enumerable.Range(0, trials.ConditionCount).Select(Meeting).Aggregate(Common);
-    }
+    /// <summary>Empty if no value meets the conditions.</summary>
+    public List<IndexRange> Ranges { get; private set; } = [];
 
-    /// <summary>If all scenarios contradict the scan at its most doubtful value, the scan is repeated on all of them.</summary>
+    public bool IsMet => Ranges.Count > 0;
+
+    /// <summary>If no value meets the goals, those that come closest.</summary>
+    public IndexRange? Best { get; private set; }
+
+    /// <summary>The ends of the ranges, or else of the best values. Where the valid values end is no edge.</summary>
+    public List<ComparedValue> Edges =>
+        [.. EndsOf(Best is { } best ? [best] : Ranges).Where(end => end.IsEdge).Select(end => end.Value).Distinct()];
+
+    /// <summary>The values that stand for the answer: its edges, and the worst between them. Or else the best, and their edges.</summary>
+    public List<ComparedValue> Shown { get; private set; } = [];
+
+    public bool Includes(ComparedValue value) => Includes(Ranges, value);
+
+    public IEnumerable<(ComparedValue Value, bool IsEdge)> EndsOf(List<IndexRange> ranges) => ranges.SelectMany(range =>
+        new[] { (Values[range.First], range.First > 0), (Values[range.Last], range.Last < Values.Count - 1) });
+
+    /// <summary>Whether the value meets all conditions on a sample, and is clearly missed on no smaller one.</summary>
+    public bool Meets(ComparedValue value, int sample) => trials.Meets(value, conditions, sample);
+
+    /// <summary>Every answer is confirmed on all scenarios and on fresh ones: an edge, "any" and "no value" alike.</summary>
     public GoalSearch Run()
     {
         if (Values.Count == 0)
@@ -62,65 +54,85 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting)
             throw Goal.Refusal($"the config's other settings leave no round value for {setting.Key}");
         }
 
-        Confirm(GoalTrials.Scan);
-        var doubtful = MostDoubtful();
-        if (trials.Meets(doubtful, trials.Fresh) != (Ranges.Count > 0))
+        Confirm(Scanned);
+        if (!Shown.TrueForAll(Holds))
         {
-            Confirm(trials.Full);
-            doubtful = MostDoubtful();
+            Confirm(Scan(trials.Fresh));
         }
 
-        Shown = [.. Edges.DefaultIfEmpty(doubtful).Select(value => trials.RowOf(value, trials.Full))];
-        return this;
-    }
-
-    private void Confirm(int scanned)
-    {
-        Ranges = Scan(scanned);
-        for (var sample = scanned + 1; sample <= trials.Fresh; sample++)
+        if (!IsMet)
         {
-            var moved = Ranges.Select(range => _search.Confirm(range, value => trials.Meets(value, sample))).OfType<IndexRange>().ToList();
-
-            // Ranges that have grown into each other become one.
-            Ranges = [];
-            foreach (var range in moved.OrderBy(range => range.First))
+            FindBest();
+            if (Shown.Find(value => trials.Recheck(value, conditions)) is { } overlooked)
             {
-                if (Ranges is [.., var last] && range.First <= last.Last + 1)
-                {
-                    Ranges[^1] = last with { Last = Math.Max(last.Last, range.Last) };
-                }
-                else
-                {
-                    Ranges.Add(range);
-                }
+                Confirm([RangeOf(overlooked)]);
             }
         }
 
-        Best = Ranges.Count == 0 ? FindBest() : [];
+        return this;
     }
 
-    /// <summary>It prefers values that strand no more replicas. All get the same scenarios, or chance would pick one.</summary>
-    private List<ComparedValue> FindBest()
+    private bool Holds(ComparedValue value) => Meets(value, trials.Fresh);
+
+    private IndexRange RangeOf(ComparedValue value) => new(Values.IndexOf(value), Values.IndexOf(value));
+
+    private bool Includes(List<IndexRange> ranges, ComparedValue value) =>
+        ranges.Exists(range => value.Number >= Values[range.First].Number && value.Number <= Values[range.Last].Number);
+
+    /// <summary>Each condition gets a search of its own, because together they may leave only a narrow window.</summary>
+    private List<IndexRange> Scan(int trusted)
     {
-        var allowed = Grid.Where(value => !trials.StrandsMore(value, trials.LargestSampleOf(value))).ToList();
-        var candidates = allowed.Count > 0 ? allowed : [.. Grid];
-        List<ComparedValue> Closest(List<ComparedValue> values, int sample)
+        List<IndexRange> left = [new(0, Values.Count - 1)];
+        foreach (var condition in conditions)
         {
-            var leastMiss = values.Min(value => MissOf(value, sample));
-            return values.FindAll(value => MissOf(value, sample) <= _equalMiss * leastMiss);
+            var passing = _search.Find(value => !Includes(left, value) || trials.Meets(value, [condition], trusted), trials.Stop);
+            left =
+            [
+                .. from one in left
+                   from other in passing
+                   where one.First <= other.Last && other.First <= one.Last
+                   select new IndexRange(Math.Max(one.First, other.First), Math.Min(one.Last, other.Last)),
+            ];
         }
 
-        return [.. Closest(Closest(candidates, sample: 0), GoalTrials.Scan).OrderBy(DistanceFromConfig)];
+        return left;
     }
 
-    /// <summary>The worst value within the ranges, or the best of all if there are none.</summary>
-    private ComparedValue MostDoubtful()
+    private void Confirm(List<IndexRange> rough)
     {
-        var inside = Grid.Where(Includes);
-        return Edges.Concat(inside.OrderBy(DistanceFromConfig)).MaxBy(value => MissOf(value, trials.LargestSampleOf(value))) ?? Best[0];
+        (Ranges, Best) = ([], null);
+        foreach (var range in rough.Select(range => _search.Confirm(range, Holds)).OfType<IndexRange>().OrderBy(range => range.First))
+        {
+            // Ranges that have grown into each other become one.
+            if (Ranges is [.., var last] && range.First <= last.Last + 1)
+            {
+                Ranges[^1] = last with { Last = Math.Max(last.Last, range.Last) };
+            }
+            else
+            {
+                Ranges.Add(range);
+            }
+        }
+
+        Shown = IsMet ? [.. Edges.Union(trials.WorstOf([.. Edges, .. Grid.Where(Includes).OrderBy(DistanceFromConfig)]))] : [];
     }
 
-    private double MissOf(ComparedValue value, int sample) => trials.Question.Goals.Max(goal => goal.MissOf(trials.RowOf(value, sample)));
+    /// <summary>It prefers values that miss only goals. All get the same scenarios, or chance would pick one.</summary>
+    private void FindBest()
+    {
+        List<ICondition> limits = [.. conditions.OfType<HarmLimit>()];
+        limits = Grid.Any(value => trials.Meets(value, limits, GoalTrials.First)) ? limits : [];
+        bool IsAllowed(ComparedValue value) => trials.Meets(value, limits, GoalTrials.First);
+
+        var allowed = Grid.Where(IsAllowed).ToList();
+        var roughMiss = allowed.Min(value => trials.MissOf(value, GoalTrials.First));
+        var likely = allowed.Where(value => trials.MissOf(value, GoalTrials.First) <= _equalMiss * roughMiss);
+        var closest = likely.OrderBy(DistanceFromConfig).MinBy(value => trials.MissOf(value, GoalTrials.Scan))!;
+        var mostMiss = _equalMiss * trials.MissOf(closest, GoalTrials.Scan);
+        bool IsAsGood(ComparedValue value) => value == closest || (trials.MissOf(value, GoalTrials.Scan) <= mostMiss && IsAllowed(value));
+        Best = _search.Confirm(RangeOf(closest), IsAsGood);
+        Shown = [.. Edges.Append(closest).Distinct()];
+    }
 
     /// <summary>A ratio, which is at most 1 within the config's own range.</summary>
     private double DistanceFromConfig(ComparedValue value)

@@ -1,24 +1,29 @@
 using System.Collections.Concurrent;
+using System.Numerics;
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Goals;
 
-/// <summary>Tests values against the goals under one version, on no more scenarios than it takes. It remembers each result.</summary>
+/// <summary>Tests single values under one version, on no more scenarios than it takes. It remembers each result.</summary>
 internal sealed class GoalTrials
 {
     /// <summary>Each sample is this many times as large as the one before.</summary>
-    private const int _growth = 5;
+    private const int _growth = 4;
 
-    private const int _wantedPerScanned = 10;
+    private const int _wantedPerScanned = 8;
+
+    private static readonly Measure[] _measures = [.. ComparedColumn.OfTrials, .. CheapCopies.Measures];
 
     private readonly ConcurrentDictionary<(string Value, int Sample), Lazy<ComparedRow>> _rows = [];
     private readonly ExperimentRunner _runner;
 
-    /// <summary>The trials of the config itself, whose stranded replicas a value must not exceed.</summary>
+    /// <summary>The trials of the config itself, against which a value's harm is measured.</summary>
     private readonly GoalTrials _asConfigured;
 
     /// <summary>The sweep has one version. The first samples are for the scan, and then they grow to all scenarios.</summary>
@@ -37,7 +42,10 @@ internal sealed class GoalTrials
     private GoalTrials(GoalTrials usual, SweepConfig changed) =>
         (Sweep, Question, Sizes, _runner, _asConfigured) = (changed, usual.Question, usual.Sizes, usual._runner, usual._asConfigured);
 
-    /// <summary>The index of the scan's larger sample.</summary>
+    /// <summary>The index of the smallest sample.</summary>
+    public static int First => 0;
+
+    /// <summary>The index of the sample on which a value must pass before the search takes it seriously.</summary>
     public static int Scan => 1;
 
     /// <summary>The index of the sample with all scenarios.</summary>
@@ -56,17 +64,12 @@ internal sealed class GoalTrials
 
     public CancellationToken Stop => _runner.Stop;
 
-    public ComparedRow AsConfigured => _asConfigured.RowOf(value: null, Full);
-
     /// <summary>Each value that was tried, on its largest sample. They ascend.</summary>
     public List<ComparedRow> Tried =>
     [
         .. _rows.Values.SelectMany(row => row.Value.Values).DistinctBy(value => value.Text).OrderBy(value => value.Number)
             .Select(value => RowOf(value, LargestSampleOf(value))),
     ];
-
-    /// <summary>The goals, and the limit on stranded replicas if one needs it.</summary>
-    public int ConditionCount => Question.Goals.Count + (Question.Goals.Exists(goal => goal.IgnoresStranding) ? 1 : 0);
 
     private List<int> Sizes { get; }
 
@@ -77,44 +80,76 @@ internal sealed class GoalTrials
     public ComparedRow RowOf(ComparedValue? value, int sample) =>
         _rows.GetOrAdd((value?.Text ?? "", sample), _ => new(() => Simulate(value is null ? [] : [value], sample))).Value;
 
-    public int LargestSampleOf(ComparedValue? value) =>
-        Enumerable.Range(0, Sizes.Count).LastOrDefault(sample => _rows.ContainsKey((value?.Text ?? "", sample)));
+    public SettingSearch SearchOf(ParameterDefinition setting) => new(Sweep, Version, setting, typed: Question.TypedRates);
 
-    /// <summary>Whether every condition holds on a sample. The fresh one counts only together with the full one.</summary>
-    public bool Meets(ComparedValue? value, int sample) => (sample != Fresh || Meets(value, Full))
-        && Enumerable.Range(0, ConditionCount).All(condition => ConditionOn(sample, condition).IsMetBy(RowOf(value, sample)));
+    /// <summary>Whether all conditions hold up to the trusted sample. The cheap tests of all come before the costly ones.</summary>
+    public bool Meets(ComparedValue? value, List<ICondition> conditions, int trusted) =>
+        (trusted <= Scan || Meets(value, conditions, Scan)) && conditions.TrueForAll(condition => Meets(value, condition, trusted));
 
-    public bool StrandsMore(ComparedValue value, int sample) =>
-        ConditionCount > Question.Goals.Count && !ConditionOn(sample, Question.Goals.Count).IsMetBy(RowOf(value, sample));
-
-    /// <summary>The scan's verdict on all conditions. A value that the config would refuse meets nothing.</summary>
-    public bool SeemsToMeet(ComparedValue? value) => (value is null || SettingSearch.IsValid(Sweep, Version, value))
-        && Enumerable.Range(0, ConditionCount).All(condition => SeemsToMeet(value, condition, Scan));
-
-    /// <summary>Tests one condition on growing samples, until one decides it or the largest is reached.</summary>
-    public bool SeemsToMeet(ComparedValue? value, int condition, int largest)
+    /// <summary>Tests a value on all scenarios and on fresh ones, even if a smaller sample has ruled it out.</summary>
+    public bool Recheck(ComparedValue value, List<ICondition> conditions)
     {
-        var sample = LargestSampleOf(value);
-        while (sample < largest && !ConditionOn(sample, condition).IsDecidedBy(RowOf(value, sample)))
-        {
-            sample++;
-        }
-
-        return ConditionOn(sample, condition).IsMetBy(RowOf(value, sample));
+        RowOf(value, Full);
+        return Meets(value, conditions, Fresh);
     }
 
-    private Goal ConditionOn(int sample, int condition) => condition < Question.Goals.Count
-        ? Question.Goals[condition]
-        : new(Measure.NotRecovered, _asConfigured.RowOf(value: null, sample)[Measure.NotRecovered], AllowsEqual: true);
+    /// <summary>The largest of the goals' misses.</summary>
+    public double MissOf(ComparedValue value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
+
+    /// <summary>The worst of these values for each goal, and for each harm that any does. An earlier value wins a tie.</summary>
+    public IEnumerable<ComparedValue> WorstOf(List<ComparedValue> values)
+    {
+        ComparedValue? WorstForGoal(Goal goal) => values.MaxBy(value => goal.MissOf(RowOf(value, Scan)));
+        ComparedValue? WorstForHarm(HarmLimit harm) =>
+            values.Where(value => !IsMet(value, harm, Scan)).MaxBy(value => RowOf(value, Scan).Result[harm.Measure]);
+        return Question.Goals.Select(WorstForGoal).Concat(Question.Costs.Select(WorstForHarm)).OfType<ComparedValue>();
+    }
+
+    /// <summary>What any of these values makes clearly worse in all scenarios, unless a goal limits it.</summary>
+    public List<Measure> CostsOf(List<ComparedValue> values) =>
+        [.. Question.Costs.Where(harm => values.Exists(value => !IsMet(value, harm, Full))).Select(harm => harm.Measure)];
+
+    /// <summary>Whether a value that was tried meets the goals, and misses only another of the question's conditions.</summary>
+    public bool MeetsOnlyGoals(ComparedValue value)
+    {
+        var missed = Question.Conditions.FindAll(condition => !IsMet(value, condition, LargestSampleOf(value)));
+        return missed.Count > 0 && !missed.OfType<Goal>().Any();
+    }
+
+    /// <summary>A value fails on a part of the scenarios only if it clearly fails. Otherwise the sample grows.</summary>
+    private bool Meets(ComparedValue? value, ICondition condition, int trusted)
+    {
+        for (var sample = LargestSampleOf(value); ; sample++)
+        {
+            var isMet = IsMet(value, condition, sample);
+            if (isMet && sample >= trusted)
+            {
+                return true;
+            }
+
+            if (!isMet && (sample >= Full || condition.IsClearlyMissedBy(RowOf(value, sample), AsConfigured(sample))))
+            {
+                return false;
+            }
+        }
+    }
+
+    private bool IsMet(ComparedValue? value, ICondition condition, int sample) =>
+        condition.IsMetBy(RowOf(value, sample), AsConfigured(sample));
+
+    private ComparedRow AsConfigured(int sample) => _asConfigured.RowOf(value: null, sample);
+
+    private int LargestSampleOf(ComparedValue? value) =>
+        Enumerable.Range(0, Sizes.Count).LastOrDefault(sample => _rows.ContainsKey((value?.Text ?? "", sample)));
 
     private ComparedRow Simulate(ComparedValue[] values, int sample)
     {
         var config = ComparedValue.SetAll(Sweep, values);
         var count = Sizes[Math.Min(sample, Full)];
-        var start = sample == Fresh ? Math.Max(count, Sweep.Count) : 0;
+        var start = sample == Fresh ? (long)BitOperations.RoundUpToPowerOf2((uint)count) : 0;
         ExperimentResult Run(Experiment one) => _runner.SimulateAll([one with { Scenarios = one.Scenarios with { Start = start } }])[0];
 
-        var result = Run(new(Version, new(config, count), ComparedColumn.OfTrials));
+        var result = Run(new(Version, new(config, count), _measures));
         var withFailingPrimary = SweepTally.CanLosePrimary(config) ? result : null;
         if (withFailingPrimary is null && Question.Goals.Exists(goal => goal.Measure == Measure.Lost))
         {

@@ -53,7 +53,7 @@ internal sealed class ConfigAnswer(
         var json = SizingJson.Of(Versions.ConvertAll(one => one.Curve), SharesWith(target), todayBytes, ShareToday, areDrawn: true);
         foreach (var (version, place) in Versions.Zip(json["versions"]!.AsArray()))
         {
-            var advice = version.Plans.Find(plan => plan.IsAdvised)?.Settings ?? [];
+            var advice = version.Plans.FindLast(plan => plan.IsAdvised)?.Settings ?? [];
             place!["advice"] = new JsonArray([.. advice.Select(setting => SizingJson.Setting(setting.Name, setting.Value))]);
         }
 
@@ -65,9 +65,12 @@ internal sealed class ConfigAnswer(
         return json;
     }
 
-    private static string With(SizePlan plan) => plan.Mode is not { } mode ? ""
-        : plan.Settings.Exists(setting => setting.Name == VolumeParameters.Replicas.Key) ? " with a second replica"
-        : $" with {Spelling.Of(mode)}";
+    private static string With(SizePlan plan) => plan.Mode switch
+    {
+        null => plan.Lifts.Count > 0 ? $" with {ComparedValue.Describe(plan.Lifts)}" : "",
+        _ when plan.Settings.Exists(setting => setting.Name == VolumeParameters.Replicas.Key) => " with a second replica",
+        var mode => $" with {Spelling.Of(mode.Value)}",
+    };
 
     private static string WordsFor(Measure harm) =>
         harm == Measure.RecoveryP99 ? "today's rebuilds are faster" : $"\"{harm.Heading}\" gets worse";

@@ -18,6 +18,9 @@ internal sealed record SizePlan(
     RetentionCurve Curve, double Share, Durability? Mode, List<(string Name, string Value)> Settings, ExperimentResult Result,
     Measure? Harm)
 {
+    /// <summary>The limits that it removes, because no size is enough with them.</summary>
+    public List<ComparedValue> Lifts { get; init; } = [];
+
     /// <summary>Only the user can decide to risk acknowledged writes.</summary>
     public bool IsAdvised => Harm is null && Settings.Count > 0 && Mode != Durability.BestEffort;
 }
@@ -25,9 +28,12 @@ internal sealed record SizePlan(
 /// <summary>Finds what to set in a config so that one version catches up.</summary>
 internal sealed class SizePlanner
 {
-    private const int _searchedScenarios = 4_000;
+    private const int _searchedScenarios = 4_096, _probedScenarios = 2_048;
     private const int _replicasForQuorum = 2;
     private const double _leastShare = 0.001;
+
+    /// <summary>A limit is named if it ends the catch-ups of more than this share of the outages.</summary>
+    private const double _leastBlockedShare = 0.005;
 
     /// <summary>The device comes last, because longer time limits keep more WAL on it.</summary>
     private static readonly ParameterDefinition[] _limits =
@@ -52,7 +58,7 @@ internal sealed class SizePlanner
         StallsWrites = curve.MostShare > 0 && Stalls(own);
         SizePlan?[] plans = StallsWrites
             ? [Cure(own, Durability.SyncQuorum), Cure(own, Durability.BestEffort)]
-            : [Plan(own, curve, mode: null, [])];
+            : [Plan(own, curve, mode: null, []), curve.MostShare < target ? Unblock(own) : null];
         Plans = [.. plans.OfType<SizePlan>()];
     }
 
@@ -100,6 +106,26 @@ internal sealed class SizePlanner
 
         var isCured = IsValid(cured) && !Stalls(cured);
         return isCured ? Plan(cured, SizingStudy.OfConfig(cured, Curve.Sizes.Count, _stop)[0], mode, settings) : null;
+    }
+
+    /// <summary>The plan without the budgets that end catch-ups at any size. Null if none does.</summary>
+    private SizePlan? Unblock(SweepConfig config)
+    {
+        var list = new ChangeList(config, config.Protocols[0]);
+        RetentionCurve CurveWith(List<ComparedValue> lifts, int scenarios) => SizingStudy.OfConfig(list.With(lifts), scenarios, _stop)[0];
+
+        var budgets = list.Lifts.FindAll(lift => !_limits.Contains(lift.Parameter));
+        var mostShare = CurveWith(budgets, _probedScenarios).MostShare;
+        bool FallsShort(List<ComparedValue> lifts) => CurveWith(lifts, _probedScenarios).MostShare < mostShare - _leastBlockedShare;
+        if (!FallsShort([]))
+        {
+            return null;
+        }
+
+        var needed = NeededChanges.Among(budgets, (_, others) => FallsShort(others));
+        var settings = needed.ConvertAll(lift => (lift.Key, lift.Text));
+        var plan = Plan(list.With(needed), CurveWith(needed, Curve.Sizes.Count), mode: null, settings);
+        return plan is null ? null : plan with { Lifts = needed };
     }
 
     /// <summary>Lifts every limit, and then gives each its own value back, or else the smallest that does as well.</summary>

@@ -40,11 +40,20 @@ public sealed class ValueComparisonTests
     }
 
     [Fact]
+    public void The_terminal_leaves_to_the_page_what_the_question_is_not_about()
+    {
+        var comparison = Compare("catchup_rate=5k/s,9k/s", "protocols=['v2']", "weather.correlated_probability=0");
+
+        Assert.StartsWith("In every row, ", Assert.Single(comparison.Notes), StringComparison.Ordinal);
+        MessageAssert.InOrder(ComparisonPage.Write(comparison, slideSvg: null), "Defaults: ", "writes safe? V2: yes", "extra bandwidth");
+    }
+
+    [Fact]
     public void No_loss_in_the_sample_does_not_read_as_safe()
     {
         var comparison = Compare("durability", "protocols=['v2_recommended']", "weather.primary_losses=1", "weather.outages=0");
         MessageAssert.InOrder(
-            NotesOf(comparison),
+            string.Concat(comparison.Notes),
             "No scenario loses a write", "best_effort? V2 recommended: no.",
             "sync_quorum or sync_all? V2 recommended: yes, if at most one disk is lost.", "latency of a commit");
     }

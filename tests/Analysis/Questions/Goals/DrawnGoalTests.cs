@@ -1,14 +1,15 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Goals;
 using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Goals;
 
-/// <summary>Draws configs, keys and goals. Plain sweeps, counted here from the engine's outcomes, check each edge.</summary>
+/// <summary>Draws configs, keys and goals. Plain sweeps, counted here from the engine's outcomes, check each answer.</summary>
 public sealed class DrawnGoalTests(ITestOutputHelper output)
 {
-    private const int _scenarios = 10_000;
-    private const double _standardErrors = 4.5;
+    private const int _scenarios = 8_192, _scannedScenarios = 1_024;
+    private const double _standardErrors = 4.5, _mostNewlyStranded = 0.001;
 
     /// <summary>Each with a range in which it matters. The limit of a goal is what a value from there reaches.</summary>
     private static readonly (string Key, double Least, double Most)[] _keys =
@@ -35,14 +36,29 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         }
     }
 
+    [Fact]
+    [Heavy]
+    [Sampled]
+    public void A_dense_scan_finds_no_wide_range_that_the_answer_denies_and_no_harm_that_it_hides()
+    {
+        var random = new Random(TestSample.Seed + 2);
+        var wanted = TestSample.Size(small: 3, full: 60);
+        var questions = Enumerable.Range(0, 40 * wanted).Select(_ => Question.Draw(random, GoalQuestion.LeastScenarios));
+        var scans = questions.OfType<Question>().Take(wanted).Select(CheckAgainstScan).ToList();
+
+        Assert.Equal(wanted, scans.Count);
+        output.WriteLine($"{scans.Count(scan => scan.HasWideRange)} wide ranges, {scans.Count(scan => scan.HasHarm)} with harm");
+        Assert.True(!TestSample.IsFull || (scans.Exists(scan => scan.HasWideRange) && scans.Exists(scan => scan.HasHarm)));
+    }
+
     private static SweepConfig ConfigOf(string json, params string[] settings) => ConfigReader.ParseChanged(
         json, "drawn.json", [.. settings.Select(text => text.Split('=')).Select(sides => new ConfigChange("--set", sides[0], sides[1]))]);
 
-    private static string Draw(Random random, bool losesPrimary)
+    private static string DrawConfig(Random random, int scenarios, bool losesPrimary)
     {
         string OneOf(params string[] values) => values[random.Next(values.Length)];
         return $$"""
-            { "name": "drawn", "seed": {{random.Next(1000)}}, "count": {{_scenarios}},
+            { "name": "drawn", "seed": {{random.Next(1000)}}, "count": {{scenarios}},
               "protocols": ["{{OneOf("v1_5", "v2", "v2", "v2_recommended")}}"],
               "parameters": {
                 "replicas": {{OneOf("1", "2", "2", "3")}}, "catchup_rate": "{{OneOf("60", "200", "600")}}MB/s",
@@ -78,42 +94,82 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
 
     private static double Stranded(List<Outcome> trials) => trials.Average(trial => HarmOf(trial, "not_recovered"));
 
-    private static double ErrorOf(double share) => _standardErrors * Math.Sqrt(2 * share * (1 - share) / _scenarios);
+    private static double ErrorOf(double share, int scenarios = _scenarios) =>
+        _standardErrors * Math.Sqrt(2 * share * (1 - share) / scenarios);
+
+    /// <summary>The harms that exceed the advice's margin beyond doubt. More rebuilds count only if recovery is slower too.</summary>
+    private static IEnumerable<Measure> ClearHarms(List<Outcome> trials, List<Outcome> asConfigured)
+    {
+        bool IsMoreOften(string harm)
+        {
+            var (own, usual) = (trials.Average(one => HarmOf(one, harm)), asConfigured.Average(one => HarmOf(one, harm)));
+            return own - usual > 0.01 + ErrorOf((own + usual) / 2, _scannedScenarios);
+        }
+
+        static double MeanS(List<Outcome> some) => some.Average(one => HarmOf(one, "recovery_p99"));
+        Measure[] severe = [Measure.Lost, Measure.NotRecovered, Measure.WriteStall];
+        var rebuildsSlowly = IsMoreOften("rebuilt") && MeanS(trials) > 1.1 * MeanS(asConfigured);
+        return severe.Where(harm => IsMoreOften(harm.Key)).Concat(rebuildsSlowly ? [Measure.NoRebuild] : []);
+    }
+
+    /// <summary>Steps of 2^(1/3) cover the range in which the key matters, and twice as much on each side.</summary>
+    private (bool HasWideRange, bool HasHarm) CheckAgainstScan(Question question)
+    {
+        const int StepsPerDoubling = 3;
+        var (rows, context) = question.Ask(output);
+        var asConfigured = Sweep(question.Config, _scannedScenarios);
+        var numbers = Enumerable.Range(0, 100).Select(step => question.Least / 2 * Math.Pow(2, (double)step / StepsPerDoubling))
+            .TakeWhile(number => number <= Math.Min(2 * question.Most, question.Setting.Max));
+        var scan = numbers.Select(question.ValueOf).Where(value => SettingSearch.IsValid(question.Config, rows[0].Version, value))
+            .Select(value => (Value: value, Trials: Sweep(ComparedValue.SetAll(question.Config, [value]), _scannedScenarios))).ToList();
+
+        // The scan's sample is small, so it counts only values that meet the goal with room to spare.
+        bool Meets(List<Outcome> trials) => question.IsClearlyMetBy(trials) && Stranded(trials) <= Stranded(asConfigured);
+        var meets = scan.Select(one => Meets(one.Trials) ? '+' : '-');
+        var hasWideRange = string.Concat(meets).Contains(new string('+', StepsPerDoubling + 2), StringComparison.Ordinal);
+        Assert.False(hasWideRange && rows[0].Answer == "no value", $"the scan finds {string.Concat(meets)} for {context}");
+
+        var hasHarm = false;
+        foreach (var row in rows.Where(row => row is { Kind: not GoalRowKind.SharedLink, SearchesKey: true }))
+        {
+            var isOffer = row.Kind == GoalRowKind.Changed || (row.Kind == GoalRowKind.Version && !question.IsFact);
+            var changed = ComparedValue.SetAll(question.Config, row.Changes);
+            foreach (var (value, unchanged) in scan.Where(one => row.Search.Includes(one.Value)))
+            {
+                var trials = row.Changes.Count == 0 ? unchanged : Sweep(ComparedValue.SetAll(changed, [value]), _scannedScenarios);
+                foreach (var harm in ClearHarms(trials, asConfigured).Where(harm => harm != question.Goal.Measure))
+                {
+                    hasHarm = true;
+                    var isAccepted = harm == Measure.NoRebuild && question.Goal.Measure == Measure.RecoveryP99;
+                    Assert.True(row.Costs.Contains(harm), $"{row.Name} does not mark {harm.Key} at {value.Text} for {context}");
+                    Assert.True(!isOffer || isAccepted, $"{row.Name} offers {value.Text} despite {harm.Key} for {context}");
+                }
+            }
+        }
+
+        return (hasWideRange, hasHarm);
+    }
 
     /// <summary>Returns the number of edges that it checked.</summary>
     private int CheckOne(Random random)
     {
-        var (key, least, most) = _keys[random.Next(_keys.Length)];
-        var measure = _measures[random.Next(_measures.Length)];
-        var setting = ParameterSpace.Find(key)!;
-        var json = Draw(random, losesPrimary: measure == "lost_writes");
-        string Set(double value) => $"{setting.Path}={Units.FormatExact(setting.IsWhole ? Math.Round(value) : value, setting.Unit)}";
-
-        var probed = ConfigOf(json, Set(least * Math.Pow(most / least, random.NextDouble())));
-        var probe = Sweep(probed, 500).Select(one => HarmOf(one, measure)).Order().ToList();
-        var isShare = measure is not ("recovery_p99" or "peak_wal");
-        var limit = isShare ? Math.Round(probe.Average(), 2) : Math.Ceiling(1.05 * probe[measure == "peak_wal" ? ^1 : ^6]);
-        if (limit == 0 || double.IsInfinity(limit) || (isShare && limit == 1))
+        if (Question.Draw(random, _scenarios) is not { } question)
         {
             return 0;
         }
 
-        var amount = isShare ? $"{Math.Round(100 * limit)}%" : $"{limit:F0}{(measure == "peak_wal" ? "B" : "s")}";
-        var sweep = ConfigOf(json);
-        var question = (GoalQuestion)GoalQuestion.Read(sweep, [key], [$"{measure}<{amount}"])!;
-        var row = GoalAnswer.Run(sweep, question, sweep.Count, new(default)).Rows.First(one => one.Version == sweep.Protocols[0]);
-        var context = $"{key}, {measure}<{amount}: {row.Answer}, in\n{json}";
-        output.WriteLine(context.Split('\n')[0]);
-
-        // Each goal limits the share of scenarios that are over a threshold.
-        var allowed = isShare ? limit : measure == "peak_wal" ? 0 : 0.01;
-        double Over(List<Outcome> trials) => trials.Average(trial => HarmOf(trial, measure) >= (isShare ? 1 : limit) ? 1.0 : 0);
-        var strandedAsConfigured = measure is "write_stall" or "lost_writes" or "peak_wal" ? Stranded(Sweep(sweep, _scenarios)) : 1;
-        foreach (var edge in row.Search.Edges.Where(edge => edge.Number is > 0 and < double.PositiveInfinity))
+        // Where harm decides an edge, the next row has those of the goal.
+        var (rows, context) = question.Ask(output);
+        var row = rows[rows[0].AvoidsHarm ? 1 : 0];
+        var (json, setting, sweep, allowed) = (question.Json, question.Setting, question.Config, question.AllowedShare);
+        var edges = row.IsMet ? row.Search.Edges : [];
+        var mostStranded = question.Goal.IgnoresStranding ? Math.Min(1, Stranded(Sweep(sweep, _scenarios)) + _mostNewlyStranded) : 1;
+        foreach (var edge in edges.Where(edge => edge.Number is > 0 and < double.PositiveInfinity))
         {
             var atEdge = Sweep(ConfigOf(json, $"{setting.Path}={edge.Text}", "seed=5000"), _scenarios);
-            Assert.True(Over(atEdge) <= allowed + ErrorOf(Math.Max(allowed, 1e-4)), $"{Over(atEdge)} at {edge.Text} misses {context}");
-            Assert.True(Stranded(atEdge) <= strandedAsConfigured + ErrorOf(Math.Max(strandedAsConfigured, 1e-4)), $"strands: {context}");
+            var over = question.ShareOver(atEdge);
+            Assert.True(over <= allowed + ErrorOf(Math.Max(allowed, 1e-4)), $"{over} at {edge.Text} misses {context}");
+            Assert.True(Stranded(atEdge) <= mostStranded + ErrorOf(mostStranded), $"strands: {context}");
 
             var isLower = row.Search.Ranges.Exists(range => range.First > 0 && row.Search.Values[range.First] == edge);
             var number = Math.Round(edge.Number * (isLower ? 0.9 : 1.1), setting.IsWhole ? 0 : 9);
@@ -123,12 +179,69 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             var further = new ComparedValue("", setting, new ConstantSpec(edge.Number * (isLower ? 0.8 : 1.2)));
             if (!row.Search.Includes(worse) && !row.Search.Includes(further) && SettingSearch.IsValid(sweep, row.Version, worse))
             {
-                var beyond = Sweep(ConfigOf(json, Set(worse.Number)), 2 * _scenarios);
-                var strandsMore = Stranded(beyond) > Math.Max(0, strandedAsConfigured - ErrorOf(strandedAsConfigured));
-                Assert.True(Over(beyond) > allowed - ErrorOf(allowed) || strandsMore, $"{Over(beyond)} beyond {edge.Text} meets {context}");
+                var beyond = Sweep(ComparedValue.SetAll(sweep, [worse]), 2 * _scenarios);
+                var strandsMore = Stranded(beyond) > Math.Max(0, mostStranded - ErrorOf(mostStranded));
+                var overBeyond = question.ShareOver(beyond);
+                Assert.True(overBeyond > allowed - ErrorOf(allowed) || strandsMore, $"{overBeyond} beyond {edge.Text} meets {context}");
             }
         }
 
-        return row.Search.Edges.Count;
+        return edges.Count;
+    }
+
+    /// <summary>A config, a key with the range in which it matters, and a goal that some value from that range just reaches.</summary>
+    private sealed record Question(string Json, ParameterDefinition Setting, double Least, double Most, string MeasureKey)
+    {
+        public SweepConfig Config { get; } = ConfigOf(Json);
+
+        public bool IsFact => Setting.Key is "write_rate" or "volume_bytes" or "outage" or "correlated_probability";
+
+        public Goal Goal => Goal.Parse(GoalText);
+
+        /// <summary>Each goal limits the share of scenarios that are over a threshold.</summary>
+        public double AllowedShare => MeasureKey switch
+        {
+            "peak_wal" => 0,
+            "recovery_p99" => 0.01,
+            _ => Limit,
+        };
+
+        private double Limit { get; init; }
+
+        private bool IsShare => MeasureKey is not ("recovery_p99" or "peak_wal");
+
+        private string GoalText =>
+            $"{MeasureKey}<{(IsShare ? $"{Math.Round(100 * Limit)}%" : $"{Limit:F0}{(MeasureKey == "peak_wal" ? "B" : "s")}")}";
+
+        /// <summary>Null if the drawn value gives no limit that makes sense.</summary>
+        public static Question? Draw(Random random, int scenarios)
+        {
+            var (key, least, most) = _keys[random.Next(_keys.Length)];
+            var measure = _measures[random.Next(_measures.Length)];
+            var json = DrawConfig(random, scenarios, losesPrimary: measure == "lost_writes");
+            var question = new Question(json, ParameterSpace.Find(key)!, least, most, measure);
+            var value = question.ValueOf(least * Math.Pow(most / least, random.NextDouble()));
+            var probe = Sweep(ComparedValue.SetAll(question.Config, [value]), 512).Select(one => HarmOf(one, measure)).Order().ToList();
+            var limit = question.IsShare ? Math.Round(probe.Average(), 2) : Math.Ceiling(1.05 * probe[measure == "peak_wal" ? ^1 : ^6]);
+            return limit == 0 || double.IsInfinity(limit) || (question.IsShare && limit == 1) ? null : question with { Limit = limit };
+        }
+
+        public ComparedValue ValueOf(double number) => ChangeList.To(Setting, Setting.IsWhole ? Math.Round(number) : number);
+
+        public double ShareOver(List<Outcome> trials) => trials.Average(one => HarmOf(one, MeasureKey) >= (IsShare ? 1 : Limit) ? 1.0 : 0);
+
+        /// <summary>More scenarios raise a peak, so it must be a tenth lower.</summary>
+        public bool IsClearlyMetBy(List<Outcome> trials) => MeasureKey == "peak_wal"
+            ? trials.Max(one => one.WalPeakBytes) < 0.9 * Limit
+            : ShareOver(trials) <= Math.Max(0, AllowedShare - ErrorOf(AllowedShare, 2 * trials.Count));
+
+        public (List<GoalRow> Rows, string Context) Ask(ITestOutputHelper output)
+        {
+            var question = (GoalQuestion)GoalQuestion.Read(Config, [Setting.Key], [GoalText])!;
+            var rows = GoalRow.Of(Config, question, question.SizeFor(Config, Config.Count), new(default));
+            var summary = $"{Setting.Key}, {GoalText}: {string.Join("; ", rows.Select(row => $"{row.Name} {row.Answer}"))}";
+            output.WriteLine(summary);
+            return (rows, $"{summary}, in\n{Json}");
+        }
     }
 }

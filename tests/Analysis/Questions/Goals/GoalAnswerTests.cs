@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Goals;
 using WalSweep.Tests.Sweep.Config;
 
@@ -63,7 +64,7 @@ public sealed class GoalAnswerTests
 
         Assert.False(answer.IsMet);
         Assert.Matches(@"V1.5 no value 6[1-3] % \| with retention_time none at least 5\d GiB 90", TextOf(answer));
-        Assert.Matches(@"reaches its best at 1\d GiB under V1.5", Plain(string.Concat(answer.Notes)));
+        Assert.Matches(@"reaches its best at \d\.\d GiB or more under V1.5", Plain(string.Concat(answer.Notes)));
     }
 
     /// <summary>The longest outage misses 105.5 GiB, so a change need not take 7/8 of the device.</summary>
@@ -77,18 +78,98 @@ public sealed class GoalAnswerTests
     }
 
     [Fact]
-    public void A_cost_that_no_goal_limits_is_marked() =>
-        Assert.Matches(@"no rebuild there \| V2 at most 990 MiB .* [23]\d % !", TextOf(Ask("retention_bytes v2", "peak_wal<1000MiB")));
-
-    /// <summary>V2 never stalls writes on a full device: it drops the replica instead.</summary>
-    [Fact]
-    public void Any_value_comes_with_its_cost_in_rebuilds()
+    public void A_goal_that_only_harmful_values_meet_is_not_met_and_shows_their_cost()
     {
-        var answer = Ask("wal_capacity_bytes v2", "write_stall=0");
+        var answer = Ask("retention_bytes v2", "peak_wal<1000MiB");
 
-        Assert.Contains("write stall of over a minute", answer.Title, StringComparison.Ordinal);
-        Assert.Contains("V2 any", TextOf(answer), StringComparison.Ordinal);
-        MessageAssert.Names(string.Concat(answer.Notes), "some values make V2 rebuild more often");
+        Assert.False(answer.IsMet);
+        Assert.Matches(@"no rebuild there \| V2 no harmless value .* \| ignoring harm at most 990 MiB 990 MiB 0 % !", TextOf(answer));
+    }
+
+    /// <summary>A held copy writes 120 GiB of WAL. On a smaller device, V1.5 slows writes down, and so even rebuilds less often.</summary>
+    [Fact]
+    public void A_setting_that_stalls_writes_is_offered_only_with_a_goal_that_allows_it()
+    {
+        var expected = @"V1.5 at least 1[12]0 GiB [^!]* \| ignoring harm any \d+ % \d+ % !";
+
+        Assert.Matches(expected, TextOf(Ask("wal_capacity_bytes v1_5", "no_rebuild>30%")));
+        MessageAssert.Names(TextOf(Ask("wal_capacity_bytes v1_5", "no_rebuild>30%", "write_stall<=100%")), "V1.5 any");
+    }
+
+    [Fact]
+    public void A_fact_keeps_its_harmful_values_and_gets_a_mark()
+    {
+        var answer = Ask("outage v2 outage=10s", "write_stall=0");
+
+        Assert.Matches(@"V2 any none 0 % ! .* !$", TextOf(answer));
+        MessageAssert.InOrder(answer.Title + string.Concat(answer.Notes), "write stall of over a minute", "\"write_stall_max<1s\"");
+    }
+
+    /// <summary>The longest outage misses 586 MiB. A quorum would keep the WAL small, but only by stalling writes.</summary>
+    [Fact]
+    public void No_remedy_stalls_writes_and_the_best_value_is_the_least_that_is_enough()
+    {
+        const string Narrow = """
+            { "name": "narrow", "count": 100, "durability": "best_effort", "weather": { "outage": { "uniform": ["1min", "10min"] } },
+              "parameters": { "replicas": 1, "entry_bytes": "1KiB", "volume_bytes": "200GiB", "retention_time": "none" } }
+            """;
+        var answer = AskIn(Narrow, "retention_bytes v1_5 retention_bytes=1GiB", "no_rebuild>95%", "peak_wal<580MiB");
+
+        Assert.DoesNotContain("sync_quorum", TextOf(answer), StringComparison.Ordinal);
+        MessageAssert.Names(Plain(string.Concat(answer.Notes)), "reaches its best at 590 MiB or more under V1.5");
+    }
+
+    /// <summary>
+    /// Just under 1 % of the reservations expire, so the p99 of a small sample is often a copy's. In all other scenarios, 3,000 MiB must
+    /// be replayed in 60 s while 30 MiB/s are written.
+    /// </summary>
+    [Fact]
+    public void A_value_that_only_a_small_sample_fails_is_found()
+    {
+        string WithSeed(int seed) => $$"""
+            { "name": "rare", "count": 16384, "seed": {{seed}}, "weather": { "outage": "100s" },
+              "parameters": { "write_rate": "30MiB/s", "catchup_rate": "50MiB/s", "volume_bytes": "400GiB", "retention_bytes": "8GiB",
+                              "reservation_ttl": { "choice": { "values": ["1h", "1ms"], "weights": [991, 9] } } } }
+            """;
+        ExperimentResult On(int seed, int scenarios) => new ExperimentRunner(default)
+            .SimulateAll([new(ProtocolVersion.V2, new(Configs.Parse(WithSeed(seed)), scenarios), [Measure.NoRebuild])])[0];
+        var unlucky = Enumerable.Range(0, 1000).First(seed => On(seed, 2048)[Measure.NoRebuild] > 0.01);
+
+        Assert.Matches("^at least 8[12] MiB/s$", Plain(AskIn(WithSeed(unlucky), "catchup_rate v2", "recovery_p99<1min").Rows[0].Answer));
+    }
+
+    /// <summary>The outage misses 13.5 GB. With 45 MB/s of writes, its replay takes 5 min at 90 MB/s, and an hour at 48.75 MB/s.</summary>
+    [Fact]
+    public void The_limits_that_decide_an_edge_are_named_with_the_value_without_them()
+    {
+        const string SlowLink = """
+            { "name": "link", "count": 100, "durability": "best_effort", "weather": { "outage": "5min" },
+              "parameters": { "replicas": 1, "write_rate": "45MB/s", "catchup_rate": "30MB/s", "latency": "20ms", "volume_bytes": "2TB",
+                              "rebuild_rate": "30MB/s", "wal_capacity_bytes": "500GB", "retention_bytes": "400GB" } }
+            """;
+        var answer = AskIn(SlowLink, "catchup_rate v2 reservation_ttl=5min max_rounds=32", "recovery_mean<1h");
+
+        MessageAssert.InOrder(TextOf(answer), "V2 at least 91 MB/s", "with reservation_ttl none and max_rounds none at least 49 MB/s");
+    }
+
+    /// <summary>
+    /// The second replica stops this long after the first, which is back after 100 s and then replays for 18 s. Until then, writes stall.
+    /// </summary>
+    [Theory]
+    [InlineData("write_stall=0", "at least 4\\d s")]
+    [InlineData("write_stall_max<1s", "at least 120 s")]
+    public void The_longest_stall_can_be_limited(string goal, string expected) =>
+        Assert.Matches(expected, TextOf(Ask("correlated_delay v2 outage=100s correlated_probability=1", goal)));
+
+    [Theory]
+    [InlineData("write_rate=3/s catchup_rate=2/s outage=10s", true)]
+    [InlineData("outage=10s", false)]
+    public void A_replay_that_is_slower_than_the_writes_passes_only_with_its_reason(string settings, bool isAny)
+    {
+        var answer = Ask($"catchup_rate v2 {settings}", "no_rebuild>90%");
+
+        Assert.Equal(isAny, answer.Rows[0].Answer == "any");
+        Assert.Equal(isAny, answer.Notes.Exists(note => note.Contains("it never catches up", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -100,11 +181,28 @@ public sealed class GoalAnswerTests
         MessageAssert.InOrder(string.Concat(answer.Notes), "the primary fails too", "does not mean safe");
     }
 
+    /// <summary>With entries of 4 KiB, 2.5k/s are 10,000 KiB/s, and 3,125 MiB/s are 800k/s.</summary>
     [Theory]
-    [InlineData("peak_wal<1GiB", 2_000)]
-    [InlineData("recovery_p99<1h", 10_000)]
-    [InlineData("no_rebuild>99.9%", 100_000)]
-    [InlineData("write_stall<0.0003%", 1_000_000)]
+    [InlineData("catchup_rate=2.5k/s", "k/s")]
+    [InlineData("catchup_rate=250/s", "k/s")]
+    [InlineData("catchup_rate=3125MiB/s", "MiB/s")]
+    [InlineData("write_rate={'uniform':['4.096MB/s','40.96MB/s']}", "MB/s")]
+    [InlineData("rebuild_rate=1Gbit/s", "Mbit/s")]
+    public void A_rate_has_the_unit_that_was_typed(string setting, string unit)
+    {
+        var key = setting.Split('=')[0];
+        var sweep = ConfigOf(Cluster, ["v2", setting]);
+        var question = (GoalQuestion)GoalQuestion.Read(sweep, [key], ["rebuilt=0"])!;
+        var values = new GoalTrials(sweep, question, GoalQuestion.LeastScenarios, new(default)).SearchOf(question.Setting).Values;
+
+        Assert.Contains(values, value => value.Text == $"20{unit}");
+    }
+
+    [Theory]
+    [InlineData("peak_wal<1GiB", 2_048)]
+    [InlineData("recovery_p99<1h", 16_384)]
+    [InlineData("no_rebuild>99.9%", 131_072)]
+    [InlineData("write_stall<0.0003%", 1_048_576)]
     public void A_rare_share_gets_more_scenarios(string goal, int scenarios)
     {
         var sweep = Configs.Parse(Cluster);
@@ -123,7 +221,7 @@ public sealed class GoalAnswerTests
         Assert.All(TestSample.Cases(keys, unusual.Contains), key =>
         {
             var answer = Ask($"{key} v2", "no_rebuild>45%", "peak_wal<10GiB");
-            Assert.Matches(@"^(any|no value|(at least|at most|only) \S.*|\d.* to .*)$", answer.Rows[0].Answer);
+            Assert.Matches(@"^(any|no (harmless )?value|(at least|at most|only) \S.*|\d.* to .*)$", answer.Rows[0].Answer);
             MessageAssert.Names(Encoding.UTF8.GetString(Slide.Of("", "", answer.Chart!.Picture).ToSvg()), key, "goal: 45");
         });
     }
@@ -149,14 +247,21 @@ public sealed class GoalAnswerTests
         MessageAssert.Names(Assert.Throws<ConfigException>(() => Ask(Pinned, "rebuilt=0")).Message, "no round value");
     }
 
+    private static GoalAnswer Ask(string words, params string[] goals) => AskIn(Cluster, words, goals);
+
     /// <summary>The words are the key, a version if any, and settings.</summary>
-    private static GoalAnswer Ask(string words, params string[] goals)
+    private static GoalAnswer AskIn(string json, string words, params string[] goals)
     {
         var parts = words.Split(' ');
-        var settings = parts.Skip(2).Select(text => text.Split('='))
-            .Select(sides => new ConfigChange("--set", ParameterSpace.Find(sides[0])!.Path, sides[1]));
-        var sweep = ConfigReader.ParseChanged(Cluster, "c.json", [.. settings, .. parts.Skip(1).Take(1).Select(ConfigChange.OfVersions)]);
+        var sweep = ConfigOf(json, parts[1..]);
         return GoalAnswer.Run(sweep, (GoalQuestion)GoalQuestion.Read(sweep, [parts[0]], goals)!, sweep.Count, new(default));
+    }
+
+    private static SweepConfig ConfigOf(string json, string[] versionAndSettings)
+    {
+        var settings = versionAndSettings.Skip(1).Select(text => text.Split('='))
+            .Select(sides => new ConfigChange("--set", ParameterSpace.Find(sides[0])!.Path, sides[1]));
+        return ConfigReader.ParseChanged(json, "c.json", [.. settings, .. versionAndSettings.Take(1).Select(ConfigChange.OfVersions)]);
     }
 
     private static string TextOf(GoalAnswer answer) => Plain(string.Join(" | ", answer.Table.Lines(100)));

@@ -77,6 +77,15 @@ public sealed class ConfigAdviceTests
             """),
         " reservation_ttl=10min\n");
 
+    /// <summary>Each round shrinks the backlog by a tenth, so 60,000 entries need far more than eight.</summary>
+    [Fact]
+    public void A_budget_with_which_no_size_helps_is_named_with_the_size_without_it() => Assert.Matches(
+        @"^V2 with max_rounds none needs 23\d MiB of WAL for all outages\. Set max_rounds=none retention_bytes=23\dMiB\n",
+        Text("v2", """
+            "parameters": { "write_rate": "900/s", "catchup_rate": "1k/s", "volume_bytes": "1TiB", "max_rounds": 8 },
+            "weather": { "outage": "66s" }
+            """));
+
     [Fact]
     public void Settings_that_are_enough_are_not_lowered() => MessageAssert.Names(
         Text("v2", """ "parameters": { "retention_bytes": "8GiB" }, "weather": { "outage": "10s" } """), "Today's settings are enough.");
