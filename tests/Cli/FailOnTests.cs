@@ -61,7 +61,7 @@ public sealed class FailOnTests : IDisposable
         string With(string lease) =>
             $"'of': '{version}', 'parameters': {{ 'rebuild_tail': 'held', 'catchup_rate': '2k/s', 'lease_timeout': '{lease}' }}";
         var (printed, _) = Expect(ExitCode.Unequal, [.. DiffOfTwo(Weather, With("10s"), With("3min")), "--fail-on", "longer_pause"]);
-        Assert.Matches("(?s)writes stop clearly longer +50 .*not recovered +100 % +100 %", printed);
+        Assert.Matches("(?s)writes stop clearly longer +50 .*never recovers +100 % +100 %", printed);
     }
 
     [Fact]

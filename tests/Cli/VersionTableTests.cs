@@ -5,14 +5,16 @@ namespace WalSweep.Tests.Cli;
 
 public sealed class VersionTableTests
 {
+    private static readonly Outcome _caughtUp = new() { Path = RecoveryPath.Catchup, Explicit = true, RecoveryS = 0.412 };
+    private static readonly Outcome _rebuilt = new() { Path = RecoveryPath.Rebuild, RecoveryS = 414 };
+
     private static readonly SweepSummary _summary = new(
     [
-        new(ProtocolVersion.V1, 200_000, new OutcomeCounts(20_000, 0, 170_000, 10_000), 20_000, 90_000, 0, 0, 0, 0, 190_000, 412.3,
-            3700, 7000),
-        new(ProtocolVersion.V15, 200_000, new OutcomeCounts(142_000, 40_000, 8_000, 10_000), 150_000, 400, 0, 0, 0, 0, 190_000,
-            0.412, 90, 7000),
-        new(ProtocolVersion.V2, 200_000, new OutcomeCounts(200_000, 0, 0, 0), 200_000, 0, 0, 0, 0, 0, 0, double.NaN, double.NaN,
-            double.NaN),
+        Line(ProtocolVersion.V1, (30_000, _caughtUp), (80_000, _rebuilt), (90_000, _rebuilt with { NeedlessRebuild = true })),
+        Line(
+            ProtocolVersion.V15, (142_000, _caughtUp), (48_000, _rebuilt with { Explicit = true }),
+            (10_000, new() { Ended = Ending.Stalled, RecoveryS = double.NaN })),
+        Line(ProtocolVersion.V2, (200_000, _caughtUp with { RecoveryS = double.NaN })),
     ]);
 
     [Fact]
@@ -20,15 +22,15 @@ public sealed class VersionTableTests
         """
                                                        V1      V1.5        V2
         scenarios                                 200,000   200,000   200,000
-        caught up                                    10 %      71 %     100 %
-        rebuilt by a rule                             0 %      20 %       0 %
-        rebuilt by accident                          85 %     4.0 %       0 %
-        not recovered                               5.0 %     5.0 %       0 %
-        every step by a rule                         10 %      75 %     100 %
-        rebuilt needlessly (gap fits retention)      45 %     0.2 %       0 %
+        caught up                                    15 %      71 %     100 %
+        rebuilt by a rule                             0 %      24 %       0 %
+        rebuilt by accident                          85 %       0 %       0 %
+        never recovers                                0 %     5.0 %       0 %
+        every step by a rule                         15 %      95 %     100 %
+        rebuilt needlessly (gap fits retention)      45 %       0 %       0 %
         median first recovery                     6.9 min    412 ms         –
-        p99 first recovery                            1 h      90 s         –
-        longest first recovery                      1.9 h     1.9 h         –
+        p99 first recovery                        6.9 min     never         –
+        longest first recovery                    6.9 min     never         –
 
         """.ReplaceLineEndings("\n"),
         Write(isTerminal: false, noColour: false));
@@ -41,22 +43,22 @@ public sealed class VersionTableTests
         {
             Protocols =
             [
-                _summary.Protocols[0] with { LossCount = 1_200, LostEntries = 3_456_789, LeakCount = 17, LeakedEntries = 18 },
+                Line(ProtocolVersion.V1, (1_200, _rebuilt with { LostEntries = 2_881 }), (17, _rebuilt with { LeakedEntries = 2 })),
                 .. _summary.Protocols.Skip(1),
             ],
         };
         Assert.Contains(
             """
-            rebuilt needlessly (gap fits retention)        45 %     0.2 %       0 %
-            acknowledged writes lost (sync_quorum)        1,200         0         0
-            entries lost                              3,456,789         0         0
+            rebuilt needlessly (gap fits retention)         0 %       0 %       0 %
+            lost writes (sync_quorum)                     1,200         0         0
+            entries lost                              3,457,200         0         0
             discarded writes come back                       17         0         0
-            entries that come back                           18         0         0
+            entries that come back                           34         0         0
             median first recovery                       6.9 min    412 ms         –
             """.ReplaceLineEndings("\n"),
             Write(isTerminal: false, noColour: false, summary: withLosses),
             StringComparison.Ordinal);
-        Assert.Matches("\nacknowledged writes lost \\(sync_quorum\\) +0 +0 +0\n", Write(isTerminal: false, noColour: false, summary: safe));
+        Assert.Matches("\nlost writes \\(sync_quorum\\) +0 +0 +0\n", Write(isTerminal: false, noColour: false, summary: safe));
         Assert.Contains("entries that come back", Write(isTerminal: true, noColour: true, summary: withLosses), StringComparison.Ordinal);
     }
 
@@ -88,6 +90,17 @@ public sealed class VersionTableTests
     public void The_summary_is_the_same_in_every_culture(string culture) =>
         Assert.Equal(
             Write(isTerminal: false, noColour: false), SweepSummaryTests.In(culture, () => Write(isTerminal: false, noColour: false)));
+
+    private static ProtocolSummary Line(ProtocolVersion version, params (int Count, Outcome Outcome)[] trials)
+    {
+        var totals = new ProtocolTotals();
+        foreach (var outcome in trials.SelectMany(kind => Enumerable.Repeat(kind.Outcome, kind.Count)))
+        {
+            totals.Add(SingleScenarios.Batch([], firstOutageS: 0, Durability.SyncQuorum, [outcome]), protocolIndex: 0);
+        }
+
+        return new(version, totals);
+    }
 
     private static string Write(bool isTerminal, bool noColour, int width = 80, SweepSummary? summary = null)
     {

@@ -68,7 +68,7 @@ public sealed class StorySlideTests
         MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
 
         var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
-        var stranded = NumberText.RarePercent(held.Summary.Protocols[held.IndexOf(_v2)].ShareOf(OutcomeKind.NotRecovered));
+        var stranded = NumberText.RarePercent((double)held.TotalsOf(_v2).CountOf(OutcomeKind.NotRecovered) / held.Scenarios);
         MessageAssert.Has($"V2 never recovers in {stranded} of", OutcomeSection.Of(held)!.Heading);
     }
 

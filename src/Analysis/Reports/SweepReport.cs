@@ -3,6 +3,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -45,7 +46,7 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
     {
         var (findings, answer) = (Findings(), Answer());
         var sections = Sections();
-        var hasFailures = findings.Summary.Protocols.Any(line => line.Outcomes.NotRecovered > 0);
+        var hasFailures = findings.Summary.Protocols.Any(line => line.Totals.CountOf(OutcomeKind.NotRecovered) > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
         var warnings = string.Join(' ', FolderWarnings.Concat(Warnings(findings, hasFailures)));
         var cautions = answer.Cautions;
@@ -85,7 +86,7 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
             var choices = new MapPlan(config).CutsChoices ? " Several values of a choice share one range." : "";
             var isBound = findings.Summary.HasFailover || config.Specs.Support(WeatherParameters.Outages).Min == 0;
             var times = isBound && hasFailures ? " Medians and percentiles of recovery times may be too high." : "";
-            yield return "An earlier release counted this sweep, so the report lacks the causes of \"not recovered\", "
+            yield return "An earlier release counted this sweep, so the report lacks the causes of \"never recovers\", "
                 + $"the time without a primary and the finer map.{choices}{times} "
                 + "To get all of it, run the sweep again with another --out.";
         }

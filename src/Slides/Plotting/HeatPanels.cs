@@ -68,7 +68,7 @@ internal sealed class HeatPanels
         {
             NameRegion(plot, version, panel, PlotMeasure.CaughtUp, "catch-up", [(0, 0), (0, 1), (1, 0), (1, 1)]);
             NameRegion(plot, version, panel, PlotMeasure.Rebuilt, "rebuild", [(1, 1), (1, 0.5), (1, 0), (0, 1), (0, 0)]);
-            NameRegion(plot, version, panel, PlotMeasure.NotRecovered, "no recovery", [(1, 1), (1, 0), (0, 1), (0, 0)]);
+            NameRegion(plot, version, panel, PlotMeasure.NotRecovered, PlotMeasure.NotRecovered.Label, [(1, 1), (1, 0), (0, 1), (0, 0)]);
         }
     }
 

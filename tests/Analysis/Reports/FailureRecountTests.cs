@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>DuckDB counts the causes of "not recovered" again, by the definitions in docs/report.md.</summary>
+/// <summary>DuckDB counts the causes of "never recovers" again, by the definitions in docs/report.md.</summary>
 [Nightly]
 public sealed class FailureRecountTests(ITestOutputHelper output)
 {

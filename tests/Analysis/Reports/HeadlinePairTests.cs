@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>An answer leads with what its sweep found. Each sweep is checked against its rows.</summary>
 public sealed class HeadlinePairTests
 {
-    private const string _neitherCatchesUp = "Both need no rebuild in 0 %.";
+    private const string _neitherCatchesUp = "Neither recovers without a rebuild.";
     private const string _onlyV2CatchesUp = "V2 needs no rebuild in 100 % of outages, and V1.5 in 0 %.";
     private const string _v15Strands = "V1.5 never recovers in 100 % of outages, and V2 in none.";
 

@@ -76,10 +76,10 @@ public sealed class NeverRecoversTests
     {
         var table = SummarySection.Table(Findings.Summary, [Durability.SyncQuorum], Findings.Failures);
         var headings = table.ShownColumns().Select(column => table.Columns[column].Heading).ToList();
-        Assert.Equal("· replay is no faster than writes", headings[headings.IndexOf("not recovered") + 1]);
+        Assert.Equal("· replay is no faster than writes", headings[headings.IndexOf("never recovers") + 1]);
         foreach (var (version, line) in Findings.Summary.Protocols.Index())
         {
-            Assert.Equal(line.Outcomes.NotRecovered, Enum.GetValues<FailureCause>()
+            Assert.Equal(line.Totals.CountOf(OutcomeKind.NotRecovered), Enum.GetValues<FailureCause>()
                 .Sum(cause => Findings.Failures!.CountOf(version, cause)));
         }
     }

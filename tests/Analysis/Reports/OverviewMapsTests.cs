@@ -39,7 +39,7 @@ public sealed class OverviewMapsTests
                 cells, cell => Assert.Equal(cell.Value, counts.CellAt(cell.Key.Layer, 2, cell.Key.X, cell.Key.Y)[cell.Key.OutcomeKind]));
         }
 
-        Assert.Equal(_findings.Summary.Protocols[1].Outcomes, fine.First.GridOf(0, 1)!.All);
+        Assert.All(OutcomeKinds.All, kind => Assert.Equal(_findings.Counts.TotalsOf(1).CountOf(kind), fine.First.GridOf(0, 1)!.All[kind]));
     }
 
     [Theory]

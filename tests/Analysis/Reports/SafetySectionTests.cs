@@ -1,3 +1,4 @@
+using WalSweep.Tests.Analysis.Counting;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Reports;

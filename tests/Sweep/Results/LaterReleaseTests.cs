@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;
@@ -166,9 +167,10 @@ public sealed class LaterReleaseTests
         string released = File.ReadAllText(table);
         File.Delete(table);
         Resume(folder);
-        var (before, after) = (released.Split(',', '\n'), File.ReadAllText(table).Split(',', '\n'));
-        Assert.Equal(before.Length, after.Length);
-        foreach (var (old, now) in before.Zip(after).Where(cell => cell.First != cell.Second))
+        var (before, after) = (StoredRows.OfCsv(released), StoredRows.OfCsv(File.ReadAllText(table)));
+        Assert.Equal(before.Count, after.Count);
+        var cells = before.Zip(after).SelectMany(rows => rows.First.Select(cell => (Old: cell.Value, Now: rows.Second[cell.Key])));
+        foreach (var (old, now) in cells.Where(cell => cell.Old != cell.Now))
         {
             // Sums are integers now, such as microseconds. Those of the release were doubles, which blurred narrow intervals.
             var expected = double.Parse(old, CultureInfo.InvariantCulture);

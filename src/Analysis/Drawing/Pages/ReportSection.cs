@@ -21,10 +21,8 @@ internal sealed record ReportSection(string Id, string Heading)
     /// <summary>Why the section is empty, and which sweep would fill it; null if it has data.</summary>
     public MissingData? Missing { get; init; }
 
-    /// <summary>Pictures.</summary>
     public IReadOnlyList<ReportFigure> Figures { get; init; } = [];
 
-    /// <summary>Tables.</summary>
     public IReadOnlyList<ReportTable> Tables { get; init; } = [];
 
     /// <summary>What the pictures and tables leave out or assume, shown below them.</summary>
@@ -49,7 +47,6 @@ internal sealed record ReportSection(string Id, string Heading)
 
     internal SectionDisplay Display { get; init; }
 
-    /// <summary>Commands to type.</summary>
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];
 
     internal static ReportSection Of(string id, DeckSlide slide) => new(id, slide.Title)

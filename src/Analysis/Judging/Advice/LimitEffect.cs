@@ -137,7 +137,7 @@ internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Witho
 
         var (sum, squares) = isShare
             ? (differences.OnlyOne - differences.OnlyOther, differences.OnlyOne + differences.OnlyOther)
-            : ((double)differences.Sum, (double)differences.Squares.Value);
+            : ((double)differences.Finite.Sum, (double)differences.Finite.Squares);
         var isClear = Math.Abs(sum) > _standardErrors * Math.Sqrt(squares);
         var direction = saving > 0 ? Impact.Better : Impact.Worse;
         return isClear ? direction : Impact.Unclear;

@@ -10,8 +10,6 @@ internal sealed class FailoverCounts(int protocolCount) : CountGroup, IBatchCoun
 {
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
-    private readonly BatchBlock _block = new();
-
     /// <summary>By durability mode, version and rival.</summary>
     private readonly long[] _bothLose = new long[_modeCount * protocolCount * protocolCount];
     private readonly long[] _bothLeak = new long[_modeCount * protocolCount * protocolCount];
@@ -24,32 +22,31 @@ internal sealed class FailoverCounts(int protocolCount) : CountGroup, IBatchCoun
 
     public void Add(TrialBatch batch)
     {
-        var most = BatchBlock.Capacity / protocolCount;
-        for (var first = 0; first < batch.ScenarioCount; first += most)
+        for (int scenario = 0, row = 0; scenario < batch.ScenarioCount; scenario++)
         {
-            var modes = batch.Modes.AsSpan(first, Math.Min(most, batch.ScenarioCount - first));
-            _block.MoveTo(batch, first * protocolCount, step: 1, modes.Length * protocolCount);
-            AddPairs(_bothLose, modes, _block[Measure.Lost.Value!]);
-            AddPairs(_bothLeak, modes, _block[Measure.Leaked.Value!]);
+            var (losing, leaking) = (0UL, 0UL);
+            for (var version = 0; version < protocolCount; version++, row++)
+            {
+                if ((batch.Kinds[row] & TrialKind.Unsafe) != 0)
+                {
+                    losing |= (ulong)Measure.Lost.Value!.In(batch, row) << version;
+                    leaking |= (ulong)Measure.Leaked.Value!.In(batch, row) << version;
+                }
+            }
+
+            AddPairs(_bothLose, batch.Modes[scenario], losing);
+            AddPairs(_bothLeak, batch.Modes[scenario], leaking);
         }
     }
 
-    private void AddPairs(long[] counts, ReadOnlySpan<Durability> modes, ReadOnlySpan<double> isHarmed)
+    /// <summary><paramref name="harmed"/> has a bit for each version that does the harm.</summary>
+    private void AddPairs(long[] counts, Durability mode, ulong harmed)
     {
-        for (int scenario = 0, row = 0; scenario < modes.Length; scenario++)
+        for (var ones = harmed; ones != 0; ones &= ones - 1)
         {
-            var harmed = 0UL;
-            for (var version = 0; version < protocolCount; version++, row++)
+            for (var rivals = harmed; rivals != 0; rivals &= rivals - 1)
             {
-                harmed |= (isHarmed[row] > 0 ? 1UL : 0) << version;
-            }
-
-            for (var ones = harmed; ones != 0; ones &= ones - 1)
-            {
-                for (var rivals = harmed; rivals != 0; rivals &= rivals - 1)
-                {
-                    counts[IndexOf(modes[scenario], BitOperations.TrailingZeroCount(ones), BitOperations.TrailingZeroCount(rivals))]++;
-                }
+                counts[IndexOf(mode, BitOperations.TrailingZeroCount(ones), BitOperations.TrailingZeroCount(rivals))]++;
             }
         }
     }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
@@ -15,6 +16,18 @@ internal sealed class ProtocolTotals : CountGroup
     private const int _causeCount = 34;
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
+    /// <summary>The measures that follow from these totals.</summary>
+    private static readonly Dictionary<Measure, Func<ProtocolTotals, IReadOnlyList<Durability>, Total>> _measures = new()
+    {
+        [Measure.Lost] = (totals, modes) => Total.OfShare(modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf)),
+        [Measure.Leaked] = (totals, modes) => Total.OfShare(modes.Sum(totals.LeakCountOf), modes.Sum(totals.CountOf)),
+        [Measure.NotRecovered] = (totals, _) => Total.OfShare(totals.CountOf(OutcomeKind.NotRecovered), totals.TrialCount),
+        [Measure.CaughtUp] = (totals, _) => Total.OfShare(totals.TrialCount - totals.CountOf(OutcomeKind.CaughtUp), totals.TrialCount),
+        [Measure.FirstMedian] = (totals, _) => totals.RecoveryQuantile(500),
+        [Measure.FirstP99] = (totals, _) => totals.RecoveryQuantile(990),
+        [Measure.MeanBlocked] = (totals, _) => new(totals.BlockedS.Count, 0, new(totals.BlockedS.Mean, totals.BlockedS.MeanInterval())),
+    };
+
     /// <summary>Lost entries, then leaked entries.</summary>
     private readonly long[] _entries = new long[2];
     private readonly long[] _kinds = new long[TrialKind.Count];
@@ -28,7 +41,6 @@ internal sealed class ProtocolTotals : CountGroup
     /// <summary>Trials examined, then those unrecovered and without a recovery time.</summary>
     private readonly long[] _withoutTime = new long[2];
 
-    /// <summary>Trials counted.</summary>
     public long TrialCount => CountOfKinds(0);
 
     /// <summary>Trials in which every step followed a rule.</summary>
@@ -74,11 +86,12 @@ internal sealed class ProtocolTotals : CountGroup
     /// <summary>A recovery quantile over all trials; ∞ means never.</summary>
     internal double RecoveryOrNeverS(int perMille) => AllRecoveries.Quantile(perMille, RecoveryS);
 
-    /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts =>
         [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), RecoveryS, BlockedS];
 
-    /// <summary>Trials with a certain outcome.</summary>
+    /// <summary>Null if the totals lack the measure. The modes matter only for writes that are lost or come back.</summary>
+    internal Total? TotalOf(Measure measure, IReadOnlyList<Durability> modes) => _measures.GetValueOrDefault(measure)?.Invoke(this, modes);
+
     public long CountOf(OutcomeKind outcome) => _kinds.Where((_, kind) => TrialKind.OutcomeOf(kind) == outcome).Sum();
 
     /// <summary>Trials by the cause of their first recovery, and by whether every step followed a rule.</summary>
@@ -109,7 +122,7 @@ internal sealed class ProtocolTotals : CountGroup
             causeCounts[(2 * causes[row]) + ((kind & TrialKind.Explicit) != 0 ? 1 : 0)]++;
             if ((kind & TrialKind.Unsafe) != 0)
             {
-                AddUnsafe(batch.LostEntries[row], batch.LeakedEntries[row], batch.Modes[row / protocols]);
+                AddUnsafe(batch, row);
             }
         }
 
@@ -126,14 +139,18 @@ internal sealed class ProtocolTotals : CountGroup
         BlockedS.AddEvery(protocols, batch.BlockedS.AsSpan(first..batch.TrialCount));
     }
 
-    private void AddUnsafe(double lostEntries, double leakedEntries, Durability mode)
+    private void AddUnsafe(TrialBatch batch, int row)
     {
-        var safety = _safety.AsSpan(3 * (int)mode, 3);
-        safety[1] += lostEntries > 0 ? 1 : 0;
-        safety[2] += leakedEntries > 0 ? 1 : 0;
-        _entries[0] += (long)lostEntries;
-        _entries[1] += (long)leakedEntries;
+        var safety = _safety.AsSpan(3 * (int)batch.Modes[row / batch.ProtocolCount], 3);
+        safety[1] += (long)Measure.Lost.Value!.In(batch, row);
+        safety[2] += (long)Measure.Leaked.Value!.In(batch, row);
+        _entries[0] += (long)batch.LostEntries[row];
+        _entries[1] += (long)batch.LeakedEntries[row];
     }
+
+    private Total RecoveryQuantile(int perMille) => new(
+        AllRecoveries.Count, AllRecoveries.WithoutTime,
+        new(RecoveryOrNeverS(perMille), AllRecoveries.QuantileInterval(perMille, RecoveryS)));
 
     private long CountOfKinds(int bits) => _kinds.Where((_, kind) => (kind & bits) == bits).Sum();
 }

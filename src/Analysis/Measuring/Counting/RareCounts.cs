@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
@@ -39,25 +40,26 @@ internal sealed class VersionFailures : CountGroup
 
     internal void Add(TrialBatch batch, int row, long ordinal)
     {
-        AddIfPositive(RareFailure.LostWrites, ordinal, batch.LostEntries[row]);
-        AddIfPositive(RareFailure.ReturnedWrites, ordinal, batch.LeakedEntries[row]);
-        AddIfPositive(RareFailure.TooFewCopies, ordinal, batch.ExposedS[row]);
-        if (batch.Endings[row] == Ending.Unavailable)
+        var kind = batch.Kinds[row];
+        if ((kind & TrialKind.Unsafe) != 0)
         {
-            this[RareFailure.NoPrimary].Add(ordinal, batch.UnavailableS[row]);
+            AddIf(Measure.Lost.Value!.In(batch, row) > 0, RareFailure.LostWrites, batch.LostEntries[row]);
+            AddIf(Measure.Leaked.Value!.In(batch, row) > 0, RareFailure.ReturnedWrites, batch.LeakedEntries[row]);
         }
 
-        if (TrialKind.OutcomeOf(batch.Kinds[row]) == OutcomeKind.NotRecovered)
+        AddIf(batch.ExposedS[row] > 0, RareFailure.TooFewCopies, batch.ExposedS[row]);
+        AddIf(batch.Endings[row] == Ending.Unavailable, RareFailure.NoPrimary, batch.UnavailableS[row]);
+        if (TrialKind.OutcomeOf(kind) == OutcomeKind.NotRecovered)
         {
-            this[RareFailure.NoRecovery].Add(ordinal, batch.BlockedS[row] + batch.UnavailableS[row]);
+            this[RareFailure.NoRecovery].Add(ordinal, TrialValues.WithoutWritesS.In(batch, row));
         }
-    }
 
-    private void AddIfPositive(RareFailure failure, long ordinal, double size)
-    {
-        if (size > 0)
+        void AddIf(bool hasFailed, RareFailure failure, double size)
         {
-            this[failure].Add(ordinal, size);
+            if (hasFailed)
+            {
+                this[failure].Add(ordinal, size);
+            }
         }
     }
 }

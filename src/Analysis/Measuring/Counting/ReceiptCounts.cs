@@ -19,10 +19,8 @@ internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
     /// <summary>It has the folder's own cells, which an earlier release may have chosen.</summary>
     private readonly SweepConfig _stored = config.CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat);
 
-    /// <summary>The sum.</summary>
     public SweepAccumulator Counts => field ??= SweepTally.CountsOf(_stored);
 
-    /// <summary>How many scenarios were counted.</summary>
     public long Scenarios { get; private set; }
 
     private EarlierCounts Earlier => field ??= new(_stored);

@@ -36,7 +36,7 @@ internal sealed class SafetyTally(int protocolCount) : CountGroup
 
     internal MeasureCounts[] Measures { get; } = Array.ConvertAll(
         [Measure.Lost, Measure.Leaked, Measure.MayHideLoss, Measure.MayHideLeak, Measure.MeanStall, Measure.MeanUnavailable],
-        measure => new MeasureCounts(measure, protocolCount, isByMode: true));
+        measure => new MeasureCounts(measure, protocolCount, Grouping.ByMode));
 
     protected override IReadOnlyList<IBatchCounts> Parts => [Pairs, Failures, .. Measures];
 

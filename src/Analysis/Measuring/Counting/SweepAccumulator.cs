@@ -23,11 +23,7 @@ internal sealed class SweepAccumulator : CountGroup
     private readonly CountBlocks _blocks;
     private BatchPlaces _found;
 
-    /// <summary>Makes empty counts.</summary>
-    /// <param name="maps">The maps to count.</param>
-    /// <param name="protocolCount">Protocols in the sweep, 1…<see cref="CellKinds.MaxProtocolCount"/>.</param>
-    /// <param name="pairs">The pairs of protocols to compare.</param>
-    /// <param name="optional">Further counts by name, which a report can do without. Those that are null do not apply.</param>
+    /// <summary>A report can do without the <paramref name="optional"/> counts. Those that are null do not apply.</summary>
     public SweepAccumulator(
         IReadOnlyList<SweepMap> maps, int protocolCount, IReadOnlyList<ProtocolPair> pairs,
         Dictionary<string, IBatchCounts?>? optional = null)
@@ -58,7 +54,6 @@ internal sealed class SweepAccumulator : CountGroup
     /// <summary>The pairs of protocols, in the given order.</summary>
     public IReadOnlyList<ProtocolPair> Pairs { get; }
 
-    /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [_blocks];
 
     /// <summary>Whether Release 1 or 2 counted some of the scenarios.</summary>
@@ -68,22 +63,23 @@ internal sealed class SweepAccumulator : CountGroup
     internal TCounts? Find<TCounts>()
         where TCounts : class, IBatchCounts => _blocks.Counted.OfType<TCounts>().FirstOrDefault();
 
-    /// <summary>Null unless every part counted the measure as a block of its own.</summary>
-    internal MeasureCounts? Find(Measure measure) =>
-        _blocks.Counted.OfType<MeasureCounts>().FirstOrDefault(counts => counts.Measure == measure);
+    /// <summary>Null unless every part counted the measure as a block of its own. By default, that is whole or by mode.</summary>
+    internal MeasureCounts? Find(Measure measure, Grouping? by = null) => _blocks.Counted.OfType<MeasureCounts>()
+        .FirstOrDefault(counts => counts.Measure == measure && (counts.By ?? Grouping.ByMode) == (by ?? Grouping.ByMode));
+
+    /// <summary>A measure of one version; null if it was not counted. The modes matter only if it was counted by mode.</summary>
+    internal Total? TotalOf(Measure measure, int version, IReadOnlyList<Durability> modes) =>
+        Find(measure)?.TotalOf(version, modes) ?? _totals[version].TotalOf(measure, modes);
 
     /// <summary>Whether anything needs the values of a varying parameter.</summary>
     internal bool Reads(int variedIndex) =>
         _maps.Any(map => map.Map.X.Reads(variedIndex) || map.Map.Y.Reads(variedIndex))
         || _optional.Any(counts => counts.Reads(variedIndex));
 
-    /// <summary>The totals of a protocol.</summary>
     public ProtocolTotals TotalsOf(int protocolIndex) => _totals[protocolIndex];
 
-    /// <summary>The counts of a pair.</summary>
     public PairCounts CountsOf(int pairIndex) => _pairs[pairIndex];
 
-    /// <summary>Counts a batch.</summary>
     public void Add(TrialBatch batch)
     {
         for (var protocolIndex = 0; protocolIndex < _totals.Length; protocolIndex++)
@@ -117,10 +113,7 @@ internal sealed class SweepAccumulator : CountGroup
     /// <summary>Whether another accumulator has exactly the same counts, in all blocks that both have.</summary>
     public bool HasCountsOf(SweepAccumulator other) => _blocks.AgreeWith(other._blocks);
 
-    /// <summary>The summary of everything counted so far.</summary>
-    /// <param name="protocols">The protocols, in the order of their indexes.</param>
-    /// <param name="hasFailover">Whether primaries can be lost in the sweep.</param>
-    /// <exception cref="ArgumentException">There are more or fewer protocols than were counted.</exception>
+    /// <summary>The totals with their versions, which must be those that were counted.</summary>
     public SweepSummary Summarize(IReadOnlyList<ProtocolVersion> protocols, bool hasFailover)
     {
         if (protocols.Count != _totals.Length)
@@ -128,7 +121,7 @@ internal sealed class SweepAccumulator : CountGroup
             throw new ArgumentException($"Expected {_totals.Length} protocols, found {protocols.Count}.", nameof(protocols));
         }
 
-        return new SweepSummary([.. _totals.Select((totals, index) => ProtocolSummary.Of(protocols[index], totals))], hasFailover);
+        return new SweepSummary([.. _totals.Select((totals, index) => new ProtocolSummary(protocols[index], totals))], hasFailover);
     }
 }
 

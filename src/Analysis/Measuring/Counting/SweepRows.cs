@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -46,7 +47,6 @@ internal static class MapRows
         return RowTrials.Count(config, scan, map, Start, threads, cancel);
     }
 
-    /// <summary>Empty counts.</summary>
     public static MapCounts Empty(SweepConfig config, SweepMap map) => new(map, config.Protocols.Count, []);
 }
 
@@ -85,7 +85,8 @@ internal sealed class RowTrials : IRowSink
             }
         }
 
-        foreach (var (column, values) in _batch.Columns)
+        var unused = TrialBatch.OfMeasures.Except(Measure.OfSweep.SelectMany(measure => measure.Value!.Columns));
+        foreach (var (column, values) in _batch.Columns.ExceptBy(unused, column => column.Key))
         {
             if (map is null || column == RowColumns.RecoveryS || (column == RowColumns.BacklogEntries && IsNeeded(axis => axis.IsOfTrial)))
             {
@@ -129,7 +130,6 @@ internal sealed class RowTrials : IRowSink
         return parts[0];
     }
 
-    /// <inheritdoc/>
     public void Take(RowCursor batch)
     {
         var most = TrialBatch.Capacity * _batch.ProtocolCount;
@@ -155,7 +155,7 @@ internal sealed class RowTrials : IRowSink
 
     /// <summary>Copies every <paramref name="step"/>th row as a number, with NaN for NULL.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal static void Copy(ColumnBuffer column, int first, int step, Span<double> values)
+    private static void Copy(ColumnBuffer column, int first, int step, Span<double> values)
     {
         var type = column.Column.Type;
         if (type == ColumnType.Double && step == 1)

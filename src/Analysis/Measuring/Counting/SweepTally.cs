@@ -24,7 +24,6 @@ internal sealed class SweepTally : ITally
     /// <summary>Makes a tally for a sweep. Its counters take many megabytes, so they are allocated when first used.</summary>
     public SweepTally(SweepConfig config) => (_config, _mode, Format) = (config, new ModeOfScenario(config), FormatOf(config));
 
-    /// <inheritdoc/>
     public string Format { get; }
 
     private SweepAccumulator Counts => field ??= CountsOf(_config);
@@ -59,27 +58,23 @@ internal sealed class SweepTally : ITally
     /// </summary>
     public static SweepAccumulator CountsOf(SweepConfig config)
     {
-        var (versions, pairs) = (config.Protocols.Count, ProtocolPair.Of(config.Protocols));
-        return new(new MapPlan(config).Maps, versions, pairs, new()
+        var versions = config.Protocols.Count;
+        var measures = Measure.OfSweep.ToDictionary(one => one.Key, IBatchCounts? (one) => new MeasureCounts(one, versions));
+        return new(new MapPlan(config).Maps, versions, ProtocolPair.Of(config.Protocols), new(measures)
         {
-            ["no_rebuild"] = new MeasureCounts(Measure.NoRebuild, versions),
-            ["write_stall"] = new MeasureCounts(Measure.WriteStall, versions),
-            ["wal_peak_bytes_mean"] = new MeasureCounts(Measure.WalKept, versions),
-            ["write_stall_mean"] = CanStopServing(config) ? new MeasureCounts(Measure.MeanStall, versions, isByMode: true) : null,
+            ["write_stall_mean"] = CanStopServing(config) ? new MeasureCounts(Measure.MeanStall, versions, Grouping.ByMode) : null,
             ["failure_causes"] = new FailureCounts(config),
             ["fine_maps"] = new FineMaps(config),
-            ["pair_timings"] = new TimingCounts(pairs),
             ["verdict"] = new VerdictCounts(versions),
             ["rare_failures"] = new RareCounts(versions),
             ["unavailable"] = CanLosePrimary(config) ? new UnavailableCounts(versions) : null,
-            ["rebuild_risk"] = CanLoseDisk(config) ? new RebuildRiskCounts(versions) : null,
+            ["rebuild_risk"] = CanLoseDisk(config) ? new MeasureCounts(Measure.Lost, versions, Grouping.ByWay) : null,
             ["failover"] = CanStopServing(config) ? new FailoverCounts(versions) : null,
         });
     }
 
     public ITally CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
 
-    /// <inheritdoc/>
     public void Clear()
     {
         Counts.Clear();
@@ -96,7 +91,6 @@ internal sealed class SweepTally : ITally
         Batch.AddScenarios(in scenarios, _mode, VariedInUse);
     }
 
-    /// <inheritdoc/>
     public byte[] Save()
     {
         Count();

@@ -1,20 +1,18 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using WalSweep.Analysis.Pairs;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Counting;
 
-/// <summary>
-/// Counts how often each version recovers clearly later than each other one. Any two versions can meet in a verdict, and
-/// <see cref="TimingCounts"/> covers only the pairs that have maps.
-/// </summary>
+/// <summary>Counts how often each version recovers clearly later than each other one. Any two can meet in a verdict.</summary>
 internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCounts
 {
-    /// <summary>Scenarios at a time: few enough for the fastest CPU cache, and a whole number of vectors.</summary>
-    private const int _blockLength = 128;
+    private const int _blockLength = BatchBlock.Capacity;
+
+    private readonly BatchBlock _block = new();
 
     /// <summary>By version, then by rival.</summary>
     private readonly long[] _later = new long[protocolCount * protocolCount];
@@ -30,10 +28,10 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCount
     {
         for (var first = 0; first < batch.ScenarioCount; first += _blockLength)
         {
-            var count = Math.Min(_blockLength, batch.ScenarioCount - first);
             for (var version = 0; version < protocolCount; version++)
             {
-                CopyTimes(batch, (first * protocolCount) + version, count, version);
+                _block.MoveTo(batch, version, first);
+                CopyTimes(_block[Measure.FirstTime.Value!], version);
             }
 
             CountLater();
@@ -41,18 +39,17 @@ internal sealed class VerdictCounts(int protocolCount) : CountGroup, IBatchCount
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void CopyTimes(TrialBatch batch, int row, int count, int version)
+    private void CopyTimes(ReadOnlySpan<double> firstS, int version)
     {
         var timesS = _timesS.AsSpan(version * _blockLength, _blockLength);
         var limitsS = _limitsS.AsSpan(version * _blockLength, _blockLength);
-        for (int scenario = 0, step = protocolCount; scenario < count; scenario++, row += step)
+        for (var scenario = 0; scenario < firstS.Length; scenario++)
         {
-            var timeS = Timings.TimeOf(batch, row);
-            (timesS[scenario], limitsS[scenario]) = (timeS, Margins.LimitOf(timeS));
+            (timesS[scenario], limitsS[scenario]) = (firstS[scenario], Margins.LimitOf(firstS[scenario]));
         }
 
         // A time of 0 is later than nothing, so the rest of a short block counts nowhere.
-        timesS[count..].Clear();
+        timesS[firstS.Length..].Clear();
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -139,25 +139,18 @@ internal sealed class Axis
     internal string Text(double value) =>
         EntryBytes is { } bytes ? NumberText.Value(value * bytes, AxisUnit.BytesPerSecond) : NumberText.Value(value, Unit);
 
-    /// <summary>The column's name.</summary>
     public string Column { get; }
 
-    /// <summary>The display name.</summary>
     public string Label { get; }
 
-    /// <summary>What it measures.</summary>
     public AxisUnit Unit { get; }
 
-    /// <summary>How values are spread.</summary>
     public AxisScale Scale { get; }
 
-    /// <summary>Lower end.</summary>
     public double Min { get; }
 
-    /// <summary>Upper end.</summary>
     public double Max { get; }
 
-    /// <summary>Number of cells.</summary>
     public int CellCount { get; }
 
     /// <summary>Identifies the cells in the format of saved counts.</summary>

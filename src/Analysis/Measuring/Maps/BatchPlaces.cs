@@ -16,7 +16,6 @@ internal sealed class BatchPlaces
     private readonly int[] _cells;
     private TrialBatch _batch;
 
-    /// <summary>Allocates space for one batch.</summary>
     public BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount, int capacity = TrialBatch.Capacity)
     {
         ScenarioCapacity = capacity;
@@ -29,13 +28,10 @@ internal sealed class BatchPlaces
 
     internal int ScenarioCapacity { get; }
 
-    /// <summary>The slots of the recovery times.</summary>
     public ReadOnlySpan<byte> RecoverySlots => _slots.AsSpan(0, _batch.TrialCount);
 
-    /// <summary>The units of WAL pinned.</summary>
     public ReadOnlySpan<long> PinnedUnits => _pinned.AsSpan(0, _batch.TrialCount);
 
-    /// <summary>Finds everything for a batch.</summary>
     public void Find(TrialBatch batch)
     {
         _batch = batch;

@@ -51,21 +51,18 @@ internal sealed class CellPinned(int cellCount) : ICounts
     /// <summary>The sum of a cell, in byte·s.</summary>
     public double ByteSIn(int cell) => (double)UnitsIn(cell) * UnitByteS;
 
-    /// <inheritdoc/>
     public void Clear()
     {
         Array.Clear(_sums);
         Array.Clear(_carries);
     }
 
-    /// <inheritdoc/>
     public void Save(CountWriter writer)
     {
         writer.Write(_sums);
         writer.Write(_carries);
     }
 
-    /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
         for (var cell = 0; cell < _sums.Length; cell++)

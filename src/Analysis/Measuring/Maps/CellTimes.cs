@@ -36,10 +36,8 @@ internal sealed class CellTimes : CountGroup
 
     private readonly CountTable _slots;
 
-    /// <summary>Empty cells.</summary>
     public CellTimes(int cellCount) => _slots = new CountTable(cellCount * _slotsPerCell);
 
-    /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [_slots];
 
     /// <summary>Finds the slot of each time. Times are at least 0, or NaN if missing.</summary>

@@ -3,8 +3,6 @@ using WalSweep.Analysis.Maps;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A point in the figure's own pixels, y downwards.</summary>
-/// <param name="X">From the left.</param>
-/// <param name="Y">From the top.</param>
 internal readonly record struct PointPx(double X, double Y)
 {
     /// <summary>As a direction: a quarter turn from the x axis towards the y axis.</summary>
@@ -17,17 +15,11 @@ internal readonly record struct PointPx(double X, double Y)
         default(PointPx).Moved(new(other.X - X, other.Y - Y), 1 / Polyline.Distance(this, other));
 }
 
-/// <summary>A rectangle in the figure's own pixels.</summary>
-/// <param name="X">Left.</param>
-/// <param name="Y">Top.</param>
-/// <param name="Width">Width.</param>
-/// <param name="Height">Height.</param>
+/// <summary>A rectangle in the figure's own pixels, from its top left corner.</summary>
 internal readonly record struct BoxPx(double X, double Y, double Width, double Height)
 {
-    /// <summary>Right end.</summary>
     public double Right => X + Width;
 
-    /// <summary>Lower end.</summary>
     public double Bottom => Y + Height;
 
     internal PointPx Middle => new(X + (Width / 2), Y + (Height / 2));

@@ -16,7 +16,6 @@ internal sealed class MapCounts : CountGroup
     private readonly IReadOnlyList<ProtocolPair> _pairs;
     private readonly CountTable _fatePairs;
 
-    /// <summary>Creates empty counts.</summary>
     public MapCounts(SweepMap map, int protocolCount, IReadOnlyList<ProtocolPair> pairs)
     {
         (Map, _pairs) = (map, pairs);
@@ -26,7 +25,6 @@ internal sealed class MapCounts : CountGroup
         _fatePairs = new CountTable(pairs.Count * Cells.PerProtocol * _fatePairCount);
     }
 
-    /// <summary>What the axes measure.</summary>
     public SweepMap Map { get; }
 
     /// <summary>Outcomes, needless rebuilds and aborts, by protocol and cell.</summary>
@@ -38,10 +36,8 @@ internal sealed class MapCounts : CountGroup
     /// <summary>WAL pinned beyond what is always kept.</summary>
     public CellPinned Pinned { get; }
 
-    /// <summary>How cells are numbered.</summary>
     public CellNumbers Cells => Kinds.Cells;
 
-    /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [Kinds, RecoveryS, Pinned, _fatePairs];
 
     /// <summary>
@@ -51,7 +47,6 @@ internal sealed class MapCounts : CountGroup
     public long PairAt(int pairIndex, int xIndex, int yIndex, OutcomeKind first, OutcomeKind second) =>
         _fatePairs[(Cells.Of(pairIndex, xIndex, yIndex) * _fatePairCount) + ((int)first * OutcomeKinds.Count) + (int)second];
 
-    /// <summary>Counts a batch.</summary>
     public void Add(TrialBatch batch, BatchPlaces found)
     {
         var cells = AddOutcomes(batch, found);
@@ -106,10 +101,6 @@ internal sealed class CellKinds : CountGroup
 
     private readonly CountTable _kinds;
 
-    /// <summary>An empty map.</summary>
-    /// <param name="x">Horizontal axis.</param>
-    /// <param name="y">Vertical axis.</param>
-    /// <param name="protocolCount">1…<see cref="MaxProtocolCount"/>.</param>
     public CellKinds(Axis x, Axis y, int protocolCount)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(protocolCount, 1);
@@ -118,16 +109,12 @@ internal sealed class CellKinds : CountGroup
         _kinds = new CountTable(protocolCount * Cells.PerProtocol * TrialKind.CountInCells);
     }
 
-    /// <summary>Horizontal axis.</summary>
     public Axis X => Cells.X;
 
-    /// <summary>Vertical axis.</summary>
     public Axis Y => Cells.Y;
 
-    /// <summary>How cells are numbered.</summary>
     public CellNumbers Cells { get; }
 
-    /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [_kinds];
 
     /// <summary>Counts each trial's <see cref="TrialKind"/> in its cell. Trials without a cell go to <see cref="OutsideCount"/>.</summary>
@@ -143,7 +130,6 @@ internal sealed class CellKinds : CountGroup
 
     internal OutcomeGrid GridOf(int protocolIndex) => new(X, Y, (column, row) => CellAt(protocolIndex, column, row));
 
-    /// <summary>The counts of one cell.</summary>
     public OutcomeCounts CellAt(int protocolIndex, int xIndex, int yIndex)
     {
         Span<long> outcomes = stackalloc long[OutcomeKinds.Count];
@@ -185,10 +171,8 @@ internal sealed class CellNumbers(Axis x, Axis y)
 {
     private readonly int _perRow = x.CellCount;
 
-    /// <summary>Horizontal axis.</summary>
     public Axis X { get; } = x;
 
-    /// <summary>Vertical axis.</summary>
     public Axis Y { get; } = y;
 
     /// <summary>How many numbers each protocol has.</summary>
@@ -220,13 +204,8 @@ internal sealed class CellNumbers(Axis x, Axis y)
 }
 
 /// <summary>How often each outcome occurred under one protocol, in a cell or in all scenarios.</summary>
-/// <param name="CaughtUp">Count of <see cref="OutcomeKind.CaughtUp"/>.</param>
-/// <param name="RebuiltByDecision">Count of <see cref="OutcomeKind.RebuiltByDecision"/>.</param>
-/// <param name="RebuiltByAccident">Count of <see cref="OutcomeKind.RebuiltByAccident"/>.</param>
-/// <param name="NotRecovered">Count of <see cref="OutcomeKind.NotRecovered"/>.</param>
 internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecision, long RebuiltByAccident, long NotRecovered)
 {
-    /// <summary>All of them.</summary>
     public long Total => CaughtUp + RebuiltByDecision + RebuiltByAccident + NotRecovered;
 
     /// <summary>The most frequent outcome; ties go to the first in <see cref="OutcomeKind"/>. Meaningless in an empty cell.</summary>
@@ -251,7 +230,6 @@ internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecis
     /// <summary>NaN without trials.</summary>
     internal double ShareOf(OutcomeKind outcome) => (double)this[outcome] / Total;
 
-    /// <summary>How often an outcome occurred.</summary>
     public long this[OutcomeKind outcome] => outcome switch
     {
         OutcomeKind.CaughtUp => CaughtUp,

@@ -117,11 +117,8 @@ internal sealed class MapPlan
     private static IEnumerable<MapPlan> EarlierPlans(SweepConfig config)
     {
         yield return new(config, isRound: false, listsChoices: true, SettingCountOf(config));
-        foreach (var isRound in (bool[])[false, true])
-        {
-            yield return new(config, isRound, listsChoices: true, OperatorSetting.OfEverySweep);
-            yield return new(config, isRound, listsChoices: false, OperatorSetting.OfEverySweep);
-        }
+        yield return new(config, isRound: false, listsChoices: true, OperatorSetting.OfEverySweep);
+        yield return new(config, isRound: false, listsChoices: false, OperatorSetting.OfEverySweep);
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using static WalSweep.Analysis.Measures.TrialValue;
 using static WalSweep.Analysis.Measures.TrialValues;
 using static WalSweep.Analysis.Trials.FinishedTrial;
@@ -25,7 +26,7 @@ internal sealed partial record Measure
     internal static readonly Measure NoRebuild = InAnswer(Share("no_rebuild", "no rebuild", HasRebuild | !Recovers) with
     { Title = "How often all replicas recover with no rebuild", IsMoreBetter = true, Gaps = OfCaughtUp });
 
-    internal static readonly Measure NotRecovered = InAnswer(Share("not_recovered", "never recovers", !Recovers)
+    internal static readonly Measure NotRecovered = InAnswer(Share(OutcomeKind.NotRecovered, !Recovers)
         .Weighed(Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered") with
     { Title = "How often a replica never recovers" });
 
@@ -73,14 +74,14 @@ internal sealed partial record Measure
         Size("wal_peak_bytes_mean", "mean peak WAL", WalPeakBytes).Weighed(Topic.Wal, "keeps less WAL", "keeps more WAL");
 
     // The first recovery: the outcomes, and its time.
-    internal static readonly Measure CaughtUp = Share("caught_up", "caught up", CopiesFirst | !Recovers)
+    internal static readonly Measure CaughtUp = Share(OutcomeKind.CaughtUp, CopiesFirst | !Recovers)
         .Weighed(Topic.Time, "catches up more often", "catches up less often", OfCaughtUp) with
     { Title = "How often the replica catches up", IsMoreBetter = true };
 
     internal static readonly Measure FirstRebuilt = Share("first_rebuilt", "rebuilt first", CopiesFirst & Recovers) with
     { Name = "rebuilt", Title = "How often the first recovery is a rebuild" };
 
-    internal static readonly Measure ByAccident = Share("rebuilt_by_accident", "rebuilt by accident", FirstRebuilt.Value! & !IsExplicit);
+    internal static readonly Measure ByAccident = Share(OutcomeKind.RebuiltByAccident, FirstRebuilt.Value! & !IsExplicit);
 
     internal static readonly Measure NotExplicit = Share("not_explicit", "not explicit", !IsExplicit);
 
@@ -102,19 +103,23 @@ internal sealed partial record Measure
     internal static readonly Measure Later = Share("clearly_later", "recovers clearly later", flag: null)
         .Weighed(Topic.Time, "recovers clearly sooner", "recovers clearly later", OfLaterShare);
 
+    internal static readonly Measure MeanBlocked = Time("blocked_mean", "mean time with writes stalled", BlockedS);
+
+    internal static readonly Measure MeanUnavailable = Time("unavailable_mean", "mean time without a primary", UnavailableS);
+
     // Means that stay the same whatever the horizon.
-    internal static readonly Measure Blocked = Time("blocked_s_mean", "mean time blocked", BlockedS).IfSettled()
+    internal static readonly Measure Blocked = MeanBlocked.IfSettled("blocked_s_mean", "mean time blocked")
         .Weighed(Topic.Writes, "blocks writes for less time", "blocks writes longer");
 
     /// <summary>It replaces <see cref="Blocked"/> where primaries fail, since one that is promoted early may be unable to commit.</summary>
-    internal static readonly Measure WithoutWrites = Time("without_writes_s_mean", "mean time without writes", WithoutWritesS).IfSettled()
+    internal static readonly Measure WithoutWrites = MeanStall.IfSettled("without_writes_s_mean", "mean time without writes")
         .Weighed(Topic.Writes, "has less downtime", "has more downtime") with
     { IsOfFailovers = true };
 
     internal static readonly Measure WithoutPrimary =
-        Time("unavailable_s_mean", "mean settled time without a primary", UnavailableS).IfSettled() with { IsOfFailovers = true };
+        MeanUnavailable.IfSettled("unavailable_s_mean", "mean settled time without a primary") with { IsOfFailovers = true };
 
-    internal static readonly Measure Sent = Size("transferred_bytes_mean", "mean traffic", SentBytes).IfSettled();
+    internal static readonly Measure Sent = MeanSent.IfSettled("transferred_bytes_mean", "mean traffic");
 
     internal static readonly Measure Unsettled = Share("unsettled", "never settles", !IsSettled);
 
@@ -151,9 +156,6 @@ internal sealed partial record Measure
         MayHideLoss = Share("may_hide_loss", "cut off before any loss", OutOfEvents.Value! & !Lost.Value!),
         MayHideLeak = Share("may_hide_leak", "cut off before any write came back", OutOfEvents.Value! & !Leaked.Value!);
 
-    /// <summary>Unlike <see cref="WithoutPrimary"/>, it covers all trials.</summary>
-    internal static readonly Measure MeanUnavailable = Time("unavailable_mean", "mean time without a primary", UnavailableS);
-
     internal static readonly Measure EverWithoutPrimary =
         Share("ever_unavailable", "ever without a primary", UnavailableS.Exceeds(0)) with { IsOfFailovers = true };
 
@@ -181,6 +183,9 @@ internal sealed partial record Measure
     /// <summary>What an experiment must measure for a verdict.</summary>
     internal static Measure[] OfTrials { get; } =
         [.. OfVerdict.Where(measure => measure is { Value: not null, IsOfSafetyTest: false }), FirstTime];
+
+    /// <summary>The shares and means that every sweep counts in all its scenarios. Each is saved under its key.</summary>
+    internal static Measure[] OfSweep { get; } = [NoRebuild, WriteStall, WalKept];
 
     internal static Measure[] OfBrokenData { get; } = [LostEntriesOrPayloads, Leaked, TwoPrimaries];
 
@@ -219,6 +224,10 @@ internal sealed partial record Measure
         _ofAnswer.Add(measure);
         return Listed(measure);
     }
+
+    /// <summary>An outcome has one name, whether it is counted or measured.</summary>
+    private static Measure Share(OutcomeKind outcome, TrialValue flag) =>
+        Share(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome), flag);
 
     private static Measure InFailovers(Measure measure) => measure.OnlyIf(LosesPrimary) with { IsOfFailovers = true };
 

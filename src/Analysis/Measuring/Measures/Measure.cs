@@ -47,8 +47,10 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
     /// <summary>Whether it takes a failing primary to measure it.</summary>
     internal bool IsOfFailovers { get; init; }
 
-    /// <summary>Whether it leaves out the trials that never settle, because their values grow with the horizon.</summary>
-    internal bool SkipsUnsettled { get; private init; }
+    /// <summary>Null unless it leaves out the trials that never settle. Then this is the same measure with them.</summary>
+    internal Measure? OverAllTrials { get; private init; }
+
+    internal bool SkipsUnsettled => OverAllTrials is not null;
 
     /// <summary>It has no value if any trial has this. With those trials, it would grow with the horizon.</summary>
     internal Measure? VoidedBy { get; private init; }
@@ -122,7 +124,9 @@ internal sealed partial record Measure(string Key, string Heading, Statistic Sta
     /// <summary>The same measure over only some trials.</summary>
     internal Measure OnlyIf(TrialValue flag) => this with { Value = Value!.OnlyIf(flag) };
 
-    private Measure IfSettled() => OnlyIf(TrialValues.IsSettled) with { SkipsUnsettled = true };
+    /// <summary>The same without the trials that never settle, because their values grow with the horizon.</summary>
+    private Measure IfSettled(string key, string heading) =>
+        new(key, heading, Statistic, Unit, Value!.OnlyIf(TrialValues.IsSettled)) { OverAllTrials = this };
 
     private Measure Weighed(Topic topic, string less, string more, Margins.InVerdict.Gaps? gaps = null) =>
         this with { Topic = topic, Less = less, More = more, Gaps = gaps ?? Gaps };

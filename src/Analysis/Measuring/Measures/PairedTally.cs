@@ -35,8 +35,8 @@ internal sealed class PairedTally(Measure measure, int groups = 1)
                 kept[index] = double.IsNaN(one[scenario] + other[scenario]) ? -1 : group;
             }
 
-            Add(One, one.Slice(first, kept.Length), kept);
-            Add(Other, other.Slice(first, kept.Length), kept);
+            One.Add(one.Slice(first, kept.Length), kept);
+            Other.Add(other.Slice(first, kept.Length), kept);
             AddDifferences(one[first..], other[first..], kept);
         }
     }
@@ -72,22 +72,7 @@ internal sealed class PairedTally(Measure measure, int groups = 1)
             return new(share, McNemar.Difference(found.OnlyOne, found.OnlyOther, One.Trials[group]));
         }
 
-        var mean = (double)found.Sum / measure.StepsPerUnit / found.Finite;
-        var error = found.Finite < 2 ? double.NaN : MeanError.Of(found.Finite, found.Sum, found.Squares.Value) / measure.StepsPerUnit;
-        var reach = error * Interval.StandardErrors(Interval.DefaultConfidence);
-        return new(mean, new(mean - reach, mean + reach));
-    }
-
-    private static void Add(Sums sums, ReadOnlySpan<double> values, ReadOnlySpan<int> kept)
-    {
-        if (kept.ContainsAnyExcept(0))
-        {
-            sums.Add(values, kept);
-        }
-        else
-        {
-            sums.Add(values, group: 0);
-        }
+        return found.Finite.Estimate(measure.StepsPerUnit);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -112,7 +97,7 @@ internal sealed class PairedTally(Measure measure, int groups = 1)
                 found.Shorter += Margins.IsLonger(other[index], one[index]) ? 1 : 0;
                 if (!countsOne & !countsOther)
                 {
-                    found.AddFinite(double.ConvertToIntegerNative<long>(Math.Round((one[index] - other[index]) * steps)));
+                    found.Finite.Add(double.ConvertToIntegerNative<long>(Math.Round((one[index] - other[index]) * steps)));
                 }
             }
         }
@@ -135,19 +120,8 @@ internal struct Differences
     /// <summary>For a mean of times: the scenarios in which the first side takes clearly longer, or clearly less time.</summary>
     public long Longer, Shorter;
 
-    /// <summary>For a mean: how many differences are finite, and their sums in the measure's steps.</summary>
-    public long Finite;
-    public Int128 Sum;
-    public SquareSum Squares;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void AddFinite(long steps)
-    {
-        var sign = steps >> 63;
-        Finite++;
-        Sum += steps;
-        Squares.Add((ulong)((steps ^ sign) - sign));
-    }
+    /// <summary>For a mean: the finite differences, in the measure's steps.</summary>
+    public ExactSum Finite;
 
     public void Merge(in Differences more)
     {
@@ -155,8 +129,6 @@ internal struct Differences
         OnlyOther += more.OnlyOther;
         Longer += more.Longer;
         Shorter += more.Shorter;
-        Finite += more.Finite;
-        Sum += more.Sum;
-        Squares.Add(more.Squares);
+        Finite.Merge(more.Finite);
     }
 }

@@ -29,8 +29,20 @@ internal abstract class Sums(int groups)
     public abstract void Add(ReadOnlySpan<double> values, int group);
 
     /// <summary>A value with a negative group is left out.</summary>
+    public void Add(ReadOnlySpan<double> values, ReadOnlySpan<int> groupOfEach)
+    {
+        if (groupOfEach is [>= 0 and var group, ..] && !groupOfEach.ContainsAnyExcept(group))
+        {
+            Add(values, group);
+        }
+        else
+        {
+            AddEach(values, groupOfEach);
+        }
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public virtual void Add(ReadOnlySpan<double> values, ReadOnlySpan<int> groupOfEach)
+    protected virtual void AddEach(ReadOnlySpan<double> values, ReadOnlySpan<int> groupOfEach)
     {
         for (var index = 0; index < values.Length; index++)
         {
@@ -101,7 +113,7 @@ internal sealed class ShareSums(int groups) : Sums(groups), ICounts
 
     /// <summary>A value that is left out adds 0 to the first group, which saves a branch.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public override void Add(ReadOnlySpan<double> values, ReadOnlySpan<int> groupOfEach)
+    protected override void AddEach(ReadOnlySpan<double> values, ReadOnlySpan<int> groupOfEach)
     {
         var (trials, counts) = (Trials, Counts);
         for (var index = 0; index < values.Length; index++)
@@ -118,20 +130,23 @@ internal sealed class MeanSums(int groups, double stepsPerUnit) : Sums(groups), 
 {
     private const int _chunkLength = 512;
 
-    private readonly ExactMean[] _finite = [.. Enumerable.Range(0, groups).Select(_ => new ExactMean(stepsPerUnit))];
-    private readonly double[] _chunk = new double[_chunkLength];
+    private readonly ExactSum[] _finite = new ExactSum[groups];
+    private readonly long[] _chunk = new long[_chunkLength];
     private readonly double _most = long.MaxValue / stepsPerUnit;
 
     /// <summary>Whether a finite value was too large to add. It counts as never.</summary>
     public bool HasOverflow { get; private set; }
 
     /// <summary>The mean of the values that are not never.</summary>
-    public double FiniteMeanOf(int group = 0) => _finite[group].Value;
+    public double FiniteMeanOf(int group = 0) => _finite[group].Mean(stepsPerUnit);
 
     public override double ValueOf(int group = 0) => Counts[group] > 0 ? double.PositiveInfinity : FiniteMeanOf(group);
 
-    public override Interval IntervalOf(int group) =>
-        Counts[group] > 0 ? Interval.At(double.PositiveInfinity) : _finite[group].Measured.Interval;
+    public override Interval IntervalOf(int group)
+    {
+        var (low, high) = _finite[group].Estimate(stepsPerUnit).Interval;
+        return Counts[group] > 0 ? Interval.At(double.PositiveInfinity) : new(Math.Max(0, low), high);
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void Add(ReadOnlySpan<double> values, int group)
@@ -141,10 +156,10 @@ internal sealed class MeanSums(int groups, double stepsPerUnit) : Sums(groups), 
             Add(values[.._chunkLength], group);
         }
 
-        var (chunk, most, finite, endless) = (_chunk, _most, 0, 0);
+        var (chunk, most, scale, finite, endless) = (_chunk, _most, stepsPerUnit, 0, 0);
         foreach (var value in values)
         {
-            chunk[finite] = value;
+            chunk[finite] = double.ConvertToIntegerNative<long>((value * scale) + 0.5);
             finite += value < most ? 1 : 0;
             if (value >= most)
             {
@@ -155,7 +170,7 @@ internal sealed class MeanSums(int groups, double stepsPerUnit) : Sums(groups), 
 
         Trials[group] += finite + endless;
         Counts[group] += endless;
-        _finite[group].AddEvery(1, chunk.AsSpan(0, finite));
+        _finite[group].Add(chunk.AsSpan(0, finite));
     }
 
     public override void Merge(int group, Sums other, int otherGroup)
@@ -167,20 +182,26 @@ internal sealed class MeanSums(int groups, double stepsPerUnit) : Sums(groups), 
     public override void Clear()
     {
         base.Clear();
-        Array.ForEach(_finite, mean => mean.Clear());
+        Array.Clear(_finite);
     }
 
     public void Save(CountWriter writer)
     {
-        Array.ForEach(_finite, mean => mean.Save(writer));
+        foreach (var sum in _finite)
+        {
+            writer.Write(sum.Count);
+            sum.Save(writer);
+        }
+
         writer.Write(Counts);
     }
 
     public void AddSaved(ref CountReader reader)
     {
-        foreach (var mean in _finite)
+        foreach (ref var sum in _finite.AsSpan())
         {
-            mean.AddSaved(ref reader);
+            var count = reader.Read();
+            sum.Merge(ExactSum.Read(ref reader, count));
         }
 
         reader.AddTo(Counts);

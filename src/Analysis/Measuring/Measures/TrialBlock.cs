@@ -118,11 +118,12 @@ internal class RowBlock(RowColumn[] columns) : TrialBlock(Capacity)
     public const int Capacity = 2048;
 
     private RowCursor _rows = null!;
-    private int _first;
+    private int _first, _step;
 
-    public void MoveTo(RowCursor rows, int first, int count)
+    /// <summary>Takes every <paramref name="step"/>th row.</summary>
+    public void MoveTo(RowCursor rows, int first, int count, int step = 1)
     {
-        (_rows, _first) = (rows, first);
+        (_rows, _first, _step) = (rows, first, step);
         Begin(count);
     }
 
@@ -142,23 +143,26 @@ internal class RowBlock(RowColumn[] columns) : TrialBlock(Capacity)
         var stored = _rows[Array.IndexOf(columns, column)];
         switch (column.Type)
         {
-            case ColumnType.Double:
+            case ColumnType.Double when _step == 1:
                 stored.Doubles.AsSpan(_first, values.Length).CopyTo(values);
                 return;
+            case ColumnType.Double:
+                Gather<double>(stored.Doubles.AsSpan(_first), _step, values);
+                return;
             case ColumnType.Int32:
-                Gather<int>(stored.Int32s.AsSpan(_first), step: 1, values);
+                Gather<int>(stored.Int32s.AsSpan(_first), _step, values);
                 break;
             case ColumnType.Int64:
-                Gather<long>(stored.Int64s.AsSpan(_first), step: 1, values);
+                Gather<long>(stored.Int64s.AsSpan(_first), _step, values);
                 break;
             default:
-                Gather<byte>(stored.Bytes.AsSpan(_first), step: 1, values);
+                Gather<byte>(stored.Bytes.AsSpan(_first), _step, values);
                 break;
         }
 
         for (var row = 0; stored.Column.IsOptional && row < values.Length; row++)
         {
-            values[row] = stored.IsValid(_first + row) ? values[row] : double.NaN;
+            values[row] = stored.IsValid(_first + (row * _step)) ? values[row] : double.NaN;
         }
     }
 }

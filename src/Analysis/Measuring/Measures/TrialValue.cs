@@ -38,7 +38,7 @@ internal sealed class TrialValue
     public TrialValue IsMissing => !new TrialValue(Operation.Equals, this, this);
 
     /// <summary>Null unless it can be read directly from a simulated trial.</summary>
-    public Func<FinishedTrial, double>? Reader { get; private init; }
+    internal Func<FinishedTrial, double>? Reader { get; private init; }
 
     public static implicit operator TrialValue(double constant) => new(Operation.Read) { Constant = constant, Reader = _ => constant };
 
@@ -55,7 +55,9 @@ internal sealed class TrialValue
         new(Operation.Read) { Column = column, Reader = read };
 
     /// <summary>A flag that rows do not store, so only an experiment can measure it.</summary>
-    public static TrialValue Simulated(Func<FinishedTrial, bool> isSet) => new(Operation.Read) { Reader = trial => isSet(trial) ? 1 : 0 };
+    public static TrialValue Simulated(Func<FinishedTrial, bool> isSet) => Simulated(trial => isSet(trial) ? 1 : 0);
+
+    public static TrialValue Simulated(Func<FinishedTrial, double> read) => new(Operation.Read) { Reader = read };
 
     /// <summary>A flag that rows do not store. An experiment knows it, and rows and counts use a formula that comes close.</summary>
     public static TrialValue Simulated(Func<FinishedTrial, bool> isSet, TrialValue inRows) =>
@@ -83,6 +85,19 @@ internal sealed class TrialValue
         var last = new Vector<double>(Operands[^1].In(trial));
         var middle = Operands.Length > 2 ? new(Operands[1].In(trial)) : last;
         return Apply(_operation, new(Operands[0].In(trial)), middle, last)[0];
+    }
+
+    /// <summary>Its value in a single trial of a batch, for rare trials. It must be a formula of numeric columns.</summary>
+    public double In(TrialBatch batch, int row)
+    {
+        if (_operation == Operation.Read)
+        {
+            return Constant ?? batch.Columns[Column!][row];
+        }
+
+        var last = new Vector<double>(Operands[^1].In(batch, row));
+        var middle = Operands.Length > 2 ? new(Operands[1].In(batch, row)) : last;
+        return Apply(_operation, new(Operands[0].In(batch, row)), middle, last)[0];
     }
 
     /// <summary>Computes a formula from the values of its operands. With two of them, the second is both the middle and the last.</summary>

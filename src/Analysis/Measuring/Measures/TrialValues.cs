@@ -28,7 +28,8 @@ internal static class TrialValues
         SentBytes = Stored(RowColumns.TransferredBytes, trial => trial.Outcome.TransferredBytes);
 
     public static readonly TrialValue
-        IsBestEffort = Simulated(trial => trial.Durability == Durability.BestEffort),
+        Mode = Simulated(trial => (int)trial.Durability),
+        IsBestEffort = Mode.Is((int)Durability.BestEffort),
         LosesPrimary = Simulated(trial => trial.LosesPrimary);
 
     /// <summary>Whether every replica is in sync at the end.</summary>
@@ -58,4 +59,6 @@ internal static class TrialValues
     public static readonly TrialValue FirstOrNeverS = If(FirstRecoveryS.IsMissing & !Recovers, _never, FirstRecoveryS);
 
     public static TrialValue EndsAs(Ending ending) => Ended.Is((int)ending);
+
+    public static TrialValue Takes(RecoveryPath path) => Route.Is((int)path);
 }

@@ -11,9 +11,8 @@ internal sealed class PairCounts : CountGroup
     private readonly long[] _outcomes = new long[OutcomeKinds.Count * OutcomeKinds.Count];
 
     /// <summary>How long writes were blocked under the second protocol, minus that under the first.</summary>
-    public PairedDifferences BlockedS { get; } = new();
+    public TimeDifferences BlockedS { get; } = new();
 
-    /// <inheritdoc/>
     protected override IReadOnlyList<ICounts> Parts => [Counters(_outcomes), BlockedS];
 
     /// <summary>Scenarios with one outcome under the first protocol and another under the second.</summary>
@@ -29,7 +28,7 @@ internal sealed class PairCounts : CountGroup
             _outcomes[IndexOf(TrialKind.OutcomeOf(kinds[row + pair.First]), TrialKind.OutcomeOf(kinds[row + pair.Second]))]++;
         }
 
-        BlockedS.AddRows(batch.BlockedS.AsSpan(0, batch.TrialCount), batch.ProtocolCount, pair.Second, pair.First);
+        BlockedS.Add(batch.BlockedS.AsSpan(0, batch.TrialCount), batch.ProtocolCount, pair.Second, pair.First);
     }
 
     private static int IndexOf(OutcomeKind first, OutcomeKind second) => ((int)first * OutcomeKinds.Count) + (int)second;

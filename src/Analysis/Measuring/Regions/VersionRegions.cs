@@ -69,10 +69,6 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     private readonly ConcurrentDictionary<RetentionRange, List<RegionTrial>> _byRetention = [];
 
-    internal OutcomeCounts Outcomes { get; } = RegionTrial.Count(Trials);
-
-    internal bool HasTimer => double.IsFinite(TimerS);
-
     /// <summary>The config's median <c>retention_time</c>; infinite if no outage reaches it.</summary>
     internal double TimerS { get; private init; }
 

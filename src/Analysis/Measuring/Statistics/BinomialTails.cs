@@ -21,9 +21,6 @@ internal static class BinomialTails
     private static readonly double[] _smallRemainders = SmallRemainders();
 
     /// <summary>ln P(X = successes).</summary>
-    /// <param name="successes">0…<paramref name="trials"/>.</param>
-    /// <param name="trials">At least 0.</param>
-    /// <param name="share">Probability of a success, 0…1.</param>
     public static double LogMass(long successes, long trials, double share)
     {
         Check(successes, trials, share);
@@ -31,9 +28,6 @@ internal static class BinomialTails
     }
 
     /// <summary>ln P(X ≤ successes).</summary>
-    /// <param name="successes">0…<paramref name="trials"/>.</param>
-    /// <param name="trials">At least 0.</param>
-    /// <param name="share">Probability of a success, 0…1.</param>
     public static double LogAtMost(long successes, long trials, double share)
     {
         Check(successes, trials, share);
@@ -41,9 +35,6 @@ internal static class BinomialTails
     }
 
     /// <summary>ln P(X ≥ successes).</summary>
-    /// <param name="successes">0…<paramref name="trials"/>.</param>
-    /// <param name="trials">At least 0.</param>
-    /// <param name="share">Probability of a success, 0…1.</param>
     public static double LogAtLeast(long successes, long trials, double share)
     {
         Check(successes, trials, share);

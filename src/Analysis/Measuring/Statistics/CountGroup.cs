@@ -8,7 +8,6 @@ internal abstract class CountGroup : ICounts
     /// <summary>The group's counts, in saved order.</summary>
     protected abstract IReadOnlyList<ICounts> Parts { get; }
 
-    /// <inheritdoc/>
     public void Clear()
     {
         foreach (var part in Parts)
@@ -17,7 +16,6 @@ internal abstract class CountGroup : ICounts
         }
     }
 
-    /// <inheritdoc/>
     public void Save(CountWriter writer)
     {
         foreach (var part in Parts)
@@ -38,7 +36,6 @@ internal abstract class CountGroup : ICounts
         return writer.ToArray();
     }
 
-    /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
         foreach (var part in Parts)
@@ -80,7 +77,6 @@ internal abstract class CountGroup : ICounts
 /// <summary>Counts that can be saved and added to those of other trials, in any order.</summary>
 internal interface ICounts
 {
-    /// <summary>Resets all counts to 0.</summary>
     void Clear();
 
     /// <summary>Saves all counts, to be added elsewhere.</summary>
@@ -103,7 +99,6 @@ internal sealed class CountTable(int length) : ICounts
 
     public int Length => _beingAdded.Length;
 
-    /// <summary>The value of a counter.</summary>
     public long this[int index] => _beingAdded[index] + (_added.Length == 0 ? 0 : _added[index]);
 
     /// <summary>The counters to increment, at most <paramref name="most"/> times before the next call.</summary>
@@ -118,14 +113,12 @@ internal sealed class CountTable(int length) : ICounts
         return _beingAdded;
     }
 
-    /// <inheritdoc/>
     public void Clear()
     {
         Array.Clear(_beingAdded);
         (_added, _room) = ([], int.MaxValue);
     }
 
-    /// <inheritdoc/>
     public void Save(CountWriter writer)
     {
         if (_added.Length > 0)
@@ -139,7 +132,6 @@ internal sealed class CountTable(int length) : ICounts
         }
     }
 
-    /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
         // A table is larger than the caches, and the processor cannot guess which of its counters comes next.

@@ -72,7 +72,6 @@ internal sealed class CountWriter
         _bytes.Advance(sizeof(uint));
     }
 
-    /// <summary>Everything written.</summary>
     public byte[] ToArray() => Written().ToArray();
 
     /// <summary>Everything written, valid until the next change.</summary>

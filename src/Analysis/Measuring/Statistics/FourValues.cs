@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
-using System.Runtime.Intrinsics.Arm;
 using System.Runtime.Intrinsics.X86;
 
 namespace WalSweep.Analysis.Statistics;
@@ -44,28 +43,6 @@ internal static class FourValues
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector128<double> Max(Vector128<double> a, Vector128<double> b) =>
         Vector128.ConditionalSelect(Vector128.GreaterThan(a, b), a, b);
-
-    /// <summary>Multiplies numbers from 0 to 2³² − 1. ARM cannot multiply 64-bit lanes, but it can widen as it multiplies.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vector256<long> SmallProducts(Vector256<long> a, Vector256<long> b) =>
-        AdvSimd.IsSupported
-            ? Vector256.Create(WidenedProducts(a.GetLower(), b.GetLower()), WidenedProducts(a.GetUpper(), b.GetUpper()))
-            : a * b;
-
-    /// <summary>
-    /// Rounds numbers between −2⁵¹ and 2⁵¹, halves to even. Doubles near 1.5 · 2⁵² are integers with consecutive bit patterns, so one
-    /// addition both rounds and converts.
-    /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static Vector256<long> Rounded(Vector256<double> numbers)
-    {
-        var shift = Vector256.Create(1.5 * (1L << 52));
-        return (numbers + shift).AsInt64() - shift.AsInt64();
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector128<long> WidenedProducts(Vector128<long> a, Vector128<long> b) =>
-        AdvSimd.MultiplyWideningLower(AdvSimd.ExtractNarrowingLower(a.AsUInt64()), AdvSimd.ExtractNarrowingLower(b.AsUInt64())).AsInt64();
 
     private static double OrNaN(ReadOnlySpan<double> table, long index) => index < table.Length ? table[(int)index] : double.NaN;
 }

@@ -30,7 +30,6 @@ internal sealed class LogHistogram : ICounts
     /// <summary>Slot 0 has the numbers below <see cref="Lowest"/>, the last slot those from <see cref="Highest"/> on.</summary>
     private readonly long[] _slots = new long[_slotCount];
 
-    /// <summary>How many numbers were added.</summary>
     public long Count { get; private set; }
 
     /// <summary>The smallest number added, or NaN.</summary>
@@ -81,7 +80,7 @@ internal sealed class LogHistogram : ICounts
     }
 
     /// <summary>All zeros are common (writes often never block), and much faster to detect than to count.</summary>
-    internal static bool AreAllZero(ReadOnlySpan<double> values) => !MemoryMarshal.AsBytes(values).ContainsAnyExcept((byte)0);
+    private static bool AreAllZero(ReadOnlySpan<double> values) => !MemoryMarshal.AsBytes(values).ContainsAnyExcept((byte)0);
 
     /// <summary>Adds all numbers of another histogram.</summary>
     public void Merge(LogHistogram other)
@@ -94,14 +93,12 @@ internal sealed class LogHistogram : ICounts
         Include(other.Count, other.Min, other.Max);
     }
 
-    /// <inheritdoc/>
     public void Clear()
     {
         Array.Clear(_slots);
         (Count, Min, Max) = (0, double.NaN, double.NaN);
     }
 
-    /// <inheritdoc/>
     public void Save(CountWriter writer)
     {
         writer.Write(_slots);
@@ -109,7 +106,6 @@ internal sealed class LogHistogram : ICounts
         writer.WriteDouble(Max);
     }
 
-    /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
         // A copy of the reader checks everything first, so that damaged bytes add nothing.
@@ -158,16 +154,6 @@ internal sealed class LogHistogram : ICounts
         }
 
         return ValueAtRank(QuantileRanks.Nearest(Count, perMille));
-    }
-
-    /// <summary>The confidence interval of a quantile, including the slot width. An end is NaN if the sample is too small.</summary>
-    /// <param name="perMille">1…999: 500 is the median.</param>
-    /// <param name="confidence">Between 0 and 1.</param>
-    public Interval QuantileInterval(int perMille, double confidence = Interval.DefaultConfidence)
-    {
-        var ranks = QuantileRanks.Of(Count, perMille, confidence);
-        return new Interval(
-            ranks.Low < 1 ? double.NaN : BoundsAtRank(ranks.Low).Low, ranks.High > Count ? double.NaN : BoundsAtRank(ranks.High).High);
     }
 
     /// <summary>
@@ -246,7 +232,9 @@ internal sealed class LogHistogram : ICounts
         }
     }
 
-    internal static int SlotOf(double value) => (int)SlotsOf(Vector256.Create(value))[0];
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static int SlotOf(double value) =>
+        (int)((BitConverter.DoubleToInt64Bits(Branchless.Min(Branchless.Max(value, _inFirstSlot), Highest)) >> _shift) - _lowestPrefix + 1);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector256<long> SlotsOf(Vector256<double> values)
@@ -297,7 +285,6 @@ internal sealed class SurvivalCurve
     /// <summary>The points by ascending t. None if there are too few numbers, or if nearly all are in one slot.</summary>
     public IReadOnlyList<SurvivalPoint> Points { get; }
 
-    /// <summary>The curve of a histogram.</summary>
     public static SurvivalCurve Of(LogHistogram histogram)
     {
         var points = new List<SurvivalPoint>();

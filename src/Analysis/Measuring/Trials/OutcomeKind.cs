@@ -34,7 +34,7 @@ internal static class OutcomeKinds
 
     private static readonly string[] _columns = ["caught_up", "rebuilt_by_decision", "rebuilt_by_accident", "not_recovered"];
 
-    private static readonly string[] _labels = ["caught up", "rebuilt by a rule", "rebuilt by accident", "not recovered"];
+    private static readonly string[] _labels = ["caught up", "rebuilt by a rule", "rebuilt by accident", "never recovers"];
 
     private static readonly string[] _meanings =
     [

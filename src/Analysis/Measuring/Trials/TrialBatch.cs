@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;
@@ -16,18 +17,16 @@ internal sealed class TrialBatch
 
     private static readonly byte[] _fates = OutcomesByColumns();
 
+    // Only measures read these columns.
+    private readonly double[] _walPeakBytes, _rebuilds, _promotions, _worstRecoveryS, _sentBytes;
+    private readonly byte[] _paths;
+    private readonly bool[] _areExplicit;
+
     /// <summary>False while the failover columns are known to be all zeros. Never reset, because clearing keeps old values.</summary>
     private bool _writesFailover;
 
-    /// <summary>An empty batch.</summary>
-    /// <param name="protocolCount">Protocols of the sweep.</param>
-    /// <param name="variedCount">How many values vary between scenarios, including a drawn durability mode.</param>
-    public TrialBatch(int protocolCount, int variedCount)
-        : this(protocolCount, variedCount, Capacity)
-    {
-    }
-
-    internal TrialBatch(int protocolCount, int variedCount, int capacity, int ownCount = 0)
+    /// <summary><paramref name="variedCount"/> values vary between scenarios, including a drawn durability mode.</summary>
+    internal TrialBatch(int protocolCount, int variedCount, int capacity = Capacity, int ownCount = 0)
     {
         ProtocolCount = protocolCount;
         (FirstOutageS, Modes) = (new double[capacity], new Durability[capacity]);
@@ -36,7 +35,8 @@ internal sealed class TrialBatch
         double[] Numbers() => new double[protocolCount * capacity];
         Own = [.. Enumerable.Range(0, ownCount).Select(_ => Numbers())];
         (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
-        (Paths, Endings) = (new byte[protocolCount * capacity], new Ending[protocolCount * capacity]);
+        (_paths, _areExplicit) = (new byte[protocolCount * capacity], new bool[protocolCount * capacity]);
+        Endings = new Ending[protocolCount * capacity];
         Columns = new()
         {
             [RowColumns.BacklogEntries] = BacklogEntries = Numbers(),
@@ -47,8 +47,11 @@ internal sealed class TrialBatch
             [RowColumns.WalPinnedByteS] = PinnedByteS = Numbers(),
             [RowColumns.LostEntries] = LostEntries = Numbers(),
             [RowColumns.LeakedEntries] = LeakedEntries = Numbers(),
-            [RowColumns.WalPeakBytes] = WalPeakBytes = Numbers(),
-            [RowColumns.Rebuilds] = Rebuilds = Numbers(),
+            [RowColumns.WalPeakBytes] = _walPeakBytes = Numbers(),
+            [RowColumns.Rebuilds] = _rebuilds = Numbers(),
+            [RowColumns.Promotions] = _promotions = Numbers(),
+            [RowColumns.WorstRecoveryS] = _worstRecoveryS = Numbers(),
+            [RowColumns.TransferredBytes] = _sentBytes = Numbers(),
         };
     }
 
@@ -108,15 +111,6 @@ internal sealed class TrialBatch
     /// <summary><see cref="Outcome.UnavailableS"/>.</summary>
     internal double[] UnavailableS { get; }
 
-    /// <summary><see cref="Outcome.WalPeakBytes"/>.</summary>
-    internal double[] WalPeakBytes { get; }
-
-    /// <summary><see cref="Outcome.Rebuilds"/>.</summary>
-    internal double[] Rebuilds { get; }
-
-    /// <summary><see cref="Outcome.Path"/>.</summary>
-    internal byte[] Paths { get; }
-
     /// <summary><see cref="Outcome.Ended"/>.</summary>
     internal Ending[] Endings { get; }
 
@@ -126,29 +120,22 @@ internal sealed class TrialBatch
     /// <summary>The numeric row columns, with their values by trial.</summary>
     internal Dictionary<RowColumn, double[]> Columns { get; }
 
-    /// <summary>Adds the next scenario. Set its trials first.</summary>
-    /// <returns>Whether the batch is full. If so, count it and call <see cref="Clear"/>.</returns>
-    public bool AddScenario(ReadOnlySpan<double> varied, double firstOutageS, Durability mode)
-    {
-        (FirstOutageS[ScenarioCount], Modes[ScenarioCount]) = (firstOutageS, mode);
-        for (var index = 0; index < Varied.Length; index++)
-        {
-            Varied[index][ScenarioCount] = varied[index];
-        }
+    /// <summary>The <see cref="Columns"/> that only measures read.</summary>
+    internal static RowColumn[] OfMeasures { get; } =
+        [RowColumns.WalPeakBytes, RowColumns.Rebuilds, RowColumns.Promotions, RowColumns.WorstRecoveryS, RowColumns.TransferredBytes];
 
-        ScenarioCount++;
-        return ScenarioCount == Modes.Length;
-    }
+    /// <summary>A row column that holds names or flags, with its codes by trial.</summary>
+    internal ReadOnlySpan<byte> CodesOf(RowColumn column) => column switch
+    {
+        _ when column == RowColumns.Ended => MemoryMarshal.AsBytes(Endings.AsSpan()),
+        _ when column == RowColumns.Explicit => MemoryMarshal.AsBytes(_areExplicit.AsSpan()),
+        _ when column == RowColumns.Path => _paths,
+        _ when column == RowColumns.Reason => Causes,
+        _ => throw new ArgumentException($"a batch lacks the column {column.Name}", nameof(column)),
+    };
 
     /// <summary>Empties the batch.</summary>
     public void Clear() => ScenarioCount = 0;
-
-    /// <summary>Sets a trial of the next scenario, which <see cref="AddScenario"/> then adds.</summary>
-    public void SetTrial(int protocolIndex, in Outcome outcome)
-    {
-        _writesFailover = true; // The caller may have changed the arrays.
-        SetTrials(TrialCount + protocolIndex, new(in outcome));
-    }
 
     internal int ScenarioCapacity => Modes.Length;
 
@@ -178,7 +165,7 @@ internal sealed class TrialBatch
         ScenarioCount += scenarios.Count;
     }
 
-    private void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
+    internal void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
     {
         CopyNumbers(row, outcomes);
         DeriveColumns(row, outcomes);
@@ -189,6 +176,10 @@ internal sealed class TrialBatch
             fields.Copy(in first.UnavailableS, UnavailableS);
             fields.Copy(in first.LostEntries, LostEntries);
             fields.Copy(in first.LeakedEntries, LeakedEntries);
+            for (var index = 0; index < outcomes.Length; index++)
+            {
+                _promotions[row + index] = outcomes[index].Promotions;
+            }
         }
     }
 
@@ -198,14 +189,14 @@ internal sealed class TrialBatch
     {
         var count = outcomes.Length;
         Span<double> backlogs = RowsOf(BacklogEntries), recoveryS = RowsOf(RecoveryS), blockedS = RowsOf(BlockedS);
-        Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), walBytes = RowsOf(WalPeakBytes);
-        var rebuilds = RowsOf(Rebuilds);
+        Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), walBytes = RowsOf(_walPeakBytes);
+        Span<double> rebuilds = RowsOf(_rebuilds), worstS = RowsOf(_worstRecoveryS), sentBytes = RowsOf(_sentBytes);
         for (var index = 0; index < count; index++)
         {
             ref readonly var outcome = ref outcomes[index];
             (backlogs[index], recoveryS[index], blockedS[index]) = (outcome.BacklogEntries, outcome.RecoveryS, outcome.BlockedS);
             (exposedS[index], pinned[index], walBytes[index]) = (outcome.ExposedS, outcome.WalPinnedByteS, outcome.WalPeakBytes);
-            rebuilds[index] = outcome.Rebuilds;
+            (rebuilds[index], worstS[index], sentBytes[index]) = (outcome.Rebuilds, outcome.WorstRecoveryS, outcome.TransferredBytes);
         }
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -220,8 +211,9 @@ internal sealed class TrialBatch
     private void DeriveColumns(int row, ReadOnlySpan<Outcome> outcomes)
     {
         var count = outcomes.Length;
-        Span<byte> kinds = Kinds.AsSpan(row, count), causes = Causes.AsSpan(row, count), paths = Paths.AsSpan(row, count);
+        Span<byte> kinds = Kinds.AsSpan(row, count), causes = Causes.AsSpan(row, count), paths = _paths.AsSpan(row, count);
         var endings = Endings.AsSpan(row, count);
+        var areExplicit = _areExplicit.AsSpan(row, count);
         for (var index = 0; index < count; index++)
         {
             ref readonly var outcome = ref outcomes[index];
@@ -234,7 +226,7 @@ internal sealed class TrialBatch
             var outcomeKind = (OutcomeKind)_fates[PlaceOf((byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit)];
             kinds[index] = TrialKind.Of(outcomeKind, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0, isUnsafe);
             (causes[index], paths[index]) = ((byte)Engine.Causes.NumberOf(outcome.Reason), (byte)outcome.Path);
-            endings[index] = outcome.Ended;
+            (endings[index], areExplicit[index]) = (outcome.Ended, outcome.Explicit);
         }
     }
 
@@ -244,7 +236,7 @@ internal sealed class TrialBatch
     {
         var outcomeKind = (OutcomeKind)_fates[PlaceOf(ended, path, isExplicit)];
         Kinds[row] = TrialKind.Of(outcomeKind, isExplicit, isNeedlessRebuild, isAborted, LostEntries[row] > 0 || LeakedEntries[row] > 0);
-        (Paths[row], Endings[row]) = (path, (Ending)ended);
+        (_paths[row], Endings[row], _areExplicit[row]) = (path, (Ending)ended, isExplicit);
     }
 
     private static int PlaceOf(byte ended, byte path, bool isExplicit) => (((ended << 3) | path) << 1) | (isExplicit ? 1 : 0);

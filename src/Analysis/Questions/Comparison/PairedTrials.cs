@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 
@@ -55,7 +54,7 @@ internal sealed class PairedTrials(VersionPair versions)
     public ComparedTotals MeasuresAfter { get; } = new();
 
     /// <summary>The recovery time after the change minus that before, where a scenario has both.</summary>
-    public PairedDifferences Recovery { get; } = new();
+    public TimeDifferences Recovery { get; } = new();
 
     public long ClearlySooner { get; private set; }
 
@@ -104,7 +103,7 @@ internal sealed class PairedTrials(VersionPair versions)
             var timesS = _blockS.AsSpan(0, 2 * count);
             _beforeS.AddEvery(2, timesS);
             _afterS.AddEvery(2, timesS[1..]);
-            Recovery.AddRows(timesS, columns: 2, v: 1, w: 0);
+            Recovery.Add(timesS, columns: 2, one: 1, other: 0);
         }
     }
 
@@ -133,9 +132,6 @@ internal sealed class PairedTrials(VersionPair versions)
         ClearlySooner += other.ClearlySooner;
         ClearlyLater += other.ClearlyLater;
     }
-
-    private static double TimeOrNeverS(double recoveryS, Marks marks) =>
-        Timings.TimeOf(recoveryS, (marks & Marks.NotRecovered) != 0 ? OutcomeKind.NotRecovered : OutcomeKind.CaughtUp);
 
     private void FindFirstDifference(TrialColumn before, TrialColumn after, SharedRange range)
     {
@@ -167,11 +163,13 @@ internal sealed class PairedTrials(VersionPair versions)
                 AddGrown(grown, range.ScenarioAt(index));
             }
 
-            var place = 2 * (index - first);
-            (_blockS[place], _blockS[place + 1]) = (old.RecoveryS, now.RecoveryS);
-            var (beforeS, afterS) = (TimeOrNeverS(_blockS[place], marksBefore), TimeOrNeverS(_blockS[place + 1], marksAfter));
-            _neverBefore += double.IsPositiveInfinity(beforeS) ? 1 : 0;
-            _neverAfter += double.IsPositiveInfinity(afterS) ? 1 : 0;
+            // The histograms take only recoveries that ended. One that was not needed takes no time.
+            var (isNeverBefore, isNeverAfter) = (double.IsPositiveInfinity(old.RecoveryS), double.IsPositiveInfinity(now.RecoveryS));
+            _blockS[2 * (index - first)] = isNeverBefore ? double.NaN : old.RecoveryS;
+            _blockS[(2 * (index - first)) + 1] = isNeverAfter ? double.NaN : now.RecoveryS;
+            _neverBefore += isNeverBefore ? 1 : 0;
+            _neverAfter += isNeverAfter ? 1 : 0;
+            var (beforeS, afterS) = (Branchless.Max(old.RecoveryS, 0), Branchless.Max(now.RecoveryS, 0));
             ClearlySooner += Margins.IsLonger(beforeS, afterS) ? 1 : 0;
             ClearlyLater += Margins.IsLonger(afterS, beforeS) ? 1 : 0;
         }

@@ -6,10 +6,7 @@ namespace WalSweep.Analysis.Comparison;
 /// <summary>What <c>diff</c> keeps of a row. The catalogue of measures defines each value.</summary>
 internal struct StoredTrial
 {
-    /// <summary>A row does not say whether writes resumed. Stuck writes soon exceed this, as the default horizon is 8 h or more.</summary>
-    private const double _stuckAfterS = 3600;
-
-    /// <summary>The first recovery; NaN if it has no time.</summary>
+    /// <summary><see cref="Measures.TrialValues.FirstOrNeverS"/>.</summary>
     public double RecoveryS;
 
     /// <summary><see cref="Measures.TrialValues.SlowestS"/>.</summary>
@@ -32,13 +29,6 @@ internal struct StoredTrial
     /// <summary>Multiplying avoids a branch that the CPU cannot predict.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Marks If(bool applies, Marks mark) => (Marks)((applies ? 1 : 0) * (int)mark);
-
-    public static bool MayBeStuckAfter(Ending ended, double withoutWritesS) => ended switch
-    {
-        Ending.Completed or Ending.Failed => false,
-        Ending.Stalled or Ending.Degraded => withoutWritesS > _stuckAfterS,
-        _ => true,
-    };
 
     /// <summary>Only then are recoveries and bytes compared. Those of other trials can grow with the horizon.</summary>
     public static bool BothRecover(in StoredTrial one, in StoredTrial other) => ((one.Marks | other.Marks) & Marks.NotRecovered) == 0;
@@ -73,7 +63,7 @@ internal readonly ref struct TrialColumn(ReadOnlySpan<StoredTrial> trials, ReadO
     private readonly ReadOnlySpan<StoredTrial> _trials = trials;
     private readonly ReadOnlySpan<ulong> _hashes = hashes;
 
-    public ref readonly StoredTrial this[int index] => ref _trials[index * step];
+    public ref readonly StoredTrial this[int index] => ref _trials[index];
 
     /// <summary>The trial's <see cref="OutcomeHash"/>, if its part was loaded with hashes.</summary>
     public ulong HashAt(int index) => _hashes[index * step];

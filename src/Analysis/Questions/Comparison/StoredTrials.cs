@@ -12,12 +12,15 @@ internal sealed record StoredParts(ResultsLayout Layout, SweepConfig Config, IRe
 
 /// <summary>
 /// The trials of one part of a sweep, by version and stored scenario. Each thread needs its own, and reuses it for one part after another.
-/// <paramref name="outcomes"/> are the outcome columns that both sweeps have.
+/// <paramref name="outcomes"/> are the outcome columns that both sweeps have. Only <paramref name="versions"/> are kept.
 /// </summary>
-internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] outcomes) : IRowSink
+internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] outcomes, List<ProtocolVersion> versions) : IRowSink
 {
-    /// <summary>Few enough for all their columns to stay in the fastest CPU cache.</summary>
-    private const int _rowsAtOnce = 256;
+    /// <summary>Few enough for all their columns to stay in the CPU's caches.</summary>
+    private const int _scenariosAtOnce = 512;
+
+    /// <summary>A trial that ran out of events does not show whether its writes would have resumed.</summary>
+    private static readonly TrialValue _mayBeStuck = TrialValues.IsStuck | Measure.OutOfEvents.Value!;
 
     private static readonly RowColumn[] _columns =
     [
@@ -32,8 +35,8 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
     private readonly ScanFile _reader = new(scan, _columns) { ChecksAllColumns = true };
     private readonly ScanFile _hashingReader = new(scan, [.. _columns.Union(outcomes)]) { ChecksAllColumns = true };
     private readonly RowBlock _block = new(_columns);
-    private readonly int _versions = sweep.Config.Protocols.Count;
-    private StoredTrial[] _trials = [];
+    private readonly List<ProtocolVersion> _all = [.. sweep.Config.Protocols];
+    private StoredTrial[][] _trials = [];
     private ulong[] _hashes = [];
     private bool _hasHashes;
     private int _part = -1, _rows;
@@ -60,9 +63,10 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
         }
 
         var receipt = sweep.Parts[part];
-        if (_trials.Length < receipt.Rows)
+        if (_hashes.Length < receipt.Rows)
         {
-            (_trials, _hashes) = (new StoredTrial[receipt.Rows], new ulong[receipt.Rows]);
+            _trials = [.. _all.Select(version => new StoredTrial[versions.Contains(version) ? receipt.Rows / _all.Count : 0])];
+            _hashes = new ulong[receipt.Rows];
         }
 
         (_part, _rows, _hasHashes) = (part, 0, needsHashes);
@@ -78,23 +82,28 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
     /// <summary>One version's trials in a range of the loaded part.</summary>
     public TrialColumn In(SharedRange range, ProtocolVersion version)
     {
-        var storedBefore = (range.FirstScenario - sweep.Parts[_part].FirstScenario) / range.Step;
-        var row = (int)(storedBefore * _versions) + sweep.Config.Protocols.ToList().IndexOf(version);
-        return new(_trials.AsSpan(row), _hasHashes ? _hashes.AsSpan(row) : [], _versions);
+        var storedBefore = (int)((range.FirstScenario - sweep.Parts[_part].FirstScenario) / range.Step);
+        var place = _all.IndexOf(version);
+        return new(_trials[place].AsSpan(storedBefore), _hasHashes ? _hashes.AsSpan((storedBefore * _all.Count) + place) : [], _all.Count);
     }
 
     public void Take(RowCursor batch)
     {
-        if (batch.RowCount > _trials.Length - _rows)
+        if (batch.RowCount > _hashes.Length - _rows)
         {
             throw OtherScenarios();
         }
 
-        for (var first = 0; first < batch.RowCount; first += _rowsAtOnce)
+        var (stored, scenarios) = (_rows / _all.Count, batch.RowCount / _all.Count);
+        for (var first = 0; first < scenarios; first += _scenariosAtOnce)
         {
-            _block.MoveTo(batch, first, Math.Min(_rowsAtOnce, batch.RowCount - first));
-            KeepNumbers(_trials.AsSpan(_rows + first, _block.Count));
-            KeepFlags(_trials.AsSpan(_rows + first, _block.Count));
+            foreach (var version in versions)
+            {
+                var place = _all.IndexOf(version);
+                _block.MoveTo(batch, (first * _all.Count) + place, Math.Min(_scenariosAtOnce, scenarios - first), step: _all.Count);
+                KeepNumbers(_trials[place].AsSpan(stored + first, _block.Count));
+                KeepFlags(_trials[place].AsSpan(stored + first, _block.Count));
+            }
         }
 
         if (_hasHashes)
@@ -108,7 +117,7 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void KeepNumbers(Span<StoredTrial> trials)
     {
-        ReadOnlySpan<double> recoveryS = _block[TrialValues.FirstRecoveryS], slowestS = _block[TrialValues.SlowestS];
+        ReadOnlySpan<double> recoveryS = _block[TrialValues.FirstOrNeverS], slowestS = _block[TrialValues.SlowestS];
         ReadOnlySpan<double> withoutWritesS = _block[TrialValues.WithoutWritesS], rebuilds = _block[TrialValues.Rebuilds];
         ReadOnlySpan<double> sentBytes = _block[TrialValues.SentBytes], walBytes = _block[TrialValues.WalPeakBytes];
         ReadOnlySpan<double> lost = _block[TrialValues.LostEntries], returned = _block[TrialValues.LeakedEntries];
@@ -128,12 +137,11 @@ internal sealed class StoredTrials(StoredParts sweep, RowScan scan, RowColumn[] 
         ReadOnlySpan<double> lost = _block[Measure.Lost.Value!], returned = _block[Measure.Leaked.Value!];
         ReadOnlySpan<double> stranded = _block[Measure.NotRecovered.Value!], rebuiltFirst = _block[Measure.FirstRebuilt.Value!];
         ReadOnlySpan<double> rebuilt = _block[Measure.Rebuilt.Value!], failover = _block[Measure.Failover.Value!];
-        ReadOnlySpan<double> accidental = _block[Measure.NotExplicit.Value!], ended = _block[TrialValues.Ended];
+        ReadOnlySpan<double> accidental = _block[Measure.NotExplicit.Value!], mayBeStuck = _block[_mayBeStuck];
         for (var row = 0; row < trials.Length; row++)
         {
             ref var trial = ref trials[row];
-            (trial.HasRebuild, trial.HasFailover) = (rebuilt[row] > 0, failover[row] > 0);
-            trial.MayBeStuck = StoredTrial.MayBeStuckAfter((Ending)double.ConvertToIntegerNative<int>(ended[row]), trial.WithoutWritesS);
+            (trial.HasRebuild, trial.HasFailover, trial.MayBeStuck) = (rebuilt[row] > 0, failover[row] > 0, mayBeStuck[row] > 0);
             trial.Marks = If(lost[row], Marks.LostWrites) | If(returned[row], Marks.ReturnedWrites) | If(stranded[row], Marks.NotRecovered)
                 | If(rebuiltFirst[row], Marks.Rebuilt) | If(accidental[row], Marks.Accidental);
         }

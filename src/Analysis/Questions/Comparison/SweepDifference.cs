@@ -59,7 +59,7 @@ internal sealed class SweepDifference(SideTotals first, SideTotals second, Paire
                 "",
                 recovery.Equal == recovery.Count
                     ? "equal"
-                    : NumberText.WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference),
+                    : NumberText.WithInterval(recovery.MeanS.Value, recovery.MeanS.Interval, NumberText.DurationDifference),
             ];
             string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
             yield return ["clearly sooner in", Percent(pairs.ClearlyLater), Percent(pairs.ClearlySooner), ""];

@@ -66,11 +66,12 @@ internal static class SweepPairs
         RowColumn[] outcomes = [.. RowColumns.Outcome.Intersect(scanBefore.Schema.Columns).Intersect(scanAfter.Schema.Columns)];
         var bytesPerThread = new[] { before, after }.Distinct().Sum(StoredTrials.BytesFor);
         var threads = Math.Clamp(_mostHeldBytes / bytesPerThread, 1, Math.Min(InParallel.Threads, _mostThreads));
+        List<ProtocolVersion> old = [.. versions.Select(pair => pair.Before)], now = [.. versions.Select(pair => pair.After)];
         List<Worker> workers = [];
         while (workers.Count < threads)
         {
-            var trialsBefore = new StoredTrials(before, scanBefore, outcomes);
-            var trialsAfter = before == after ? trialsBefore : new(after, scanAfter, outcomes);
+            var trialsBefore = new StoredTrials(before, scanBefore, outcomes, before == after ? [.. old.Union(now)] : old);
+            var trialsAfter = before == after ? trialsBefore : new(after, scanAfter, outcomes, now);
             workers.Add(new(trialsBefore, trialsAfter, versions.ConvertAll(pair => new PairedTrials(pair))));
         }
 

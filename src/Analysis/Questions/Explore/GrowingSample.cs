@@ -102,17 +102,17 @@ internal sealed class GrowingSample
         yield return (OutcomeKinds.Label(OutcomeKind.NotRecovered), Share(OutcomeKind.NotRecovered));
         yield return ("recovery", Measure.FirstMedian.Text(totals.RecoveryOrNeverS(500)));
         yield return (Measure.WriteStall.Heading, NumberText.Percent(_stalls.TotalOf(version).Estimate.Value));
-        yield return ("writes lost", LostWrites(version));
+        yield return (Measure.Lost.Heading, LostWrites(version));
     }
 
     /// <summary>Runs the report's safety test, once. It takes too long to follow a slider.</summary>
     internal void Complete(CancellationToken stop) => _safetyTest ??= SafetyTest.Of(Config, stop);
 
-    /// <summary>Says what "writes lost" counts.</summary>
+    /// <summary>Says what "lost writes" counts.</summary>
     internal string AboutLostWrites()
     {
         var modes = VersionMeasure.ModesText(VersionMeasure.ModesOf(Config, _totals[0]));
-        return $"“Writes lost” is a share under {modes}{(_losesPrimary ? "" : ", if the primary fails too")}.";
+        return $"“Lost writes” is a share under {modes}{(_losesPrimary ? "" : ", if the primary fails too")}.";
     }
 
     /// <summary>One scenario, without counting it: its dot, and a sentence on how each version fared.</summary>

@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Explore;
 
 /// <summary>
 /// The colours, marks and names inside one panel of outcomes, for <c>explore</c>. A cell blends caught up and rebuilt.
-/// If <c>Subject</c> is "not recovered", all cells are plain, so that only the marks show.
+/// If <c>Subject</c> is "never recovers", all cells are plain, so that only the marks show.
 /// </summary>
 internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, OutcomeKind Subject)
 {

@@ -159,7 +159,8 @@ internal sealed class VersionVerdict
     {
         var version = VersionOf(alternative);
         var rival = VersionOf(rivalAlternative);
-        var contrasts = VersionMeasure.All.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, version, rival));
+        var criteria = VersionMeasure.CriteriaOf(_findings);
+        var contrasts = criteria.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, version, rival));
 
         // Two primaries are left out if a measured share already shows the same version to be less safe.
         var inSafety = contrasts.FindAll(contrast => contrast.Measure.Topic == Topic.Safety && contrast.Weight > Weight.None);

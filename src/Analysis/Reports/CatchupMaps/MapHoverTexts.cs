@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
 
@@ -13,7 +14,8 @@ internal static class MapHoverTexts
     {
         CellField[] fields =
         [
-            new("scenarios") { JoinsLine = true }, new("caught up"), new("rebuilt") { JoinsLine = true }, new("not recovered"),
+            new("scenarios") { JoinsLine = true }, new(Measure.CaughtUp.Heading), new("rebuilt") { JoinsLine = true },
+            new(Measure.NotRecovered.Heading),
             new("typical", $"{replay} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
         ];
         var cells = panel.Cells.WithLargeCells();

@@ -5,6 +5,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -95,7 +96,9 @@ internal static class RegionSection
         {
             var retention = IsOneRetention(panel) ? $"its retained WAL (here {NumberText.Bytes(panel.KeptBytes)})" : "the retention";
             var timer = panel.Timer is null ? "" : ", and its timer lasts";
-            return $"{version} catches up while outage\u00a0×\u00a0write\u00a0rate fits {retention}{timer}";
+            var isByWriteRate = panel.Cells.Y.Column == VolumeParameters.WriteRate.Column;
+            var missed = isByWriteRate ? "outage\u00a0×\u00a0write\u00a0rate fits" : "the writes missed in the outage fit";
+            return $"{version} catches up while {missed} {retention}{timer}";
         }
 
         var isStranded = outcomes.ShareOf(OutcomeKind.NotRecovered) >= _strikingShare;

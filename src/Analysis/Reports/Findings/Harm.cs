@@ -66,6 +66,12 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {
         var (first, second) = Measure.Shown(ShareOf(other)) > Measure.Shown(ShareOf(one)) ? (other, one) : (one, other);
+        if (Measure.IsMoreBetter && Measure.Shown(ShareOf(first)) == 0)
+        {
+            var neither = namesScenarios ? $"Neither {first.Label} nor {second.Label}" : "Neither";
+            return $"{neither} {(Measure == Measure.NoRebuild ? "recovers without a rebuild" : Verb)}.";
+        }
+
         var share = namesScenarios ? $"{TextOf(first)} of {Findings.Noun}s" : TextOf(first);
         var both = namesScenarios ? $"{first.Label} and {second.Label} both" : "Both";
         return TextOf(first) == TextOf(second)

@@ -16,8 +16,12 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal static class VersionMeasure
 {
-    /// <summary>A report takes two primaries from its sequences of faults.</summary>
-    internal static List<Measure> All { get; } = [.. Measure.OfVerdict.Except([Measure.TwoPrimaries])];
+    /// <summary>The criteria of a sweep's verdict. It takes two primaries from its sequences of faults, and weighs a stall once.</summary>
+    internal static List<Measure> CriteriaOf(SweepFindings findings)
+    {
+        var canStopServing = findings.Counts.Find<FailoverCounts>() is not null || findings.Counts.Find<UnavailableCounts>() is not null;
+        return [.. Measure.OfVerdict.Except([Measure.TwoPrimaries, canStopServing ? Measure.Blocked : Measure.WithoutWrites])];
+    }
 
     /// <summary>The durability modes that promise to keep acknowledged writes; best effort only if the sweep has no other.</summary>
     internal static IReadOnlyList<Durability> ModesOf(SweepFindings findings) => ModesOf(findings.Config, findings.Counts.TotalsOf(0));
@@ -114,9 +118,9 @@ internal static class VersionMeasure
         }
 
         var inAllModes = findings.SafetyTest!.CountsOf(version, findings.Config.Durability.Modes);
-        if (measure == Measure.WithoutWritesInTest && inAllModes.Failures[RareFailure.NoRecovery].Count == 0)
+        if (measure.OverAllTrials is { } counted && inAllModes.Failures[RareFailure.NoRecovery].Count == 0)
         {
-            return test[Measure.MeanStall];
+            return test[counted];
         }
 
         return measure.Topic == Topic.Safety ? test[measure] : null;
@@ -125,46 +129,10 @@ internal static class VersionMeasure
     /// <inheritdoc cref="InTest"/>
     private static Total? InSweep(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
-        var (totals, modes) = (findings.TotalsOf(version), ModesOf(findings));
-        var (trials, unrecovered) = (totals.TrialCount, totals.CountOf(OutcomeKind.NotRecovered));
-        var canStopServing = findings.Counts.Find<FailoverCounts>() is not null || findings.Counts.Find<UnavailableCounts>() is not null;
-        Total Quantile(int perMille) => new(totals.AllRecoveries.Count, totals.AllRecoveries.WithoutTime,
-            new(totals.RecoveryOrNeverS(perMille), totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS)));
-        return measure switch
-        {
-            _ when measure == Measure.Lost => Total.OfShare(modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf)),
-            _ when measure == Measure.Leaked => Total.OfShare(modes.Sum(totals.LeakCountOf), modes.Sum(totals.CountOf)),
-            _ when measure == Measure.NotRecovered => Total.OfShare(unrecovered, trials),
-            _ when measure == Measure.CaughtUp => Total.OfShare(trials - totals.CountOf(OutcomeKind.CaughtUp), trials),
-            _ when measure == Measure.FirstMedian => Quantile(500),
-            _ when measure == Measure.FirstP99 => Quantile(990),
-            _ when measure == (canStopServing ? Measure.Blocked : Measure.WithoutWrites) => Total.None,
-            _ when measure == Measure.Blocked && unrecovered == 0 => MeanOf(totals.BlockedS),
-            _ when measure == Measure.WithoutWrites && unrecovered == 0 => WithoutWrites(findings, version),
-            _ => findings.Counts.Find(measure)?.TotalOf(findings.IndexOf(version), findings.Config.Durability.Modes),
-        };
-    }
-
-    private static Total MeanOf(LogHistogram times) => new(times.Count, 0, new(times.Mean, times.MeanInterval()));
-
-    /// <summary>Under <see cref="ModesOf(SweepFindings)"/>, as in the safety test. Best effort waits for no replica.</summary>
-    private static Total WithoutWrites(SweepFindings findings, ProtocolVersion version)
-    {
-        if (findings.Counts.Find(Measure.MeanStall) is { } counts)
-        {
-            return counts.TotalOf(findings.IndexOf(version), ModesOf(findings));
-        }
-
-        // Earlier releases counted its two parts apart, and blocked writes only for all modes. Adding their intervals is cautious.
-        var unavailable = new LogHistogram();
-        foreach (var mode in findings.Config.Durability.Modes)
-        {
-            unavailable.Merge(findings.Counts.Find<UnavailableCounts>()!.Of(findings.IndexOf(version), mode));
-        }
-
-        var (one, other) = (MeanOf(unavailable).Estimate, MeanOf(findings.TotalsOf(version).BlockedS).Estimate);
-        var interval = new Interval(one.Interval.Low + other.Interval.Low, one.Interval.High + other.Interval.High);
-        return new(unavailable.Count, 0, new(one.Value + other.Value, interval));
+        var allRecover = findings.TotalsOf(version).CountOf(OutcomeKind.NotRecovered) == 0;
+        var counted = allRecover ? measure.OverAllTrials ?? measure : measure;
+        var modes = measure.IsOfFailovers ? ModesOf(findings) : findings.Config.Durability.Modes;
+        return findings.Counts.TotalOf(counted, findings.IndexOf(version), modes);
     }
 
     private static double TwoPrimariesIn(SweepFindings findings, ProtocolVersion version) =>
@@ -183,18 +151,8 @@ internal static class VersionMeasure
     }
 
     /// <summary>The scenarios in which one version recovers clearly later than its rival; 0 if the counts lack that.</summary>
-    private static long LaterOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
-    {
-        if (findings.Counts.Find<VerdictCounts>() is { } counts)
-        {
-            return counts.LaterOf(findings.IndexOf(one), findings.IndexOf(rival));
-        }
-
-        var timings = findings.Counts.Find<TimingCounts>();
-        var asFirst = PairOf(findings, one, rival) is { } pair ? timings?.Of(pair).Sooner : null;
-        var asSecond = PairOf(findings, rival, one) is { } reversed ? timings?.Of(reversed).Later : null;
-        return asFirst ?? asSecond ?? 0;
-    }
+    private static long LaterOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival) =>
+        findings.Counts.Find<VerdictCounts>()?.LaterOf(findings.IndexOf(one), findings.IndexOf(rival)) ?? 0;
 
     /// <summary>The scenarios that a share counts under both versions; 0, the cautious choice, if the counts lack that.</summary>
     private static long BothOf(SweepFindings findings, Measure share, ProtocolVersion one, ProtocolVersion rival) => share switch
@@ -210,7 +168,7 @@ internal static class VersionMeasure
     /// <summary>The interval of one version's mean minus its rival's; null unless the sweep counted that pair.</summary>
     private static Interval? BlockedExcess(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
     {
-        Interval? SecondMinusFirst(int? pair) => pair is null ? null : findings.Counts.CountsOf(pair.Value).BlockedS.MeanIntervalS();
+        Interval? SecondMinusFirst(int? pair) => pair is null ? null : findings.Counts.CountsOf(pair.Value).BlockedS.MeanS.Interval;
         return SecondMinusFirst(PairOf(findings, one, rival)) is { } ofRival
             ? new(-ofRival.High, -ofRival.Low)
             : SecondMinusFirst(PairOf(findings, rival, one));

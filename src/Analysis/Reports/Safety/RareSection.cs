@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 
@@ -94,7 +95,7 @@ internal static class RareSection
     /// <summary>A row for each failure that some version has, and a column for each version.</summary>
     private static ReportTable Overview(SweepFindings findings, List<FailureLine> lines)
     {
-        static string Name(FailureLine line) => WordsOf(line.Failure).Noun + (line.IsInTest ? "*" : "");
+        static string Name(FailureLine line) => DisplayText.Capital(WordsOf(line.Failure).Noun) + (line.IsInTest ? "*" : "");
         var columns = new TableColumns<List<FailureLine>>
         {
             { new ReportColumn("failure", "Failure", IsNumber: false), row => ReportCell.Of(Name(row[0])) },
@@ -189,11 +190,11 @@ internal static class RareSection
 
     private static (string Noun, string Verb) WordsOf(RareFailure failure) => failure switch
     {
-        RareFailure.LostWrites => ("Lost writes", "lost acknowledged writes"),
-        RareFailure.ReturnedWrites => ("Discarded writes return", "brought discarded writes back"),
-        RareFailure.TooFewCopies => ("Too few durable copies", "had too few durable copies"),
-        RareFailure.NoPrimary => ("No primary at the end", "was left without a primary"),
-        _ => ("No recovery", "left a replica unrecovered"),
+        RareFailure.LostWrites => (Measure.Lost.Heading, "lost acknowledged writes"),
+        RareFailure.ReturnedWrites => (Measure.Leaked.Heading, "brought discarded writes back"),
+        RareFailure.TooFewCopies => ("too few durable copies", "had too few durable copies"),
+        RareFailure.NoPrimary => ("no primary at the end", "was left without a primary"),
+        _ => (Measure.NotRecovered.Heading, "left a replica unrecovered"),
     };
 
     private sealed record FileRow(Durability Mode, FailureLine Line);

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The causes of "not recovered", as lines below it in the tables of versions.</summary>
+/// <summary>The causes of "never recovers", as lines below it in the tables of versions.</summary>
 internal static class FailureColumns
 {
     /// <summary>A column for each cause, shown only if it occurs. They are empty for folders of earlier releases.</summary>
@@ -16,7 +16,7 @@ internal static class FailureColumns
         {
             long CountOf(ProtocolSummary line) => failures?.CountOf(lines.IndexOf(line), cause) ?? 0;
             ReportCell Cell(ProtocolSummary line) =>
-                TableCells.Share(CountOf(line), line.TrialCount) with
+                TableCells.Share(CountOf(line), line.Totals.TrialCount) with
                 {
                     Value = failures is null ? "" : TableCells.Count(CountOf(line)).Value,
                 };

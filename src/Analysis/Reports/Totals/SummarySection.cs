@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -18,34 +19,34 @@ internal static class SummarySection
     {
         string? Safety(string heading) => summary.TellsSafety ? heading : null;
         static ReportCell Share(ProtocolSummary line, long count) =>
-            TableCells.Count(count) with { Text = NumberText.Percent(line.ShareOf(count)) };
+            TableCells.Count(count) with { Text = NumberText.Percent((double)count / line.Totals.TrialCount) };
         return new TableColumns<ProtocolSummary>
         {
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Protocol) },
-            { "trials", "scenarios", line => TableCells.Count(line.TrialCount) },
+            { "trials", "scenarios", line => TableCells.Count(line.Totals.TrialCount) },
             OutcomeKinds.All.Select(outcome =>
                 (new ReportColumn(OutcomeKinds.Column(outcome), OutcomeKinds.Label(outcome),
                     BeginsGroup: outcome == OutcomeKinds.All[0]) { OutcomeKind = outcome },
-                    (Func<ProtocolSummary, ReportCell>)(line => Share(line, line.Outcomes[outcome])))),
-            { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.ExplicitCount) },
-            { "needless_rebuilds", "rebuilt needlessly (gap fits retention)", line => Share(line, line.NeedlessRebuildCount) },
+                    (Func<ProtocolSummary, ReportCell>)(line => Share(line, line.Totals.CountOf(outcome))))),
+            { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.Totals.ExplicitCount) },
+            { "needless_rebuilds", "rebuilt needlessly (gap fits retention)", line => Share(line, line.Totals.NeedlessRebuildCount) },
             {
-                new ReportColumn("with_losses", Safety($"acknowledged writes lost ({VersionMeasure.ModesText(modes)})"), BeginsGroup: true),
-                line => TableCells.Count(line.LossCount)
+                new ReportColumn("with_losses", Safety($"{Measure.Lost.Heading} ({VersionMeasure.ModesText(modes)})"), BeginsGroup: true),
+                line => TableCells.Count(line.Totals.LossCount)
             },
-            { "lost_entries", Safety("entries lost"), line => TableCells.Count(line.LostEntries) },
-            { "with_leaks", Safety("discarded writes come back"), line => TableCells.Count(line.LeakCount) },
-            { "leaked_entries", Safety("entries that come back"), line => TableCells.Count(line.LeakedEntries) },
-            { new ReportColumn("recoveries", null), line => TableCells.Count(line.RecoveryCount) },
-            { "recovery_s_median", null, line => TableCells.Time(line.RecoveryMedianS) },
-            { "recovery_s_p99", null, line => TableCells.Time(line.RecoveryP99S) },
-            { "recovery_s_max", null, line => TableCells.Time(line.RecoveryMaxS) },
+            { "lost_entries", Safety("entries lost"), line => TableCells.Count(line.Totals.LostEntries) },
+            { "with_leaks", Safety(Measure.Leaked.Heading), line => TableCells.Count(line.Totals.LeakCount) },
+            { "leaked_entries", Safety("entries that come back"), line => TableCells.Count(line.Totals.LeakedEntries) },
+            { new ReportColumn("recoveries", null), line => TableCells.Count(line.Totals.RecoveryS.Count) },
+            { "recovery_s_median", null, line => TableCells.Time(line.Totals.RecoveryS.Quantile(500)) },
+            { "recovery_s_p99", null, line => TableCells.Time(line.Totals.RecoveryS.Quantile(990)) },
+            { "recovery_s_max", null, line => TableCells.Time(line.Totals.RecoveryS.Max) },
             {
-                new ReportColumn("recovery_or_never_s_median", "median first recovery", BeginsGroup: true),
-                line => TableCells.TimeOrNever(line.OfAll.MedianS)
+                new ReportColumn("recovery_or_never_s_median", Measure.FirstMedian.Heading, BeginsGroup: true),
+                line => TableCells.TimeOrNever(line.Totals.RecoveryOrNeverS(500))
             },
-            { "recovery_or_never_s_p99", "p99 first recovery", line => TableCells.TimeOrNever(line.OfAll.P99S) },
-            { "recovery_or_never_s_max", "longest first recovery", line => TableCells.TimeOrNever(line.OfAll.MaxS) },
+            { "recovery_or_never_s_p99", Measure.FirstP99.Heading, line => TableCells.TimeOrNever(line.Totals.RecoveryOrNeverS(990)) },
+            { "recovery_or_never_s_max", "longest first recovery", line => TableCells.TimeOrNever(line.Totals.RecoveryOrNeverS(1000)) },
             FailureColumns.Of(summary, failures),
         }.Of("summary", "Outcomes and recovery times by version", summary.Protocols, line => line.Protocol.Name) with
         { IsTurned = true };

@@ -160,6 +160,15 @@ internal sealed class ColumnReader(Column column, int index)
         int next = _nextValue;
         for (int start = 0; start < rows.Length; start += 64)
         {
+            // Many optional columns have hardly any NULL.
+            if (start + 64 <= rows.Length && !levels.Slice(start, 64).ContainsAnyExcept(1))
+            {
+                values.Slice(next, 64).CopyTo(rows[start..]);
+                Target.Validity[start >> 6] = ulong.MaxValue;
+                next += 64;
+                continue;
+            }
+
             ulong valid = 0;
             for (int row = start, end = Math.Min(start + 64, rows.Length); row < end; row++)
             {

@@ -33,7 +33,7 @@ public sealed class PageCellTests
             int CountOf(OutcomeKind kind) => cell.Count(trial => trial.Kind == kind);
             Assert.Equal(
                 ($"{caughtUp}", $"{cell.Count() - caughtUp - stranded}", $"{stranded}"),
-                (card["caught up"], card["rebuilt"], card["not recovered"]));
+                (card["caught up"], card["rebuilt"], card["never recovers"]));
             if (card["typical"].Length > 0)
             {
                 var example = trials[int.Parse(card["typical"], CultureInfo.InvariantCulture)];

@@ -33,7 +33,7 @@ public sealed class ExperimentResultTests
     public void A_report_simulates_a_measure_that_its_counts_lack()
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");
-        var uncounted = Measure.Blocked with { Heading = "again" };
+        var uncounted = Measure.MeanBlocked with { Key = Measure.Blocked.Key, Heading = "again" };
         double Of(Measure measure) => VersionMeasure.Of(sweep.Findings, measure, ProtocolVersion.V1).Value;
 
         Assert.Equal(1, Of(uncounted) / Of(Measure.Blocked), tolerance: 0.01);

@@ -11,6 +11,23 @@ internal static class SingleScenarios
         ReadOnlySpan<Outcome> outcomes) =>
         accumulator.Add(Batch(varied, firstOutageS, mode, outcomes));
 
+    /// <summary>Sets a trial of the next scenario, which <see cref="AddScenario"/> then adds.</summary>
+    internal static void SetTrial(this TrialBatch batch, int protocolIndex, in Outcome outcome) =>
+        batch.SetTrials(batch.TrialCount + protocolIndex, new(in outcome));
+
+    /// <summary>Returns whether the batch is full.</summary>
+    internal static bool AddScenario(this TrialBatch batch, ReadOnlySpan<double> varied, double firstOutageS, Durability mode)
+    {
+        var scenario = batch.ScenarioCount++;
+        (batch.FirstOutageS[scenario], batch.Modes[scenario]) = (firstOutageS, mode);
+        for (var index = 0; index < batch.Varied.Length; index++)
+        {
+            batch.Varied[index][scenario] = varied[index];
+        }
+
+        return batch.ScenarioCount == batch.ScenarioCapacity;
+    }
+
     /// <summary>The value of a quantity for one trial.</summary>
     internal static double ValueOf(this MapQuantity quantity, ReadOnlySpan<double> varied, double firstOutageS, Outcome outcome)
     {

@@ -110,15 +110,15 @@ public sealed class SweepAccumulatorTests
         {
             RegionRow[] own = [.. rows.Select(trials => trials[p])];
             double[] recoveries = [.. own.Select(row => row.RecoveryS).Where(recoveryS => !double.IsNaN(recoveryS))];
-            ProtocolSummary line = summary.Protocols[p];
+            ProtocolTotals line = summary.Protocols[p].Totals;
             bool totalsAgree = line.TrialCount == own.Length
-                && line.Outcomes == CellOf(own)
+                && OutcomeKinds.All.All(kind => line.CountOf(kind) == CellOf(own)[kind])
                 && line.ExplicitCount == own.Count(row => row.IsExplicit)
                 && line.NeedlessRebuildCount == own.Count(row => row.NeedlessRebuild)
                 && (line.LossCount, line.LostEntries) == (own.Count(row => row.LostEntries > 0), own.Sum(row => row.LostEntries))
                 && (line.LeakCount, line.LeakedEntries) == (own.Count(row => row.LeakedEntries > 0), own.Sum(row => row.LeakedEntries))
-                && line.RecoveryCount == recoveries.Length
-                && line.RecoveryMaxS.Equals(recoveries.Length == 0 ? double.NaN : recoveries.Max());
+                && line.RecoveryS.Count == recoveries.Length
+                && line.RecoveryS.Max.Equals(recoveries.Length == 0 ? double.NaN : recoveries.Max());
             if (!totalsAgree || !CellsAgree(own, p, accumulator.Maps[0].Kinds))
             {
                 return false;

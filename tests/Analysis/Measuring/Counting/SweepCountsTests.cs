@@ -78,11 +78,10 @@ public sealed class SweepCountsTests
         double[] differences = [.. _scenarios.Select(one => one.Trials[1].BlockedS - one.Trials[0].BlockedS)];
         var (counted, mean) = (_counts.CountsOf(0).BlockedS, differences.Average());
         Assert.Equal(differences.Length, counted.Count);
-        Assert.Equal(mean, counted.MeanS, 1e-6);
+        Assert.Equal(mean, counted.MeanS.Value, 1e-6);
         var deviation = Math.Sqrt(differences.Sum(difference => Math.Pow(difference - mean, 2)) / (differences.Length - 1));
-        Assert.Equal(1.959963984540054 * deviation / Math.Sqrt(differences.Length), counted.MeanIntervalS().HalfWidth, 1e-6);
-        Assert.Equal(differences.Count(difference => difference < 0), counted.Below);
-        Assert.Equal(differences.Count(difference => difference > 0), counted.Above);
+        Assert.Equal(1.959963984540054 * deviation / Math.Sqrt(differences.Length), counted.MeanS.Interval.HalfWidth, 1e-6);
+        Assert.Equal(differences.Count(difference => difference == 0), counted.Equal);
     }
 
     [Fact]

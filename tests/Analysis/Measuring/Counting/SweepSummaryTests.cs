@@ -28,7 +28,6 @@ public sealed class SweepSummaryTests
             + ",not_recovered_slow_replay,not_recovered_copy_too_long,not_recovered_later_recovery,not_recovered_given_up"
             + ",not_recovered_out_of_time\nv1,3,1,0,1,1,1,1,2,77,1,3,2,0.251953125,1234.5,1234.5,1234.5,inf,inf,,,,,,"
             + "\nv2,3,0,0,0,3,3,0,0,0,0,0,0,,,,inf,inf,inf,,,,,,\n", csv);
-        Assert.Equal(1.0 / 3, summary.Protocols[0].ShareOf(OutcomeKind.NotRecovered));
     }
 
     [Fact]

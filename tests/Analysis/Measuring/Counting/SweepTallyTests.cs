@@ -23,8 +23,6 @@ public sealed class SweepTallyTests
         }
 
         Assert.Equal(whole.Save(), sum.Save());
-        Assert.Equal(whole.Summarize(SyntheticSweep.Protocols, hasFailover: false).Protocols,
-            sum.Summarize(SyntheticSweep.Protocols, hasFailover: false).Protocols);
     }
 
     /// <summary>Receipts store the format and messages show it, so it must identify the axes without listing them.</summary>

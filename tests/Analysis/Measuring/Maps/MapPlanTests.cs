@@ -176,7 +176,7 @@ public sealed class MapPlanTests
         const string Parameters =
             "\"retention_bytes\": {\"choice\": [\"64MiB\", \"1GiB\"]}, \"reconnect_interval\": {\"log_uniform\": [\"100ms\", \"1min\"]}";
         var config = ConfigOf("\"v2\"", Parameters);
-        var earlier = SweepTally.FormatOf(ConfigOf("\"v1_5\", \"v2\"", Parameters));
+        var earlier = CountsFormat.WithCells(new MapPlan(config, isRound: false, listsChoices: true, OperatorSetting.OfEverySweep).Cells);
         Assert.NotEqual(earlier, SweepTally.FormatOf(config));
         var stored = config.CountedAs(earlier);
         Assert.Equal((earlier, false), (SweepTally.FormatOf(stored), new MapPlan(stored).CutsChoices));

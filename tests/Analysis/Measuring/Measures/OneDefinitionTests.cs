@@ -77,6 +77,25 @@ public sealed class OneDefinitionTests
         Assert.Empty(Measures.Except(telling));
     }
 
+    /// <summary>Any share or mean could be listed in <see cref="Measure.OfSweep"/>.</summary>
+    [Fact]
+    public void A_sweep_can_count_each_share_and_mean()
+    {
+        var config = ConfigReader.Load(ShippedConfigs.PathOf("failover"));
+        var batch = new BatchSimulator(config, config.CreateSource()).Simulate(0, BatchSimulator.Capacity, default);
+        List<Measure> measures = [.. Measures.Append(Measure.ByAccident).Where(one => one.Statistic is Statistic.Share or Statistic.Mean)];
+        foreach (var (index, version) in config.Protocols.Index())
+        {
+            var experiment = new ExperimentRunner(default).Run(new(version, new(config, batch.ScenarioCount), measures));
+            foreach (var measure in measures)
+            {
+                var counts = new MeasureCounts(measure, config.Protocols.Count, Grouping.ByMode);
+                counts.Add(batch);
+                Assert.Equal(experiment.TotalOf(measure), counts.TotalOf(index, Enum.GetValues<Durability>()));
+            }
+        }
+    }
+
     /// <summary>Under V1 and V1.5, replicas that replay too slowly never recover, and writes are then stuck.</summary>
     [Fact]
     [Heavy]

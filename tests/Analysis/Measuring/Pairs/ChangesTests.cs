@@ -1,3 +1,5 @@
+using WalSweep.Tests.Analysis.Counting;
+
 namespace WalSweep.Tests.Analysis.Pairs;
 
 /// <summary>Which changes between two versions matter.</summary>
@@ -17,6 +19,15 @@ public sealed class ChangesTests
         Assert.Equal((isSooner, isLater), (Margins.IsLonger(firstS, secondS), Margins.IsLonger(secondS, firstS)));
 
     [Fact]
-    public void A_trial_that_needed_no_recovery_is_not_mistaken_for_one_that_never_recovers() =>
-        Assert.Equal((0, Never), (Timings.TimeOf(double.NaN, OutcomeKind.CaughtUp), Timings.TimeOf(double.NaN, OutcomeKind.NotRecovered)));
+    public void A_trial_that_needed_no_recovery_is_not_mistaken_for_one_that_never_recovers()
+    {
+        var batch = new TrialBatch(protocolCount: 2, variedCount: 0);
+        batch.SetTrial(0, new() { Ended = Ending.Completed, RecoveryS = double.NaN });
+        batch.SetTrial(1, new() { Ended = Ending.Stalled, RecoveryS = double.NaN });
+        batch.AddScenario([], firstOutageS: 0, Durability.SyncQuorum);
+        var counts = new VerdictCounts(protocolCount: 2);
+        counts.Add(batch);
+
+        Assert.Equal((0, 1), (counts.LaterOf(0, rival: 1), counts.LaterOf(1, rival: 0)));
+    }
 }

@@ -51,7 +51,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
             }
 
             significant += McNemar.PValue(Only(counts, isFirst: true), Only(counts, isFirst: false)) <= Level ? 1 : 0;
-            missed += counts.BlockedS.MeanIntervalS().Contains(0) ? 0 : 1;
+            missed += counts.BlockedS.MeanS.Interval.Contains(0) ? 0 : 1;
         }
 
         output.WriteLine($"seeds {FirstSeed} and {SecondSeed}, {Replications} replications of {PairsEach} pairs, 5 %: "
@@ -74,7 +74,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
             pair =>
             Assert.Equal(0, counts.OutcomesOf(pair.first, pair.second)));
         Assert.Equal(1, McNemar.PValue(Only(counts, isFirst: true), Only(counts, isFirst: false)));
-        Assert.Equal((0, new Interval(0, 0)), (counts.BlockedS.MeanS, counts.BlockedS.MeanIntervalS()));
+        Assert.Equal((0, new Interval(0, 0)), (counts.BlockedS.MeanS.Value, counts.BlockedS.MeanS.Interval));
         Assert.Equal((5_000, 5_000), (counts.BlockedS.Count, counts.BlockedS.Equal));
     }
 

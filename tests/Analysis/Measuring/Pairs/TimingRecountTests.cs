@@ -40,12 +40,12 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
         var config = ConfigReader.Load(layout.ConfigLockPath);
         var counted = new ReceiptCounts(config, layout);
         SmallSweep.Audit(layout.Root, config, counted.Add);
-        var timings = counted.Counts.Find<TimingCounts>()!;
+        var timings = counted.Counts.Find<VerdictCounts>()!;
 
         List<string> stored = [];
-        foreach (var (index, pair) in counted.Counts.Pairs.Index())
+        foreach (var pair in counted.Counts.Pairs)
         {
-            var (sooner, later) = timings.Of(index);
+            var (sooner, later) = (timings.LaterOf(pair.First, pair.Second), timings.LaterOf(pair.Second, pair.First));
             var versions = $"{config.Protocols[pair.First].Name} {config.Protocols[pair.Second].Name}";
             stored.AddRange([$"{versions} sooner {sooner}", $"{versions} later {later}"]);
         }

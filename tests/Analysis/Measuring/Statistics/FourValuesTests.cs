@@ -19,10 +19,5 @@ public sealed class FourValuesTests
         (a, b) => FourValues.Min(Four(lane, a).GetLower(), Four(lane, b).GetLower())[lane],
         (a, b) => FourValues.Max(Four(lane, a).GetLower(), Four(lane, b).GetLower())[lane]);
 
-    [Fact]
-    public void Small_products_keep_all_64_bits() => Assert.Equal(
-        Vector256.Create(0, 21, 1L << 50, 3L * uint.MaxValue),
-        FourValues.SmallProducts(Vector256.Create(0, 3, 1L << 25, uint.MaxValue), Vector256.Create(5, 7, 1L << 25, 3)));
-
     private static Vector256<double> Four(int lane, double value) => Vector256.Create(7.0).WithElement(lane, value);
 }

@@ -63,17 +63,17 @@ public sealed class QuantileRanksTests
     public void An_interval_end_is_missing_if_there_are_too_few_values()
     {
         var histogram = new LogHistogram();
-        Assert.Equal(Interval.Unbounded, histogram.QuantileInterval(500));
+        Assert.Equal(Interval.Unbounded, IntervalOf(histogram, 500));
         for (var value = 1; value <= 5; value++)
         {
             histogram.Add(value);
         }
 
-        Assert.Equal(Interval.Unbounded, histogram.QuantileInterval(500));
-        var upper = histogram.QuantileInterval(900);
+        Assert.Equal(Interval.Unbounded, IntervalOf(histogram, 500));
+        var upper = IntervalOf(histogram, 900);
         Assert.True(upper.Low <= 3 && double.IsNaN(upper.High) && upper.Contains(1e9) && !upper.Contains(1));
         histogram.Add(6);
-        Assert.Equal(new Interval(1, 6), histogram.QuantileInterval(500));
+        Assert.Equal(new Interval(1, 6), IntervalOf(histogram, 500));
     }
 
     /// <summary>
@@ -101,7 +101,7 @@ public sealed class QuantileRanksTests
             }
 
             var median = law switch { "exponential" => Math.Log(2), "ties" => 3, _ => 4.0 };
-            var interval = histogram.QuantileInterval(500);
+            var interval = IntervalOf(histogram, 500);
 
             // With the ties, 2 and 3 and all between are medians.
             below += interval.High < (law == "ties" ? 2 : median) ? 1 : 0;
@@ -134,4 +134,7 @@ public sealed class QuantileRanksTests
     }
 
     private static double AtMost(Binomial law, long successes) => successes < 0 ? 0 : law.CumulativeDistribution(successes);
+
+    private static Interval IntervalOf(LogHistogram times, int perMille) =>
+        new AllRecoveries(times.Count, NotRecovered: 0, times.Count).QuantileInterval(perMille, times);
 }

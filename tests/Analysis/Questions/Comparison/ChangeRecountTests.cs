@@ -19,7 +19,7 @@ public sealed class ChangeRecountTests(ITestOutputHelper output)
         not failed and path not in ('no_gap', 'catchup') as rebuilt, not explicit as accident,
         [lost, back, failed, rebuilt, accident] as marks, blocked_s + unavailable_s as pause, coalesce(worst_recovery_s, 0) as slowest,
         rebuilds, promotions, transferred_bytes, wal_peak_bytes, lost_entries,
-        ended in ('unavailable', 'event_budget') or (ended in ('stalled', 'degraded') and pause > 3600) as stuck
+        ended in ('unavailable', 'event_budget') or (ended in ('stalled', 'degraded') and pause > 600) as stuck
         """;
 
     private const string _bothRecover = "not a.failed and not b.failed";

@@ -36,7 +36,7 @@ public sealed class SweepPairsTests
             var (before, after) = (RecoveriesOf(a, first, version), RecoveriesOf(b, second, version + 1));
             double[] differences = [.. before.Zip(after, (one, other) => other - one).Where(double.IsFinite)];
             Assert.Equal(differences.Length, pairs[version].Recovery.Count);
-            Assert.Equal(differences.Average(), pairs[version].Recovery.MeanS, 5);
+            Assert.Equal(differences.Average(), pairs[version].Recovery.MeanS.Value, 5);
             Assert.NotEqual(0, differences.Average());
 
             var times = before.Zip(after, (one, other) => (Before: OrNever(one), After: OrNever(other))).ToList();

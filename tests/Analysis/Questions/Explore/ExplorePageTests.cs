@@ -154,7 +154,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     {
         await page.SelectOptionAsync("#view", "caught_up");
         await SettleAsync(page);
-        MessageAssert.Names(await TextAsync(page, "#legend"), "not recovered");
+        MessageAssert.Names(await TextAsync(page, "#legend"), "never recovers");
         var blackPercent = await page.Locator("canvas").Nth(2).EvaluateAsync<double>("""
             async map => {
               const plot = (await import("./maps.js")).plotOf(map);
@@ -162,7 +162,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
               return 100 * pixels.filter(pixel => pixel === 0xff000000).length / (plot.width * plot.height);
             }
             """);
-        var stranded = await TextAsync(page, ".map:nth-child(3) dt:text('not recovered') + dd b");
+        var stranded = await TextAsync(page, ".map:nth-child(3) dt:text('never recovers') + dd b");
         Assert.InRange(blackPercent / double.Parse(stranded.TrimEnd('%'), CultureInfo.InvariantCulture), 0.8, 1.2);
     });
 
@@ -212,7 +212,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         string table = Regex.Match(report, "(?s)id=\"measures\".*?</table>").Value;
         var rows = Regex.Matches(table, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
             .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
-        string[] names = ["Catch-up", "rebuilt", "not recovered", "Recovery time, median", "write stall", "· lost"];
+        string[] names = ["Catch-up", "rebuilt", "never recovers", "Recovery time, median", "write stall", "· lost"];
         var versions = (await page.Locator(".map h2").AllTextContentsAsync()).Select(label => Array.IndexOf(rows[0], label)).ToList();
         var (keys, summary) = (Regex.Matches(table, "(?<=data-versions=\")[^\"]+"), File.ReadAllText(folder["out/report/summary.csv"]));
         double Count(int version, string column) =>
@@ -231,7 +231,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
             _ when name == names[3] =>
                 Measure.FirstMedian.Text(VersionMeasure.Of(findings, Measure.FirstMedian, findings.Versions[version - 1]).Value),
             "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),
-            "not recovered" => NumberText.Percent(Count(version, "not_recovered") / 3000),
+            "never recovers" => NumberText.Percent(Count(version, "not_recovered") / 3000),
             "write stall" => NumberText.Percent(Share(version, "no_writes_over_a_minute")),
             "· lost" when config == "failover" => VersionMeasure.Cell(findings, Measure.Lost, findings.Versions[version - 1]).Text,
             _ => rows.First(row => row[0].StartsWith(name, StringComparison.OrdinalIgnoreCase))[version],

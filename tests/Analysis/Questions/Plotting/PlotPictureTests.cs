@@ -33,7 +33,7 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
     }
 
     [Theory]
-    [InlineData("--show rebuilt", "area: share not recovered")]
+    [InlineData("--show rebuilt", "area: share that never recovers")]
     [InlineData("--across outage", "share that never recovers")]
     [InlineData("--across outage --minus v1_5", "Never recovers: ")]
     [InlineData("--across burst_factor", "Only scenarios with a burst.")]

@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>A version's outcomes. <c>Harms</c> has a share for each heading of the picture; the first is "never recovers".</summary>
 internal sealed record OutcomeBar(string Label, double NoRebuild, List<double> Harms);
 
-/// <summary>A bar for each version, in three parts. <c>Heading</c> names the first. The harms follow as columns of numbers.</summary>
+/// <summary>A bar for each version, in three parts. <c>Heading</c> names the first. Shares stand on both sides of the bar.</summary>
 internal sealed record OutcomeBars(string Heading, List<string> HarmHeadings, List<OutcomeBar> Bars) : IPicture
 {
     private const double _headingPx = 2 * DeckStyles.LinePx, _insetPx = 6, _thinnestPx = 1.5;
@@ -17,17 +17,18 @@ internal sealed record OutcomeBars(string Heading, List<string> HarmHeadings, Li
         var box = room.Box(_headingPx + (BarRows.PageRowPx * Bars.Count));
         var rows = new BarRows(Bars.ConvertAll(bar => bar.Label), box with { Y = box.Y + _headingPx, Height = box.Height - _headingPx });
         var columnsPx = HarmHeadings.Select((_, column) => ColumnPx(column)).ToList();
-        var barPx = box.Right - rows.LeftPx - columnsPx.Sum();
+        var sharesPx = BarRows.GapPx + Bars.Max(bar => DeckStyles.Strong.WidthPx(NumberText.Percent(bar.NoRebuild)));
+        var outcomesPx = box.Right - rows.LeftPx - columnsPx.Sum();
         rows.DrawLabels(canvas);
-        DrawOutcomeHeadings(canvas, new(rows.LeftPx, box.Y, barPx, _headingPx));
+        DrawOutcomeHeadings(canvas, new(rows.LeftPx, box.Y, outcomesPx, _headingPx));
         foreach (var (row, bar) in Bars.Index())
         {
-            DrawBar(canvas, bar, rows.Part(row, 0, barPx));
+            DrawBar(canvas, bar, rows.Part(row, sharesPx, outcomesPx - sharesPx));
         }
 
         foreach (var (column, heading) in HarmHeadings.Index())
         {
-            var leftPx = rows.LeftPx + barPx + columnsPx[..column].Sum() + BarRows.GapPx;
+            var leftPx = rows.LeftPx + outcomesPx + columnsPx[..column].Sum() + BarRows.GapPx;
             new TextBlock(heading.Split(' '), DeckStyles.HarmText).Draw(canvas, leftPx, box.Y);
             foreach (var (row, share) in Bars.Select(bar => bar.Harms[column]).Index())
             {
@@ -53,25 +54,11 @@ internal sealed record OutcomeBars(string Heading, List<string> HarmHeadings, Li
 
     private static void DrawBar(ICanvas canvas, OutcomeBar bar, BoxPx whole)
     {
-        var noRebuild = whole with { Width = bar.NoRebuild * whole.Width };
         var strandedPx = bar.Harms[0] > 0 ? Math.Max(_thinnestPx, bar.Harms[0] * whole.Width) : 0;
         canvas.Rectangle(whole, DeckStyles.Rebuilds);
-        canvas.Rectangle(noRebuild, DeckStyles.CatchesUp);
+        canvas.Rectangle(whole with { Width = bar.NoRebuild * whole.Width }, DeckStyles.CatchesUp);
         canvas.Rectangle(whole with { X = whole.Right - strandedPx, Width = strandedPx }, DeckStyles.Harm);
-
-        // The share goes into its own part, or else just after it.
-        var text = NumberText.Percent(bar.NoRebuild);
-        var neededPx = DeckStyles.Strong.WidthPx(text) + _insetPx;
-        var fitsInside = neededPx <= noRebuild.Width;
-        var fitsOnSand = noRebuild.Width + neededPx <= whole.Width - strandedPx;
-        if (bar.NoRebuild == 0 && !fitsOnSand)
-        {
-            return;
-        }
-
-        var ink = !fitsInside && fitsOnSand ? DeckStyles.OnLight : DeckStyles.OnDark;
-        var leftPx = fitsInside ? whole.X : fitsOnSand ? noRebuild.Right : whole.Right - strandedPx;
-        DeckStyles.Strong.In(ink).Draw(canvas, new(leftPx + _insetPx, whole.Middle.Y), text);
+        DeckStyles.BlueText.Draw(canvas, new(whole.X - BarRows.GapPx, whole.Middle.Y), NumberText.Percent(bar.NoRebuild), Anchor.End);
     }
 
     private double ColumnPx(int column)

@@ -8,7 +8,7 @@ internal static class StrandedSquare
     /// <summary>A smaller square would be a speck.</summary>
     private const double _leastShare = 0.05;
 
-    private const string _meaning = "area: share not recovered";
+    private const string _meaning = "area: share that never recovers";
 
     internal static string LabelOf(bool hasSpecks) => hasSpecks ? _meaning : $"{_meaning}, from {NumberText.ExactPercent(_leastShare)}";
 

@@ -51,12 +51,9 @@ internal interface ICanvas
 /// <summary>Which part of a text sits at its position.</summary>
 internal enum Anchor : byte
 {
-    /// <summary>Left-aligned.</summary>
     Start,
 
-    /// <summary>Centred.</summary>
     Middle,
 
-    /// <summary>Right-aligned.</summary>
     End,
 }

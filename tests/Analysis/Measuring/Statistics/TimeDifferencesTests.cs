@@ -12,10 +12,10 @@ namespace WalSweep.Tests.Analysis.Statistics;
 /// runs at each end.
 /// </summary>
 [Sampled]
-public sealed class PairedDifferencesTests(ITestOutputHelper output)
+public sealed class TimeDifferencesTests(ITestOutputHelper output)
 {
     private const int Seed = 20_261_127;
-    private const double ErrorRate = 1e-6;
+    private const double ErrorRate = 1e-6, LargestS = 1e9;
 
     private static readonly Gen<double> _times = Gen.OneOf(
         Gen.Constant(0.0), Gen.Choose(0, 3).Select(n => n * 1e-6), Gen.Choose(0, 1_000_000_000).Select(n => n * 1e-6),
@@ -27,45 +27,46 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     public void The_mean_interval_and_counts_match_their_definitions() => Prop.ForAll(_pairs.ToArbitrary(), pairs =>
     {
         var differences = Of(pairs);
-        Assert.Equal(pairs.Count(pair => Whole(pair) < 0), differences.Below);
-        Assert.Equal(pairs.Count(pair => Whole(pair) == 0), differences.Equal);
-        Assert.Equal(pairs.Count(pair => Whole(pair) > 0), differences.Above);
+        var saved = new CountReader(Bytes(differences));
+        long[] signs = [saved.Read(), saved.Read(), saved.Read()];
+        Assert.Equal(Enumerable.Range(-1, 3).Select(sign => pairs.LongCount(pair => Math.Sign(Whole(pair)) == sign)), signs);
+        Assert.Equal(signs[1], differences.Equal);
         Assert.Equal(pairs.Length, differences.Count);
         if (pairs.Length < 2)
         {
-            Assert.Equal(Interval.Unbounded, differences.MeanIntervalS());
+            Assert.Equal(Interval.Unbounded, differences.MeanS.Interval);
             return;
         }
 
         var mean = pairs.Average(Whole) / 1e6m;
-        Assert.Equal((double)mean, differences.MeanS, 1e-9 + (1e-12 * Math.Abs((double)mean)));
+        Assert.Equal((double)mean, differences.MeanS.Value, 1e-9 + (1e-12 * Math.Abs((double)mean)));
         var variance = pairs.Sum(pair => Math.Pow((double)((Whole(pair) / 1e6m) - mean), 2)) / (pairs.Length - 1);
         var reach = 1.959963984540054 * Math.Sqrt(variance / pairs.Length);
-        Assert.Equal(reach, differences.MeanIntervalS().HalfWidth, (1e-9 * reach) + (1e-7 * Math.Abs((double)mean)) + 1e-12);
+        Assert.Equal(reach, differences.MeanS.Interval.HalfWidth, (1e-9 * reach) + (1e-7 * Math.Abs((double)mean)) + 1e-12);
     }).Check(Seeds.Fixed);
 
     [Fact]
     public void Only_rows_with_both_times_count_as_pairs() =>
         Prop.ForAll(_times.Or(Gen.Constant(double.NaN)).Three().ArrayOf().ToArbitrary(), rows =>
         {
-            var differences = new PairedDifferences();
-            differences.AddRows([.. rows.SelectMany(row => new[] { row.Item1, row.Item2, row.Item3 })], columns: 3, v: 2, w: 0);
+            var differences = new TimeDifferences();
+            differences.Add([.. rows.SelectMany(row => new[] { row.Item1, row.Item2, row.Item3 })], columns: 3, one: 2, other: 0);
             var pairs = rows.Select(row => (V: row.Item3, W: row.Item1))
                 .ToLookup(pair => (double.IsNaN(pair.V) ? 0 : 1) + (double.IsNaN(pair.W) ? 0 : 2));
             Assert.Equal(pairs[3].Count(), differences.Count);
             Assert.Equal(Bytes(Of([.. pairs[3]])), Bytes(differences));
         }).Check(Seeds.Fixed);
 
-    /// <summary>Both halves of this difference are near their maximum, and there are enough rows to overflow a 64-bit sum.</summary>
+    /// <summary>There are enough rows to overflow a 64-bit sum.</summary>
     [Fact]
     public void A_long_table_of_large_differences_is_summed_exactly()
     {
         const double LargeS = ((29_802_322L << 25) - 1) / 1e6;
         const int Rows = 10_001;
-        var differences = new PairedDifferences();
-        differences.AddRows([.. Enumerable.Range(0, 2 * Rows).Select(index => index % 2 * LargeS)], columns: 2, v: 0, w: 1);
+        var differences = new TimeDifferences();
+        differences.Add([.. Enumerable.Range(0, 2 * Rows).Select(index => index % 2 * LargeS)], columns: 2, one: 0, other: 1);
         Assert.Equal(Bytes(Of([.. Enumerable.Repeat((0.0, LargeS), Rows)])), Bytes(differences));
-        Assert.Equal((Rows, 0), (differences.Below, differences.MeanIntervalS().HalfWidth));
+        Assert.Equal((Rows, 0), (differences.Count, differences.MeanS.Interval.HalfWidth));
     }
 
     [Fact]
@@ -84,7 +85,7 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
             Assert.Equal(expected, Bytes(loaded));
 
             loaded.Clear();
-            Assert.Equal(Bytes(new PairedDifferences()), Bytes(loaded));
+            Assert.Equal(Bytes(new TimeDifferences()), Bytes(loaded));
         }).Check(Seeds.Fixed);
 
     /// <summary>
@@ -93,31 +94,24 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     [Fact]
     public void The_largest_sums_are_exact()
     {
-        var differences = new PairedDifferences();
-        differences.Add(PairedDifferences.LargestS, 0);
-        differences.Add(0, PairedDifferences.LargestS);
+        var differences = new TimeDifferences();
+        Add(differences, LargestS, 0);
+        Add(differences, 0, LargestS);
         for (var doubling = 0; doubling < 36; doubling++)
         {
-            var copy = new PairedDifferences();
+            var copy = new TimeDifferences();
             var reader = new CountReader(Bytes(differences));
             copy.AddSaved(ref reader);
             differences.Merge(copy);
         }
 
         Assert.Equal(1L << 37, differences.Count);
-        Assert.Equal(0, differences.MeanS);
-        var reach = 1.959963984540054 * PairedDifferences.LargestS / Math.Sqrt(differences.Count - 1);
-        Assert.Equal(1, differences.MeanIntervalS().High / reach, 1e-12);
-        differences.Add(PairedDifferences.LargestS, 0);
-        Assert.Equal(1, differences.MeanS / (PairedDifferences.LargestS / differences.Count), 1e-12);
+        Assert.Equal(0, differences.MeanS.Value);
+        var reach = 1.959963984540054 * LargestS / Math.Sqrt(differences.Count - 1);
+        Assert.Equal(1, differences.MeanS.Interval.High / reach, 1e-12);
+        Add(differences, LargestS, 0);
+        Assert.Equal(1, differences.MeanS.Value / (LargestS / differences.Count), 1e-12);
     }
-
-    [Theory]
-    [InlineData(double.NaN, 1)]
-    [InlineData(1, double.PositiveInfinity)]
-    [InlineData(1.1e9, 0)]
-    public void NaN_infinite_and_oversized_times_are_rejected(double v, double w) =>
-        Assert.Throws<ArgumentOutOfRangeException>(() => new PairedDifferences().Add(v, w));
 
     [Fact]
     public void Damaged_bytes_are_rejected_or_give_possible_values()
@@ -133,16 +127,15 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
                 bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
             }
 
-            var differences = new PairedDifferences();
-            differences.Add(3, 1);
+            var differences = new TimeDifferences();
+            Add(differences, 3, 1);
             var before = Bytes(differences);
             try
             {
                 var reader = new CountReader(bytes.AsSpan(0, random.Next(4) == 0 ? random.Next(bytes.Length) : bytes.Length));
                 differences.AddSaved(ref reader);
                 taken++;
-                Assert.True(Math.Abs(differences.MeanS) <= PairedDifferences.LargestS);
-                Assert.False(double.IsNaN(differences.MeanIntervalS().HalfWidth) && differences.Count > 1);
+                Assert.False(double.IsNaN(differences.MeanS.Interval.HalfWidth) && differences.Count > 1);
             }
             catch (InvalidDataException)
             {
@@ -158,12 +151,12 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     [Fact]
     public void Adding_allocates_nothing()
     {
-        var differences = new PairedDifferences();
+        var differences = new TimeDifferences();
         Assert.Equal(0, Allocations.EachTime(() =>
         {
             for (var i = 0; i < 10_000; i++)
             {
-                differences.Add(i % 100, 50);
+                Add(differences, i % 100, 50);
             }
         }));
     }
@@ -180,7 +173,7 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
         var random = new Random(Seed);
         var checks = TestSample.IsLong ? 20_000 : 2000;
         var meanHeld = 0;
-        var differences = new PairedDifferences();
+        var differences = new TimeDifferences();
         for (var check = 0; check < checks; check++)
         {
             differences.Clear();
@@ -188,11 +181,11 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
             {
                 // Some scenarios come out the same; the others differ by skew noise either way.
                 var w = 10 * random.NextDouble();
-                differences.Add(random.Next(10) == 0 ? w : w - Math.Log(1 - random.NextDouble()),
+                Add(differences, random.Next(10) == 0 ? w : w - Math.Log(1 - random.NextDouble()),
                     random.Next(10) == 0 ? w : w - Math.Log(1 - random.NextDouble()));
             }
 
-            meanHeld += differences.MeanIntervalS().Contains(0) ? 1 : 0;
+            meanHeld += differences.MeanS.Interval.Contains(0) ? 1 : 0;
         }
 
         output.WriteLine($"seed {Seed}, {pairs} pairs:  mean held {meanHeld} of {checks}");
@@ -200,20 +193,22 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
             $"seed {Seed}: the mean's interval held {meanHeld} of {checks}");
     }
 
+    private static void Add(TimeDifferences differences, double v, double w) => differences.Add([v, w], columns: 2, one: 0, other: 1);
+
     private static decimal Whole((double V, double W) pair) => (decimal)Math.Round((pair.V - pair.W) * 1e6);
 
-    private static PairedDifferences Of((double V, double W)[] pairs)
+    private static TimeDifferences Of((double V, double W)[] pairs)
     {
-        var differences = new PairedDifferences();
+        var differences = new TimeDifferences();
         foreach (var (v, w) in pairs)
         {
-            differences.Add(v, w);
+            Add(differences, v, w);
         }
 
         return differences;
     }
 
-    private static byte[] Bytes(PairedDifferences differences)
+    private static byte[] Bytes(TimeDifferences differences)
     {
         var writer = new CountWriter();
         differences.Save(writer);
