@@ -60,6 +60,9 @@ internal sealed record ColumnChoice
     /// </summary>
     public string? Gaps { get; init; }
 
+    /// <summary>The state after rows of one time in an unknown order: <see cref="AsUp"/>, <see cref="AsDown"/> or as before.</summary>
+    public string? Ties { get; init; }
+
     /// <summary>The time between checks, such as 60s.</summary>
     public string? CheckEvery { get; init; }
 
@@ -120,7 +123,7 @@ internal sealed record ColumnChoice
             ("time-unit", TimeUnit), ("zone", Zone), ("dates", Dates), ("decimal", Decimal), ("totals", Totals), ("repeats", Repeats),
             ("gaps", Gaps), ("jumps", Jumps), ("rounding", Rounding), ("interval", Interval), ("ongoing", Ongoing), ("reversed", Reversed),
             ("rate", Rate), ("rate-unit", RateUnit), ("nested", Nested), ("extra", Extra), ("unread", Unread), ("check-every", CheckEvery),
-            ("state", State), .. Down.Select(text => ("down", text)), .. Host.Select(name => ("host", name)),
+            ("ties", Ties), ("state", State), .. Down.Select(text => ("down", text)), .. Host.Select(name => ("host", name)),
             .. Where.Select(filter => ("where", filter.Column + filter.Operator + filter.Text)),
         ]
         where option.Value is not null

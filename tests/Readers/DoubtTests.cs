@@ -102,8 +102,9 @@ public sealed class DoubtTests : IDisposable
         _history, Table("time,write_MB/s", 36, row => $"{At((row / 12 * 300) + (row % 12 * 10))},20"), ":13:", "2624MB", "4304MB");
 
     [Fact]
-    public void Gaps_up_means_up_between_failures_every_six_hours() =>
-        AssertSize("368MB", Run($"--gaps up {_log}", Table("time,state", 15, row => $"{At((row / 3 * 21_600) + (row % 3 * 10))},down")));
+    public void Failures_every_six_hours_may_be_outages_or_retries() => AssertAsks(
+        $"--gaps up {_log}", Table("time,state", 15, row => $"{At((row / 3 * 21_600) + (row % 3 * 10))},down"), "retries", "368MB",
+        "1133232MB");
 
     [Fact]
     public void Values_that_seem_to_be_something_else_need_consent()

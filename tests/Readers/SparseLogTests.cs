@@ -9,10 +9,10 @@ public sealed class SparseLogTests
     private const int _dayS = 86_400;
 
     [Theory]
-    [InlineData(0, _dayS, 2 * _dayS)]
+    [InlineData(0, _dayS, 3 * _dayS)]
     [InlineData(0, 30, 4 * _dayS)]
     [InlineData(0, 2 * _dayS, 9 * _dayS)]
-    [InlineData(0, 30, 1800, 1830, 3600, 3630)]
+    [InlineData(0, 30, 1800, 1830, 4600, 4630)]
     public void A_gap_counts_as_up_even_for_a_host_with_few_rows(params int[] timesS)
     {
         var ofRareHost = string.Concat(timesS.Select(timeS => $"{At(timeS)},db2,down\n"));
@@ -57,8 +57,8 @@ public sealed class SparseLogTests
     }
 
     [Fact]
-    public void Outages_at_regular_times_are_not_taken_for_retries() =>
-        AssertGives(_bytes, SizeOf(Table("time,state", 120, row => $"{At((row / 30 * 900) + (row % 30 * 10))},down"), "--gaps", "up"));
+    public void Long_groups_at_regular_times_need_a_question() =>
+        AssertAsks(Table("time,state", 120, row => $"{At((row / 30 * 900) + (row % 30 * 10))},down"), 300, otherS: 3890);
 
     [Fact]
     public void Retries_that_back_off_give_no_size()
@@ -145,10 +145,10 @@ public sealed class SparseLogTests
     }
 
     [Fact]
-    public void A_long_outage_of_one_host_shows_the_step_of_the_others()
+    public void A_long_outage_of_one_host_does_not_explain_the_evenly_spaced_groups_of_another()
     {
         var evenlySpaced = string.Concat(Enumerable.Range(0, 12).Select(row => $"{At((row / 4 * 600) + (row % 4 * 10))},db2,down\n"));
-        AssertGives(_bytes, SizeOf(Table("time,host,state", 30, row => $"{At(10 * row)},db1,down") + evenlySpaced, "--gaps", "up"));
+        AssertAsks(Table("time,host,state", 30, row => $"{At(10 * row)},db1,down") + evenlySpaced, 300, otherS: 1800);
     }
 
     [Fact]
@@ -234,8 +234,16 @@ public sealed class SparseLogTests
     }
 
     [Fact]
-    public void A_nightly_restart_is_not_taken_for_retries() =>
-        AssertGives(21e6, SizeOf(Table("time,state", 24, row => $"{At((row / 4 * _dayS) + (row % 4 * 5))},down"), "--gaps", "up"));
+    public void A_nightly_restart_may_be_a_daily_check_with_retries() =>
+        AssertAsks(Table("time,state", 24, row => $"{At((row / 4 * _dayS) + (row % 4 * 5))},down"), 20, otherS: 6 * _dayS);
+
+    [Fact]
+    public void Checks_that_are_hours_apart_and_tried_twice_need_a_question()
+    {
+        const int PeriodS = 4 * 3600;
+        int[] checks = [0, 1, 2, 3, 4, 50, 51, 52];
+        AssertAsks(FailuresAt(checks.SelectMany(check => new[] { check * PeriodS, (check * PeriodS) + 2 })), 5 * PeriodS, otherS: 4);
+    }
 
     [Fact]
     public void Daily_checks_need_their_interval_and_a_saved_config_keeps_it()

@@ -23,8 +23,8 @@ public sealed partial class VolumeListTests : IDisposable
     [InlineData("size,write_rate\n1GiB,900MiB/15min\n", "1 volume, 1 GiB and 1 MiB/s", "write rates from \"write_rate\"")]
     [InlineData("name,size_gb,writes_per_s\na,100,800\nb,50,100\n,150,900\n", "2 volumes, 140 GiB", "it is the sum of other rows")]
     [InlineData("size,actual size\n99GiB,100GiB\n", "1 volume, 100 GiB", "Sizes are from \"actual size\"")]
-    [InlineData("name,size,write_rate\n,GiB,MiB/s\na,100,5\nb,200,3\n", "2 volumes, 300 GiB and 8 MiB/s", "it gives the units")]
-    [InlineData("name,size,writes_per_s\ntext,[GiB],1/s\na,100,256\nb,200,512\n", "300 GiB and 3 MiB/s", "Line 2 is left out")]
+    [InlineData("name,size,write_rate\n,GiB,MiB/s\na,100,5\nb,200,3\n", "2 volumes, 300 GiB and 8 MiB/s", "size (GiB)")]
+    [InlineData("name,size,writes_per_s\ntext,[GiB],1/s\na,100,256\nb,200,512\n", "300 GiB and 3 MiB/s", "Used all 2 rows")]
     public void A_clear_list_is_read_and_the_note_says_how(string text, string sum, string note)
     {
         var (exitCode, errors) = Run(text);

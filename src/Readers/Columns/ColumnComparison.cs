@@ -56,14 +56,14 @@ internal static class ColumnComparison
             cell is ['-', not '-', ..] ? -Read(cell[1..], format)
             : mustBeBare && !PlainNumber.TryToPlain(cell, format.DecimalMark, out _) ? null
             : DurationText.TryParse(cell, format, unit, out var value) ? value : null;
-        return FormatFinder.Of(table, column, table.Open([column])).Finish(table, unit)
+        return FormatFinder.Of(table, column).Finish(table, unit)
             .Then<Scale>(format => new Scale(limit, row => Read(row[column], format), "give both a unit, or neither"));
     }
 
     private static OrDoubt<Scale> OfSizes(LogTable table, int column, double limit)
     {
         var unit = table.ByteUnitOf(column);
-        return FormatFinder.Of(table, column, table.Open([column])).FindDecimalMark(table)
+        return FormatFinder.Of(table, column).FindDecimalMark(table)
             .Then<Scale>(mark => new Scale(limit, row => SizeOf(row[column], mark, unit), "give both a unit such as GiB, or neither"));
     }
 

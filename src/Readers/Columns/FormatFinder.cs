@@ -14,10 +14,10 @@ internal sealed class FormatFinder(string name)
 
     public string Name => name;
 
-    public static FormatFinder Of(LogTable table, int column, LogRows rows)
+    public static FormatFinder Of(LogTable table, int column)
     {
         var formats = new FormatFinder(table.NameOf(column));
-        foreach (var row in rows)
+        foreach (var row in table.Open([column]))
         {
             formats.LookAt(row[column], row.LineNumber);
         }

@@ -25,9 +25,8 @@ internal sealed class TimeFinder(LogTable table)
     private static readonly string[] _singularUnits = ["day", "hour", "minute", "second", "week", "tag", "stunde"];
 
     private List<TimePair>? _pairs;
-    private List<int>? _dated;
 
-    public List<int> Dated => _dated ??= [.. table.Columns.Where(HasDates)];
+    public List<int> Dated => field ??= [.. table.Columns.Where(HasDates)];
 
     /// <summary>A reader that has scanned the sample; null if the times remain ambiguous.</summary>
     public static TimeReader? ReaderOfSample(LogTable table, IReadOnlyList<TimeColumn> columns, UnitWord? unit)
@@ -93,14 +92,8 @@ internal sealed class TimeFinder(LogTable table)
     {
         int Find(string side) => table.Columns.FirstOrDefault(column => table.WordsOf(column).SequenceEqual([side, "entry"]), -1);
         var isBoots = table.Columns.Any(column => table.IsNamed(column, ["boot"]));
-        if (!isBoots)
-        {
-            return null;
-        }
-
-        var first = Find("first");
-        var last = Find("last");
-        return first >= 0 && last >= 0 ? new(new(first), new(last)) : null;
+        var (first, last) = (Find("first"), Find("last"));
+        return isBoots && first >= 0 && last >= 0 ? new(new(first), new(last)) : null;
     }
 
     public bool HasDates(int column) => table.Has(column, LogTable.Most, TimeText.IsTime);

@@ -27,7 +27,14 @@ internal static class SharedFile
 
     public static SafeFileHandle OpenHandle(string path) => Open(() => File.OpenHandle(path, FileMode.Open, FileAccess.Read, _everything));
 
-    public static StreamReader OpenText(string path) => new(OpenRead(path));
+    /// <summary>Python's csv module often ends lines with CR CR LF, which is one line end.</summary>
+    public static TextReader OpenText(string path)
+    {
+        using var first = new StreamReader(OpenRead(path));
+        var start = new char[1 << 12];
+        var hasTwoReturns = start.AsSpan(0, first.ReadBlock(start)).IndexOf("\r\r\n") >= 0;
+        return hasTwoReturns ? new WithoutReturns(new(OpenRead(path))) : new StreamReader(OpenRead(path));
+    }
 
     public static byte[] ReadAllBytes(string path)
     {
@@ -39,7 +46,7 @@ internal static class SharedFile
 
     public static string ReadAllText(string path)
     {
-        using var reader = OpenText(path);
+        using var reader = new StreamReader(OpenRead(path));
         return reader.ReadToEnd();
     }
 
@@ -63,5 +70,24 @@ internal static class SharedFile
     {
         T opened = default!;
         return BusyFile.Retry(() => opened = open()) is { } refusal ? throw refusal : opened;
+    }
+
+    private sealed class WithoutReturns(StreamReader text) : TextReader
+    {
+        public override int Read()
+        {
+            while (text.Peek() == '\r')
+            {
+                text.Read();
+            }
+
+            return text.Read();
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            text.Dispose();
+            base.Dispose(disposing);
+        }
     }
 }

@@ -28,10 +28,6 @@ internal static class CheckSteps
 
     private const long _longestQuickPeriod = 2 * TimeSpan.TicksPerMinute;
 
-    /// <summary>Groups that are larger than this, or that repeat more slowly than hourly checks, are outages.</summary>
-    private const int _mostPossibleTries = 6;
-    private const long _longestCheckPeriod = 63 * TimeSpan.TicksPerMinute;
-
     /// <summary>Two or three pauses between outages are sometimes equal by chance.</summary>
     private const int _leastConvincingRepeats = 4;
 
@@ -92,12 +88,9 @@ internal static class CheckSteps
         }
 
         // Checks that start late, or only a few in a row, do not show their period.
-        var shortest = intervals.DefaultIfEmpty().Min();
         var areClose = 2 * intervals.Count(interval => interval <= _longestQuickPeriod) >= intervals.Count;
         var mayHidePeriod = areQuick && (areClose || intervals.Count < _leastConvincingRepeats);
-        var possible = period ?? (mayHidePeriod ? shortest : 0);
-        var mayBeRetries = possible <= _longestCheckPeriod && groups.TrueForAll(group => group.Rows <= _mostPossibleTries);
-        return new(within, within, RetryPeriod: mayBeRetries ? possible : 0);
+        return new(within, within, RetryPeriod: period ?? (mayHidePeriod ? intervals.DefaultIfEmpty().Min() : 0));
     }
 
     private static List<long> ShortOnes(IEnumerable<long> pauses) =>

@@ -283,18 +283,12 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     private static double LengthIn(LogRows row, ChosenColumns columns) =>
         DurationText.TryParseAny(row[columns.Length], columns.UnitIn(row), out var seconds) ? seconds : double.NaN;
 
-    private bool SayTheSame(ChosenColumns one, ChosenColumns other)
+    private bool SayTheSame(ChosenColumns one, ChosenColumns other) => table.OpenSample().All(row =>
     {
-        var isSame = true;
-        foreach (var row in table.OpenSample())
-        {
-            var (first, second) = (LengthIn(row, one), LengthIn(row, other));
-            isSame &= Period.AreAlike(first, second) || Period.AreAlike(second, first)
-                || CellText.IsMissing(row[one.Length]) || CellText.IsMissing(row[other.Length]);
-        }
-
-        return isSame;
-    }
+        var (first, second) = (LengthIn(row, one), LengthIn(row, other));
+        return Period.AreAlike(first, second) || Period.AreAlike(second, first)
+            || CellText.IsMissing(row[one.Length]) || CellText.IsMissing(row[other.Length]);
+    });
 
     /// <summary>Whether most durations of the sample are the time from start to end.</summary>
     private bool Agrees(ChosenColumns columns) => Compare(columns) is { Count: > 0 } rows

@@ -117,20 +117,8 @@ internal static class ColumnOffers
     /// <summary>The ticks of the sampled rows that have both times; null if the times are ambiguous.</summary>
     private static List<(long Start, long End)>? SampledSpans(LogTable table, TimeColumn start, TimeColumn end)
     {
-        if (TimeFinder.ReaderOfSample(table, [start, end], null) is not { } times)
-        {
-            return null;
-        }
-
-        var spans = new List<(long Start, long End)>();
-        foreach (var row in table.OpenSample())
-        {
-            if (times.TryRead(row, start, end, times.IsDayFirst ?? true, out var ticks))
-            {
-                spans.Add(ticks);
-            }
-        }
-
-        return spans;
+        var times = TimeFinder.ReaderOfSample(table, [start, end], null);
+        (long, long)? SpanIn(LogRows row) => times!.TryRead(row, start, end, times.IsDayFirst ?? true, out var ticks) ? ticks : null;
+        return times is null ? null : [.. table.OpenSample().Select(SpanIn).OfType<(long, long)>()];
     }
 }

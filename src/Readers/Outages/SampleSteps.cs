@@ -85,7 +85,8 @@ internal sealed class SampleSteps
     /// <summary>Under the wrong decimal mark, a check that took 0,283 s would seem to last until the next one.</summary>
     private static CellFormat FormatOf(LogTable table, int column)
     {
-        var formats = FormatFinder.Of(table, column, table.OpenSample());
+        var formats = new FormatFinder(table.NameOf(column));
+        table.OpenSample().ToList().ForEach(row => formats.LookAt(row[column], row.LineNumber));
         return formats.FindDecimalMark(table).TryGet(out var mark, out _) ? CellFormat.Any with { DecimalMark = mark } : CellFormat.Any;
     }
 

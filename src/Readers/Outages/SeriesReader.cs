@@ -75,7 +75,7 @@ internal sealed class SeriesReader
     public OrDoubt<ObservedValues> Outages(string? gaps, string? checkEvery)
     {
         var tracks = _tracks.OfType<StateTrack>().ToList();
-        var found = new TrackFindings(tracks.Max(track => (long?)track.LastTicks) ?? 0, _table.Choice.Ongoing, HasOnlyFailures);
+        var found = new TrackFindings(tracks.Max(track => (long?)track.LastTicks) ?? 0, _table.Choice, HasOnlyFailures);
         var given = ColumnChoice.ParseInterval(checkEvery);
         var log = given > 0 ? new LogStep(given, given, IsGiven: true) : StateTrack.StepOfLog(tracks, HasOnlyFailures);
 
@@ -280,13 +280,8 @@ internal sealed class SeriesReader
         return null;
     }
 
-    private Doubt? PutInOrder()
-    {
-        var (tracks, zone) = (_tracks.OfType<StateTrack>().ToList(), LocalTimes.Find(_table.Choice.Zone));
-        var doubt = _times.AreLocal ? StateTrack.SettleClockChanges(tracks, zone) : null;
-        tracks.ForEach(track => track.Sort());
-        return doubt;
-    }
+    private Doubt? PutInOrder() =>
+        StateTrack.PutInOrder([.. _tracks.OfType<StateTrack>()], _times.AreLocal, LocalTimes.Find(_table.Choice.Zone));
 
     private Doubt AskForHosts(long mixedTicks)
     {

@@ -10,25 +10,22 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     private readonly List<int> _lines = [];
     private int _rises, _falls;
 
+    /// <summary>Whether the rows had to be sorted, so that the order of those with the same time is unknown.</summary>
+    private bool _wasSorted;
+
     public long LastTicks => _rows.Max() / 2;
 
-    /// <summary>Converts local times to UTC if their zone is known. The order of the rows tells the two passes of an hour apart.</summary>
+    /// <summary>Also converts local times to UTC if their zone is known. The file's order tells the two passes of an hour apart.</summary>
     /// <returns>A doubt if the rows are in order, except in an hour that repeats when the clocks go back.</returns>
-    public static Doubt? SettleClockChanges(List<StateTrack> tracks, TimeZoneInfo? zone)
+    public static Doubt? PutInOrder(List<StateTrack> tracks, bool areLocal, TimeZoneInfo? zone)
     {
-        var turns = tracks.ConvertAll(track => track.CountSteps());
+        var turns = tracks.SelectMany(track => track.CountSteps(areLocal)).ToList();
         var (rises, falls) = (tracks.Sum(track => (long)track._rises), tracks.Sum(track => (long)track._falls));
         var (isReversed, isOrdered) = (falls > rises, Math.Min(rises, falls) <= (1 - LogTable.Most) * (rises + falls));
-        if (zone is not null)
-        {
-            tracks.ForEach(track => track.Convert(zone, isReversed, isOrdered));
-        }
-        else if (isOrdered && turns.SelectMany(all => all).FirstOrDefault(turn => turn.IsFall != isReversed) is { } turn)
-        {
-            return Doubt.Ask(turn.Line, "time runs backwards, as when the clocks change", [LocalTimes.In(turn.Zone)]);
-        }
-
-        return null;
+        tracks.ForEach(track => track.PutInOrder(areLocal ? zone : null, isReversed, isOrdered));
+        return zone is null && isOrdered && turns.Find(turn => turn.IsFall != isReversed) is { } turn
+            ? Doubt.Ask(turn.Line, "time runs backwards, as when the clocks change", [LocalTimes.In(turn.Zone)])
+            : null;
     }
 
     public void Add(long ticks, bool isDown, int line)
@@ -36,8 +33,6 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         _rows.Add((2 * ticks) + (isDown ? 1 : 0));
         _lines.Add(line);
     }
-
-    public void Sort() => CollectionsMarshal.AsSpan(_rows).Sort(CollectionsMarshal.AsSpan(_lines));
 
     /// <summary>The time between the checks of a whole log. If only failed checks are listed, most pauses can be gaps.</summary>
     public static LogStep StepOfLog(List<StateTrack> tracks, bool hasOnlyFailures)
@@ -82,14 +77,15 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
                 }
             }
 
-            // Simultaneous down and up rows leave the state unchanged, so row order does not matter.
-            var next = (downs, ups) switch
+            // The last row of a time decides. But events alternate, so two that repeat their neighbours may have been swapped.
+            var next = countsFaults ? open + downs - ups : (int)(rows[at - 1] % 2);
+            if (downs > 0 && ups > 0 && !countsFaults)
             {
-                _ when countsFaults => open + downs - ups,
-                (_, 0) => 1,
-                (0, _) => 0,
-                _ => open,
-            };
+                var maySwap = step == 0 && rows[first] % 2 == open && at < rows.Length && rows[at] % 2 == next;
+                next = _wasSorted || maySwap ? found.StateAfterTie(_lines[first], open) : next;
+                mixedAt ??= ticks;
+            }
+
             if (open == 0)
             {
                 since = (ticks, _lines[at - 1]);
@@ -101,16 +97,11 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
                 found.Add(host, since, (ticks, _lines[first]));
             }
 
-            if (downs > 0 && ups > 0)
-            {
-                mixedAt ??= ticks;
-            }
-
             (open, before) = (next, ticks);
         }
 
         // One host's checks hardly ever share a time, not even when the clocks go back.
-        if (step > 0 && !countsFaults && 3 * moments < 2 * rows.Length)
+        if (step > 0 && 3 * moments < 2 * rows.Length)
         {
             found.MixedAt ??= mixedAt;
         }
@@ -209,30 +200,27 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     private IEnumerable<long> Pauses() => _rows.Zip(_rows.Skip(1), (from, to) => (to / 2) - (from / 2)).Where(pause => pause > 0);
 
     /// <summary>Counts the steps forwards and backwards, and returns those within an hour that repeats in some zone.</summary>
-    private List<Turn> CountSteps()
+    private List<Turn> CountSteps(bool areLocal)
     {
         var turns = new List<Turn>();
         for (var at = 1; at < _rows.Count; at++)
         {
             var (from, to) = (_rows[at - 1] / 2, _rows[at] / 2);
-            if (from != to && LocalTimes.Repeating(from, to) is { } zone)
+            if (areLocal && from != to && LocalTimes.Repeating(from, to) is { } zone)
             {
                 turns.Add(new(_lines[at], zone, to < from));
             }
-            else if (to > from)
+            else
             {
-                _rises++;
-            }
-            else if (to < from)
-            {
-                _falls++;
+                _rises += to > from ? 1 : 0;
+                _falls += to < from ? 1 : 0;
             }
         }
 
         return turns;
     }
 
-    private void Convert(TimeZoneInfo zone, bool isReversed, bool isOrdered)
+    private void PutInOrder(TimeZoneInfo? zone, bool isReversed, bool isOrdered)
     {
         if (!isOrdered)
         {
@@ -245,11 +233,22 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         }
 
         // A repeated row is not the same time an hour later.
-        var (toUtc, last) = (LocalTimes.ToUtc(zone), -1L);
-        for (var at = 0; at < _rows.Count; at++)
+        var (toUtc, last) = (zone is null ? null : LocalTimes.ToUtc(zone), -1L);
+        for (var at = 0; at < _rows.Count && toUtc is not null; at++)
         {
             (_rows[at], last) = (_rows[at] == last ? _rows[at - 1] : (2 * toUtc(_rows[at] / 2)) + (_rows[at] % 2), _rows[at]);
         }
+
+        if (_rows.Zip(_rows.Skip(1)).Any(step => step.Second / 2 < step.First / 2))
+        {
+            Sort();
+        }
+    }
+
+    private void Sort()
+    {
+        CollectionsMarshal.AsSpan(_rows).Sort(CollectionsMarshal.AsSpan(_lines));
+        _wasSorted = true;
     }
 
     private sealed record Turn(int Line, TimeZoneInfo Zone, bool IsFall);

@@ -1,10 +1,10 @@
 namespace WalSweep.Readers;
 
 /// <summary>The outages of all hosts, and what the user should know about them.</summary>
-internal sealed class TrackFindings(long lastTicks, string? ongoing, bool hasOnlyFailures)
+internal sealed class TrackFindings(long lastTicks, ColumnChoice given, bool hasOnlyFailures)
 {
     private int _unfinished, _withoutLength, _gaps;
-    private int? _lineWithoutEnd, _lineAtEnd;
+    private int? _lineWithoutEnd, _lineAtEnd, _lineOfTie;
     private (long From, long To, int Line) _longestGap;
     private bool _hasGapsWhileUp, _hasGapsWhileDown;
 
@@ -31,7 +31,7 @@ internal sealed class TrackFindings(long lastTicks, string? ongoing, bool hasOnl
     public void AddUnfinished(int host, (long Ticks, int Line) start, long? endOfChecks, int lastLine, long upAfter)
     {
         var (end, isOpen) = (endOfChecks ?? lastTicks, lastTicks <= upAfter);
-        if (end == start.Ticks || (isOpen && ongoing == ColumnChoice.Skip))
+        if (end == start.Ticks || (isOpen && given.Ongoing == ColumnChoice.Skip))
         {
             _lineAtEnd ??= end == start.Ticks ? start.Line : null;
             _withoutLength++;
@@ -44,8 +44,15 @@ internal sealed class TrackFindings(long lastTicks, string? ongoing, bool hasOnl
         Add(host, start, (end, lastLine));
     }
 
+    /// <summary>For rows that say up and down at one time, in an unknown order. 1 is down.</summary>
+    public int StateAfterTie(int line, int before)
+    {
+        _lineOfTie ??= line;
+        return given.Ties switch { ColumnChoice.AsUp => 0, ColumnChoice.Held => before, _ => 1 };
+    }
+
     public Doubt? AskForLastEnd() =>
-        Outages.Count > 0 && _lineAtEnd is { } line ? RowRepairs.AskForLastEnd(line, ongoing, _unfinished > 0) : null;
+        Outages.Count > 0 && _lineAtEnd is { } line ? RowRepairs.AskForLastEnd(line, given.Ongoing, _unfinished > 0) : null;
 
     public void AddGap(long from, long to, int line, bool wasDown)
     {
@@ -77,6 +84,13 @@ internal sealed class TrackFindings(long lastTicks, string? ongoing, bool hasOnl
         if (choice.Ongoing is null && _lineWithoutEnd is { } open)
         {
             yield return RowRepairs.AskForEnd(open, ColumnChoice.Keep, ColumnChoice.Skip);
+        }
+
+        if (choice.Ties is null && _lineOfTie is { } tie)
+        {
+            string[] states = [ColumnChoice.AsDown, ColumnChoice.AsUp, ColumnChoice.Held];
+            var each = states.Select(state => new Alternative($"with the state {state} after them", other => other with { Ties = state }));
+            yield return Doubt.Ask(tie, "rows say up and down at the same time, and the file does not show their order", each);
         }
 
         if (choice.Repeats is null && OverlapLine is { } overlap)

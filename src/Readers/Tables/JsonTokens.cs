@@ -19,7 +19,7 @@ internal sealed class JsonTokens : IDisposable
     public JsonTokens(string path)
     {
         // The parser takes bytes, so the text is converted from the encoding that its byte order mark names.
-        using var text = SharedFile.OpenText(path);
+        using var text = new StreamReader(SharedFile.OpenRead(path));
         text.Peek();
         _stream = Encoding.CreateTranscodingStream(SharedFile.OpenRead(path), text.CurrentEncoding, Encoding.UTF8);
         var mark = "\uFEFF"u8;

@@ -59,7 +59,7 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
         return Head.MayHaveRecordings ? new RecordingRows(rows, Head, columns, renamed) : rows;
     }
 
-    public LogRows OpenSample() => new SampleRows(this);
+    public IEnumerable<LogRows> OpenSample() => Enumerable.Range(0, SampleCount).Select(row => new SampleRow(this, row));
 
     public IReadOnlyList<string> SampleOf(int column)
     {
@@ -199,17 +199,14 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
         throw new LogException(Math.Max(1, HeaderLine), message, option: option);
     }
 
-    /// <summary>Finds a column by exact name, then ignoring case and spacing. Returns −1 for no match and −2 for several.</summary>
+    /// <summary>Finds a column by exact name, then in any case and spacing, then without its unit. −1 is none, and −2 several.</summary>
     public static int Find(string[] header, string name)
     {
-        int[] same = [.. Enumerable.Range(0, header.Length).Where(column => header[column] == name)];
-        if (same.Length == 0)
-        {
-            var plain = Plain(name);
-            same = [.. Enumerable.Range(0, header.Length).Where(column => Plain(header[column]) == plain)];
-        }
-
-        return same.Length switch { 0 => -1, 1 => same[0], _ => -2 };
+        var plain = Plain(name);
+        Predicate<string>[] rules = [one => one == name, one => Plain(one) == plain, one => Plain(one).Split(" (")[0] == plain];
+        var matches = Array.Find(rules, rule => Array.Exists(header, rule)) ?? rules[0];
+        var first = Array.FindIndex(header, matches);
+        return first == Array.FindLastIndex(header, matches) ? first : -2;
     }
 
     public static bool IsNumber(string name, out int number) =>
@@ -235,21 +232,15 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     [GeneratedRegex(@"^-?[0-9]+([.,][0-9]+|[.,0-9]* ?(%|[kKMGT]i?B|[MG]Hz|ms)( ?/.+)?)$")]
     private static partial Regex Measurement();
 
-    private sealed class SampleRows(LogTable table) : LogRows
+    private sealed class SampleRow(LogTable table, int row) : LogRows
     {
-        private int _row = -1;
-
-        public override int LineNumber => _row + 1;
+        public override int LineNumber => row + 1;
 
         public override int Count => table.Width;
 
-        public override ReadOnlySpan<char> this[int column] => table.SampleOf(column)[_row];
+        public override ReadOnlySpan<char> this[int column] => table.SampleOf(column)[row];
 
-        public override bool MoveNext()
-        {
-            _row++;
-            return _row < table.SampleCount;
-        }
+        public override bool MoveNext() => false;
     }
 }
 

@@ -9,7 +9,9 @@ internal static class Recordings
     /// <summary>Fewer rows under a header are a summary or a legend.</summary>
     public const int LeastRows = 3;
 
-    private static readonly string[] _timeNames = ["time", "timestamp", "epoch", "datetime", "ts"];
+    private static readonly HashSet<string>.AlternateLookup<ReadOnlySpan<char>> _timeNames =
+        CellText.Words("time", "timestamp", "epoch", "datetime", "ts");
+
     private static readonly StringComparer _anyCase = StringComparer.OrdinalIgnoreCase;
 
     /// <summary>
@@ -41,18 +43,7 @@ internal static class Recordings
 
     public static string[] NamesIn(string[] cells) => Array.ConvertAll(cells, cell => NameIn(cell).ToString());
 
-    public static bool NamesTime(ReadOnlySpan<char> name)
-    {
-        foreach (var timeName in _timeNames)
-        {
-            if (name.Equals(timeName, StringComparison.OrdinalIgnoreCase))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    public static bool NamesTime(ReadOnlySpan<char> name) => _timeNames.Contains(name);
 
     /// <summary>A name may look like a duration, as dstat's "1m" does.</summary>
     public static bool IsLoggerHeader(string[] cells) => Array.Exists(cells, cell => NamesTime(cell)) && Filled(cells) > 1

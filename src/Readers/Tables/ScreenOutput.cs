@@ -24,7 +24,8 @@ internal static partial class ScreenOutput
     }
 
     [GeneratedRegex("""
-        ^(?: (?<sar>[0-9]{2}[:.][0-9]{2}[:.][0-9]{2}(\ [AP]M)?\ +(DEV\ +tps|tps\ +r|CPU\ +%|kbmemfree|IFACE\ +rx|pgpgin/s))
+        ^(?: (?<sar>[0-9]{2}[:.][0-9]{2}[:.][0-9]{2}(\ [AP]M)?\ +(DEV\ +tps|tps\ +r|CPU\ +%|kbmemfree|IFACE\ +rx|pgpgin/s
+                |(\S+\ +)?([0-9]+[.,][0-9]{2}\ +){4,}[0-9]+[.,][0-9]{2}\s*$))
            | (?<iostat>Device:?\ +(tps|r/s|rrqm/s)\ |avg-cpu:\ +%user)
            | (?<vmstat>\ *(--)?procs[\ -]+memory-|\ *r\ +b\ +swpd\ +free\ |disk-\ +-+reads-)
            | (?<ls>\ *-([-r][-w][-xsStT]){3}[.+@]?\ +[0-9]+\ ) )

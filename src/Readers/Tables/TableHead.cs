@@ -19,7 +19,7 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var head = Recordings.HeadOf(rows, names) ?? WithOneHeader(rows, names);
-        return head with { Titles = TitleLines.Check(head, rows), MayHaveRecordings = head.Header.Length > 1 };
+        return WithUnits(head) with { Titles = TitleLines.Check(head, rows), MayHaveRecordings = head.Header.Length > 1 };
     }
 
     /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>
@@ -34,6 +34,21 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     public static bool IsValue(string cell) => CellText.KindOf(cell) != CellKind.Text;
 
     private static bool IsData(string[] cells) => !RowShape.IsComment(cells) && cells.Any(RowShape.LooksLikeValue);
+
+    /// <summary>A line of units below the header joins its names, as in "duration (min)". One that contradicts them stays a row.</summary>
+    private static TableHead WithUnits(TableHead head)
+    {
+        static object? UnitOf(string name) => (object?)ByteUnit.InName(name) ?? UnitWord.InName(name);
+        var below = head.Rows is [var first, ..] && !first.Any(IsValue) ? first : [];
+        var units = below.Zip(head.Shape.Example, (cell, value) =>
+            CellText.KindOf(value) == CellKind.Number && !RowShape.HasDigit(cell) ? $" ({cell.Trim('(', ')', '[', ']')})" : "");
+        var given = head.Header.Zip(units).Index().Where(column => UnitOf(column.Item.Second) is not null).ToDictionary();
+        var agree = given.Values.All(column => UnitOf(column.First)?.Equals(UnitOf(column.Second)) != false);
+        var names = head.Header.Select((name, column) => UnitOf(name) is null ? name + given.GetValueOrDefault(column).Second : name);
+        return given.Count > 0 && agree
+            ? head with { Header = [.. names], DataLine = head.DataLine + 1, Rows = [.. head.Rows.Skip(1)] }
+            : head;
+    }
 
     private static TableHead WithOneHeader(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {

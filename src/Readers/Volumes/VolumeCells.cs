@@ -8,8 +8,6 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
 
     public static bool IsAmount(string cell) => Amount().IsMatch(cell);
 
-    public static ByteUnit? UnitIn(string cell) => RowShape.HasDigit(cell) ? null : ByteUnit.InCell(cell);
-
     public static bool IsSize(string cell)
     {
         var unit = Amount().Match(cell).Groups["unit"].Value;
@@ -34,9 +32,6 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
         { } size => size.SizeName,
         null => unit,
     };
-
-    /// <summary>A line of units below the header says more than a name.</summary>
-    private ByteUnit? UnitOf(int column) => UnitIn(table.SampleOf(column)[0]) ?? table.ByteUnitOf(column);
 
     private OrDoubt<List<double>> Read(int column, string expected, Conversion convert, Func<ByteUnit, bool> isOfKind)
     {
@@ -76,7 +71,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
     /// <summary>The g of lvs is binary. A capital G is binary for lsblk, but decimal for lvs and Kubernetes.</summary>
     private OrDoubt<double?> SizeOf(int column, double number, string suffix)
     {
-        var (given, named) = (table.Choice.Unit, UnitOf(column));
+        var (given, named) = (table.Choice.Unit, table.ByteUnitOf(column));
         var partly = ByteUnit.PartlyNamed(table.NameOf(column));
         if (given is null && (suffix is "K" or "M" or "G" or "T" || (suffix.Length == 0 && (named is null || partly.Length > 0))))
         {
@@ -102,7 +97,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
             return RateIn(text, number);
         }
 
-        var (name, named) = (table.NameOf(column), UnitOf(column));
+        var (name, named) = (table.NameOf(column), table.ByteUnitOf(column));
         var partly = named?.PerS is null ? [] : ByteUnit.PartlyNamed(name);
         if (named is { PerS: { } perS } bytes && partly.Length == 0)
         {

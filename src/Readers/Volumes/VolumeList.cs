@@ -75,8 +75,6 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
         return row switch
         {
             _ when table.HeaderLine > 0 && size == table.NameOf(columns.Size) => "the header is repeated",
-            _ when _rows.Count == 0 && VolumeCells.UnitIn(size.Length > 0 ? size : row.Cells[columns.Rate ?? columns.Size]) is not null =>
-                "it gives the units",
             _ when mayBeTotal && (CellText.IsTotal(name) || CellText.IsAverage(name)) => "its name says that it sums up other rows",
             _ => null,
         };

@@ -20,6 +20,9 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     /// <summary>Values that never dip are a counter, not a growing load, if they rise this often or grow by this factor.</summary>
     private const int _mostRisingByChance = 200, _mostGrowthByChance = 10;
 
+    /// <summary>A load above this rate is never so smooth that it rises this often without a dip.</summary>
+    private const double _heavyLoadPerS = 1e8, _mostRisingIfHeavy = 10;
+
     /// <summary>dstat calls its bytes a second "writ".</summary>
     private static readonly string[] _rateWords = ["rate", "irate", "throughput", "bps", "writ"];
 
@@ -269,7 +272,8 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
 
         if (IsCounter(course))
         {
-            var mayBeLoad = !IsNamedCounter && course.Rises <= _mostRisingByChance && largest / stepS <= _mostUnnamedPerS
+            var mostRises = largest / stepS > _heavyLoadPerS ? _mostRisingIfHeavy : _mostRisingByChance;
+            var mayBeLoad = !IsNamedCounter && course.Rises <= mostRises && largest / stepS <= _mostUnnamedPerS
                 && rows.Samples.Largest <= _mostGrowthByChance * rows.Samples.All.Min(sample => sample.Value);
             Alternative[] others = mayBeLoad ? [.. perPeriod, .. bytes, .. rate] : [];
             Doubts.Add(Doubt.Ask(0, question, [As(SampleKind.Counter), .. others]));

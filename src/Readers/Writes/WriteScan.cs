@@ -159,7 +159,6 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         }
 
         Remarks.LeaveOut(row.LineNumber, "it is the sum of the day's rows");
-
         return true;
     }
 

@@ -28,6 +28,7 @@ internal sealed class ChoiceKeys(ErrorList errors)
         ("extra", [ColumnChoice.Skip, ColumnChoice.Refuse], "What to do with fields that have no column in the header."),
         ("unread", [ColumnChoice.Skip, ColumnChoice.Refuse], "What to do with data that are damaged or cannot be read."),
         ("gaps", [ColumnChoice.AsUp, ColumnChoice.AsDown, ColumnChoice.Held], "The state during a gap in the checks. held keeps the last."),
+        ("ties", [ColumnChoice.AsUp, ColumnChoice.AsDown, ColumnChoice.Held], "The state after rows of one time in an unknown order."),
         ("ongoing", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row without an end. If kept, it ends with the log."),
         ("reversed", [ColumnChoice.Skip, ColumnChoice.Swap], "What to do with a row that ends before it starts."),
     ];
@@ -117,6 +118,7 @@ internal sealed class ChoiceKeys(ErrorList errors)
             Unread = Detail("unread"),
             Gaps = Detail("gaps"),
             CheckEvery = checkEvery?.Text,
+            Ties = Detail("ties"),
             Ongoing = Detail("ongoing"),
             Reversed = Detail("reversed"),
             State = Name(State),

@@ -21,8 +21,7 @@ internal sealed class NumberReader(ErrorList errors)
             return HasEntrySize(value) ? bytesPerS / EntryBytes : null;
         }
 
-        if (value.Kind == JsonKind.Text && Quantity.TryParse(value.Text, unit, out var parsed)
-            && (Units.NeedsUnit(unit) || unit == UnitKind.Count))
+        if (value.Kind == JsonKind.Text && Quantity.TryParse(value.Text, unit, out var parsed))
         {
             // Round sizes such as 1.89GiB up to whole bytes.
             return unit == UnitKind.Size && parsed >= _manyBytes ? Math.Ceiling(parsed) : parsed;
@@ -76,7 +75,6 @@ internal sealed class NumberReader(ErrorList errors)
         JsonKind.Array => $"; to draw a value write {{\"{SpecReader.Choice}\": […]}} or {{\"uniform\": [from, to]}}",
         JsonKind.Text when ChoiceHint.For(unit, value) is { } hint => hint,
         JsonKind.Text when value.Text == Units.None => "; \"none\" can only be the whole value or one of a choice, and only of a limit",
-        JsonKind.Text when !Units.NeedsUnit(unit) && Units.TryParse(value.Text, unit, out _) => "; leave out the quotes",
         JsonKind.Text when unit is UnitKind.EntryRate or UnitKind.ByteRate && value.Text is [.. var number, 'b', '/', 's']
             && (!number.EndsWith('i') || number.Any(char.IsUpper))
             && Quantity.TryParse($"{number.TrimEnd('i')}bit/s", UnitKind.ByteRate, out _) =>

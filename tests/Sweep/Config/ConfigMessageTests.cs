@@ -146,8 +146,8 @@ public class ConfigMessageTests
         },
         { "weather.outage", "{\"exponential\": {\"mean\": \"2s\", \"max\": \"60d\"}}", "weather.outage:… 1us and 30d…found 1us to 60d" },
         {
-            "weather.outage", "{\"weibull\": {\"scale\": \"2s\", \"shape\": \"1\"}}",
-            "weather.outage.weibull.shape: …a number…found \"1\"; leave out the quotes"
+            "weather.outage", "{\"weibull\": {\"scale\": \"2s\", \"shape\": \"one\"}}",
+            "weather.outage.weibull.shape: …a number…found \"one\""
         },
         { "weather.outage", "{\"weibull\": {\"scale\": \"2s\", \"shape\": 0}}", "weather.outage.weibull: the shape …above 0… 0 …" },
         { "weather.outage", "{\"lognormal\": {\"median\": \"2s\", \"sigma\": -1}}", "weather.outage.lognormal: sigma …above 0…-1…" },

@@ -49,7 +49,7 @@ internal sealed class LogOptions
         ("state", "NAME", "The column that says whether a host is up, or 'none'."),
         ("down", "STATE", "A state that means down. Can be repeated. All others mean up."),
         ("check-every", "TIME", ChoiceKeys.CheckEveryMeaning),
-        Detail("gaps"), Detail("ongoing"), Detail("reversed"),
+        Detail("gaps"), Detail("ties"), Detail("ongoing"), Detail("reversed"),
     ]);
 
     public static LogOptions OfWrites() => new("--writes-",
@@ -104,6 +104,7 @@ internal sealed class LogOptions
             Jumps = One("jumps"),
             Rounding = One("rounding"),
             Interval = One("interval"),
+            Ties = One("ties"),
             Ongoing = One("ongoing"),
             Reversed = One("reversed"),
             State = One("state"),
