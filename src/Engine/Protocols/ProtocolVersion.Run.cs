@@ -102,10 +102,11 @@ public abstract partial class ProtocolVersion
         public override bool CatchesUpInRounds => BeginsWithRound(rules);
 
         internal override bool ReservesToBreakEven => rules.ReservesToBreakEven;
-
         internal override bool ReplaysToBreakEven => rules.ReplaysToBreakEven;
 
         internal override bool StreamsByDefault => rules.StreamsByDefault;
+
+        internal override bool PacesWrites => rules.PacesWrites;
 
         internal override bool CopiesLive => rules.CopiesLive;
 

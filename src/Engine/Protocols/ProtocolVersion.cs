@@ -118,6 +118,9 @@ public abstract partial class ProtocolVersion
     /// <inheritdoc cref="IProtocol.StreamsByDefault"/>
     internal virtual bool StreamsByDefault => false;
 
+    /// <inheritdoc cref="IProtocol.PacesWrites"/>
+    internal virtual bool PacesWrites => false;
+
     /// <inheritdoc cref="IRules.CopiesLive"/>
     internal virtual bool CopiesLive => false;
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Text;
-using WalSweep.Readers;
 
 namespace WalSweep.Analysis.Sizing;
 
@@ -8,28 +7,22 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
 {
     private const double _gibibyte = 1 << 30;
 
-    /// <summary>PostgreSQL's max_wal_size: the WAL that checkpoints need on top of what is kept. 0 for other systems.</summary>
-    public double MaxWalBytes { get; } = advice.System?.Store == LogStore.Segments
-        ? advice.Trials.Cluster.MaxWalBytes ?? GuessMaxWal(advice.Trials.Cluster.History)
-        : 0;
+    public MaxWalSize MaxWal { get; } = new(advice.Trials.Cluster);
 
     /// <summary>A sentence on max_wal_size, with a leading space; empty for other systems.</summary>
     public string Assumption
     {
         get
         {
-            var origin = advice.Trials.Cluster.MaxWalBytes is not null ? ""
-                : MaxWalBytes > _gibibyte ? " (a guess from your checkpoints: --max-wal-size)"
-                : " (the default: --max-wal-size)";
-            var inUse = MaxWalBytes > _gibibyte ? " If pg_wal holds part of that today, add it to --disk." : "";
-            return MaxWalBytes > 0 ? $" The disk must also hold a max_wal_size of {MaxWalText}{origin}.{inUse}" : "";
+            var inUse = MaxWal.Bytes > _gibibyte ? " If pg_wal holds part of that today, add it to --disk." : "";
+            return MaxWal.Bytes > 0 ? $" The disk must also hold {MaxWal.Text}.{inUse}" : "";
         }
     }
 
     public double FreeBytes => freeBytes;
 
     /// <summary>The largest size that fits.</summary>
-    public double RoomBytes => UsedBytes + freeBytes - MaxWalBytes;
+    public double RoomBytes => UsedBytes + freeBytes - MaxWal.Bytes;
 
     /// <summary>Whether today's size is too large. That of a real server never is, since it takes none of the free space.</summary>
     public bool IsFilledToday => advice.System is null && today is not null && advice.Kept(today) > RoomBytes;
@@ -52,10 +45,6 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
     }
 
     public string Space => $"the {SizeText.Exact(freeBytes)} of free space";
-
-    private string MaxWalText => MaxWalBytes % _gibibyte == 0
-        ? FormattableString.Invariant($"{MaxWalBytes / _gibibyte:0}GB")
-        : FormattableString.Invariant($"{MaxWalBytes / (1 << 20):0}MB");
 
     /// <summary>What a real server has on its disk already.</summary>
     private double UsedBytes => advice.System is not null && today is not null ? advice.Kept(today) : 0;
@@ -107,23 +96,6 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             ? $" A {system.Setting} of {today!.Text} is assumed to be in pg_wal already."
             : "";
         return HowSoonItFills(decision) + fit + used;
-    }
-
-    /// <summary>
-    /// The default, unless a log of checkpoints shows more. A checkpoint is spread over most of the next interval and frees WAL only when
-    /// it ends, so pg_wal holds up to two intervals.
-    /// </summary>
-    private static double GuessMaxWal(WriteHistory? history)
-    {
-        var (mostBytes, timeS) = (0.0, 0.0);
-        while (history is not null && history.Reading.Contains("cumulative distance", StringComparison.Ordinal) && timeS < history.SpanS)
-        {
-            var lengthS = Math.Max(history.RestOfPeriod(timeS), 1e-3);
-            (mostBytes, timeS) = (Math.Max(mostBytes, history.BytesIn(timeS, lengthS)), timeS + lengthS);
-        }
-
-        // With the default, an interval has a little over half of it.
-        return mostBytes < 0.75 * _gibibyte ? _gibibyte : Math.Ceiling(2 * mostBytes / _gibibyte) * _gibibyte;
     }
 
     private string HowSoonItFills(SizeDecision? decision)

@@ -87,8 +87,8 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
                 : $"After an outage {when} it cannot catch up, because {Reason(outage.Obstacle)}. {failure}";
         }
 
-        var ending = _trials.Cluster.ChasesHead ? "It never catches up."
-            : _trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
+        var ending = _trials.LeastReplayShare < 1 ? "Slowing writes to min_write_share is not enough to catch up."
+            : _trials.Cluster.ChasesHead || (recovers && outcome.Rebuilds == 0) ? "It never catches up."
             : recovers ? "The catch-up is aborted, and a rebuild follows."
             : failure;
         var (replayed, written) = (advice.LogRate(_trials.ReplayBytesPerS), advice.LogRate(_trials.WriteBytesPerS));
@@ -142,14 +142,18 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     {
         var written = BusiestBytesPerS;
         var longestS = _longestCatchUp * (outage.LengthS + _trials.ReconnectS);
+
+        // Even a tiny backlog takes that long if the replay is barely fast enough.
+        var leastPerS = _trials.LeastReplayShare * _trials.WriteBytesPerS * (1 + (1 / _longestCatchUp));
         bool Helps(double times)
         {
             var faster = ReplayingAt(times * written);
             var worst = Worst(faster, outage);
-            return double.IsFinite(worst.Bytes) && worst.CatchUpS < longestS && HasRoundsToSpare(faster, outage);
+            return times * written >= leastPerS && double.IsFinite(worst.Bytes) && worst.CatchUpS < longestS
+                && HasRoundsToSpare(faster, outage);
         }
 
-        var leastFactor = _trials.SizesDevice ? _trials.Parameters.MinWriteShare : 1;
+        var leastFactor = _trials.LeastReplayShare;
         return Helps(_maxReplayFactor) ? advice.RoundRateUp(written * ClusterAdvice.Least(leastFactor, _maxReplayFactor, Helps)) : null;
     }
 }

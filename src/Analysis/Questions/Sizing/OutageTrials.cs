@@ -72,6 +72,9 @@ internal sealed class OutageTrials
     /// <summary>The steady rate, or the mean of the history.</summary>
     public double WriteBytesPerS => Cluster.History?.MeanPerS ?? _parameters.WriteRatePerS * _parameters.EntryBytes;
 
+    /// <summary>The share of the write rate that a replay must exceed. It is below 1 only if the version can slow writes down.</summary>
+    public double LeastReplayShare => Cluster.Version.Base.PacesWrites ? _parameters.MinWriteShare : 1;
+
     /// <summary>The same cluster with changed parameters.</summary>
     public OutageTrials With(Func<ScenarioParameters, ScenarioParameters> change) => new(this, change(_parameters));
 
@@ -105,6 +108,13 @@ internal sealed class OutageTrials
 
         var search = new LeastRetention(Cluster.Version, tolerance);
         var bytes = search.Find(in _parameters, TimelineOf(outage, ReplayBytesPerS)) * (1 + (Cluster.System?.Headroom ?? 0));
+
+        // The model hands a small backlog to live replication, whatever the replay rate. A real replica would fall behind for ever.
+        if (double.IsFinite(bytes) && ReplayBytesPerS <= LeastReplayShare * WriteBytesPerS)
+        {
+            return outage with { Bytes = double.PositiveInfinity, Obstacle = Cause.NotConverging };
+        }
+
         return bytes > Cluster.System?.MaxBytes
             ? outage with { Bytes = double.PositiveInfinity, Obstacle = double.IsFinite(bytes) ? Cause.NotRetained : search.Obstacle }
             : outage with { Bytes = bytes, CatchUpS = search.CatchUpS, HeldBackS = search.BlockedS, Obstacle = search.Obstacle };

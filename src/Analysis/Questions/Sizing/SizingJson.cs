@@ -100,9 +100,9 @@ internal static class SizingJson
             var fits = disk.Fits(answer.Decision, answer.ForSystem?.LargerStandbyBytes);
             fits &= answer.ForSystem?.MayNotFit != true && answer.Copy?.ExceedsDisk != true;
             json["disk"] = new JsonObject { ["free_bytes"] = disk.FreeBytes, ["fills_in_s"] = disk.FillsInS, ["fits"] = fits };
-            if (disk.MaxWalBytes > 0)
+            if (disk.MaxWal.Bytes > 0)
             {
-                json["disk"]!["max_wal_size_bytes"] = disk.MaxWalBytes;
+                json["disk"]!["max_wal_size_bytes"] = disk.MaxWal.Bytes;
             }
         }
 

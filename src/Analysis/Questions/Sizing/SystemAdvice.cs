@@ -131,9 +131,10 @@ internal sealed class SystemAdvice(
                 condition = $", but leave out {system.Setting} if yours is higher";
             }
 
+            var maxWal = new MaxWalSize(advice.Trials.Cluster);
             var cost = floorBytes is { } bytes && RoomBytes is null
-                ? $"PostgreSQL always keeps {system.Setting} on the disk, so check that pg_wal has room for "
-                    + $"{SizeText.RoundedUp(bytes, isDecimal: false)}. "
+                ? $"Check that pg_wal has room for {SizeText.RoundedUp(bytes + maxWal.Bytes, isDecimal: false)}: "
+                    + $"{system.Setting} plus {maxWal.Text}. "
                 : "";
             var options = string.Concat(changes.Select(change => $" --pg {change.Name}={change.Value}"));
             yield return $"{cost}Under Patroni, run this instead{condition}: patronictl edit-config{options}";

@@ -40,7 +40,8 @@ internal static class SystemProfiles
         TimeLimit = ("repl-backlog-ttl", 3600),
         BufferLimit = new("client-output-buffer-limit replica", 256 * _miB, 64 * _miB, 60),
         NoHelp = "No size helps a replica that is killed without a recent RDB dump. "
-            + "With appendonly yes, a replica is rebuilt after every restart, even a clean one.",
+            + "With appendonly yes, a replica is rebuilt after every restart, even a clean one. "
+            + "A slow rebuild starts over if it stalls for longer than repl-timeout, usually 60 s.",
         Measure = (MeasuringLines.Redis("redis-cli"), PowerShellLines.Redis("redis-cli")),
         ZeroRateCause = "Probably no replica has connected yet, so the offset stands still, or your command could not log in.",
     };

@@ -24,7 +24,7 @@ internal sealed partial class ClusterOptions
         TextOption("--rebuild-rate", "RATE", "How fast a rebuild copies the volume. [default: 200MiB/s]");
     private readonly Option<string?> _disk = TextOption("--disk", "SIZE", "Free space for the log. Shows how soon it fills.");
     private readonly Option<string?> _maxWal =
-        TextOption("--max-wal-size", "SIZE", "PostgreSQL's max_wal_size, which --disk must also hold. [default: 1GB, or from a log]");
+        TextOption("--max-wal-size", "SIZE", "PostgreSQL's max_wal_size, which the disk must also hold. [default: 1GB, or from a log]");
     private readonly Option<string?> _protocol =
         TextOption("--protocol", "VERSION", "The version to size for, such as v1_5. [default: v2]");
 
@@ -54,6 +54,7 @@ internal sealed partial class ClusterOptions
     public ClusterNumbers Read(ParseResult result)
     {
         var (named, retentions) = SettingsReader.TakeOtherLimits(ReadSystem(result), result.GetValue(Retention) ?? []);
+        SettingsReader.RequireModelled(named, retentions);
         var profile = named is null ? null : SettingsReader.ServerOf(named, retentions);
         if (profile is { CountsSegments: true, SlotTimeoutS: not null })
         {
@@ -132,9 +133,7 @@ internal sealed partial class ClusterOptions
         {
             throw new UsageException(
                 $"--retention: expected a size such as 256MiB, a time such as 3d, or '10000 entries'; found {QuotedText.Of(text)}"
-                + (text.Contains('=', StringComparison.Ordinal)
-                    ? ". To name a server's setting, add --system."
-                    : SizeValues.Hint(text, UnitKind.Size)));
+                + SizeValues.Hint(text, UnitKind.Size));
         }
 
         var today = new KeptToday(seconds * trials.WriteBytesPerS, SizeText.Duration(seconds), TimeS: seconds);
@@ -168,9 +167,9 @@ internal sealed partial class ClusterOptions
             return null;
         }
 
-        if (system?.Store != LogStore.Segments || result.GetValue(_disk) is null)
+        if (system?.Store != LogStore.Segments)
         {
-            throw new UsageException("--max-wal-size needs --system postgres and --disk.");
+            throw new UsageException("--max-wal-size is for --system postgres.");
         }
 
         return system.BytesOf(text) is >= 2 << 20 and var bytes && bytes <= system.MaxBytes
@@ -178,11 +177,24 @@ internal sealed partial class ClusterOptions
             : throw new UsageException($"--max-wal-size: expected a value of max_wal_size such as 16GB, found {QuotedText.Of(text)}");
     }
 
+    private double? BytesPerS(ParseResult result, Option<string?> option)
+    {
+        var entryBytes = SizeValues.Typed(result, _entrySize, UnitKind.Size)?.Value ?? new ScenarioParameters().EntryBytes;
+        var rate = SizeValues.Typed(result, option, UnitKind.EntryRate);
+        return rate?.Value * (IsInEntries(rate?.Text) ? entryBytes : 1);
+    }
+
     private SystemProfile? ReadSystem(ParseResult result)
     {
         var (name, segment) = (result.GetValue(_system), result.GetValue(_segmentSize));
-        var system = name is null ? null : SystemProfiles.Find(name) ?? throw new UsageException(
-            SystemProfiles.KeptByTime(name) ?? $"--system: expected {SystemProfiles.Names}, found {QuotedText.Of(name)}");
+        if (name is not null && SystemProfiles.KeptByTime(name) is { } byTime)
+        {
+            const string TooSlow = "No size or time helps: the replica replays no faster than you write, so it never catches up.";
+            throw new UsageException(BytesPerS(result, _catchupRate) <= BytesPerS(result, WriteRate) ? TooSlow : byTime);
+        }
+
+        var system = name is null ? null : SystemProfiles.Find(name)
+            ?? throw new UsageException($"--system: expected {SystemProfiles.Names}, found {QuotedText.Of(name)}");
         if (system?.Store == LogStore.Memory && result.GetValue(_disk) is not null)
         {
             throw new UsageException($"--disk has no effect with {system.Label}, which keeps its backlog in memory.");

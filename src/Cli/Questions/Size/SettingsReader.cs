@@ -41,6 +41,23 @@ internal static partial class SettingsReader
         return (today, Array.FindAll(lines, line => !ofBuffer.Contains(line) && !ofTime.Contains(line)));
     }
 
+    /// <exception cref="UsageException">A line that <see cref="TakeOtherLimits"/> has left names something other than a size.</exception>
+    public static void RequireModelled(SystemProfile? system, string[] lines)
+    {
+        var isPostgres = system?.Store == LogStore.Segments;
+        string?[] sizes = [null, system?.Setting, system?.SlotSetting, isPostgres ? SystemProfile.SegmentsSetting : null];
+        foreach (var (name, value) in lines.Select(Split).Where(line => !sizes.Contains(line.Name)))
+        {
+            throw new UsageException((system, name) switch
+            {
+                (null, _) => $"--retention: to name a server's setting such as {name}, add --system.",
+                (_, "max_wal_size") when isPostgres => $"--retention: give {name} as --max-wal-size {ShellText.Quote(value)}",
+                (_, "wal_segment_size") when isPostgres => $"--retention: give {name} as --segment-size {ShellText.Quote(value)}",
+                _ => $"--retention: {name} is not modelled, so leave it out. The option takes {NamesOf(system)}.",
+            });
+        }
+    }
+
     /// <summary>The server that the lines are from. Only PostgreSQL 12 and older have wal_keep_segments.</summary>
     public static SystemProfile ServerOf(SystemProfile system, string[] lines) =>
         system.Store == LogStore.Segments && lines.Any(line => Split(line).Name == SystemProfile.SegmentsSetting)
@@ -68,15 +85,19 @@ internal static partial class SettingsReader
             }
             else
             {
-                var expected = system.SlotSetting is { } slots ? $"{system.Setting} or {slots}, each once" : system.Setting;
-                expected += system.SlotSetting is null ? "" : $", or {SystemProfile.SlotTimeoutSetting}";
-                expected += system.TimeLimit is var (timeSetting, _) ? $", {timeSetting} or {_bufferSetting}" : "";
-                throw new UsageException($"--retention: expected the name {expected}; found {QuotedText.Of(name ?? value)}");
+                throw new UsageException($"--retention: expected {NamesOf(system)}, each once; found {QuotedText.Of(name ?? value)}");
             }
         }
 
         return settings;
     }
+
+    private static string NamesOf(SystemProfile system) => system switch
+    {
+        { SlotSetting: { } slots } => $"{system.Setting}, {slots} or {SystemProfile.SlotTimeoutSetting}",
+        { TimeLimit.Setting: var time } => $"{system.Setting}, {time} or {_bufferSetting}",
+        _ => system.Setting,
+    };
 
     /// <summary>Picks the size out of Galera's list of options. As in Galera, a list without it means the default.</summary>
     private static string CacheSizeIn(SystemProfile system, string line)

@@ -44,7 +44,7 @@ public sealed class FloorAndCeilingTests
         line => Assert.Equal($"{_ceiling} = 30720MB", line));
 
     [Theory]
-    [InlineData($"{_floor}=0", "check that pg_wal has room for 3.88 GiB.")]
+    [InlineData($"{_floor}=0", "Check that pg_wal has room for 4.88 GiB: wal_keep_size plus a max_wal_size of 1GB")]
     [InlineData("-1", "add --disk to get a limit")]
     [InlineData($"{_floor}=0 --retention {_ceiling}=8GB", $"So {_floor} matters only for a standby without a slot")]
     [InlineData($"{_floor}=0 --disk 7936MiB", "permanently takes 50 % of that space")]

@@ -115,7 +115,7 @@ internal sealed class PrintedClaims
             && Copy(_cluster with { RebuildTail = RebuildTail.Rolling }, 0.98 * Bytes(said[0])).Rebuilds > 1),
 
         // These state no outcome of their own. The other settings are tried together with the size.
-        ("^(Also set|The checkpoint|All later|If yours|PostgreSQL always|Under Patroni|wal_keep_size =|gcache)|not go below", _ => true),
+        ("^(Also set|The checkpoint|All later|If yours|Check that pg_wal|Under Patroni|wal_keep_size =|gcache)|not go below", _ => true),
         ("^(Put that|Galera reads|Then restart|Each needs|A rebuild at|The replica replays)", _ => true),
         ("^With less, a system|must be larger still|reserves that beyond", _ => true),
     ];

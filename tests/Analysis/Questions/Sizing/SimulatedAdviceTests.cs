@@ -94,7 +94,7 @@ public sealed class SimulatedAdviceTests
     }
 
     [Theory]
-    [InlineData("--system postgres --outage 1s --max-wal-size 4GB", "needs --system postgres and --disk")]
+    [InlineData("--system galera --outage 1s --max-wal-size 4GB", "is for --system postgres")]
     [InlineData($"{_slots} --max-wal-size 0", "expected a value of max_wal_size")]
     public void An_unused_or_invalid_max_wal_size_is_refused(string options, string expected) =>
         MessageAssert.Names(Refusal($"--write-rate 1MB/s {options}"), expected);
