@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;
@@ -42,10 +43,15 @@ public sealed class ShippedConfigsTests
     }
 
     [Fact]
-    public void The_config_list_has_titles_and_starts_with_the_sweeps()
+    public void The_config_list_has_the_sweeps_and_leads_to_all_others()
     {
         string list = TestCli.RunAt(500, "configs").Output;
-        Assert.All(_shipped, path => Assert.Contains($"  {new ShippedConfig("", "", path).Title()}\n", list, StringComparison.Ordinal));
+        Assert.InRange(list.Count(letter => letter == '\n'), 1, 24);
+        var groups = Regex.Matches(list, @"\): walsweep configs (\S+)\n").Select(line => line.Groups[1].Value);
+        string all = list + string.Concat(groups.Select(group => TestCli.RunAt(500, "configs", group).Output));
+        var listed = ShippedConfigs.All().Where(config => config.Group != ShippedConfigs.Server);
+        Assert.All(listed, config => Assert.Contains($"  {config.Title()}\n", all, StringComparison.Ordinal));
+        MessageAssert.Names(list, "walsweep server server");
         Assert.StartsWith("Sweeps: ", list, StringComparison.Ordinal);
         MessageAssert.Has("Sweeps: …\n  regions …\n  boundaries …\n  my-cluster ", list);
     }

@@ -80,8 +80,9 @@ internal static class ShippedConfigs
         return errors.Count == 0 ? scenarios : throw new ConfigException(errors);
     }
 
-    private static string HintFor(string scenario) =>
-        NearestKey.Hint(scenario, [.. ScenarioNames()]) is { Length: > 0 } hint ? hint : $"; to list them: {CommandText.Of("configs")}";
+    private static string HintFor(string scenario) => NearestKey.Hint(scenario, [.. ScenarioNames()]) is { Length: > 0 } hint
+        ? hint
+        : $"; to list them: {CommandText.Of("configs", Scripts)}";
 
     /// <summary>The shipped name closest to a mistyped word; null if none is close.</summary>
     public static string? Nearest(string word)

@@ -14,7 +14,6 @@ internal sealed class ConfigsVerb : Verb
     [
         (ShippedConfigs.Sweeps, "Sweeps", "run"),
         (ShippedConfigs.Questions, "Which value of a setting is best", "run"),
-        (ShippedConfigs.Server, "A server with many volumes", "server"),
         (ShippedConfigs.Scripts, "Scripted scenarios", "compare"),
         (ShippedConfigs.Incidents, "Incidents from public reports", "compare"),
         (ShippedConfigs.WeakSpots, "Weak spots of V2 and its successors", "compare"),
@@ -32,17 +31,18 @@ internal sealed class ConfigsVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var name = OptionalArgument("NAME", "The config to print. [default: lists all]");
+        var name = OptionalArgument("NAME", "The config to print, or a group to list. [default: lists the sweeps]");
         SweepArguments.RequireWords(name, "the name of a config");
-        name.Suggest(() => ShippedConfigs.All().Select(config => config.Name));
+        name.Suggest(() => ShippedConfigs.All().Select(config => config.Name).Concat(_groups[1..].Select(one => one.Group)));
         var folder = SweepArguments.Out("Copies it into this folder instead, so that you can edit it.");
         var command = new Command(Name, "Lists, prints or copies the shipped configs.") { name, folder };
         command.SetAction(result =>
         {
-            if (result.GetValue(name) is not { } word)
+            string word = result.GetValue(name) ?? ShippedConfigs.Sweeps;
+            if (Array.Exists(_groups, one => one.Group == word))
             {
                 return result.GetValue(folder) is null
-                    ? List(streams)
+                    ? List(word, streams)
                     : throw new UsageException($"--out: name the config to copy. For example: {CommandText.OfExample(Example)}");
             }
 
@@ -61,17 +61,20 @@ internal sealed class ConfigsVerb : Verb
         return command;
     }
 
-    private static int List(Streams streams)
+    private static int List(string group, Streams streams)
     {
         var all = ShippedConfigs.All()
             .OrderBy(config => _first.TakeWhile(name => name != config.Name).Count()).ToLookup(config => config.Group);
-        foreach (var (group, purpose, verb) in _groups)
+        var (_, purpose, verb) = Array.Find(_groups, one => one.Group == group);
+        streams.Give($"{purpose}: {CommandText.Of(verb, "NAME")}");
+        streams.Give([.. streams.Fit(all[group].Select(config => ($"  {config.Name}", config.Title())))]);
+        if (group == ShippedConfigs.Sweeps)
         {
-            streams.Give($"{purpose}: {CommandText.Of(verb, "NAME")}");
-            streams.Give([.. streams.Fit(all[group].Select(config => ($"  {config.Name}", config.Title()))), ""]);
+            streams.Give(["", $"To edit a copy: {CommandText.Of("configs", ShippedConfigs.Starter, "--out", ".")}", ""]);
+            streams.Give(_groups[1..].Select(one => $"{one.Purpose} ({all[one.Group].Count()}): {CommandText.Of("configs", one.Group)}"));
+            streams.Give($"A server with many volumes: {CommandText.Of("server", ShippedConfigs.Server)}");
         }
 
-        streams.Give($"To edit a copy: {CommandText.Of("configs", ShippedConfigs.Starter, "--out", ".")}");
         return ExitCode.Done;
     }
 
