@@ -45,9 +45,10 @@ internal static class CommandLine
     private static int RunCommand(string[] arguments, Streams streams)
     {
         Verb? verb = null;
+        ParseResult? call = null;
         try
         {
-            var call = CommandCall.Read(Build(streams, VerbsFor(arguments)), arguments);
+            call = CommandCall.Read(Build(streams, VerbsFor(arguments)), arguments);
             var command = call.CommandResult.Command;
             verb = Array.Find(Verbs, candidate => candidate.Name == command.Name);
             string help = command is RootCommand ? CommandText.Of("--help") : CommandText.Of(command.Name, "--help");
@@ -58,7 +59,7 @@ internal static class CommandLine
         catch (Exception failure)
 #pragma warning restore CA1031
         {
-            return Explain(failure, verb, streams.Messages);
+            return Explain(failure, verb, streams.Messages, call);
         }
     }
 
@@ -75,7 +76,7 @@ internal static class CommandLine
     }
 
     /// <summary>Prints a failure and a hint, and returns the exit code.</summary>
-    internal static int Explain(Exception failure, Verb? verb, TextWriter errors)
+    internal static int Explain(Exception failure, Verb? verb, TextWriter errors, ParseResult? call = null)
     {
         // Parallel loops wrap what their threads throw.
         failure = failure is AggregateException { InnerExceptions.Count: > 0 } several ? several.Flatten().InnerExceptions[0] : failure;
@@ -95,7 +96,7 @@ internal static class CommandLine
         }
 
         errors.WriteLine(Words(failure, code));
-        if (Hint(failure, verb) is { } hint)
+        if (Hint(failure, verb, call) is { } hint)
         {
             errors.WriteLine(hint);
         }
@@ -111,7 +112,7 @@ internal static class CommandLine
         _ => code == ExitCode.Internal ? $"internal error: {failure}" : failure.Message,
     };
 
-    private static string? Hint(Exception failure, Verb? verb)
+    private static string? Hint(Exception failure, Verb? verb, ParseResult? call)
     {
         string? command = failure switch
         {
@@ -120,7 +121,7 @@ internal static class CommandLine
             ScenarioFailedException scripted => CommandText.Of("replay", scripted.File, "--protocol", $"{scripted.Version}"),
             _ => null,
         };
-        return command is null ? verb?.Hint(failure) : $"To see it again: {command}";
+        return command is null ? verb?.Hint(failure, call) : $"To see it again: {command}";
     }
 
     internal static RootCommand Build(Streams streams) => Build(streams, Verbs);

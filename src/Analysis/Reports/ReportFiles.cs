@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Readers.Files;
@@ -13,16 +14,18 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Folder">Their folder.</param>
 /// <param name="Paths">Their paths.</param>
 /// <param name="Figures">The figures among them.</param>
-internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<Figure> Figures)
+internal sealed partial record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<Figure> Figures)
 {
     private const string _pageFile = "index.html", _verdictFile = "verdict.json";
+    private const int _verdictStartBytes = 1 << 10;
 
     private static readonly JsonSerializerOptions _readable =
         new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>
-    /// Writes the files, each atomically, and the page last. Removes leftovers of an earlier report, and the PNGs of changed figures.
-    /// The caller must have the <see cref="ReportLock"/>.
+    /// Writes the files, each atomically. The old page goes before the first change and the new one comes last, so a page always has
+    /// its own files. Removes leftovers of an earlier report, and the PNGs of changed figures. The caller must have the
+    /// <see cref="ReportLock"/>.
     /// </summary>
     /// <param name="folder">The report's folder.</param>
     /// <param name="page">The report.</param>
@@ -48,7 +51,7 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
             .. tables.Select(one => one.FileName), .. configs.Select(one => one.FileName), .. figures.Select(one => one.FileName),
             .. page.Verdict is null ? Array.Empty<string>() : [_verdictFile], _pageFile,
         ];
-        var files = OwnFiles.Begin(folder, names);
+        var files = OwnFiles.Begin(folder, names, _pageFile);
         var drawings = InParallel.Map(shapes, SvgWriter.ToBytes, stop);
 
         // Build the page while the other files wait for the disk.
@@ -93,10 +96,24 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)], shapes);
     }
 
+    /// <summary>Whether a report was begun in the folder, but has no page.</summary>
+    /// <exception cref="StorageException">The folder could not be read.</exception>
+    public static bool IsUnfinished(string folder) => OwnFiles.Lacks(folder, _pageFile);
+
+    /// <summary>How many scenarios the folder's report covers; null if there is none, or it does not say.</summary>
+    public static long? ScenariosOf(string folder)
+    {
+        var found = Scenarios().Match(ReadText(Path.Combine(folder, _verdictFile), _verdictStartBytes));
+        return found.Success ? long.Parse(found.Groups["count"].Value, CultureInfo.InvariantCulture) : null;
+    }
+
+    [GeneratedRegex("""^  "scenarios": (?<count>[0-9]{1,18}),""", RegexOptions.Multiline)]
+    private static partial Regex Scenarios();
+
     /// <summary>Keeps the earlier slides if the page is unchanged. Returns those that it linked to and that still exist.</summary>
     private static List<string> KeepSlides(OwnFiles files, string page)
     {
-        string earlier = ReadPage(files.PathOf(_pageFile), Encoding.UTF8.GetByteCount(page) + SlideLinks.MostBytes);
+        string earlier = ReadText(files.PathOf(_pageFile), Encoding.UTF8.GetByteCount(page) + SlideLinks.MostBytes);
         if (SlideLinks.RemoveFrom(earlier) != page)
         {
             return [];
@@ -108,8 +125,8 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         return slides.FindAll(name => SlideLinks.Has(earlier, name) && File.Exists(files.PathOf(name)));
     }
 
-    /// <summary>Empty if the page cannot be read. It then counts as changed.</summary>
-    private static string ReadPage(string path, int mostBytes)
+    /// <summary>The start of a file; empty if it cannot be read. A page then counts as changed.</summary>
+    private static string ReadText(string path, int mostBytes)
     {
         try
         {

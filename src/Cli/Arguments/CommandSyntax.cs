@@ -76,4 +76,8 @@ internal static class CommandSyntax
         Unexpected(name, $"one of {string.Join(", ", known)}", found);
 
     private static string Unexpected(string name, string expected, string found) => $"{name}: expected {expected}, found \"{found}\"";
+
+    /// <summary>An option as it was typed.</summary>
+    public static IEnumerable<string> WordsOf(OptionResult given) =>
+        given.Tokens.Count == 0 ? [given.Option.Name] : given.Tokens.SelectMany(token => (string[])[given.Option.Name, token.Value]);
 }

@@ -34,7 +34,7 @@ internal static class PathSuggestion
     /// <summary>
     /// Suggests a config, or how to resume if a results folder was given instead. Null if the config exists but is invalid.
     /// </summary>
-    public static string? ForConfig(ConfigException refusal)
+    public static string? ForConfig(ConfigException refusal, params string[] options)
     {
         var first = refusal.Errors[0];
         string path = first.Place.File;
@@ -42,7 +42,7 @@ internal static class PathSuggestion
             : File.Exists(path) ? first.Path.Length == 0 && IsLog(path)
                 ? $"For an outage log: {CommandText.Of("size", "--outages", path)}"
                 : null
-            : IsResults(path) ? $"To resume the sweep in this results folder: {CommandText.ToResume(new ResultsLayout(path))}"
+            : IsResults(path) ? $"To resume the sweep in this results folder: {CommandText.ToResume(new ResultsLayout(path), options)}"
             : For(path, _configs, Configs) ?? (ShippedConfigs.Nearest(path) is { } shipped ? $"Did you mean {shipped}?" : null);
     }
 

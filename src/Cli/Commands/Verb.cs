@@ -21,4 +21,7 @@ internal abstract class Verb
 
     /// <summary>Advice for a failure; null if its message is enough.</summary>
     public virtual string? Hint(Exception failure) => null;
+
+    /// <summary>The same, for advice that repeats what the user typed.</summary>
+    public virtual string? Hint(Exception failure, ParseResult? call) => Hint(failure);
 }

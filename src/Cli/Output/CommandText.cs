@@ -21,9 +21,11 @@ internal static class CommandText
 
     public static string OfExample(string example) => Program + example[_name.Length..];
 
-    /// <summary>The command that resumes a sweep from its stored config, with the time limit of its last run.</summary>
-    public static string ToResume(ResultsLayout layout) =>
-        TimeLimitNote.Find(layout) is { } limit ? RunCommand(layout, "--for", TimeLimitNote.TextOf(limit)) : RunCommand(layout);
+    /// <summary>The command that resumes a sweep from its stored config. It has the last run's time limit, if the options allow.</summary>
+    public static string ToResume(ResultsLayout layout, params string[] options) =>
+        TimeLimitNote.Find(layout) is { } limit && !options.Intersect(["--for", "--shard"]).Any()
+            ? RunCommand(layout, [.. options, "--for", TimeLimitNote.TextOf(limit)])
+            : RunCommand(layout, options);
 
     public static string ToEndAt(ResultsLayout layout, long count) =>
         RunCommand(layout, "--count", FormattableString.Invariant($"{count}"));

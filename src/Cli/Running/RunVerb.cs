@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using WalSweep.Analysis.CellTables;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
@@ -93,9 +94,9 @@ internal sealed class RunVerb : Verb
         return command;
     }
 
-    public override string? Hint(Exception failure) => failure switch
+    public override string? Hint(Exception failure, ParseResult? call) => failure switch
     {
-        ConfigException refusal => PathSuggestion.ForConfig(refusal),
+        ConfigException refusal => PathSuggestion.ForConfig(refusal, OptionsToKeep(call)),
         StorageException => "Finished parts are kept. Fix this, then run the same command again to resume.",
         OperationCanceledException => "Finished parts are kept. Run the same command again to resume.",
         DamagedResultsException { IsDisagreement: true } => StoredSweep.DisagreementHint,
@@ -108,7 +109,7 @@ internal sealed class RunVerb : Verb
             + "Or choose another folder with --out.",
         OtherSweepException { IsOfCount: true } => "Repeat the --count that it was run with, or choose another folder with --out.",
         OtherSweepException { Folder: { } root } =>
-            $"To resume the existing sweep: {CommandText.ToResume(new ResultsLayout(root))}\n"
+            $"To resume the existing sweep: {CommandText.ToResume(new ResultsLayout(root), OptionsToKeep(call))}\n"
             + "Choose another folder with --out, or delete this one if you no longer need its rows.",
         ResultsFolderException { Problem: FolderProblem.OtherSweep } =>
             "Choose another folder with --out, or delete this one if you no longer need its rows.",
@@ -118,6 +119,15 @@ internal sealed class RunVerb : Verb
         ResultsFolderException { Problem: FolderProblem.Unusable or FolderProblem.NotEmpty } => "Choose another folder with --out.",
         _ => null,
     };
+
+    /// <summary>The options that were typed, except those that say which sweep to run and where.</summary>
+    private static string[] OptionsToKeep(ParseResult? call) =>
+    [
+        .. from given in call?.CommandResult.Children.OfType<OptionResult>() ?? []
+           where !given.Implicit && given.Option.Name is not ("--out" or "--set" or ConfigChange.ProtocolsOption or SweepId.Option)
+           from word in CommandSyntax.WordsOf(given)
+           select word,
+    ];
 
     /// <summary>Loads code while the config is read. Nobody waits for it: a failure happens again in the work that needs it.</summary>
     private static void WarmUpOnIdleCore() => _ = Task.Run(() =>

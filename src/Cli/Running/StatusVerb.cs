@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Space;
@@ -19,7 +20,7 @@ internal sealed class StatusVerb : Verb
         var folder = SweepArguments.Folder();
         var shards = SweepArguments.Number(
             "--shards", "n", "Prints only which of n shards are unfinished, such as 3,17,40-42.", "the number of shards", 1);
-        var command = new Command(Name, "Shows a sweep's progress. Exits with 3 if it is unfinished.") { folder, shards };
+        var command = new Command(Name, "Shows a sweep's progress. Exits with 3 if it or its report is unfinished.") { folder, shards };
         command.SetAction(result =>
         {
             var layout = new ResultsLayout(result.GetRequiredValue(folder));
@@ -53,18 +54,21 @@ internal sealed class StatusVerb : Verb
         string size = $"{NumberText.Counted(config.Count, "scenario")} × {protocols}";
         string parts = $"{NumberText.Count(audit.Whole.Count())} of {NumberText.Counted(audit.Plan.PartCount, "part")}";
         var runs = RunBeacon.Find(layout);
+        bool lacksPage = ReportFiles.IsUnfinished(layout.ReportFolder);
+        string? report = lacksPage ? "the report, which is unfinished" : OutdatedReport(layout, scenarios);
         streams.GiveFacts(
         [
             ("sweep", FormattableString.Invariant($"{config.Name}, {size}, seed {config.Seed}")),
             ("done", $"{NumberText.Counted(scenarios, "scenario")} ({ProgressText.Percent(scenarios, config.Count)}), {parts}"),
             ("rows", $"{NumberText.Count(audit.FinishedRows)}, {NumberText.Bytes(audit.Finished.Sum(receipt => receipt.Bytes))}"),
-            ("missing", Missing(audit)),
+            ("missing", Missing(audit) ?? report ?? "nothing"),
             .. audit.Damage.Select(damage => ("damaged", damage)),
             .. audit.IsComplete ? [] : Running(runs),
         ]);
         if (audit.IsComplete)
         {
-            return ExitCode.Done;
+            streams.Say(report is null ? [] : [$"To write the report: {CommandText.Of("report", layout.Root)}"]);
+            return lacksPage ? ExitCode.Incomplete : ExitCode.Done;
         }
 
         var finish = config.ModelVersion == Simulation.ModelVersion && config.Protocols.All(version => version.IsBuiltIn)
@@ -73,6 +77,11 @@ internal sealed class StatusVerb : Verb
         streams.Say(runs.Count > 0 ? [] : finish.Prepend(sweep.ResumeHint));
         return ExitCode.Incomplete;
     }
+
+    private static string? OutdatedReport(ResultsLayout layout, long scenarios) =>
+        ReportFiles.ScenariosOf(layout.ReportFolder) is { } covered && covered != scenarios
+            ? $"a new report; the old one covers {NumberText.Counted(covered, "scenario")}"
+            : null;
 
     private static (string, string)[] Running(List<(double ScenariosPerS, double RemainingS)> runs)
     {
@@ -91,8 +100,8 @@ internal sealed class StatusVerb : Verb
         ];
     }
 
-    /// <summary>The gaps between finished parts, as ranges of scenarios.</summary>
-    private static string Missing(FolderAudit audit)
+    /// <summary>The gaps between finished parts, as ranges of scenarios; null if there are none.</summary>
+    private static string? Missing(FolderAudit audit)
     {
         var ranges = new List<(long First, long End)>();
         long next = 0;
@@ -110,6 +119,6 @@ internal sealed class StatusVerb : Verb
         var words = ranges.Take(_mostRangesShown).Select(range => FormattableString.Invariant($"{range.First}–{range.End - 1}"));
         string shown = string.Join(", ", words);
         string rest = ranges.Count > _mostRangesShown ? $" and {NumberText.Count(ranges.Count - _mostRangesShown)} more ranges" : "";
-        return ranges.Count == 0 ? "nothing" : $"scenarios {shown}{rest}";
+        return ranges.Count == 0 ? null : $"scenarios {shown}{rest}";
     }
 }

@@ -21,21 +21,33 @@ internal sealed class OwnFiles
     private readonly SortedSet<string> _listed;
     private readonly HashSet<string> _wanted = [];
 
+    /// <summary>The file that links to the others, until it is removed or written.</summary>
+    private string? _page;
+
     private OwnFiles(string folder, SortedSet<string> listed) => (Folder, _listed) = (folder, listed);
 
     /// <summary>The folder.</summary>
     public string Folder { get; }
 
     /// <summary>Creates the folder if needed, and lists these names in one write. More files can be added later.</summary>
+    /// <remarks>
+    /// <paramref name="page"/> links to the others, and must be written last. It is removed before the first of them changes, so it
+    /// never stands beside a mix of old and new files.
+    /// </remarks>
     /// <exception cref="StorageException">The list could not be read or written.</exception>
-    public static OwnFiles Begin(string folder, IEnumerable<string> names)
+    public static OwnFiles Begin(string folder, IEnumerable<string> names, string? page = null)
     {
         StorageException.Guard(folder, () => FolderFlush.Create(folder));
-        var files = new OwnFiles(folder, ReadList(Path.Combine(folder, ListName)));
+        var files = new OwnFiles(folder, ReadList(Path.Combine(folder, ListName))) { _page = page };
         files._listed.UnionWith(names);
         files.WriteList();
         return files;
     }
+
+    /// <summary>Whether a file was begun in the folder, but is not there.</summary>
+    /// <exception cref="StorageException">The list could not be read.</exception>
+    public static bool Lacks(string folder, string name) =>
+        ReadList(Path.Combine(folder, ListName)).Contains(name) && !File.Exists(Path.Combine(folder, name));
 
     /// <summary>The path of a file.</summary>
     public string PathOf(string name) => Path.Combine(Folder, name);
@@ -55,10 +67,19 @@ internal sealed class OwnFiles
             {
                 WriteList();
             }
+
+            _page = name == _page ? null : _page;
         }
 
         byte[] bytes = content.ToArray();
-        SkippedFiles.Try(() => AtomicFile.WriteIfOther(PathOf(name), bytes));
+        SkippedFiles.Try(() =>
+        {
+            if (!Holds(name, bytes))
+            {
+                RemovePage();
+                AtomicFile.WriteShared(PathOf(name), bytes);
+            }
+        });
     }
 
     /// <summary>Keeps a file that is on the list, if there is one.</summary>
@@ -71,8 +92,13 @@ internal sealed class OwnFiles
         string path = PathOf(name);
 
         // Anything but a regular file is not ours.
-        return !_listed.Contains(name) || !StorageException.Guard(path, () => File.Exists(path) && ReplaceableFile.Is(path))
-            || SkippedFiles.Try(() => StorageException.Guard(path, () => BusyFile.Delete(path)));
+        if (!_listed.Contains(name) || !StorageException.Guard(path, () => File.Exists(path) && ReplaceableFile.Is(path)))
+        {
+            return true;
+        }
+
+        RemovePage();
+        return SkippedFiles.Try(() => StorageException.Guard(path, () => BusyFile.Delete(path)));
     }
 
     /// <summary>Removes the files on the list that were neither written nor kept.</summary>
@@ -101,6 +127,18 @@ internal sealed class OwnFiles
                 : Encoding.UTF8.GetString(text).Split('\n')
                     .Where(name => name.Length > 0 && name[0] != '.' && name == Path.GetFileName(name)),
             StringComparer.Ordinal);
+    }
+
+    private void RemovePage()
+    {
+        lock (_gate)
+        {
+            if (_page is { } page)
+            {
+                _page = null;
+                TryRemove(page);
+            }
+        }
     }
 
     private void WriteList()

@@ -140,6 +140,7 @@ internal sealed class SweepAnswer
         return new()
         {
             ["format"] = 1,
+            ["scenarios"] = _findings.Scenarios,
             ["question"] = question,
             ["answer"] = Plain(string.Join(' ', Sentences)),
             ["where"] = Deciding?.Where is { } where ? Plain(where) : null,

@@ -87,9 +87,6 @@ internal sealed class SizeOptions
         return request;
     }
 
-    private static IEnumerable<string> WordsOf(OptionResult given) =>
-        given.Tokens.Count == 0 ? [given.Option.Name] : given.Tokens.SelectMany(token => (string[])[given.Option.Name, token.Value]);
-
     private static void RequireOneQuestion(SizeRequest request, bool hasOtherQuestion)
     {
         var (outages, writes) = (request.OutageText ?? request.Log, request.Cluster.WriteRate ?? request.WritesPath);
