@@ -44,7 +44,7 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         var random = new Random(TestSample.Seed + 2);
         var wanted = TestSample.Size(small: 3, full: 60);
         var questions = Enumerable.Range(0, 40 * wanted).Select(_ => Question.Draw(random, GoalQuestion.LeastScenarios));
-        var scans = questions.OfType<Question>().Take(wanted).Select(CheckAgainstScan).ToList();
+        var scans = questions.OfType<Question>().Take(wanted).Select(one => CheckAgainstScan(one.Loosened(random))).ToList();
 
         Assert.Equal(wanted, scans.Count);
         output.WriteLine($"{scans.Count(scan => scan.HasWideRange)} wide ranges, {scans.Count(scan => scan.HasHarm)} with harm");
@@ -63,7 +63,8 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
               "parameters": {
                 "replicas": {{OneOf("1", "2", "2", "3")}}, "catchup_rate": "{{OneOf("60", "200", "600")}}MB/s",
                 "write_rate": { "log_uniform": ["2MB/s", "{{OneOf("10", "40", "100")}}MB/s"] }, "retention_bytes": "{{OneOf("1", "8")}}GiB",
-                "volume_bytes": "{{OneOf("10", "50", "400")}}GiB", "rebuild_tail": "{{OneOf("held", "streamed", "shared")}}" },
+                "volume_bytes": "{{OneOf("10", "50", "400")}}GiB", "rebuild_tail": "{{OneOf("held", "streamed", "shared")}}",
+                "event_budget": 500 },
               "weather": {
                 "outage": { "log_uniform": ["1s", "{{OneOf("2min", "20min", "1h")}}"] }, "restart_probability": 0.5,
                 "correlated_probability": {{OneOf("0", "0.2")}}, "correlated_delay": { "uniform": ["0s", "1min"] },
@@ -225,6 +226,11 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             var limit = question.IsShare ? Math.Round(probe.Average(), 2) : Math.Ceiling(1.05 * probe[measure == "peak_wal" ? ^1 : ^6]);
             return limit == 0 || double.IsInfinity(limit) || (question.IsShare && limit == 1) ? null : question with { Limit = limit };
         }
+
+        /// <summary>A goal that a value only just reaches seldom has a range that the scan can be sure of.</summary>
+        public Question Loosened(Random random) => IsShare
+            ? this with { Limit = Math.Min(0.99, Limit + (0.01 * random.Next(20))) }
+            : this with { Limit = Math.Ceiling(Limit * (1 + random.NextDouble())) };
 
         public ComparedValue ValueOf(double number) => ChangeList.To(Setting, Setting.IsWhole ? Math.Round(number) : number);
 
