@@ -52,14 +52,15 @@ internal sealed class GoalChanges(GoalSearch own)
         var far = own.Values.FindAll(IsFar);
         var probes = own.Edges.SelectMany(edge =>
             new[] { far.FindLast(value => value.Number < edge.Number), far.Find(value => value.Number > edge.Number) });
-        if (!probes.OfType<ComparedValue>().Any(value => SeemsToMeet(lifts, value, _question.Harmless)))
+        if (!probes.OfType<ComparedValue>().Any(value => SeemsToMeet(lifts, value, _question.WithChange)))
         {
             return null;
         }
 
         var lifted = SearchWith(lifts, own.Setting);
         var furthest = lifted.EndsOf(lifted.Scanned).Select(end => end.Value).Where(IsFar).ToList();
-        var needed = NeededChanges.Among(lifts, (_, others) => !furthest.TrueForAll(end => SeemsToMeet(others, end, _question.Harmless)));
+        bool GetsAsFar(List<ComparedValue> some) => furthest.TrueForAll(end => SeemsToMeet(some, end, _question.WithChange));
+        var needed = NeededChanges.Among(lifts, (_, others) => !GetsAsFar(others));
         var search = needed.Count > 0 ? SearchWith(needed, own.Setting).Run() : null;
         var hasMoved = search?.EndsOf(search.Ranges).Any(end => IsFar(end.Value)) ?? false;
         return hasMoved ? new(GoalRowKind.Changed, search!, needed) : null;
@@ -95,7 +96,7 @@ internal sealed class GoalChanges(GoalSearch own)
         _list.Allows(value is null ? changes : [.. changes, value]) && TrialsWith(changes).Meets(value, conditions, GoalTrials.Scan);
 
     private GoalSearch SearchWith(List<ComparedValue> changes, ParameterDefinition setting) =>
-        new(TrialsWith(changes), setting, _question.Harmless);
+        new(TrialsWith(changes), setting, setting == own.Setting ? _question.WithChange : _question.Harmless);
 
     private GoalTrials TrialsWith(List<ComparedValue> changes)
     {

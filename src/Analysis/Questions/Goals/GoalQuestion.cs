@@ -37,6 +37,7 @@ internal sealed record GoalQuestion : ComparisonQuestion
         var mayStrand = goals.Exists(goal => goal.IgnoresStranding);
         Conditions = [.. goals, .. limits.Where(harm => mayStrand && harm.Measure == Measure.NotRecovered)];
         Harmless = [.. goals, .. limits];
+        WithChange = IsAboutFact ? [.. Conditions, .. limits.Select(harm => harm with { IsAtSameValue = true })] : Harmless;
     }
 
     public List<Goal> Goals { get; }
@@ -46,6 +47,9 @@ internal sealed record GoalQuestion : ComparisonQuestion
 
     /// <summary>The goals, and a limit on each harm that they do not cover. Only such settings are offered.</summary>
     public List<ICondition> Harmless { get; }
+
+    /// <summary>What the key's values must meet in a changed config. The harm of a fact is not the change's fault.</summary>
+    public List<ICondition> WithChange { get; }
 
     /// <summary>The harms that get a mark.</summary>
     public List<HarmLimit> Costs { get; }

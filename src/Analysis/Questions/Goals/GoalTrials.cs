@@ -127,7 +127,7 @@ internal sealed class GoalTrials
                 return true;
             }
 
-            if (!isMet && (sample >= Full || condition.IsClearlyMissedBy(RowOf(value, sample), AsConfigured(sample))))
+            if (!isMet && (sample >= Full || condition.IsClearlyMissedBy(RowOf(value, sample), BaselineOf(value, condition, sample))))
             {
                 return false;
             }
@@ -135,9 +135,14 @@ internal sealed class GoalTrials
     }
 
     private bool IsMet(ComparedValue? value, ICondition condition, int sample) =>
-        condition.IsMetBy(RowOf(value, sample), AsConfigured(sample));
+        condition.IsMetBy(RowOf(value, sample), BaselineOf(value, condition, sample));
 
-    private ComparedRow AsConfigured(int sample) => _asConfigured.RowOf(value: null, sample);
+    private ComparedRow BaselineOf(ComparedValue? value, ICondition condition, int sample)
+    {
+        var takesValue = condition is HarmLimit { IsAtSameValue: true } && value is not null
+            && SettingSearch.IsValid(_asConfigured.Sweep, _asConfigured.Version, value);
+        return _asConfigured.RowOf(takesValue ? value : null, sample);
+    }
 
     private int LargestSampleOf(ComparedValue? value) =>
         Enumerable.Range(0, Sizes.Count).LastOrDefault(sample => _rows.ContainsKey((value?.Text ?? "", sample)));

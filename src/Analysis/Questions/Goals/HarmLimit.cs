@@ -9,6 +9,9 @@ internal sealed record HarmLimit(Measure Measure) : ICondition
 {
     public static List<HarmLimit> All { get; } = [.. RowRules.Harms.Append(RowRules.Time).Select(harm => new HarmLimit(harm))];
 
+    /// <summary>Whether the config gets the searched value too, so that only the harm of a change to it counts.</summary>
+    public bool IsAtSameValue { get; init; }
+
     public bool IsMetBy(ComparedRow row, ComparedRow asConfigured) => !RowRules.DoesHarm(row.Result, asConfigured.Result, Measure);
 
     /// <summary>The harm remains at the good end of its interval.</summary>

@@ -131,20 +131,20 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         Assert.False(hasWideRange && rows[0].Answer == "no value", $"the scan finds {string.Concat(meets)} for {context}");
 
         var hasHarm = false;
+        Measure[] accepted = question.Goal.Measure == Measure.RecoveryP99 ? [Measure.NoRebuild] : [question.Goal.Measure];
         foreach (var row in rows.Where(row => row is { Kind: not GoalRowKind.SharedLink, SearchesKey: true }))
         {
-            var isOffer = row.Kind == GoalRowKind.Changed || (row.Kind == GoalRowKind.Version && !question.IsFact);
             var changed = ComparedValue.SetAll(question.Config, row.Changes);
             foreach (var (value, unchanged) in scan.Where(one => row.Search.Includes(one.Value)))
             {
                 var trials = row.Changes.Count == 0 ? unchanged : Sweep(ComparedValue.SetAll(changed, [value]), _scannedScenarios);
-                foreach (var harm in ClearHarms(trials, asConfigured).Where(harm => harm != question.Goal.Measure))
-                {
-                    hasHarm = true;
-                    var isAccepted = harm == Measure.NoRebuild && question.Goal.Measure == Measure.RecoveryP99;
-                    Assert.True(row.Costs.Contains(harm), $"{row.Name} does not mark {harm.Key} at {value.Text} for {context}");
-                    Assert.True(!isOffer || isAccepted, $"{row.Name} offers {value.Text} despite {harm.Key} for {context}");
-                }
+                var harms = ClearHarms(trials, asConfigured).Except([question.Goal.Measure]).ToList();
+                hasHarm |= harms.Count > 0;
+                Assert.True(harms.TrueForAll(row.Costs.Contains), $"{row.Name} hides a harm at {value.Text} for {context}");
+
+                // Only what the user can choose is offered. A goal on the time also says how many rebuilds are fine.
+                var ofChoice = ClearHarms(trials, question.IsFact ? unchanged : asConfigured).Except(accepted);
+                Assert.True(row.Kind == GoalRowKind.IgnoringHarm || !ofChoice.Any(), $"{row.Name} offers {value.Text} for {context}");
             }
         }
 

@@ -105,6 +105,12 @@ public sealed class GoalAnswerTests
         MessageAssert.InOrder(answer.Title + string.Concat(answer.Notes), "write stall of over a minute", "\"write_stall_max<1s\"");
     }
 
+    /// <summary>Half of the long outages stall writes, with or without the timer. In the others, 4 GiB last for 136.5 s.</summary>
+    [Fact]
+    public void The_harm_of_a_fact_is_not_held_against_a_change() => Assert.Matches(
+        @"V1.5 at most (19|20) s .* with retention_time none at most 130 s 100 % \d\d % !",
+        TextOf(Ask("outage v1_5 outage=5s correlated_probability=0.5 retention_time=20s", "rebuilt=0")));
+
     /// <summary>The longest outage misses 586 MiB. A quorum would keep the WAL small, but only by stalling writes.</summary>
     [Fact]
     public void No_remedy_stalls_writes_and_the_best_value_is_the_least_that_is_enough()
