@@ -20,7 +20,7 @@ internal abstract class TrialBlock(int capacity)
     public int Count { get; private set; }
 
     /// <summary>It is valid until the block moves on to other trials.</summary>
-    public ReadOnlySpan<double> this[TrialValue value] => ValuesOf(value).AsSpan(0, Count);
+    public ReadOnlySpan<double> this[TrialValue value] => ValuesIn(SlotOf(value)).AsSpan(0, Count);
 
     /// <summary>Forgets all columns, because the block now has other trials.</summary>
     protected void Begin(int count) => (Count, _filling) = (count, _filling + 1);
@@ -39,34 +39,52 @@ internal abstract class TrialBlock(int capacity)
         }
     }
 
-    private double[] ValuesOf(TrialValue value)
+    private Slot SlotOf(TrialValue value)
     {
         if (!_slots.TryGetValue(value, out var slot))
         {
-            slot = new(new double[capacity]);
-            Array.Fill(slot.Values, value.Constant ?? 0);
+            slot = new(value, Array.ConvertAll(value.Operands, SlotOf), new double[capacity]);
+            Array.Fill(slot.Buffer, value.Constant ?? 0);
             _slots.Add(value, slot);
         }
 
-        var isKnown = value.Constant is not null || slot.Filling == _filling;
-        if (!isKnown && !TryLoad(value, slot.Values.AsSpan(0, Count)))
+        return slot;
+    }
+
+    private double[] ValuesIn(Slot slot)
+    {
+        if (slot.Value.Constant is null && slot.Filling != _filling)
         {
-            var operands = value.Operands;
-            value.Compute(
-                VectorsOf(ValuesOf(operands[0])), VectorsOf(ValuesOf(operands[1])), VectorsOf(ValuesOf(operands[^1])),
-                VectorsOf(slot.Values));
+            slot.Values = TryLoad(slot.Value, slot.Buffer.AsSpan(0, Count)) ? slot.Buffer : Compute(slot);
+            slot.Filling = _filling;
         }
 
-        slot.Filling = _filling;
         return slot.Values;
+    }
+
+    /// <summary>Most flags are the same in a whole block. A choice by such a flag needs only one of its sides.</summary>
+    private double[] Compute(Slot slot)
+    {
+        var (operands, first) = (slot.Operands, ValuesIn(slot.Operands[0]));
+        var bits = MemoryMarshal.Cast<double, long>(first.AsSpan(0, Count));
+        if (operands is [_, var then, var otherwise] && !bits.IsEmpty && !bits.ContainsAnyExcept(bits[0]))
+        {
+            return ValuesIn(first[0] == 0 ? otherwise : then);
+        }
+
+        slot.Value.Compute(VectorsOf(first), VectorsOf(ValuesIn(operands[1])), VectorsOf(ValuesIn(operands[^1])), VectorsOf(slot.Buffer));
+        return slot.Buffer;
     }
 
     private Span<Vector<double>> VectorsOf(Span<double> values) =>
         MemoryMarshal.Cast<double, Vector<double>>(values)[..((Count + Vector<double>.Count - 1) / Vector<double>.Count)];
 
-    private sealed record Slot(double[] Values)
+    private sealed record Slot(TrialValue Value, Slot[] Operands, double[] Buffer)
     {
-        public long Filling { get; set; }
+        /// <summary>Its own buffer, or that of an operand with the same values.</summary>
+        public double[] Values { get; set; } = Buffer;
+
+        public long Filling { get; set; } = -1;
     }
 }
 

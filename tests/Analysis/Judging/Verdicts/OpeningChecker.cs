@@ -93,7 +93,10 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
         var differing = $"^(?<label>.+?) {_verb} in {_share}, and (?<label>.+?) in {_share}$";
         var alike = $"^(?:(?<label>.+?) and (?<label>.+?) both|Both) {_verb} in {_share}$";
-        var sentences = Answer.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)
+        var withShares = Regex.Replace(Answer, "Neither (.+?) nor (.+?) recovers", "$1 and $2 both recover")
+            .Replace("Neither recovers", "Both recover", StringComparison.Ordinal)
+            .Replace("recover without a rebuild", "need no rebuild in 0 %", StringComparison.Ordinal);
+        var sentences = withShares.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)
             .Select(sentence => Regex.Match(sentence, $"{differing}|{alike}")).Where(sentence => sentence.Success).ToList();
         var labels = sentences.SelectMany(sentence => sentence.Groups["label"].Captures).Select(label => label.Value).Distinct().ToList();
         if (labels.ConvertAll(Named) is not [{ } first, { } second])
