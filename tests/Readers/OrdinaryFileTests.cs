@@ -38,6 +38,25 @@ public sealed class OrdinaryFileTests : IDisposable
         AssertGives(122e6, Confirmed(_files.Writes(History(6), "--outage 60s"), "cannot tell what the values"));
     }
 
+    [Fact]
+    public void A_heavy_load_that_ramps_up_is_not_taken_for_a_counter()
+    {
+        var ramp = Table("time,bytes", 13, row => $"{At(3600 * row)},{200_000_000_000 + (25_000_000_000 * row)}");
+        MessageAssert.Names(_files.Writes(ramp, "--outage 1h").Errors, "cannot tell what the values");
+    }
+
+    [Fact]
+    public void A_config_whose_replay_is_slower_than_its_writes_gets_no_size()
+    {
+        var config = ConfigReader.Load(_files.Save("""
+            { "name": "a", "count": 9, "durability": "best_effort", "weather": { "outage": "9s" },
+              "parameters": { "replicas": 1, "write_rate": "4/s", "catchup_rate": "3/s" } }
+            """, "a.json"));
+        var answer = new ConfigAnswer(config, target: 0.99, isDecimal: false, scenarios: 50);
+        MessageAssert.Fits("No size helps: …", Assert.Single(answer.Lines(perMonth: null)));
+        Assert.Equal("no_size_helps", (string?)answer.Json(todayBytes: null)["finding"]);
+    }
+
     [Theory]
     [InlineData("\n")]
     [InlineData("\r\n")]

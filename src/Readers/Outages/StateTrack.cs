@@ -13,6 +13,9 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
     /// <summary>Whether the rows had to be sorted, so that the order of those with the same time is unknown.</summary>
     private bool _wasSorted;
 
+    /// <summary>A stable sort that puts the newest row first does not reverse those with the same time.</summary>
+    private bool _wasReversed;
+
     public long LastTicks => _rows.Max() / 2;
 
     /// <summary>Also converts local times to UTC if their zone is known. The file's order tells the two passes of an hour apart.</summary>
@@ -82,7 +85,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             if (downs > 0 && ups > 0 && !countsFaults)
             {
                 var maySwap = step == 0 && rows[first] % 2 == open && at < rows.Length && rows[at] % 2 == next;
-                next = _wasSorted || maySwap ? found.StateAfterTie(_lines[first], open) : next;
+                next = _wasSorted || maySwap || (_wasReversed && open == 0 && next == 0) ? found.StateAfterTie(_lines[first], open) : next;
                 mixedAt ??= ticks;
             }
 
@@ -230,6 +233,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
         {
             _rows.Reverse();
             _lines.Reverse();
+            _wasReversed = true;
         }
 
         // A repeated row is not the same time an hour later.

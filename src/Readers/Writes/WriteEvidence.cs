@@ -20,8 +20,8 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     /// <summary>Values that never dip are a counter, not a growing load, if they rise this often or grow by this factor.</summary>
     private const int _mostRisingByChance = 200, _mostGrowthByChance = 10;
 
-    /// <summary>A load above this rate is never so smooth that it rises this often without a dip.</summary>
-    private const double _heavyLoadPerS = 1e8, _mostRisingIfHeavy = 10;
+    /// <summary>A load above this rate that grows by less than this factor never rises this often without a dip.</summary>
+    private const double _heavyLoadPerS = 1e8, _levelGrowth = 1.1, _mostRisingIfLevel = 10;
 
     /// <summary>dstat calls its bytes a second "writ".</summary>
     private static readonly string[] _rateWords = ["rate", "irate", "throughput", "bps", "writ"];
@@ -272,9 +272,10 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
 
         if (IsCounter(course))
         {
-            var mostRises = largest / stepS > _heavyLoadPerS ? _mostRisingIfHeavy : _mostRisingByChance;
-            var mayBeLoad = !IsNamedCounter && course.Rises <= mostRises && largest / stepS <= _mostUnnamedPerS
-                && rows.Samples.Largest <= _mostGrowthByChance * rows.Samples.All.Min(sample => sample.Value);
+            var growth = rows.Samples.Largest / rows.Samples.All.Min(sample => sample.Value);
+            var mostRises = largest / stepS > _heavyLoadPerS && growth < _levelGrowth ? _mostRisingIfLevel : _mostRisingByChance;
+            var mayBeLoad =
+                !IsNamedCounter && course.Rises <= mostRises && largest / stepS <= _mostUnnamedPerS && growth <= _mostGrowthByChance;
             Alternative[] others = mayBeLoad ? [.. perPeriod, .. bytes, .. rate] : [];
             Doubts.Add(Doubt.Ask(0, question, [As(SampleKind.Counter), .. others]));
             return SampleKind.Counter;

@@ -25,6 +25,17 @@ internal sealed class ConfigAnswer(
 
     private bool StallsWrites => Versions.Exists(version => version.StallsWrites);
 
+    /// <summary>The model hands a small backlog to live replication, whatever the replay rate. A real replica would fall behind.</summary>
+    private bool OnlySeemsToCatchUp => !StallsWrites && config.Protocols.All(ReplaysTooSlowly)
+        && Versions.Exists(version => version.Today.Shown(Measure.NoRebuild).Value >= target);
+
+    private bool ReplaysTooSlowly(ProtocolVersion version)
+    {
+        var specs = config.Specs.For(version);
+        var isNeverFaster = specs.Support(VolumeParameters.CatchupRate).Max <= specs.Support(VolumeParameters.WriteRate).Min;
+        return isNeverFaster && !version.Base.PacesWrites;
+    }
+
     /// <summary>The shares that are shown.</summary>
     public static double[] SharesWith(double target) => [.. new[] { 0.5, 0.9, 0.95, 0.99, 0.999, target }.Distinct().Order()];
 
@@ -33,6 +44,11 @@ internal sealed class ConfigAnswer(
         if (config.Specs.Support(WeatherParameters.Outages).Max == 0 && !SweepTally.CanLosePrimary(config))
         {
             return ["This config has no outages, so it needs no WAL for a catch-up."];
+        }
+
+        if (OnlySeemsToCatchUp)
+        {
+            return ["No size helps: the replica replays no faster than you write, so it never catches up. Raise catchup_rate."];
         }
 
         var mode = config.Durability.Modes is [var only] ? Spelling.Of(only) : "the durability mode";
@@ -57,9 +73,9 @@ internal sealed class ConfigAnswer(
             place!["advice"] = new JsonArray([.. advice.Select(setting => SizingJson.Setting(setting.Name, setting.Value))]);
         }
 
-        if (StallsWrites)
+        if (StallsWrites || OnlySeemsToCatchUp)
         {
-            json["finding"] = Spelling.Of(SizeFinding.WritesStop);
+            json["finding"] = Spelling.Of(StallsWrites ? SizeFinding.WritesStop : SizeFinding.NoSizeHelps);
         }
 
         return json;
