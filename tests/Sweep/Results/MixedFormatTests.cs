@@ -18,9 +18,9 @@ public sealed class MixedFormatTests : IDisposable
     [Theory]
     [InlineData("model-4", new string[0])]
     [InlineData(Ten, new[] { nameof(FailureCounts) })]
-    [InlineData("release-4/failover", new[] { nameof(FailureCounts) })]
-    [InlineData("release-6/failover", new[] { nameof(FailureCounts), nameof(VerdictCounts) })]
-    [InlineData("release-10/shared-link", new[] { nameof(FailureCounts), nameof(VerdictCounts), nameof(RareCounts) })]
+    [InlineData("release-4/failover", new[] { nameof(FailureCounts), nameof(TimingCounts) })]
+    [InlineData("release-6/failover", new[] { nameof(FailureCounts), nameof(TimingCounts), nameof(VerdictCounts) })]
+    [InlineData("release-10/shared-link", new[] { nameof(FailureCounts), nameof(TimingCounts), nameof(VerdictCounts), nameof(RareCounts) })]
     public void An_extended_folder_keeps_its_receipt_and_has_what_every_part_counted(string name, string[] counted)
     {
         var root = Extended(name, parts: 3);
@@ -29,7 +29,8 @@ public sealed class MixedFormatTests : IDisposable
         Assert.Contains("\"counts 14,", File.ReadAllText(new ResultsLayout(root).ManifestPath), StringComparison.Ordinal);
 
         var counts = StoredFolder.CountsOf(root);
-        object?[] blocks = [counts.Find<FailureCounts>(), counts.Find<VerdictCounts>(), counts.Find<RareCounts>()];
+        object?[] blocks =
+            [counts.Find<FailureCounts>(), counts.Find<TimingCounts>(), counts.Find<VerdictCounts>(), counts.Find<RareCounts>()];
         Assert.Equal(counted, blocks.OfType<object>().Select(block => block.GetType().Name));
         Assert.Equal(3 * LengthOf(name), counts.TotalsOf(0).TrialCount);
         TestCli.Expect(ExitCode.Done, "verify", root, "--sample", "3");

@@ -101,9 +101,7 @@ public sealed class StoredFolderTests
     {
         string root = StoredFolder.PathOf("counts-14");
         var counts = StoredFolder.CountsOf(root);
-        var stored = BlocksIn(ReceiptFile.Read(new ResultsLayout(root), 0, withTally: true)!.Tally);
-        Assert.True(stored.Remove("pair_timings"), "the block \"verdict\" has the same counts for all pairs");
-        Assert.Equal(stored, BlocksIn(counts.Save()));
+        Assert.Equal(ReceiptFile.Read(new ResultsLayout(root), 0, withTally: true)!.Tally, counts.Save());
         Assert.Equal((100, 131), (counts.TotalsOf(2).TrialCount, counts.TotalsOf(2).LostEntries));
     }
 
@@ -227,17 +225,5 @@ public sealed class StoredFolderTests
         var keys = config["parameters"]!.AsObject().Concat(config["weather"]!.AsObject()).Select(pair => pair.Key);
         Assert.Equal(keys.Order(StringComparer.Ordinal),
             ParameterSpace.All.Where(definition => !definition.IsNew).Select(definition => definition.Key).Order(StringComparer.Ordinal));
-    }
-
-    private static Dictionary<string, string> BlocksIn(byte[] saved)
-    {
-        Dictionary<string, string> blocks = [];
-        var reader = CountReader.OfChecked(saved);
-        while (!reader.IsAtEnd)
-        {
-            blocks.Add(Encoding.UTF8.GetString(reader.ReadBytes()), Convert.ToHexString(reader.ReadBytes()));
-        }
-
-        return blocks;
     }
 }

@@ -119,8 +119,7 @@ internal sealed class EarlierCounts(SweepConfig config)
                 outcomes[(first % _outcomes * _outcomes) + (second % _outcomes)] += reader.Read();
             }
 
-            // Only damaged counts can overflow.
-            pairs.Write(outcomes.Any(sum => sum < 0) ? throw CountReader.Damaged() : outcomes);
+            WriteSums(outcomes, pairs);
             reader.Skip(ScenariosWithTimes + (3 * _differences));
             reader.Copy(_differences, pairs);
             reader.Skip(_differences);
@@ -171,7 +170,14 @@ internal sealed class EarlierCounts(SweepConfig config)
         var tailOfV1 = config.Specs.RebuildTailOf(ProtocolVersion.V1);
         var hasOwnLimits = config.Protocols.Any(one => one.IsVariant || one.CopiesLive || config.Specs.RebuildTailOf(one) != tailOfV1);
         reader.Skip(LimitTotals + _versions + (hasOwnLimits ? _versions : 0));
-        reader.Skip(1 + (Pairs * _timings));
+        reader.Skip(1);
+        var soonerAndLater = new long[2 * Pairs];
+        for (var index = 0; index < Pairs * _timings; index++)
+        {
+            soonerAndLater[index / (_outcomes * _outcomes)] += reader.Read();
+        }
+
+        WriteSums(soonerAndLater, Begin("pair_timings"));
         reader.Skip(Pairs * _timings * Maps.Where(map => !map.IsOfKnobs).Sum(CellsOf));
     }
 
@@ -192,4 +198,8 @@ internal sealed class EarlierCounts(SweepConfig config)
         reader.Skip(1);
         reader.Copy(_versions * _modes * Failures * Cases, Begin("rare_failures"));
     }
+
+    /// <summary>Only damaged counts can overflow.</summary>
+    private static void WriteSums(long[] sums, CountWriter block) =>
+        block.Write(sums.Any(sum => sum < 0) ? throw CountReader.Damaged() : sums);
 }

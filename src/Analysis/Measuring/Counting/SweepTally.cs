@@ -58,13 +58,14 @@ internal sealed class SweepTally : ITally
     /// </summary>
     public static SweepAccumulator CountsOf(SweepConfig config)
     {
-        var versions = config.Protocols.Count;
+        var (versions, pairs) = (config.Protocols.Count, ProtocolPair.Of(config.Protocols));
         var measures = Measure.OfSweep.ToDictionary(one => one.Key, IBatchCounts? (one) => new MeasureCounts(one, versions));
-        return new(new MapPlan(config).Maps, versions, ProtocolPair.Of(config.Protocols), new(measures)
+        return new(new MapPlan(config).Maps, versions, pairs, new(measures)
         {
             ["write_stall_mean"] = CanStopServing(config) ? new MeasureCounts(Measure.MeanStall, versions, Grouping.ByMode) : null,
             ["failure_causes"] = new FailureCounts(config),
             ["fine_maps"] = new FineMaps(config),
+            ["pair_timings"] = new TimingCounts(pairs),
             ["verdict"] = new VerdictCounts(versions),
             ["rare_failures"] = new RareCounts(versions),
             ["unavailable"] = CanLosePrimary(config) ? new UnavailableCounts(versions) : null,

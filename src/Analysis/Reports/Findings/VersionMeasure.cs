@@ -151,8 +151,18 @@ internal static class VersionMeasure
     }
 
     /// <summary>The scenarios in which one version recovers clearly later than its rival; 0 if the counts lack that.</summary>
-    private static long LaterOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival) =>
-        findings.Counts.Find<VerdictCounts>()?.LaterOf(findings.IndexOf(one), findings.IndexOf(rival)) ?? 0;
+    private static long LaterOf(SweepFindings findings, ProtocolVersion one, ProtocolVersion rival)
+    {
+        if (findings.Counts.Find<VerdictCounts>() is { } counts)
+        {
+            return counts.LaterOf(findings.IndexOf(one), findings.IndexOf(rival));
+        }
+
+        var timings = findings.Counts.Find<TimingCounts>();
+        var asFirst = PairOf(findings, one, rival) is { } pair ? timings?.Of(pair).Sooner : null;
+        var asSecond = PairOf(findings, rival, one) is { } reversed ? timings?.Of(reversed).Later : null;
+        return asFirst ?? asSecond ?? 0;
+    }
 
     /// <summary>The scenarios that a share counts under both versions; 0, the cautious choice, if the counts lack that.</summary>
     private static long BothOf(SweepFindings findings, Measure share, ProtocolVersion one, ProtocolVersion rival) => share switch
