@@ -4,6 +4,7 @@ using WalSweep.Benchmarks.Analysis;
 using WalSweep.Benchmarks.Engine;
 using WalSweep.Benchmarks.Precompiling;
 using WalSweep.Benchmarks.Rows;
+using WalSweep.Benchmarks.Sampling;
 using WalSweep.Benchmarks.Sweeps;
 
 return args switch
@@ -13,6 +14,7 @@ return args switch
         ManyParts.Run(folder, int.Parse(parts, CultureInfo.InvariantCulture), config, isFull: full is ["full"]),
     [SearchSpeed.Verb] => SearchSpeed.Run(),
     [CommandProfiles.Verb] => CommandProfiles.Run(),
+    [Precision.Verb] => Precision.Run(),
     [MixSpeed.Verb] => MixSpeed.Run(),
     [PlotSpeed.Verb, var folder] => PlotSpeed.Run(folder),
     _ => Tables.Run(args),

@@ -15,13 +15,17 @@ public class ScenarioBenchmarks
     private double[] _varied = null!;
     private long _next;
 
-    [Params("ablations", "extremes")]
+    [Params("regions", "boundaries", "extremes")]
     public string Config { get; set; } = "";
+
+    [Params("sobol", "random")]
+    public string Sampling { get; set; } = "";
 
     [GlobalSetup]
     public void Prepare()
     {
-        _source = ConfigReader.Load(Path.Combine(Repository.Root, "configs", Config + ".json")).CreateSource();
+        var path = Path.Combine(Repository.Root, "configs", Config + ".json");
+        _source = ConfigReader.LoadChanged(path, [new("--set", "sampling", Sampling)]).CreateSource();
         _varied = new double[_source.VariedCount];
     }
 

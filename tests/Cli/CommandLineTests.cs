@@ -225,7 +225,7 @@ public sealed class CommandLineTests
 
         var one = Run("replay", folder["out"], "--scenario", "78", "--protocol", "v2");
         Assert.Equal(ExitCode.Done, one.ExitCode);
-        Assert.Matches("^V2 caught up in 2.4 s.*\n\nscenario 78 under v2\n", one.Output);
+        Assert.Matches("^V2 caught up in 4.24 s.*\n\nscenario 78 under v2\n", one.Output);
         Assert.Contains("has no row of this trial", one.Output, StringComparison.Ordinal);
         Assert.Equal(one.Output[..one.Output.IndexOf(folder["out"], StringComparison.Ordinal)],
             Run("replay", config, "--scenario", "78", "--protocol", "v2").Output);

@@ -27,7 +27,8 @@ public sealed class CorrectedTrialsTests : IDisposable
     public void Without_the_corrections_rows_have_the_bytes_of_Release_7(string digest, string version, string parameters, string weather)
     {
         var config = Configs.Parse($$"""
-            { "name": "old", "count": 200, "protocols": ["{{version}}"], "parameters": { {{parameters}}, {{_oldDefaults}} },
+            { "name": "old", "count": 200, "sampling": "random", "protocols": ["{{version}}"],
+              "parameters": { {{parameters}}, {{_oldDefaults}} },
               "weather": { "outage": { "uniform": ["1s", "90s"] }{{weather}} } }
             """);
         Assert.Equal(digest, ReceiptOf(new(Run("old", config.Uncorrected()))).Sha256[..16]);
@@ -114,7 +115,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     public void A_shared_link_of_any_earlier_release_verifies_replays_merges_and_is_restored()
     {
         var config = Configs.Parse("""
-            { "name": "far", "count": 8, "protocols": ["v2"], "weather": { "outage": { "uniform": ["1s", "9s"] } },
+            { "name": "far", "count": 8, "sampling": "random", "protocols": ["v2"], "weather": { "outage": { "uniform": ["1s", "9s"] } },
               "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB", "rebuild_tail": "shared",
                               "catchup_rate": { "of": "write_rate", "times": 5 }, "reservation_ttl": "5min", "max_rounds": 32,
                               "lease_renewal": "assumed" } }
@@ -161,7 +162,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     }
 
     private static SweepConfig ResumingEmpty(string settings) => Configs.Parse($$"""
-        { "name": "empty", "count": 200, "durability": "best_effort",
+        { "name": "empty", "count": 200, "sampling": "random", "durability": "best_effort",
           "protocols": [{ "name": "empty", "of": "v2_recommended",
             "rules": { "epoch_on_restart": "even_empty", "promotion": "v1_5", "lagging": "v1", "recoverability": "v1" } }],
           "parameters": { "replicas": 1, "write_rate": "1k/s", "plan_delay": "5min", {{settings}} },

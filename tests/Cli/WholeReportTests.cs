@@ -63,10 +63,14 @@ public sealed class WholeReportTests : IDisposable
     }
 
     [Fact]
-    public void Status_names_a_report_of_fewer_scenarios()
+    public void Status_names_a_report_that_was_only_begun_or_has_fewer_scenarios()
     {
         StoredFolder.Copy(_stored, Layout.Root);
-        ReportFiles.Write(Layout.ReportFolder, new("", "", "", [], [], []) { Verdict = new() { ["scenarios"] = 1, ["format"] = 1 } });
+        ReportFiles.Announce(Layout.ReportFolder);
+        MessageAssert.Names(TestCli.Expect(ExitCode.Incomplete, "status", Layout.Root).Output, "the report, which is unfinished");
+
+        File.WriteAllText(Path.Combine(Layout.ReportFolder, "index.html"), "");
+        File.WriteAllText(Path.Combine(Layout.ReportFolder, "summary.csv"), "protocol,trials,caught_up\nv1,1,0\n");
         MessageAssert.Names(TestCli.Expect(ExitCode.Done, "status", Layout.Root).Output, "the old one covers 1 scenario");
     }
 

@@ -14,6 +14,7 @@ public sealed class StorySlideTests
 
     /// <summary>Writes often outrun the replay. V2 rebuilds those replicas, and V1.5 strands many.</summary>
     private static readonly Lazy<Swept> _rounds = new(() => Sweep("""
+        "sampling": "random",
         "parameters": {
           "write_rate": { "uniform": ["20k/s", "170k/s"] }, "catchup_rate": "150k/s", "volume_bytes": "100GiB", "rebuild_rate": "2GB/s",
           "wal_capacity_bytes": "64GiB", "retention_bytes": { "log_uniform": ["1GiB", "32GiB"] }

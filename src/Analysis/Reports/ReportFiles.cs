@@ -1,6 +1,5 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Readers.Files;
@@ -14,10 +13,10 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Folder">Their folder.</param>
 /// <param name="Paths">Their paths.</param>
 /// <param name="Figures">The figures among them.</param>
-internal sealed partial record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<Figure> Figures)
+internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, IReadOnlyList<Figure> Figures)
 {
     private const string _pageFile = "index.html", _verdictFile = "verdict.json";
-    private const int _verdictStartBytes = 1 << 10;
+    private const int _summaryStartBytes = 1 << 12;
 
     private static readonly JsonSerializerOptions _readable =
         new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -96,19 +95,21 @@ internal sealed partial record ReportFiles(OwnFiles Folder, IReadOnlyList<string
         return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)], shapes);
     }
 
+    /// <summary>Notes that a report has begun, before it is simulated and drawn. An earlier one stays whole.</summary>
+    /// <exception cref="StorageException">The folder could not be written.</exception>
+    public static void Announce(string folder) => OwnFiles.Begin(folder, [_pageFile]);
+
     /// <summary>Whether a report was begun in the folder, but has no page.</summary>
     /// <exception cref="StorageException">The folder could not be read.</exception>
     public static bool IsUnfinished(string folder) => OwnFiles.Lacks(folder, _pageFile);
 
-    /// <summary>How many scenarios the folder's report covers; null if there is none, or it does not say.</summary>
+    /// <summary>How many scenarios the folder's report covers; null if there is none. Every release has them in the same cell.</summary>
     public static long? ScenariosOf(string folder)
     {
-        var found = Scenarios().Match(ReadText(Path.Combine(folder, _verdictFile), _verdictStartBytes));
-        return found.Success ? long.Parse(found.Groups["count"].Value, CultureInfo.InvariantCulture) : null;
+        var lines = ReadText(Path.Combine(folder, "summary.csv"), _summaryStartBytes).Split('\n');
+        var trials = lines.ElementAtOrDefault(1)?.Split(',').ElementAtOrDefault(1);
+        return long.TryParse(trials, CultureInfo.InvariantCulture, out var count) ? count : null;
     }
-
-    [GeneratedRegex("""^  "scenarios": (?<count>[0-9]{1,18}),""", RegexOptions.Multiline)]
-    private static partial Regex Scenarios();
 
     /// <summary>Keeps the earlier slides if the page is unchanged. Returns those that it linked to and that still exist.</summary>
     private static List<string> KeepSlides(OwnFiles files, string page)

@@ -16,7 +16,8 @@ namespace WalSweep.Analysis.Reports;
 internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
     private SweepFindings? _counted;
-    private Lazy<(SweepFindings Findings, SweepAnswer Answer)>? _studied;
+    private Lazy<(SweepFindings Findings, SweepAnswer Answer)>? _answered;
+    private Lazy<SweepFindings>? _studied;
     private Lazy<List<ReportSection>>? _sections;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
@@ -30,9 +31,11 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
     /// <summary>The findings without any study.</summary>
     internal SweepFindings Counted => LazyInitializer.EnsureInitialized(ref _counted, () => new(config, scenarios, Summarize(), counts));
 
-    /// <summary>The first use runs all studies, and other threads wait for it.</summary>
-    private (SweepFindings Findings, SweepAnswer Answer) Studied =>
-        LazyInitializer.EnsureInitialized(ref _studied, () => new(() => new ReportStudies(Counted, Start.Saved, Stop).RunAll())).Value;
+    private ReportStudies Studies => new(Counted, Start.Saved, Stop);
+
+    /// <summary>The first use runs the answer's studies, and other threads wait for it.</summary>
+    private (SweepFindings Findings, SweepAnswer Answer) Answered =>
+        LazyInitializer.EnsureInitialized(ref _answered, () => new(() => Studies.Answer())).Value;
 
     private string Origin => $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, "
         + (config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version")
@@ -63,15 +66,16 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
         };
     }
 
-    /// <inheritdoc cref="Studied"/>
-    internal SweepAnswer Answer() => Studied.Answer;
+    /// <inheritdoc cref="Answered"/>
+    internal SweepAnswer Answer() => Answered.Answer;
 
     /// <summary>The page and the slides share them.</summary>
     internal List<ReportSection> Sections() =>
         LazyInitializer.EnsureInitialized(ref _sections, () => new(() => ReportSections.Build(Findings()))).Value;
 
-    /// <inheritdoc cref="Studied"/>
-    internal SweepFindings Findings() => Studied.Findings;
+    /// <summary>The first use runs all studies.</summary>
+    internal SweepFindings Findings() =>
+        LazyInitializer.EnsureInitialized(ref _studied, () => new(() => Studies.ForPictures(Answered.Findings, Answer().Pair))).Value;
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {

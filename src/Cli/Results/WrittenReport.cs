@@ -12,8 +12,8 @@ namespace WalSweep.Cli;
 /// <summary>The result of writing a sweep's cells and report.</summary>
 /// <param name="Sweep">The sweep, finished or not.</param>
 /// <param name="Files">The files of the report; null if only cells were written.</param>
-/// <param name="Answer">The report's answer; null if only cells were written.</param>
-internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, SweepAnswer? Answer)
+/// <param name="Answered">The task that prints the answer. If it fails, the report is still written.</param>
+internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task Answered)
 {
     /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
     private const int _mostThreadsForCells = 4;
@@ -21,7 +21,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
     /// <summary>The page is written last.</summary>
     public string Page => Files!.Paths[^1];
 
-    /// <summary>Writes the cells, and the report if requested. Waits if another process is writing them.</summary>
+    /// <summary>Writes the cells, and the answer and the report if requested. Waits if another process is writing them.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static WrittenReport Write(ResultsLayout layout, ReportRequest request, Streams streams, CancellationToken stop) =>
         InParallel.Within(request.Threads, () => WriteWithinThreads(layout, request, streams, stop));
@@ -38,6 +38,11 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
 
         var (sweep, counted) = StoredSweep.Count(layout, streams, stop, request.Map);
+        if (request.Report)
+        {
+            ReportFiles.Announce(layout.ReportFolder);
+        }
+
         var mixed = request.Report ? MixedResults.WarningsOn(sweep, stop) : [];
         streams.Say(mixed.Select(warning => $"warning: {warning}"));
         var start = request.Start ?? (request.Report ? HeadStart.In(layout) : new());
@@ -45,7 +50,8 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         { Stop = stop, Start = start, FolderWarnings = [.. mixed.Select(DisplayText.Capital)] };
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => start.Saved.Running);
 
-        // Page and slides each take a fraction of a second of CPU time, so build them while the cells are written.
+        // The answer comes first. Page and slides wait for it, and are built while the cells are written.
+        var answered = request.Report ? InParallel.Begin(() => PrintAnswer(report.Answer(), sweep, request, streams)) : Task.CompletedTask;
         var page = request.Report ? InParallel.Begin(report.Page) : null;
         var slides = request.Report && request.Slides ? PngPictures.BeginSlides(report) : null;
 
@@ -53,6 +59,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         int threadsForCells = request.Report ? 1 : Math.Min(InParallel.Threads, _mostThreadsForCells);
         var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, threadsForCells, stop);
         var written = page?.WaitAsync(stop).GetAwaiter().GetResult();
+        answered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         List<string> WriteSlides(OwnFiles folder) => slides is null ? [] : PngPictures.WriteSlides(folder, slides, streams, stop);
         var files = written is null ? null : ReportFiles.WriteWithSlides(layout.ReportFolder, written, WriteSlides, stop);
         Save(start.Saved, layout, streams);
@@ -69,7 +76,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
             PngPictures.WriteFigures(files, streams, stop);
         }
 
-        return new WrittenReport(sweep, files, written is null ? null : report.Answer());
+        return new WrittenReport(sweep, files, answered);
     }
 
     private static void Save(SavedTrials saved, ResultsLayout layout, Streams streams)
@@ -84,27 +91,25 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
     }
 
-    private List<string> AnswerLines(Streams streams, TypedRun? typed = null)
+    private static void PrintAnswer(SweepAnswer answer, StoredSweep sweep, ReportRequest request, Streams streams)
     {
         // The new folder is named after this one, which "." and ".." do not allow.
-        var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
-        var commands = new SweepCommands(Sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
-        var command = Answer?.AdviceCommand(commands) is [_, .. var words] ? CommandText.Of(typed?.Shorten(words) ?? words) : "";
-        return Answer?.Lines(streams.Width, streams.OutputIsTerminal, command) ?? [];
+        var root = Path.TrimEndingDirectorySeparator(sweep.Layout.Root);
+        var commands = new SweepCommands(sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
+        var command = answer.AdviceCommand(commands) is [_, .. var words] ? CommandText.Of(request.Typed?.Shorten(words) ?? words) : "";
+        var lines = answer.Lines(streams.Width, streams.OutputIsTerminal, command);
+        if (request.GivesAnswer)
+        {
+            streams.Give(lines.Prepend(""));
+        }
+        else
+        {
+            streams.Say(lines);
+        }
     }
 
-    /// <summary>Prints the answer as the command's output.</summary>
-    public void GiveAnswer(Streams streams, TypedRun? typed) => streams.Give(Answer is null ? [] : AnswerLines(streams, typed).Prepend(""));
-
-    /// <summary>Prints the answer and the report's path as messages, and returns the exit code.</summary>
+    /// <summary>Prints the report's path, and returns the exit code. Only then does it throw if printing the answer failed.</summary>
     public int Conclude(Streams streams)
-    {
-        streams.Say(AnswerLines(streams));
-        return PointToFiles(streams);
-    }
-
-    /// <summary>Prints the report's path, and returns the exit code.</summary>
-    public int PointToFiles(Streams streams)
     {
         if (Files is not null)
         {
@@ -116,7 +121,9 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
             FileLink.Say("Report: ", Page, $" ({NumberText.Counted(Files.Paths.Count, "file")})", streams);
         }
 
-        return Sweep.CheckFinished(Files is null ? "the cells cover" : "the report covers", streams);
+        var exitCode = Sweep.CheckFinished(Files is null ? "the cells cover" : "the report covers", streams);
+        Answered.GetAwaiter().GetResult();
+        return exitCode;
     }
 }
 
@@ -130,4 +137,10 @@ internal readonly record struct ReportRequest(bool Report, bool Slides, bool Png
 
     /// <summary>What was found while the sweep ran; null if it did not run.</summary>
     public HeadStart? Start { get; init; }
+
+    /// <summary>Whether the answer is the command's output. Otherwise it is a message.</summary>
+    public bool GivesAnswer { get; init; }
+
+    /// <summary>Null if the command cannot be repeated with a change: it names a folder, or its count depends on the time.</summary>
+    public TypedRun? Typed { get; init; }
 }

@@ -89,7 +89,8 @@ internal sealed class RunVerb : Verb
                 result.GetValue(duration));
             bool hasDefaultFolder = result.GetValue(folder) is null;
             var typed = hasDefaultFolder && request.Duration is null ? new TypedRun(result, config) : null;
-            return Run(sweep, canStartOver: hasDefaultFolder, request with { Typed = typed }, streams);
+            request = request with { Report = request.Report with { GivesAnswer = true, Typed = typed } };
+            return Run(sweep, canStartOver: hasDefaultFolder, request, streams);
         });
         return command;
     }
@@ -229,17 +230,7 @@ internal sealed class RunVerb : Verb
         }
 
         var written = WrittenReport.Write(runner.Folder.Layout, request.Report, streams, stop);
-        int exitCode;
-        try
-        {
-            written.GiveAnswer(streams, request.Typed);
-        }
-        finally
-        {
-            // Point to the report even if printing the table failed.
-            exitCode = written.PointToFiles(streams);
-        }
-
+        int exitCode = written.Conclude(streams);
         if (request.Open)
         {
             Browser.Open(written.Page, streams);
@@ -339,9 +330,6 @@ internal sealed class RunVerb : Verb
     internal readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration)
     {
         public bool SharesCores { get; init; }
-
-        /// <summary>Null if the command cannot be repeated with a change: it names a folder, or its count depends on the time.</summary>
-        public TypedRun? Typed { get; init; }
 
         /// <summary>Null unless a comparison takes the place of the report.</summary>
         public WrittenComparison? Comparison { get; init; }

@@ -3,7 +3,7 @@ namespace WalSweep.Readers.Files;
 /// <summary>Suggests a correction for a mistyped key.</summary>
 internal static class NearestKey
 {
-    private const int _longestKey = 64, _mostListed = 16;
+    private const int _longestKey = 64, _mostListed = 20;
 
     /// <summary>A sentence for the end of a message: the likely key, or all of them if they are few.</summary>
     public static string Hint(string key, IReadOnlyCollection<string> candidates) => Find(key, candidates) switch

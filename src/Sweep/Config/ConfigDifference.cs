@@ -23,6 +23,7 @@ internal sealed record ConfigDifference(IReadOnlyList<string> Changes, long Coun
         }
 
         Compare(ConfigKeys.Seed, before.Seed.ToString(CultureInfo.InvariantCulture), after.Seed.ToString(CultureInfo.InvariantCulture));
+        Compare(ConfigKeys.Sampling, Spelling.Of(before.Sampler), Spelling.Of(after.Sampler));
         Compare(ConfigKeys.Protocols, string.Join(", ", before.Protocols), string.Join(", ", after.Protocols));
         changes.AddRange(ChangedProtocols(before, after).Distinct().Select(ChangedProtocol));
         foreach (var (old, now) in before.Protocols.OfType<Variant>().Join(

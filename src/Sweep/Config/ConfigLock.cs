@@ -56,6 +56,12 @@ internal static class ConfigLock
             determining.Remove(key);
         }
 
+        // A lock without the key means the same sweep.
+        if (config.Sampler == Sampler.Random)
+        {
+            determining.Remove(ConfigKeys.Sampling);
+        }
+
         // The label is cosmetic, and the other fields follow from the protocol.
         JsonNode Identity(ProtocolVersion version) =>
             version is Variant variant ? ToJson(variant, withLabel: false, Identity(variant.Origin), config.RecordOf(variant))
@@ -137,6 +143,7 @@ internal static class ConfigLock
         (ConfigKeys.Parameters, Section(config.Specs, ParameterSection.Parameters, isWanted)),
         (ConfigKeys.Protocols, List(config.InListedOrder, version => ProtocolList.Write(config, version))),
         (ConfigKeys.Rows, config.RowsEvery == 1 ? ConfigKeys.AllRows : new JsonObject { [ConfigKeys.Every] = config.RowsEvery }),
+        (ConfigKeys.Sampling, Spelling.Of(config.Sampler)),
         (ConfigKeys.Seed, config.Seed),
         (ConfigKeys.Superseded, config.HidesSuperseded ? ConfigKeys.Hide : null),
         (ConfigKeys.Title, config.Title),

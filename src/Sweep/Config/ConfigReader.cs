@@ -22,9 +22,12 @@ public sealed class ConfigReader
         _root = root;
         _protocols = new ProtocolList(_errors, own, isRecord);
         _parameters = new ParameterReader(root, _errors, new(_errors), folder);
+        var isOfReport = Path.GetFileName(folder) == "report" && File.Exists(Path.Combine(folder, "..", ConfigLock.FileName));
+        IsLock = Path.GetFileName(root.Place.File) == ConfigLock.FileName || isOfReport;
     }
 
-    private bool IsLock => Path.GetFileName(_root.Place.File) == ConfigLock.FileName;
+    /// <summary>Whether a sweep wrote the file. Then a key that it lacks has the default of the releases that lacked it.</summary>
+    private bool IsLock { get; }
 
     /// <summary>Reads a file.</summary>
     /// <param name="path">The file, quoted as given in messages.</param>
@@ -121,6 +124,7 @@ public sealed class ConfigReader
             Title = title.Length > 0 ? title : name,
             Note = _errors.ReadText(_root, ConfigKeys.Note),
             Seed = (ulong)_errors.ReadWhole(_root.Find(ConfigKeys.Seed), 0, SweepConfig.MaxSeed, _defaultSeed),
+            Sampler = ReadSampler(),
             Count = _errors.ReadWhole(_root.Find(ConfigKeys.Count), 1, SweepConfig.MaxCount, 1),
             Protocols = protocols,
             VariantOrder = listed.OfType<Variant>().Select(variant => variant.Name).ToList() is { Count: > 4 } many ? many : [],
@@ -223,6 +227,14 @@ public sealed class ConfigReader
 
         _errors.CheckKeys(given, [ConfigKeys.Every], required: [ConfigKeys.Every]);
         return _errors.ReadWhole(given.Find(ConfigKeys.Every), 1, SweepConfig.MaxCount, 1);
+    }
+
+    /// <summary>A lock without the key is from a release that had only random sampling.</summary>
+    private Sampler ReadSampler()
+    {
+        var (sobol, random) = (Spelling.Of(Sampler.Sobol), Spelling.Of(Sampler.Random));
+        var word = _errors.ReadWord(_root.Find(ConfigKeys.Sampling), [sobol, random]) ?? (IsLock ? random : sobol);
+        return word == random ? Sampler.Random : Sampler.Sobol;
     }
 
     private bool ReadSuperseded()

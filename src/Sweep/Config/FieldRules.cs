@@ -145,6 +145,7 @@ internal static class ConfigKeys
     public const string Title = "title";
     public const string Note = "note";
     public const string Seed = "seed";
+    public const string Sampling = "sampling";
     public const string Count = "count";
     public const string Protocols = "protocols";
     public const string Label = "label";
@@ -173,8 +174,8 @@ internal static class ConfigKeys
 
     public static readonly string[] All =
         [
-            Schema, Name, Title, Note, Seed, Count, Protocols, Superseded, Durability, Rows, Parameters, Weather, BoundaryCharts, Map,
-            Compare, ServerSpec.Key,
+            Schema, Name, Title, Note, Seed, Sampling, Count, Protocols, Superseded, Durability, Rows, Parameters, Weather,
+            BoundaryCharts, Map, Compare, ServerSpec.Key,
         ];
 
     public static readonly DurabilityWord[] DurabilityModes =

@@ -31,6 +31,8 @@ public sealed class SweepConfig
     /// <summary>The random seed, 0..<see cref="MaxSeed"/>.</summary>
     public required ulong Seed { get; init; }
 
+    internal Sampler Sampler { get; init; }
+
     /// <summary>Scenarios, 1..<see cref="MaxCount"/>.</summary>
     public required long Count { get => _count; init => _count = value; }
 
@@ -110,11 +112,14 @@ public sealed class SweepConfig
     }
 
     /// <summary>The scenarios of this sweep.</summary>
-    public ScenarioSource CreateSource() => new(Specs, Durability, Seed, mix: null, _corrections);
+    public ScenarioSource CreateSource() => SourceOf(Specs);
 
     /// <summary>The same scenarios as one version meets them: for a variant, with its own settings.</summary>
     /// <param name="version">One of <see cref="Protocols"/>. Run the scenarios under its <see cref="ProtocolVersion.Base"/>.</param>
-    public ScenarioSource CreateSource(ProtocolVersion version) => new(Specs.For(version), Durability, Seed, mix: null, _corrections);
+    public ScenarioSource CreateSource(ProtocolVersion version) => SourceOf(Specs.For(version));
+
+    /// <summary>The same draws for other specs.</summary>
+    internal ScenarioSource SourceOf(SpaceSpecs specs, long[]? mix = null) => new(specs, Durability, Seed, Sampler, mix, _corrections);
 
     /// <summary>The same sweep without the corrections of docs/model.md §24.</summary>
     internal SweepConfig Uncorrected() => WithOnly(Corrections.None);
@@ -199,6 +204,7 @@ public sealed class SweepConfig
         Title = title,
         Note = "",
         Seed = Seed,
+        Sampler = Sampler,
         Count = count,
         Protocols = protocols,
         Durability = Durability,
@@ -249,6 +255,7 @@ public sealed class SweepConfig
             Title = title,
             Note = name == Name ? Note : $"The first scenarios of {Name}, as its report changes them.",
             Seed = Seed,
+            Sampler = Sampler,
             Count = count,
             Protocols = protocols,
             Durability = durability ?? Durability,

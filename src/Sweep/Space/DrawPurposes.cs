@@ -4,12 +4,12 @@ namespace WalSweep.Sweep.Space;
 
 /// <summary>
 /// The purposes of draws that belong to no parameter. They share a range with <see cref="ParameterDefinition.Purpose"/>, and changing one
-/// would change every sweep's scenarios. The <see cref="Count"/> draws from <see cref="First"/> on are always made, the others on demand.
+/// would change every sweep's scenarios. Those of <see cref="Always"/> are drawn for every scenario, the others on demand.
 /// </summary>
 internal static class DrawPurposes
 {
     public const int First = Restart;
-    public const int Count = CounterRandomBatch.Width; // One of them is unused.
+    public const int Count = CounterRandomBatch.Width;
 
     public const int Restart = 65; // Outages are crashes, not link failures.
     public const int AddressChange = 66; // The ordinal is that of the restart.
@@ -28,4 +28,7 @@ internal static class DrawPurposes
     public const int BaseNewer = 86;
     public const int Durability = 87;
     public const int DiskLoss = 95; // The ordinal is that of the primary loss.
+
+    /// <summary>The durability comes last. Each of the others is at its distance from <see cref="First"/>.</summary>
+    public static ReadOnlySpan<uint> Always => [Restart, AddressChange, Correlated, Burst, Spike, ControlOutage, ControlPhase, Durability];
 }

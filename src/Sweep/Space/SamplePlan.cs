@@ -11,11 +11,15 @@ internal sealed class SamplePlan
     private readonly long[]? _mix;
     private readonly ParameterValues _constants;
     private readonly uint[] _purposes;
+
+    /// <summary>Null under <see cref="Sampler.Random"/>.</summary>
+    private readonly EvenDraws? _even;
+
     private readonly Distribution[] _distributions;
     private readonly LogUniformBatch _logUniforms;
     private readonly SampleStep[] _steps;
 
-    public SamplePlan(SpaceSpecs specs, ulong seed, long[]? mix = null)
+    public SamplePlan(SpaceSpecs specs, ulong seed, Sampler sampler, long[]? mix)
     {
         (_seed, _mix) = (seed, mix);
         var drawn = ParameterSpace.All.Where(definition => DistributionOf(specs[definition]) is not null).ToList();
@@ -26,12 +30,9 @@ internal sealed class SamplePlan
         _logUniforms = new LogUniformBatch([.. batched.Select(definition => DistributionOf(specs[definition])!)]);
 
         _purposes = new uint[WholeBatches(DrawPurposes.Count + drawn.Count)];
-        uint[] purposes =
-        [
-            .. Enumerable.Range(DrawPurposes.First, DrawPurposes.Count).Concat(inOrder.Select(definition => definition.Purpose))
-                .Select(p => (uint)p),
-        ];
+        uint[] purposes = [.. DrawPurposes.Always, .. inOrder.Select(definition => (uint)definition.Purpose)];
         purposes.CopyTo(_purposes, 0);
+        _even = sampler == Sampler.Sobol ? new(seed, _purposes) : null;
 
         var constants = default(ParameterValues);
         var steps = new List<SampleStep>();
@@ -85,7 +86,15 @@ internal sealed class SamplePlan
     public void Draw(long scenario, ref ParameterValues values, out ScenarioDraws draws)
     {
         Unsafe.SkipInit(out draws);
-        CounterRandomBatch.Uniforms(_seed, scenario, _purposes, ordinal: 0, draws);
+        if (_even is null)
+        {
+            CounterRandomBatch.Uniforms(_seed, scenario, _purposes, ordinal: 0, draws);
+        }
+        else
+        {
+            _even.Fill(scenario, draws);
+        }
+
         if (_mix is not null)
         {
             Remix(_seed, scenario, _mix, _purposes, [], draws);
@@ -112,7 +121,10 @@ internal sealed class SamplePlan
     public double Uniform(long scenario, uint purpose, uint ordinal) =>
         CounterRandom.Uniform(_seed, _mix is null ? scenario : _mix[purpose], purpose, ordinal);
 
-    /// <summary>Replaces the uniforms that a mix takes from other scenarios. Empty ordinals mean 0.</summary>
+    /// <summary>
+    /// Replaces the uniforms that a mix takes from other scenarios. They always come from Philox, because two points of an even sequence
+    /// are not independent. Empty ordinals mean 0.
+    /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static void Remix(
         ulong seed, long scenario, long[] mix, ReadOnlySpan<uint> purposes, ReadOnlySpan<uint> ordinals, Span<double> uniforms)

@@ -15,15 +15,17 @@ public sealed class ScenarioSource
     private readonly AutoRule[] _autoRules;
     private readonly DurabilitySpec _durability;
 
-    /// <summary>Prepares the draws of a sweep.</summary>
+    /// <summary>Prepares the draws of a sweep that has the default <c>sampling</c>.</summary>
     /// <exception cref="ArgumentException">Some scenario would be invalid (<see cref="SpaceRules"/>).</exception>
     public ScenarioSource(SpaceSpecs specs, DurabilitySpec durability, ulong seed)
-        : this(specs, durability, seed, mix: null)
+        : this(specs, durability, seed, Sampler.Sobol)
     {
     }
 
     /// <summary>With a mix, purpose p takes its draws from scenario mix[p]. Such a source is for one thread only.</summary>
-    internal ScenarioSource(SpaceSpecs specs, DurabilitySpec durability, ulong seed, long[]? mix, Corrections corrections = Corrections.All)
+    internal ScenarioSource(
+        SpaceSpecs specs, DurabilitySpec durability, ulong seed, Sampler sampler, long[]? mix = null,
+        Corrections corrections = Corrections.All)
     {
         var breaches = SpaceRules.Check(specs);
         if (breaches.Count > 0)
@@ -31,7 +33,7 @@ public sealed class ScenarioSource
             throw new ArgumentException($"{breaches[0].Concerned[0].Path}: {breaches[0].Message}", nameof(specs));
         }
 
-        _plan = new SamplePlan(specs, seed, mix);
+        _plan = new SamplePlan(specs, seed, sampler, mix);
         (Varied, VariedCount) = (specs.Varied, specs.VariedCount(durability));
         _variedSlots = [.. Varied.Select(definition => definition.Purpose)];
         _autoRules = AutoRulesOf(specs);
@@ -113,7 +115,7 @@ public sealed class ScenarioSource
         var variedSlots = _variedSlots;
         if (_durability.IsDrawn)
         {
-            parameters.Durability = _durability.Of(_plan.Uniform(scenario, DrawPurposes.Durability, 0));
+            parameters.Durability = _durability.Of(draws[DrawPurposes.Count - 1]);
             varied[variedSlots.Length] = (double)parameters.Durability;
         }
 

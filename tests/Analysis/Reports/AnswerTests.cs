@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Tests.Analysis.Deciding;
+using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
@@ -45,7 +46,7 @@ public sealed class AnswerTests
     [Fact]
     public void The_second_line_is_about_the_worst_harm_and_can_be_any_finding_of_why() => Assert.Matches(
         @"^V2 stalls writes when the first outage is over (5[89] s|1 min|6[1-3] s)\.$",
-        DecidedSweep.Of($""" "durability": "sync_all", {_outages}""", _v2).Where);
+        new DecidedSweep(Configs.With($""" "protocols": [{_v2}], "durability": "sync_all", {_outages}""").EndingAt(1024)).Where);
 
     /// <summary>100,000 writes of 4 KiB a second are 391 MiB/s, and the default rebuild_rate is 200 MiB/s.</summary>
     [Theory]

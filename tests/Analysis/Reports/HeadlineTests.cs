@@ -93,7 +93,7 @@ public sealed class HeadlineTests
         var config = Configs.Parse($$"""
             { "name": "x", "count": 3000, "durability": "sync_all",
               "parameters": { "registration_delay": "{{delay}}", "retention_bytes": "8GiB" },
-              "weather": { "outage": { "log_uniform": ["20s", "1h"] }, "restart_probability": 0.4 } }
+              "weather": { "outage": { "log_uniform": ["20s", "1h"] }, "restart_probability": 0.35 } }
             """);
         var sentence = HarmBoundary.Find(new(config, 3000), ProtocolVersion.V2, Measure.WriteStall, default);
 

@@ -19,7 +19,7 @@ public sealed class OneNumberTests : IDisposable
     [Theory]
     [Heavy]
     [InlineData(3_000, "3,000")]
-    [InlineData(24_000, "20,000")]
+    [InlineData(17_000, "16,384")]
     public void Every_output_has_the_values_of_the_files(int count, string first)
     {
         var terminal = Run("boundaries", "--count", $"{count}", "--protocols", "v1_5,v2,v2_recommended");
@@ -27,12 +27,15 @@ public sealed class OneNumberTests : IDisposable
         var slides = PagesOf(File.ReadAllBytes(_folder["out/report/review.pdf"]));
         string[] versions = ["v1_5", "v2", "v2_recommended"];
 
-        // The five measures and the rows of the table agree with the totals.
-        double Share(string version, string column) => Of("summary", version).Number(column) / count;
+        // The five measures agree with the table and the steps, and with the totals if the sample is the whole sweep.
+        double Stranded(string version) => Of("deciding", version).Number("not_recovered");
         string Cells(Func<string, double> shareOf) => string.Concat(versions.Select(shareOf).Select(NumberText.Percent));
-        AssertIn([page], "Does recovery complete?" + Cells(version => 1 - Share(version, "not_recovered")));
-        AssertIn([page], "Catch-up in the first recovery?" + Cells(version => Share(version, "caught_up")));
-        Assert.All(versions, version => Assert.Equal(Share(version, "not_recovered"), Of("deciding", version).Number("not_recovered")));
+        AssertIn([page], "Does recovery complete?" + Cells(version => 1 - Stranded(version)));
+        AssertIn([page], "Catch-up in the first recovery?" + Cells(version => Step(version, "caught_up")));
+        Assert.All(versions, version => Assert.Equal(Stranded(version), Step(version, "not_recovered")));
+        var isWholeSweep = count <= ReportSample.Usual;
+        Assert.Equal(isWholeSweep, Of("summary", "v1_5").Number("not_recovered") / count == Stranded("v1_5"));
+        Assert.Equal(!isWholeSweep, page.Contains(Packed("These are the totals of the whole sweep"), StringComparison.Ordinal));
         foreach (var row in Table("deciding")
             .Where(row => row["advised"] == "true" || (row["change"] == "" && versions.Contains(row["protocol"]))))
         {
@@ -42,7 +45,7 @@ public sealed class OneNumberTests : IDisposable
         }
 
         // The slide of outcomes has the same shares. It leaves V2 recommended to the last slide.
-        var stranded = NumberText.RarePercent(Share("v1_5", "not_recovered"));
+        var stranded = NumberText.RarePercent(Stranded("v1_5"));
         AssertIn([slides[2]], stranded);
         Assert.All(versions[..2], version => AssertIn([slides[2]], NumberText.Percent(Of("deciding", version).Number("no_rebuild"))));
 
@@ -57,15 +60,14 @@ public sealed class OneNumberTests : IDisposable
         AssertIn([page], $"→ {Measure.CompletedRecovery.Text(Step("v2_recommended", "recovered_s_mean"))}");
     }
 
-    /// <summary>Most studies take 20,000 scenarios, and the table takes the whole sweep.</summary>
     [Fact]
     [Heavy]
     public void Lost_writes_have_the_share_of_the_table_if_the_sweep_has_failovers()
     {
-        var terminal = Run("failover", "--count", "22000", "--protocols", "v1_5", "--set", "durability=sync_quorum", "--no-slides");
+        var terminal = Run("failover", "--count", "17000", "--protocols", "v1_5", "--set", "durability=sync_quorum", "--no-slides");
         var lost = Measure.Lost.Format(Of("deciding", "v1_5").Number("losses"));
         AssertIn([terminal], $"and loses writes in {lost}");
-        AssertIn([Page()], "of 22,000");
+        AssertIn([Page()], "of 16,384");
     }
 
     /// <summary>The advised retention is none of the listed ones.</summary>

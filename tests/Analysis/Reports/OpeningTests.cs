@@ -135,7 +135,7 @@ public sealed partial class OpeningTests
         Assert.Equal(("0\u00a0%", "0\u00a0%", "25\u00a0%"), Texts(opening, "caught_up"));
         Assert.Equal(("0\u00a0%", "75\u00a0%", "100\u00a0%"), Texts(opening, "explicit"));
         Assert.DoesNotContain(opening.Measures.Columns, column => column.Name == "losses");
-        Assert.Equal("none in 10", Cell(opening, "v2", "test_losses").Text);
+        Assert.Equal("none in 8", Cell(opening, "v2", "test_losses").Text);
         var cell = Cell(opening, "v2", "caught_up");
         Assert.Equal($"2 of 8, 95 % interval {NumberText.Percents(Proportion.Of(2, 8))}", cell.Detail);
     }
@@ -185,7 +185,8 @@ public sealed partial class OpeningTests
     [Fact]
     public void Sections_appear_in_a_fixed_order()
     {
-        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]).Studies().RunAll().Findings);
+        var studies = Findings(["v2"], [_caughtUp]).Studies();
+        var sections = ReportSections.Build(studies.ForPictures(studies.Answer().Findings, pair: null));
         Assert.Equal(
             [
                 "deciding", "setup", "outcomes", "regions", "v2-boundaries", "boundary-retention", "build", "promises", "cluster",

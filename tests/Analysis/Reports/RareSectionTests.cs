@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Alternatives;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -44,7 +45,7 @@ public sealed class RareSectionTests : IDisposable
     {
         TestCli.Expect(
             ExitCode.Done, "run", "boundaries", "--count", "3000", "--protocols", "v1_5,v2", "--set", "rebuild_tail=held",
-            "--out", _folder["out"], "--no-slides");
+            "--set", "sampling=random", "--out", _folder["out"], "--no-slides");
         var findings = FindingsIn(_folder["out"]);
         var section = RareSection.Of(findings);
         var finding = section.Paragraphs[0].Replace('\u00a0', ' ');
@@ -111,18 +112,18 @@ public sealed class RareSectionTests : IDisposable
     [InlineData(250_000_000, 250_000_000, 250_000)]
     [InlineData(3_000_000_000, 50_000_000, 50_000)]
     [InlineData(SweepConfig.MaxCount, SweepConfig.MaxCount, 1_000_000_000)]
-    public void The_safety_test_takes_one_in_a_thousand_of_the_finished_scenarios(long count, long finished, int tested) =>
-        Assert.Equal(tested, SafetyTest.SizeFor(SmallSweep.Config(count), finished));
+    public void A_comparisons_safety_test_takes_one_in_a_thousand_of_the_finished_scenarios(long count, long finished, int tested) =>
+        Assert.Equal(tested, ValueComparison.TestSizeFor(SmallSweep.Config(count), finished));
 
     [Fact]
     public void A_long_sweep_runs_its_larger_safety_test_and_plans_the_time_for_it()
     {
-        var night = SmallSweep.Config(30_000_000).With([ProtocolVersion.V2]);
-        var test = SafetyTest.Of(night, default, swept: night.Count)!;
-        Assert.Equal(30_000, test.CountsOf(ProtocolVersion.V2, night.Durability.Modes).Scenarios);
+        var night = SmallSweep.Config(3_300_000).With([ProtocolVersion.V2]);
+        var test = SafetyTest.Of(night, default)!;
+        Assert.Equal(32_768, test.CountsOf(ProtocolVersion.V2, night.Durability.Modes).Scenarios);
 
         double PlannedS(long count) => ReportStudies.EstimateS(night.EndingAt(count), trialsPerS: 100_000, threads: 2);
-        Assert.InRange(PlannedS(101_000_000_000) - PlannedS(1_000_000_000), 500, 2_500);
+        Assert.InRange(PlannedS(30_000_000) - PlannedS(1_000_000), 100, 200);
     }
 
     /// <summary>Null if the row does not have the failure.</summary>

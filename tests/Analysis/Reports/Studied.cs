@@ -21,7 +21,7 @@ internal static class Studied
     public static SweepFindings WithSafety(this SweepFindings findings)
     {
         var (sampled, studies) = (findings.WithSafetyTest(), findings.Studies());
-        return sampled with { Safety = studies.Safety(sampled), WithLagLimit = studies.WithLagLimit(sampled.ForLosses) };
+        return sampled with { Safety = studies.Safety(sampled), WithLagLimit = studies.WithLagLimit(sampled.Failovers) };
     }
 
     public static SweepFindings WithLimits(this SweepFindings findings)
@@ -36,14 +36,14 @@ internal static class Studied
     public static SweepFindings WithChoicesForItsSafety(this SweepFindings findings)
     {
         var limits = findings.Studies().Limits();
-        return findings with { LimitStudy = limits, Choices = findings.Studies().Choices(findings, findings.Safety, limits) };
+        return findings with { LimitStudy = limits, Choices = findings.Studies().Choices(findings, findings.Safety) };
     }
 
     /// <summary>With the answer's table. The counts must be those of the config's own scenarios.</summary>
     public static SweepFindings WithRows(this SweepFindings findings)
     {
         var sampled = findings.WithSafetyTest();
-        return sampled with { Deciding = findings.Studies().Rows(sampled) };
+        return sampled with { Deciding = ReportStudies.Rows(sampled, AnswerStudy.Run(sampled.First.Config, _shared, default)) };
     }
 
     /// <inheritdoc cref="WithRows"/>
@@ -67,7 +67,7 @@ internal static class Studied
     /// <summary>The steps from V1.5 to V2.</summary>
     public static StepTable StepsOf(SweepConfig config)
     {
-        var first = ScenarioSet.FirstOf(config, config.Count, default);
+        var first = ScenarioSet.FirstOf(config, default);
         var plan = StepPlan.Between(config, ProtocolVersion.V15, ProtocolVersion.V2)!;
         return StepTable.Simulate(plan, first, first.WithFailingPrimary(), new(default), before: [], after: []);
     }

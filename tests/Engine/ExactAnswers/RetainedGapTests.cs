@@ -51,7 +51,7 @@ public class RetainedGapTests(ITestOutputHelper output)
             var retained = Math.Floor(1000 * law.Quantile(0.2 + (0.6 * random.NextDouble())));
             var scene = new Scene(Configs.Parse(FormattableString.Invariant($$"""
                 {
-                  "name": "item1", "count": 1, "seed": {{random.Next()}},
+                  "name": "item1", "count": 1, "sampling": "random", "seed": {{random.Next()}},
                   "durability": "{{(point % 2 == 0 ? "best_effort" : "sync_quorum")}}",
                   "parameters": {
                     "replicas": {{1 + (point % 2)}}, "checkpoint_window": "4KiB", "retention_bytes": "{{retained * 4}}KiB",

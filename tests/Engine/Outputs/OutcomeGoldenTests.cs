@@ -29,9 +29,9 @@ public class OutcomeGoldenTests
 
     private static string Digest(string config, ProtocolVersion version)
     {
-        // The digests are older than the default "auto".
-        ConfigChange held = new("--set", "parameters.rebuild_tail", "held");
-        var source = ConfigReader.LoadChanged(ShippedConfigs.PathOf(config), [held]).CreateSource();
+        // The digests are older than the defaults "auto" and "sobol".
+        ConfigChange[] asThen = [new("--set", "parameters.rebuild_tail", "held"), new("--set", "sampling", "random")];
+        var source = ConfigReader.LoadChanged(ShippedConfigs.PathOf(config), asThen).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();

@@ -40,7 +40,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
     }
 
     public ExperimentResult Run(ProtocolVersion version) =>
-        new ExperimentRunner(default).Run(version, ScenarioSet.FirstOf(Config.With([version]), Config.Count, default));
+        new ExperimentRunner(default).Run(version, ScenarioSet.FirstOf(Config.With([version]), default));
 
     /// <summary>What a report's search for harmful sequences finds.</summary>
     public VersionResult Search(ProtocolVersion version)

@@ -112,7 +112,9 @@ public sealed class ResultTablesTests
         Assert.Equal(0, scenarios.Count(scenario => Unthrottled(older, scenario).Ended != Ending.Completed));
 
         var ours = new VersionTrials(SweepOf(_streaming), ProtocolVersion.V2Recommended, default);
-        AssertSays($"{Unthrottled(ours, 2290).RecoveryS:0.0} s instead of {ours.Run(2290).Result.RecoveryS / 60:0} min");
+        var example = scenarios.First(scenario => ours.Run(scenario).Result.RecoveryS > 1000 * Unthrottled(ours, scenario).RecoveryS);
+        var (quickS, slowS) = (Unthrottled(ours, example).RecoveryS, ours.Run(example).Result.RecoveryS);
+        AssertSays($"{example}, V2 recommended then takes {quickS:0.0} s instead of {slowS / 60:0} min");
     }
 
     [Fact]

@@ -39,6 +39,10 @@ internal static class SchemaWriter
             [ConfigKeys.Note] = Text("Anything you want to remember."),
             [ConfigKeys.Seed] =
                 Whole("Start of the random numbers. The same seed gives the same scenarios. Default 1.", 0, SweepConfig.MaxSeed),
+            [ConfigKeys.Sampling] = Described(
+                "sobol spreads the scenarios evenly, so that fewer give the same precision. random draws each one independently. "
+                    + "Default sobol.",
+                OneOf([.. Enum.GetValues<Sampler>().Select(Spelling.Of)])),
             [ConfigKeys.Count] = Whole("Number of scenarios. Raise it later to extend the sweep.", 1, SweepConfig.MaxCount),
             [ConfigKeys.Protocols] =
                 Described($"Versions to compare. Default {string.Join(", ", ProtocolVersion.Generations)}.", Versions()),

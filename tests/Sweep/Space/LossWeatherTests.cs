@@ -186,7 +186,7 @@ public class LossWeatherTests
     private static Durability Mode(double uniform) =>
         uniform < 0.5 ? Durability.BestEffort : uniform < 0.75 ? Durability.SyncQuorum : Durability.SyncAll;
 
-    private static double U(long scenario, uint purpose, int ordinal = 0) => CounterRandom.Uniform(Seed, scenario, purpose, (uint)ordinal);
+    private static double U(long scenario, uint purpose, int ordinal = 0) => DocumentedDraws.Uniform(Seed, scenario, purpose, ordinal);
 
     private static void CheckShare(long count, long of, double probability) =>
         Assert.InRange((((double)count / of) - probability) / Math.Sqrt(probability * (1 - probability) / of), -4.5, 4.5);

@@ -59,20 +59,26 @@ public class ScenarioSourceTests
     [MemberData(nameof(Cultures.Names), MemberType = typeof(Cultures))]
     public void A_scenario_index_always_gives_the_golden_scenario_in_every_culture(string culture) => Cultures.In(culture, () =>
     {
+        Golden.Check("tests/Sweep/Space/scenarios.golden.txt", GoldenScenarios("random"));
+        Golden.Check("tests/Sweep/Space/sobol-scenarios.golden.txt", GoldenScenarios("sobol"));
+    });
+
+    private static string GoldenScenarios(string sampling)
+    {
         var text = new StringBuilder();
         foreach (var path in _golden)
         {
             // The shipped ranges may be tuned, so the golden scenarios come from frozen copies.
-            var scene = new Scene(ConfigReader.Load(Golden.PathOf(path)));
+            var scene = new Scene(ConfigReader.LoadChanged(Golden.PathOf(path), [new("--set", "sampling", sampling)]));
             foreach (var scenario in _goldenScenarios)
             {
                 scene.Draw(scenario);
-                text.Append(CultureInfo.InvariantCulture, $"{scene.Config.Name} {scenario}\n{scene.Describe()}");
+                text.Append(CultureInfo.InvariantCulture, $"{scene.Config.Name.Split('-')[0]} {scenario}\n{scene.Describe()}");
             }
         }
 
-        Golden.Check("tests/Sweep/Space/scenarios.golden.txt", text.ToString());
-    });
+        return text.ToString();
+    }
 
     [Fact]
     public void Scenarios_do_not_depend_on_the_order_or_thread_in_which_they_are_drawn()

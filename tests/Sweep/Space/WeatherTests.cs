@@ -209,7 +209,7 @@ public class WeatherTests
         return [.. faults.OrderBy(fault => fault.TimeS)];
     }
 
-    private static double U(long scenario, uint purpose, int ordinal = 0) => CounterRandom.Uniform(Seed, scenario, purpose, (uint)ordinal);
+    private static double U(long scenario, uint purpose, int ordinal = 0) => DocumentedDraws.Uniform(Seed, scenario, purpose, ordinal);
 
     private static void CheckShare(long count, long of, double probability) =>
         CheckZ(((double)count / of) - probability, Math.Sqrt(probability * (1 - probability) / of));

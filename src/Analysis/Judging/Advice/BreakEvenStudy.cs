@@ -56,17 +56,10 @@ internal sealed record BreakEvenStudy(
     public static List<SettingChange> LimitsOf(LimitStudy study) =>
         study.SettingChanges.FindAll(change => change.Setting != VolumeParameters.RetentionBytes);
 
-    /// <summary>There are nearly twenty designs, so each gets a fifth of a large study's scenarios.</summary>
-    public static SweepConfig SampleOf(LimitStudy study)
-    {
-        const int LeastScenarios = 1000, StudiedPerScenario = 5;
-        return study.Config.EndingAt(Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario)));
-    }
-
     /// <summary>Whether the median WAL device is smaller than the median gap. Needs no trial.</summary>
     public static bool FillsDeviceFirst(LimitStudy study)
     {
-        var gaps = SortedGaps(SampleOf(study), Design.Of(study.Version) with { Rules = ProtocolV2Recommended.List });
+        var gaps = SortedGaps(study.Config, Design.Of(study.Version) with { Rules = ProtocolV2Recommended.List });
         var typical = new OneCluster(study.Config.Specs.For(study.Version), [], MapChoice.Default);
         return typical.Specs.Support(VolumeParameters.WalCapacityBytes).Min < gaps[gaps.Length / 2];
     }

@@ -12,26 +12,13 @@ internal static class LimitEffects
     /// <summary>A mean of fewer scenarios would say little.</summary>
     private const int _leastAffected = 10;
 
-    /// <summary>A long sweep gets one studied scenario for this many of its own, from the usual number to the most.</summary>
-    private const int _sweptPerStudied = 100, _usualScenarios = 30_000, _mostScenarios = 2_000_000;
+    private const int _scenariosPerBlock = ReportSample.Usual / 2;
 
-    private const int _scenariosPerBlock = 10_000;
-
-    /// <summary>V2 itself, the other side of the retention, and both sides of the full device. The other limits are rarely met.</summary>
-    private const int _trialsPerScenario = 4;
-
-    /// <summary>The trials that a sweep of so many scenarios adds by its length.</summary>
-    public static long TrialsFor(long swept) => (long)_trialsPerScenario * ShareOf(swept);
-
-    /// <summary>Takes the sweep's first scenarios, and at least those of its study of limits.</summary>
-    public static List<LimitEffect> For(LimitStudy study, long swept, SavedTrials saved, CancellationToken stop)
+    public static List<LimitEffect> For(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
-        var scenarios = Math.Max(study.Scenarios, ShareOf(swept));
-        var key = new SavedKey(Study.EffectsOfLimits, study.Config, scenarios, study.Version);
-        return !study.HasLimits ? [] : saved.GetOrSimulate(key, () => Simulate(study, scenarios, stop));
+        var key = new SavedKey(Study.EffectsOfLimits, study.Config, study.Scenarios, study.Version);
+        return !study.HasLimits ? [] : saved.GetOrSimulate(key, () => Simulate(study, study.Scenarios, stop));
     }
-
-    private static int ShareOf(long swept) => (int)Math.Min(swept, Math.Clamp(swept / _sweptPerStudied, _usualScenarios, _mostScenarios));
 
     private static List<LimitEffect> Simulate(LimitStudy study, int scenarios, CancellationToken stop)
     {

@@ -6,8 +6,6 @@ namespace WalSweep.Analysis.Advice;
 /// <summary>The further experiments behind the charts of a <see cref="LimitStudy"/>. Without V2, there is only the first.</summary>
 internal sealed record LimitEvidence(BreakEvenStudy BreakEven, Chase? Chase, List<ProposalExample> Examples)
 {
-    private const int _leastForced = 10_000;
-
     /// <summary>The share of V2 recommended's rebuilds that a replay would beat; NaN if it has none.</summary>
     public double NeedlessShare { get; private init; } = double.NaN;
 
@@ -15,8 +13,7 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, Chase? Chase, Lis
     public static LimitEvidence? Simulate(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
         var (config, version) = (study.Config, study.Version);
-        BreakEvenStudy BreakEven() =>
-            BreakEvenStudy.For(BreakEvenStudy.SampleOf(study), version, BreakEvenStudy.LimitsOf(study), saved, stop);
+        BreakEvenStudy BreakEven() => BreakEvenStudy.For(config, version, BreakEvenStudy.LimitsOf(study), saved, stop);
         if (!study.HasLimits)
         {
             return config.Protocols.Contains(ProtocolVersion.V2Recommended) ? new(BreakEven(), Chase: null, []) : null;
@@ -24,12 +21,9 @@ internal sealed record LimitEvidence(BreakEvenStudy BreakEven, Chase? Chase, Lis
 
         var chase = InParallel.Begin(() => Chase.Simulate(study, saved, stop));
         var recommended = RecommendedChanges.MadeBy(version, sweep: []);
-        var forced = config.EndingAt(Math.Min(study.Scenarios, Math.Max(_leastForced, study.Scenarios / 2)));
-        var needlessShare = ReplayOrCopy.NeedlessShare(forced, recommended, saved, stop);
+        var needlessShare = ReplayOrCopy.NeedlessShare(config, recommended, saved, stop);
         List<ProtocolVersion> generations = [.. config.Shown.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), version];
-        var examples = generations.Contains(ProtocolVersion.V15)
-            ? ProposalExample.Find(config.EndingAt(study.Scenarios), generations, recommended, stop)
-            : [];
+        var examples = generations.Contains(ProtocolVersion.V15) ? ProposalExample.Find(config, generations, recommended, stop) : [];
         return new(BreakEven(), chase.GetAwaiter().GetResult(), examples) { NeedlessShare = needlessShare };
     }
 }

@@ -1,5 +1,7 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;
@@ -13,17 +15,20 @@ internal sealed record OwnRange(double Min, double Max);
 /// <param name="Points">By ascending retention.</param>
 internal sealed record ValueCurve(OwnRange Own, double Value, List<ExperimentResult> Points)
 {
-    /// <summary>The rows of the answer have these too.</summary>
     internal static Measure[] Measures { get; } = [Measure.NoRebuild, Measure.NotRecovered, Measure.CompletedRecovery, Measure.WalKept];
 
-    public static ValueCurve Simulate(Tuning trials, List<SettingChange> advice)
+    /// <summary>A point that is also a row of the answer is simulated only once.</summary>
+    public static ValueCurve Simulate(ProtocolVersion version, List<SettingChange> advice, ScenarioSet scenarios, ExperimentRunner runner)
     {
-        var setting = VolumeParameters.RetentionBytes;
-        var configured = trials.Specs.Support(setting);
-        var advisedValue = advice.Find(change => change.Setting == setting)?.Value ?? configured.Max;
-        List<double> values = [.. trials.Retentions().Union([advisedValue]).Order()];
-        Experiment With(double value) => new(trials.DesignWith([.. advice, new(setting, value)]).AsVariant(), trials.Scenarios, Measures);
-        var results = trials.Runner.SimulateAll(values.ConvertAll(With));
-        return new(new(configured.Min, configured.Max), advisedValue, [.. results.Zip(values, (result, value) => result.AsPoint(value))]);
+        var (setting, specs) = (VolumeParameters.RetentionBytes, scenarios.Config.Specs);
+        var (least, most) = specs.For(version).Support(setting);
+        var advisedValue = advice.Find(change => change.Setting == setting)?.Value ?? most;
+        var others = Design.Of(version).With(advice.Where(change => change.Setting != setting).Select(change => change.Change));
+        Design With(double value) => value == least && value == most ? others : others.With(new SettingChange(setting, value).Change);
+        ExperimentResult PointAt(double value) => runner.Run(new(With(value).AsVariant(), scenarios, Measure.OfReport)).AsPoint(value);
+
+        var valid = RetentionSteps.Of(specs.For(version)).Where(value => With(value).Suits(specs));
+        List<double> values = [.. valid.Union([advisedValue]).Order()];
+        return new(new(least, most), advisedValue, [.. InParallel.Map(values, PointAt, runner.Stop)]);
     }
 }

@@ -10,17 +10,14 @@ namespace WalSweep.Analysis.Deciding;
 /// </summary>
 internal static class CheapCopies
 {
-    private static Measure RebuiltS { get; } =
-        Measure.Time("rebuilt_s_mean", "mean recovery with a rebuild", Measure.CompletedRecovery.Value!.OnlyIf(TrialValues.HasRebuild));
-
     /// <summary>What both results must have measured.</summary>
-    public static Measure[] Measures { get; } = [Measure.CompletedRecovery, RebuiltS];
+    public static Measure[] Measures { get; } = [Measure.CompletedRecovery, Measure.RebuiltRecovery];
 
     /// <summary>Whether the first rebuilds more often, and those copies are clearly faster than the replays of the second.</summary>
     public static bool Explain(ExperimentResult copying, ExperimentResult replaying)
     {
         // Stranding the slowest replicas would make any mean look good.
-        var extraCopies = copying.TotalOf(RebuiltS).Trials - replaying.TotalOf(RebuiltS).Trials;
+        var extraCopies = copying.TotalOf(Measure.RebuiltRecovery).Trials - replaying.TotalOf(Measure.RebuiltRecovery).Trials;
         if (extraCopies <= 0 || copying[Measure.NotRecovered] > replaying[Measure.NotRecovered])
         {
             return false;
@@ -29,7 +26,7 @@ internal static class CheapCopies
         // No single trials are kept, so the whole difference in time is put down to the scenarios that only one side rebuilds.
         var recovered = copying.TotalOf(Measure.CompletedRecovery);
         var savedS = (replaying[Measure.CompletedRecovery] - recovered.Estimate.Value) * recovered.Trials;
-        var copyS = copying[RebuiltS];
+        var copyS = copying[Measure.RebuiltRecovery];
         var replayS = copyS + (savedS / extraCopies);
         return Margins.IsLonger(replayS, copyS);
     }

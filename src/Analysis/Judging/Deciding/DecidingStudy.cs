@@ -31,29 +31,18 @@ internal sealed record DecidingRow(ProtocolVersion Version, RowRole Kind, List<C
 /// <summary>A change in the form that a report saves. Only a constant has a number.</summary>
 internal sealed record SavedChange(string Key, string Text, double? Number);
 
-/// <summary>The one study that picks the rows of the answer, and so its advice. It simulates each row on the whole sweep.</summary>
+/// <summary>The one study that picks the rows of the answer, and so its advice. It simulates each row on the report's sample.</summary>
 /// <param name="sweep">It ends where the sweep has got to.</param>
 /// <param name="saved">Keeps the results.</param>
 /// <param name="stop">Cancels the trials.</param>
 internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
 {
-    private const int _mostScenarios = 200_000;
+    /// <summary>A sample that long trials have shrunk shrinks the search as much, but only to this many.</summary>
+    private const int _leastGlanced = 512;
 
-    /// <summary>A long sweep gets more than the usual scenarios for its search.</summary>
-    private const int _usualSearched = 5_000, _sweptPerSearched = 4_000;
+    private readonly ExperimentRunner _runner = new(stop, saved);
 
-    /// <summary>About how many rows a table has, and how many experiments their search takes.</summary>
-    private const int _usualRows = 12, _usualExperiments = 200;
-
-    private static readonly Measure[] _measures =
-    [
-        .. Measure.OfAnswer, Measure.WalKept, Measure.FirstMean, Measure.LongerStop,
-        .. CheapCopies.Measures,
-    ];
-
-    /// <summary>The whole sweep, or its first 200,000 scenarios. They are fewer if trials take thousands of events.</summary>
-    public ScenarioSet Scenarios { get; } =
-        new(sweep, WorkBudget.ScenariosOf(sweep, _mostScenarios, stop: stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
+    public ScenarioSet Scenarios { get; } = ScenarioSet.FirstOf(sweep, stop);
 
     /// <summary>
     /// The version that gets the advice: V2, or else its first variant, or else the one that the others are compared with.
@@ -63,8 +52,6 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         var likeV2 = sweep.Protocols.Where(version => version.Base == ProtocolVersion.V2);
         return likeV2.MinBy(version => version.IsVariant) ?? sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
     }
-
-    public static long TrialsFor(long swept) => (_usualRows * Math.Min(swept, _mostScenarios)) + (_usualExperiments * SearchedOf(swept));
 
     /// <summary>The best of a version's rows of one kind that clearly help and do no harm. Null if there is none.</summary>
     public static DecidingRow? BestOf(List<DecidingRow> rows, RowRole kind)
@@ -96,9 +83,11 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
     public List<DecidingRow> RowsOf(ProtocolVersion version)
     {
         var list = new ChangeList(sweep, version);
-        var searched = Scenarios.Take(Math.Max(_usualSearched / 10, (int)(SearchedOf(sweep.Count) * ShareAffordable())));
-        var key = new SavedKey(Study.DecidingSettings, sweep, searched.Count, version);
-        List<List<SavedChange>> Search() => new RowSearch(list, searched, stop).Find().ConvertAll(row => row.ConvertAll(Save));
+        var shareAffordable = (double)Scenarios.Count / ReportSample.WantedFor(sweep.Count);
+        var glanced = Math.Max(_leastGlanced, (int)(shareAffordable * ReportSample.Glanced));
+        var key = new SavedKey(Study.DecidingSettings, sweep, Scenarios.Count, version) { Options = [glanced] };
+        List<List<SavedChange>> Search() =>
+            new RowSearch(list, new(list, Scenarios, glanced, stop), stop).Find().ConvertAll(row => row.ConvertAll(Save));
 
         var found = sweep.Count < Sample.Least ? [] : saved.GetOrSimulate(key, Search);
         List<List<ComparedValue>> listed = [[], .. found.Select(row => row.ConvertAll(change => Restore(change, list)))];
@@ -121,15 +110,26 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         return saved.GetOrSimulate(key, () => search.Find(Scenarios.Count)?.Text ?? "");
     }
 
-    public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes)
-    {
-        var config = ChangeList.With(sweep, version, changes);
-        var experiment = new Experiment(config.Protocols[0], Scenarios with { Config = config }, _measures);
-        var key = new SavedKey(Study.RowsOfTheAnswer, config, Scenarios.Count, config.Protocols[0]);
-        return new(version, kind, changes, saved.GetOrSimulate(key, () => new ExperimentRunner(stop).SimulateAll([experiment])[0]));
-    }
+    public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes) =>
+        new(version, kind, changes, _runner.Run(ExperimentOn(version, changes)));
 
-    private static long SearchedOf(long swept) => Math.Min(swept, Math.Clamp(swept / _sweptPerSearched, _usualSearched, _mostScenarios));
+    /// <summary>The changes become a design, as in the steps and the retention's curve. So those find this result.</summary>
+    private Experiment ExperimentOn(ProtocolVersion version, List<ComparedValue> changes)
+    {
+        if (changes.Count == 0)
+        {
+            return new(version, Scenarios, Measure.OfReport);
+        }
+
+        if (version.Rules is not null && changes.TrueForAll(change => change.Parameter is not null))
+        {
+            var settings = Change.Tuning("", [.. changes.Select(change => (change.Parameter!, change.Spec))]);
+            return new(Design.Of(version).With(settings).AsVariant(), Scenarios, Measure.OfReport);
+        }
+
+        var config = ChangeList.With(sweep, version, changes);
+        return new(config.Protocols[0], Scenarios with { Config = config }, Measure.OfReport);
+    }
 
     private static SavedChange Save(ComparedValue change) => new(change.Key, change.Text, (change.Spec as ConstantSpec)?.Value);
 
@@ -177,7 +177,4 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
             rows.Remove(best);
         }
     }
-
-    /// <summary>Long trials shrink the search as much as they shrink the table.</summary>
-    private double ShareAffordable() => (double)Scenarios.Count / Math.Min(sweep.Count, _mostScenarios);
 }

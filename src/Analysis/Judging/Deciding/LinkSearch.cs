@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Deciding;
 /// <param name="stop">Cancels the trials.</param>
 internal sealed class LinkSearch(ChangeList shared, long mostStranded, CancellationToken stop)
 {
-    private const int _blockScenarios = 2_500;
+    private const int _blockScenarios = ReportSample.Glanced;
 
     private readonly SettingSearch _search = new(shared.Sweep, shared.Version, RebuildRate);
 

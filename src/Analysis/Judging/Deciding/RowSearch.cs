@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
@@ -10,75 +9,57 @@ using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Deciding;
 
-/// <summary>Picks the changes that a version's rows show, on a few scenarios (docs/report.md).</summary>
-internal sealed class RowSearch
+/// <summary>Picks the changes that a version's rows show (docs/report.md).</summary>
+internal sealed class RowSearch(ChangeList list, SearchTrials trials, CancellationToken stop)
 {
-    /// <summary>A full device holds a little more than its size, through rounding.</summary>
-    private const double _outgrownDevices = 1.01;
-
     /// <summary>The smallest retention to try. Less would turn the shortest disconnects into rebuilds.</summary>
     private const double _leastRetentionBytes = 64 * Units.MiB;
-
-    private readonly ChangeList _list;
-    private readonly ScenarioSet _scenarios;
-    private readonly ExperimentRunner _runner;
-    private readonly ConcurrentDictionary<string, ExperimentResult> _results = [];
-    private readonly ExperimentResult _asConfigured;
-
-    /// <summary>The trials whose WAL outgrows the config's device, and is still growing at the horizon.</summary>
-    private readonly Measure _endlessWal;
-
-    public RowSearch(ChangeList list, ScenarioSet scenarios, CancellationToken stop)
-    {
-        _list = list;
-        _scenarios = scenarios;
-        _runner = new(stop);
-        var deviceBytes = list.Specs.Support(WalCapacityBytes).Max;
-        bool IsEndless(FinishedTrial trial) => !trial.IsSettled && trial.Outcome.WalPeakBytes > _outgrownDevices * deviceBytes;
-        _endlessWal = Measure.Share("endless_wal", "endless WAL", TrialValue.Simulated(IsEndless));
-        _asConfigured = Simulate([]);
-    }
 
     /// <summary>The changes of each row, in the table's order.</summary>
     public List<List<ComparedValue>> Find()
     {
-        var alone = _list.All.ConvertAll(change => new List<ComparedValue> { change });
-        InParallel.Map(alone, Simulate, _runner.Stop);
-        var clear = alone.FindAll(row => CutsHarm(Simulate(row), _asConfigured));
-        var rows = clear.FindAll(row => _list.Lifts.Contains(row[0]));
+        var alone = list.All.ConvertAll(change => new List<ComparedValue> { change });
+        var isClear = InParallel.Map(alone, row => Holds(row, [], CutsHarm), stop);
+        List<List<ComparedValue>> clear = [.. alone.Where((_, index) => isClear[index])];
+        var rows = clear.FindAll(row => list.Lifts.Contains(row[0]));
 
         var (settings, fastest) = CombineSettings();
-        var addsToLifts = rows.TrueForAll(lift => AddsAPoint(Simulate(settings), Simulate(lift)));
-        var savesTime = settings.Exists(change => SavesTime(change, Simulate(settings), _asConfigured));
-        if (savesTime || (addsToLifts && CutsHarm(Simulate(settings), _asConfigured)))
+        var addsToLifts = rows.TrueForAll(lift => Holds(settings, lift, AddsAPoint));
+        var savesTime = Holds(settings, [], (with, without) => settings.Exists(change => SavesTime(change, with, without)));
+        if (savesTime || (addsToLifts && Holds(settings, [], CutsHarm)))
         {
             rows.AddRange([.. WithLessRetention(settings), settings]);
         }
 
-        var ofLargerDevice = _list.Retention is null ? null : ChangeList.MostOfDevice;
-        rows.AddRange(FindHardware(alone, Simulate(settings), fastest ?? ofLargerDevice));
+        var ofLargerDevice = list.Retention is null ? null : ChangeList.MostOfDevice;
+        rows.AddRange(FindHardware(alone, settings, fastest ?? ofLargerDevice));
 
-        var causes = clear.FindAll(row => _list.Causes.Contains(row[0]));
+        var causes = clear.FindAll(row => list.Causes.Contains(row[0]));
         if (rows.Count == 0)
         {
-            var faster = alone.Except(causes).Where(row => IsClear(Simulate(row), _asConfigured, Time) && !HasEndlessWal(row));
-            rows.AddRange(faster.Take(1));
+            rows.AddRange(alone.Except(causes).Where(row => ClearlyCuts(row, Time)).Take(1));
         }
 
-        return [.. InParallel.Map(rows, Tighten, _runner.Stop), .. causes];
+        return [.. InParallel.Map(rows, Tighten, stop), .. causes];
     }
+
+    private bool Holds(List<ComparedValue> row, List<ComparedValue> than, Func<ExperimentResult, ExperimentResult, bool> rule) =>
+        trials.Holds(row, than, pair => rule(pair.Row, pair.Than));
+
+    private bool ClearlyCuts(List<ComparedValue> row, Measure measure) =>
+        Holds(row, [], (result, asConfigured) => IsClear(result, asConfigured, measure) && !trials.HasEndlessWal(result));
 
     /// <summary>With the largest retention, or with a smaller one if that is better. Only then is that one returned too.</summary>
     private (List<ComparedValue> Settings, ComparedValue? Fastest) CombineSettings()
     {
-        var withLargest = Combine(hardware: [], _list.Retention);
+        var withLargest = Combine(hardware: [], list.Retention);
         if (FindFastestRetention() is not { } fastest)
         {
             return (withLargest, null);
         }
 
         var withFastest = Combine(hardware: [], fastest);
-        return IsBetter(Simulate(withFastest), Simulate(withLargest)) ? (withFastest, fastest) : (withLargest, null);
+        return Holds(withFastest, withLargest, IsBetter) ? (withFastest, fastest) : (withLargest, null);
     }
 
     /// <summary>
@@ -87,24 +68,26 @@ internal sealed class RowSearch
     /// </summary>
     private ComparedValue? FindFastestRetention()
     {
-        if (_list.Retention is not { } largest || !_list.Allows([.. _list.Lifts, largest]))
+        if (list.Retention is not { } largest || !list.Allows([.. list.Lifts, largest]))
         {
             return null;
         }
 
+        static bool AddsSlowCopies(ExperimentResult result, ExperimentResult than) =>
+            !CheapCopies.Explain(result, than) && result[Measure.NoRebuild] > than[Measure.NoRebuild];
+
         ComparedValue? fastest = null;
-        var before = Simulate([.. _list.Lifts, largest]);
+        List<ComparedValue> before = [.. list.Lifts, largest];
         foreach (var smaller in RetentionsBelow(largest))
         {
-            var result = Simulate([.. _list.Lifts, smaller]);
-            var isCheap = CheapCopies.Explain(result, before);
-            if (!isCheap && result[Measure.NoRebuild] > before[Measure.NoRebuild])
+            List<ComparedValue> row = [.. list.Lifts, smaller];
+            if (Holds(row, before, AddsSlowCopies))
             {
                 break;
             }
 
-            fastest = isCheap || fastest is not null ? smaller : null;
-            before = result;
+            fastest = fastest is not null || Holds(row, before, CheapCopies.Explain) ? smaller : null;
+            before = row;
         }
 
         return fastest;
@@ -113,11 +96,11 @@ internal sealed class RowSearch
     /// <summary>The powers of two that the config allows, in descending order.</summary>
     private IEnumerable<ComparedValue> RetentionsBelow(ComparedValue largest)
     {
-        var mostBytes = _list.Specs.With(RetentionBytes, largest.Spec).Support(RetentionBytes).Min;
+        var mostBytes = list.Specs.With(RetentionBytes, largest.Spec).Support(RetentionBytes).Min;
         for (var bytes = Math.ScaleB(1, Math.ILogB(Math.BitDecrement(mostBytes))); bytes >= _leastRetentionBytes; bytes /= 2)
         {
             var retention = ChangeList.To(RetentionBytes, bytes);
-            if (_list.Allows([.. _list.Lifts, retention]))
+            if (list.Allows([.. list.Lifts, retention]))
             {
                 yield return retention;
             }
@@ -127,7 +110,7 @@ internal sealed class RowSearch
     /// <summary>A smaller retention cannot save rebuilds, so it is judged by time.</summary>
     private bool SavesTime(ComparedValue change, ExperimentResult with, ExperimentResult without)
     {
-        var isSmaller = change is { Spec: ConstantSpec } && change.Number < _list.Specs.Support(RetentionBytes).Max;
+        var isSmaller = change is { Spec: ConstantSpec } && change.Number < list.Specs.Support(RetentionBytes).Max;
         return change.Parameter == RetentionBytes && isSmaller && IsClear(with, without, Time);
     }
 
@@ -135,15 +118,15 @@ internal sealed class RowSearch
     private List<List<ComparedValue>> WithLessRetention(List<ComparedValue> generous)
     {
         var others = generous.FindAll(change => change.Parameter != RetentionBytes);
-        if (others.Count == generous.Count || !DoesHarm(Simulate(generous), _asConfigured))
+        if (others.Count == generous.Count || !Holds(generous, [], DoesHarm))
         {
             return [];
         }
 
-        var most = _list.With(generous).Specs.Support(RetentionBytes).Min;
-        var search = new SettingSearch(_list.Sweep, _list.Version, RetentionBytes, most);
-        var own = _list.Specs.Support(RetentionBytes).Max;
-        bool Harms(ComparedValue value) => value.Number > own && DoesHarm(Simulate([.. others, value]), _asConfigured);
+        var most = list.With(generous).Specs.Support(RetentionBytes).Min;
+        var search = new SettingSearch(list.Sweep, list.Version, RetentionBytes, most);
+        var own = list.Specs.Support(RetentionBytes).Max;
+        bool Harms(ComparedValue value) => value.Number > own && Holds([.. others, value], [], DoesHarm);
         var harmful = search.Smallest(Harms);
         if (search.Values.FindLast(value => value.Number > own && value.Number < harmful?.Number) is not { } harmless)
         {
@@ -151,20 +134,19 @@ internal sealed class RowSearch
         }
 
         var row = TakeBack([.. others, harmless], GainsAnything);
-        return CutsHarm(Simulate(row), _asConfigured) && !DoesHarm(Simulate(row), _asConfigured) ? [row] : [];
+        return Holds(row, [], CutsHarm) && !Holds(row, [], DoesHarm) ? [row] : [];
     }
 
     /// <summary>The hardware that adds to the settings, and any that alone saves replicas: tuning often only works around it.</summary>
-    private List<List<ComparedValue>> FindHardware(List<List<ComparedValue>> alone, ExperimentResult withSettings, ComparedValue? retention)
+    private List<List<ComparedValue>> FindHardware(List<List<ComparedValue>> alone, List<ComparedValue> settings, ComparedValue? retention)
     {
-        bool SavesReplicas(List<ComparedValue> row) => IsClear(Simulate(row), _asConfigured, Measure.NotRecovered) && !HasEndlessWal(row);
+        static bool IsWorthIt(ExperimentResult row, ExperimentResult asConfigured) =>
+            CutsSevereHarm(row, asConfigured) || (CutsHarm(row, asConfigured) && !DoesHarm(row, asConfigured));
 
-        var saving = alone.FindAll(row => _list.Hardware.Contains(row[0]) && SavesReplicas(row));
-        var combined = Combine(_list.Hardware, retention);
-        var result = Simulate(combined);
-        var isNew = combined.Exists(_list.Hardware.Contains) && !saving.Exists(combined.SequenceEqual);
-        var isWorthIt = CutsSevereHarm(result, _asConfigured) || (CutsHarm(result, _asConfigured) && !DoesHarm(result, _asConfigured));
-        return isNew && isWorthIt && CutsHarm(result, withSettings) ? [.. saving, combined] : saving;
+        var saving = alone.FindAll(row => list.Hardware.Contains(row[0]) && ClearlyCuts(row, Measure.NotRecovered));
+        var combined = Combine(list.Hardware, retention);
+        var isNew = combined.Exists(list.Hardware.Contains) && !saving.Exists(combined.SequenceEqual);
+        return isNew && Holds(combined, [], IsWorthIt) && Holds(combined, settings, CutsHarm) ? [.. saving, combined] : saving;
     }
 
     /// <summary>
@@ -174,9 +156,9 @@ internal sealed class RowSearch
     private List<ComparedValue> Combine(List<ComparedValue> hardware, ComparedValue? retention)
     {
         List<ComparedValue> row = [];
-        var beside = _asConfigured[Measure.Lost] > 0 ? _list.Beside : null;
-        List<ComparedValue?> all = [.. hardware, .. _list.OtherSettings, .. Enumerable.Reverse(_list.Lifts), retention, beside];
-        foreach (var change in all.OfType<ComparedValue>().Where(change => _list.Allows([.. row, change])))
+        var beside = trials.Glance([])[Measure.Lost] > 0 ? list.Beside : null;
+        List<ComparedValue?> all = [.. hardware, .. list.OtherSettings, .. Enumerable.Reverse(list.Lifts), retention, beside];
+        foreach (var change in all.OfType<ComparedValue>().Where(change => list.Allows([.. row, change])))
         {
             row.Add(change);
         }
@@ -186,70 +168,72 @@ internal sealed class RowSearch
         return TakeBack(row, Pays);
     }
 
-    private List<ComparedValue> TakeBack(List<ComparedValue> row, Func<ComparedValue, ExperimentResult, ExperimentResult, bool> isNeeded)
+    private List<ComparedValue> TakeBack(List<ComparedValue> row, Func<ComparedValue, RowPair, bool> isNeeded)
     {
         bool IsNeeded(ComparedValue change, List<ComparedValue> others) =>
-            !_list.Allows(others) || isNeeded(change, Simulate([.. others, change]), Simulate(others));
+            !list.Allows(others) || trials.Holds([.. others, change], others, pair => isNeeded(change, pair));
         return NeededChanges.Among(row, IsNeeded);
     }
 
-    private bool GainsAnything(ComparedValue change, ExperimentResult with, ExperimentResult without)
+    private bool GainsAnything(ComparedValue change, RowPair pair)
     {
-        if (change == _list.Beside)
+        var (with, without, asConfigured) = pair;
+        if (change == list.Beside)
         {
             return LosesLess(with, without);
         }
 
-        var avertsHarm = DoesHarm(without, _asConfigured) && !DoesHarm(with, _asConfigured);
-        var cutsHarm = _list.Hardware.Contains(change) ? CutsHarm(with, without) : AddsAPoint(with, without);
+        var avertsHarm = DoesHarm(without, asConfigured) && !DoesHarm(with, asConfigured);
+        var cutsHarm = list.Hardware.Contains(change) ? CutsHarm(with, without) : AddsAPoint(with, without);
         return avertsHarm || SavesTime(change, with, without) || cutsHarm;
     }
 
-    private bool Pays(ComparedValue change, ExperimentResult with, ExperimentResult without)
+    private bool Pays(ComparedValue change, RowPair pair)
     {
+        var (with, without, asConfigured) = pair;
+
         // No device is large enough for a replay that never ends. Its gain would only measure the horizon.
-        if (change.Parameter == WalCapacityBytes && with[_endlessWal] > 0)
+        if (change.Parameter == WalCapacityBytes && trials.HasEndlessWal(with))
         {
             return false;
         }
 
-        var (harmsWith, harmsWithout) = (DoesHarm(with, _asConfigured), DoesHarm(without, _asConfigured));
-        if (harmsWith != harmsWithout && Helps(harmsWith ? without : with, _asConfigured))
+        var (harmsWith, harmsWithout) = (DoesHarm(with, asConfigured), DoesHarm(without, asConfigured));
+        if (harmsWith != harmsWithout && Helps(harmsWith ? without : with, asConfigured))
         {
             return harmsWithout;
         }
 
-        return GainsAnything(change, with, without) && (change == _list.Beside || IsBetter(with, without));
+        return GainsAnything(change, pair) && (change == list.Beside || IsBetter(with, without));
     }
 
     /// <summary>Gives each raised setting its smallest value. The retention comes first, and the hardware that it needs last.</summary>
     private List<ComparedValue> Tighten(List<ComparedValue> generous)
     {
-        var best = Simulate(generous);
-        var mayHarm = DoesHarm(best, _asConfigured);
-        bool Passes(List<ComparedValue> tighter)
+        bool IsEnough(RowPair pair)
         {
-            if (!_list.Allows(tighter) || !LeavesRoom(tighter) || HasEndlessWal(tighter))
-            {
-                return false;
-            }
-
-            var result = Simulate(tighter);
-            return IsNearlyAsGood(result, best) && Helps(result, _asConfigured) && (mayHarm || !DoesHarm(result, _asConfigured));
+            var (result, best, asConfigured) = pair;
+            var addsHarm = DoesHarm(result, asConfigured) && !DoesHarm(best, asConfigured);
+            return !trials.HasEndlessWal(result) && IsNearlyAsGood(result, best) && Helps(result, asConfigured) && !addsHarm;
         }
+
+        // If only the whole sample shows that the row helps, only that can tell how much of it is needed.
+        var helpsAtAGlance = Helps(trials.Glance(generous), trials.Glance([]));
+        bool Passes(List<ComparedValue> tighter) => list.Allows(tighter) && LeavesRoom(tighter)
+            && (helpsAtAGlance ? trials.Holds(tighter, generous, IsEnough) : IsEnough(trials.InFull(tighter, generous)));
 
         List<ComparedValue> row = [.. Enumerable.Reverse(generous)];
         foreach (var (place, change) in row.Index().Where(one => IsRaised(one.Item)).ToList())
         {
             var setting = change.Parameter!;
-            var least = _list.Specs.Support(setting).Min;
-            var most = _list.With(row).Specs.With(setting, change.Spec).Support(setting).Min;
+            var least = list.Specs.Support(setting).Min;
+            var most = list.With(row).Specs.With(setting, change.Spec).Support(setting).Min;
             bool PassesWith(ComparedValue value) => value.Number > least && Passes([.. row[..place], value, .. row[(place + 1)..]]);
-            row[place] = new SettingSearch(_list.Sweep, _list.Version, setting, most).Smallest(PassesWith) ?? change;
+            row[place] = new SettingSearch(list.Sweep, list.Version, setting, most).Smallest(PassesWith) ?? change;
         }
 
         // People read the hardware first, because it costs most.
-        var hardwareFirst = generous.Where(_list.Hardware.Contains).Concat(row);
+        var hardwareFirst = generous.Where(list.Hardware.Contains).Concat(row);
         return [.. hardwareFirst.Select(change => row.Find(one => one.Key == change.Key)!).Distinct()];
     }
 
@@ -261,7 +245,7 @@ internal sealed class RowSearch
             return false;
         }
 
-        return change == ChangeList.MostOfDevice || (change.Spec is ConstantSpec && change.Number > _list.Specs.Support(setting).Min);
+        return change == ChangeList.MostOfDevice || (change.Spec is ConstantSpec && change.Number > list.Specs.Support(setting).Min);
     }
 
     /// <summary>A new device must leave an eighth of itself to the writes during a recovery.</summary>
@@ -270,15 +254,5 @@ internal sealed class RowSearch
         var device = row.Find(change => change.Parameter == WalCapacityBytes);
         var retention = row.Find(change => change.Parameter == RetentionBytes && change.Spec is ConstantSpec);
         return device is null || retention is null || retention.Number <= Change.MostOfDevice * device.Number;
-    }
-
-    private bool HasEndlessWal(List<ComparedValue> row) => Simulate(row)[_endlessWal] > 0;
-
-    private ExperimentResult Simulate(List<ComparedValue> row)
-    {
-        var config = _list.With(row);
-        Measure[] measures = [.. Harms, Time, .. CheapCopies.Measures, _endlessWal];
-        var experiment = new Experiment(config.Protocols[0], _scenarios with { Config = config }, measures);
-        return _results.GetOrAdd(ConfigLock.Digest(config), _ => _runner.SimulateAll([experiment])[0]);
     }
 }

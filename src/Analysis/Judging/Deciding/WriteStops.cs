@@ -64,7 +64,7 @@ internal sealed class WriteStops
 
     private double ShareStopped()
     {
-        var trials = new VersionTrials(new ScenarioSource(_specs, _config.Durability, _config.Seed), _version, _stop);
+        var trials = new VersionTrials(_config, _version, _stop);
         var outages = 0;
         var stopped = 0;
         var events = 0L;

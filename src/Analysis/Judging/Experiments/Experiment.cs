@@ -4,6 +4,7 @@ using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Experiments;
 
@@ -44,15 +45,12 @@ internal sealed record ScenarioSet(SweepConfig Config, int Count)
     public string Name => $"{(Start > 0 ? "another" : IsSafetyTest ? "the safety test's" : "the first")} "
         + NumberText.Counted(Count, "scenario");
 
-    /// <summary>The set for a report, once <paramref name="swept"/> scenarios are done. It grows with the sweep.</summary>
-    public static ScenarioSet FirstOf(SweepConfig sweep, long swept, CancellationToken stop)
-    {
-        var wanted = SafetyTest.SizeFor(sweep.EndingAt(swept), swept);
-        return new(sweep, WorkBudget.ScenariosOfGrowing(sweep, wanted, stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
-    }
+    /// <summary>The <see cref="ReportSample"/> of a sweep, which must end where it has got to.</summary>
+    public static ScenarioSet FirstOf(SweepConfig sweep, CancellationToken stop) =>
+        new(sweep, ReportSample.SizeOf(sweep, stop)) { SkipsBestEffort = sweep.Durability.Modes.Count > 1 };
 
-    /// <summary>A set of the same size that starts after the config's last scenario. It confirms what a search chose.</summary>
-    public ScenarioSet HeldOut() => this with { Start = Config.Count };
+    /// <summary>A set of the same size that is independent of all the config's scenarios. It confirms what a search chose.</summary>
+    public ScenarioSet HeldOut() => this with { Start = SobolSequence.NextRunAfter(Config.Count) };
 
     /// <summary>This set if its primaries fail, and otherwise its safety test. Pass a test that has run, to get the same size.</summary>
     public ScenarioSet WithFailingPrimary(SafetyTest? test = null) => test switch

@@ -21,7 +21,7 @@ internal sealed class ScenarioMixer
     public ScenarioMixer(SweepConfig config)
     {
         _config = config;
-        _own = _ofSweep = new(new(config.Specs, config.Durability, config.Seed, _mix));
+        _own = _ofSweep = new(config.SourceOf(config.Specs, _mix));
     }
 
     // These four describe the scenario that was simulated last, as the version in question met it.
@@ -75,7 +75,7 @@ internal sealed class ScenarioMixer
     {
         if (version.IsVariant && !_ofVariants.ContainsKey(version))
         {
-            _ofVariants[version] = new(new(_config.Specs.For(version), _config.Durability, _config.Seed, _mix));
+            _ofVariants[version] = new(_config.SourceOf(_config.Specs.For(version), _mix));
         }
 
         return (version.IsVariant ? _ofVariants[version] : _ofSweep).Draw(_scenario);

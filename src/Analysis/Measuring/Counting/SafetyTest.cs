@@ -15,9 +15,6 @@ internal sealed class SafetyTest
     /// <summary>What people call the test. It is no plain failover, because a replica is already out.</summary>
     internal const string Fault = "the primary fails during an outage";
 
-    /// <summary>A long sweep tests one scenario in this many, so that it finds rarer failures than a short one.</summary>
-    private const int _sweptPerTested = 1_000;
-
     /// <summary>Half of the failures are isolations, and half of those partitions. Half of the crashes destroy the disk.</summary>
     internal static readonly Dictionary<ParameterDefinition, ParameterSpec> Weather = new()
     {
@@ -40,19 +37,17 @@ internal sealed class SafetyTest
     /// <summary>Null if there is an <see cref="Obstacle"/>.</summary>
     private SafetyTally? Tally { get; init; }
 
-    /// <summary>How many scenarios the test should have, once <paramref name="swept"/> of the sweep's are done.</summary>
-    internal static int SizeFor(SweepConfig sweep, long swept) =>
-        (int)Math.Min(sweep.Count, Math.Max(WorkBudget.Scenarios, swept / _sweptPerTested));
-
-    /// <summary>Runs the test, on fewer scenarios if its trials are long. Null if primaries fail in the sweep itself.</summary>
-    internal static SafetyTest? Of(SweepConfig sweep, CancellationToken stop, SavedTrials? saved = null, long swept = 0)
+    /// <summary>
+    /// Runs the test on the <see cref="ReportSample"/>, or on less if its trials are very long. Null if primaries fail in the sweep itself.
+    /// </summary>
+    internal static SafetyTest? Of(SweepConfig sweep, CancellationToken stop, SavedTrials? saved = null)
     {
         if (SweepTally.CanLosePrimary(sweep))
         {
             return null;
         }
 
-        var config = ConfigOf(sweep).EndingAt(SizeFor(sweep, swept));
+        var config = ConfigOf(sweep).EndingAt(ReportSample.SizeOf(sweep, stop));
         if (ObstacleOf(sweep) is { } obstacle)
         {
             return new(config) { Obstacle = obstacle };
@@ -144,7 +139,7 @@ internal sealed class SafetyTest
 
     private static SavedTest Run(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
-        var scenarios = WorkBudget.ScenariosOfGrowing(config, (int)config.Count, stop);
+        var scenarios = ReportSample.Affordable(config, (int)config.Count, stop);
         void Add(SafetyTally tally, TrialBatch batch)
         {
             tally.Add(batch);

@@ -65,7 +65,10 @@ internal sealed partial record Measure
     /// <summary>The mean recovery in the scenarios in which every replica recovers.</summary>
     internal static readonly Measure CompletedRecovery = Time("recovered_s_mean", "mean completed recovery", SlowestS.OnlyIf(Recovers));
 
-    /// <summary>The same in the scenarios that every design of one chart recovers. Its study picks those.</summary>
+    internal static readonly Measure RebuiltRecovery =
+        Time("rebuilt_s_mean", "mean recovery with a rebuild", CompletedRecovery.Value!.OnlyIf(HasRebuild));
+
+    /// <summary><see cref="CompletedRecovery"/> in the scenarios that every design of one chart recovers. Its study picks those.</summary>
     internal static readonly Measure CommonRecovery =
         CompletedRecovery with { Key = "compared_s_mean", Heading = "mean compared recovery" };
 
@@ -200,7 +203,7 @@ internal sealed partial record Measure
     internal static Measure[] OfReport { get; } =
     [
         .. OfSteps.Union(OfBrokenData).Union(Named), Stuck, Blocked, LongerStop, LeftWithoutPrimary, NeverResumes, Sent, WritePause,
-        ReadPause,
+        ReadPause, RebuiltRecovery,
     ];
 
     /// <summary>How often a promise is broken; null for a missing primary, which counts as time without writes.</summary>

@@ -16,11 +16,6 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
     /// <summary>A sweep with more values than this has a range of retentions.</summary>
     private const int _mostRetentions = 12;
 
-    private const int _mostScenarios = 200_000;
-
-    /// <summary>A long sweep can afford more scenarios: one in this many.</summary>
-    private const int _sweepScenariosPerSample = 100;
-
     /// <summary>The main version's retentions, ascending. Empty if they are a range.</summary>
     internal List<double> Retentions { get; } = FewValues(Main.Trials.ConvertAll(trial => trial.RetentionBytes), _mostRetentions);
 
@@ -33,8 +28,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
             return null;
         }
 
-        var wanted = (int)Math.Clamp(config.Count / _sweepScenariosPerSample, WorkBudget.Scenarios, _mostScenarios);
-        var count = WorkBudget.ScenariosOf(config, wanted, stop: stop);
+        var count = ReportSample.SizeOf(config, stop);
         var terms = FormulaTerms.Draw(config.CreateSource(), count);
         List<ProtocolVersion> versions = [mainVersion, .. config.Shown.Intersect([ProtocolVersion.V15]).Except([mainVersion])];
         var results = InParallel.Map(versions, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop);

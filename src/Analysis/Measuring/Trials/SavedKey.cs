@@ -13,7 +13,6 @@ internal enum Study
     CommonestLoss,
     LossesWithAllDisks,
     RebuildsBesideOldData,
-    Limits,
     EffectsOfLimits,
     ForcedReplaysAndCopies,
     BreakEvenGap,
@@ -23,7 +22,6 @@ internal enum Study
     HoverTexts,
     MapOfChoices,
     DecidingSettings,
-    RowsOfTheAnswer,
     SharedLink,
     BoundaryOfTheHarm,
 }

@@ -46,7 +46,7 @@ internal sealed class SharedTrials
         }
 
         // Few studies read more than the usual sample, so no more is kept.
-        var wanted = (int)Math.Min(count, WorkBudget.Scenarios);
+        var wanted = (int)Math.Min(count, ReportSample.Usual);
         var key = ConfigLock.Digest(config.With([Design.Of(version).AsVariant()]));
         var kept = _kept.GetOrAdd(key, _ => new());
         lock (kept)

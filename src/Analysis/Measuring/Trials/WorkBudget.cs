@@ -8,36 +8,26 @@ internal static class WorkBudget
     /// <summary>About five seconds of CPU time.</summary>
     internal const long Events = 100_000_000;
 
-    /// <summary>The usual size of a sample: enough to know a share of 3 % to within a tenth of itself.</summary>
+    /// <summary>The usual size of a sample outside a report: enough to know a share of 3 % to within a tenth of itself.</summary>
     internal const int Scenarios = 20_000;
 
-    private const int _probes = 16;
-
-    /// <summary>Like <see cref="ScenariosOf"/>, for a sample that grows with its sweep. The budget grows in proportion.</summary>
-    internal static int ScenariosOfGrowing(SweepConfig config, int wanted, CancellationToken stop) =>
-        ScenariosOf(config.EndingAt(wanted), wanted, EventsFor(wanted), stop);
-
-    internal static long EventsFor(int scenarios) => Events / Scenarios * Math.Max(scenarios, Scenarios);
+    /// <summary>With fewer, one endless trial among them would look typical.</summary>
+    private const int _probes = 256;
 
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static int ScenariosOf(SweepConfig config, int most, long events = Events, CancellationToken stop = default)
     {
         var wanted = (int)Math.Min(config.Count, most);
-        if (wanted <= _probes)
-        {
-            return wanted;
-        }
-
         var simulator = new BatchSimulator(config, config.CreateSource())
         { Runs = one => one.Record is null && config.Shown.Contains(one) };
         var probed = 0;
-        while (probed < _probes && simulator.Events < Events / 10)
+        while (probed < Math.Min(wanted, _probes) && simulator.Events < events / 10)
         {
             simulator.Simulate(probed, 1, stop);
             probed++;
         }
 
-        return (int)Math.Clamp(events * probed / Math.Max(1, simulator.Events), 1, wanted);
+        return (int)Math.Min(wanted, Math.Max(1, events * probed / Math.Max(1, simulator.Events)));
     }
 }

@@ -5,6 +5,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -61,6 +62,10 @@ internal sealed record ValueComparison(
     public static int SizeFor(SweepConfig sweep, long swept) =>
         (int)Math.Min(sweep.Count, Math.Max(_usualScenarios, swept / _sweptPerCompared));
 
+    /// <summary>The same for the safety test of each row.</summary>
+    public static int TestSizeFor(SweepConfig sweep, long swept) =>
+        (int)Math.Min(sweep.Count, Math.Max(WorkBudget.Scenarios, swept / _sweptPerCompared));
+
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static ValueComparison Run(
         SweepConfig config, ComparisonQuestion question, long swept, ExperimentRunner runner, CancellationToken stop)
@@ -70,7 +75,7 @@ internal sealed record ValueComparison(
         // Much of the search uses one thread, so it runs beside the experiments.
         var search = InParallel.Begin(() => SafetyFinding.SearchAll(sweep, question, stop));
         var defaults = new DecidingDefaults(sweep, question, stop).Find();
-        var planned = Plan(sweep, question, SizeFor(sweep, swept), SafetyTest.SizeFor(sweep, swept));
+        var planned = Plan(sweep, question, SizeFor(sweep, swept), TestSizeFor(sweep, swept));
         var experiments = ExperimentsOf(planned);
         var results = runner.SimulateAll(experiments);
         ComparedRow Finish(PlannedRow row)
@@ -94,7 +99,7 @@ internal sealed record ValueComparison(
         const int FirstProbe = 20, Growth = 4;
         var sweep = WithComparedVersions(config, question);
         var wanted = SizeFor(sweep, sweep.Count);
-        var testedShare = (double)SafetyTest.SizeFor(sweep, sweep.Count) / wanted;
+        var testedShare = (double)TestSizeFor(sweep, sweep.Count) / wanted;
         double TimeOf(int scenarios)
         {
             var experiments = ExperimentsOf(Plan(sweep, question, scenarios, (int)Math.Ceiling(testedShare * scenarios)));

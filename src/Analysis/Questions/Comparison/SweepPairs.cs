@@ -35,6 +35,11 @@ internal static class SweepPairs
             return ConfigKeys.Seed;
         }
 
+        if (first.Sampler != second.Sampler)
+        {
+            return ConfigKeys.Sampling;
+        }
+
         // A fault can be a multiple of a setting, and then changes with it.
         var ofFaults = ParameterSpace.All.Where(definition => definition.Section == ParameterSection.Weather).ToList();
         for (var index = 0; index < ofFaults.Count; index++)

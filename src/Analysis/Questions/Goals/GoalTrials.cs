@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
-using System.Numerics;
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Sampling;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Goals;
@@ -151,7 +151,7 @@ internal sealed class GoalTrials
     {
         var config = ComparedValue.SetAll(Sweep, values);
         var count = Sizes[Math.Min(sample, Full)];
-        var start = sample == Fresh ? (long)BitOperations.RoundUpToPowerOf2((uint)count) : 0;
+        var start = sample == Fresh ? SobolSequence.NextRunAfter(count) : 0;
         ExperimentResult Run(Experiment one) => _runner.SimulateAll([one with { Scenarios = one.Scenarios with { Start = start } }])[0];
 
         var result = Run(new(Version, new(config, count), _measures));

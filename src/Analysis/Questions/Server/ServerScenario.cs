@@ -22,8 +22,7 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
     public static Func<long, ServerScenario> SourceOf(SweepConfig config, Variant? variant = null)
     {
         SpaceSpecs Own(SpaceSpecs specs) => variant is null ? specs : specs.For(variant);
-        var bySpecs = config.Server!.Volumes.Distinct()
-            .ToDictionary(specs => specs, specs => new ScenarioSource(Own(specs), config.Durability, config.Seed));
+        var bySpecs = config.Server!.Volumes.Distinct().ToDictionary(specs => specs, specs => IndependentDraws(Own(specs), config));
         ScenarioSource[] sources = [.. config.Server.Volumes.Select(specs => bySpecs[specs])];
         var nodeLosses = config.Specs.Support(WeatherParameters.DiskLossProbability).Max > 0 ? NodeLossesOf(config) : null;
         var isHorizonAuto = Own(config.Specs)[RecoveryParameters.Horizon] is AutoSpec;
@@ -68,8 +67,12 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
     {
         var specs = ParameterSpace.All.ToDictionary(definition => definition, definition => config.Server!.Volumes[0][definition]);
         specs[WeatherParameters.PrimaryLosses] = new ConstantSpec(1);
-        return new(new(specs), config.Durability, config.Seed);
+        return IndependentDraws(new(specs), config);
     }
+
+    /// <summary>A server's volumes are consecutive scenarios. Spread evenly, they would make all servers alike.</summary>
+    private static ScenarioSource IndependentDraws(SpaceSpecs specs, SweepConfig config) =>
+        new(specs, config.Durability, config.Seed, Sampler.Random);
 
     /// <summary>
     /// Each volume is a sweep scenario, numbered so that adding volumes leaves the others unchanged. The first volume sets the outage

@@ -179,7 +179,7 @@ internal static class ChangeSection
         string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + LimitText.Changes(before, after, changed))}.";
 
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
-        var walBytes = findings.Deciding?.ResultOf(choices.Recommended)?[Measure.PeakWal] ?? after[Measure.PeakWal];
+        var walBytes = after[Measure.PeakWal];
         var slower = prices.Contains(Measure.CompletedRecovery) ? "slower recovery, and " : "";
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
         return new(
@@ -196,7 +196,7 @@ internal static class ChangeSection
             [
                 "Rebuild only if faster",
                 before.IsWorseThan(after, Measure.CompletedRecovery) ? "faster recovery" : "nothing to tune",
-                $"{slower}keeps missed WAL, up\u00a0to\u00a0{NumberText.Bytes(walBytes)}",
+                $"{slower}keeps missed WAL, up\u00a0to\u00a0{NumberText.Bytes(walBytes)} in this sample",
             ]);
     }
 

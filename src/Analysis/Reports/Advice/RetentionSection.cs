@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
@@ -45,7 +44,7 @@ internal static class RetentionSection
         List<ExperimentResult> marked =
             [chosen, compared[(compared.Count - 1) / 2], .. best.At < _leastReach * chosen.At ? points[..0] : [best]];
 
-        // The slide of outcomes has today's share already, from more scenarios.
+        // The slide of outcomes has today's share, which may differ through the other limits.
         string ShareAt(ExperimentResult point) =>
             isAdvised && curve.Own == new OwnRange(point.At, point.At) ? "today" : NumberText.Percent(NoRebuild(point));
         CurveDot DotOf(ExperimentResult point) =>
@@ -61,7 +60,7 @@ internal static class RetentionSection
         ReportCommand Compare() => findings.Commands.Compare("Compare these retentions", $"{_setting.Key}={values}", study.Scenarios);
         return ReportSection.Of(Id, slide) with
         {
-            Remarks = ["Each point has the same scenarios. One that is a row of the first table has that row's numbers."],
+            Remarks = [$"Each point has {findings.First.Name}, as in the table."],
             Tables = [numbers.OnPage()],
             Commands = findings.CanRunAgain ? [Compare()] : [],
         };
@@ -96,25 +95,8 @@ internal static class RetentionSection
 
     private static List<SettingChange> OtherChanges(LimitStudy study) => study.SettingChanges.FindAll(change => change.Setting != _setting);
 
-    /// <summary>A design that is a row of the answer takes that row's result, so that it has one number.</summary>
-    private static List<ExperimentResult> PointsOf(SweepFindings findings)
-    {
-        if (findings.LimitStudy is not { Retention: { } curve } study)
-        {
-            return [];
-        }
-
-        ExperimentResult? RowWith(double bytes)
-        {
-            var changes = OtherChanges(study).ToHashSet();
-            changes.UnionWith(curve.Own == new OwnRange(bytes, bytes) ? [] : [new SettingChange(_setting, bytes)]);
-            bool IsSame(DecidingRow row) => row.Version.Equals(study.Version) && row.Kind is RowRole.AsConfigured or RowRole.Settings
-                && changes.SetEquals(row.Changes.Select(change => new SettingChange(change.Parameter!, change.Number)));
-            return findings.Deciding?.Rows.Find(IsSame)?.Result.AsPoint(bytes);
-        }
-
-        return curve.Points.FindAll(point => point.At > 0).ConvertAll(point => RowWith(point.At) ?? point);
-    }
+    private static List<ExperimentResult> PointsOf(SweepFindings findings) =>
+        findings.LimitStudy?.Retention?.Points.FindAll(point => point.At > 0) ?? [];
 
     private static string TitleOf(LimitStudy study, string noun, ExperimentResult chosen, ExperimentResult best, bool isCutOff)
     {

@@ -8,8 +8,8 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The proposal's five measures, from the counts of the whole sweep. The table is built with a row for each version, and then turned so
-/// that each version has a column. With many variants, it is not turned.
+/// The proposal's five measures, on the scenarios of the answer's table. A report without that table takes the counts. It is built with a
+/// row for each version, and then turned so that each version has a column. With many variants, it is not turned.
 /// </summary>
 internal static class AnswerTable
 {
@@ -33,7 +33,8 @@ internal static class AnswerTable
     private static TableColumns<ProtocolVersion> Questions(SweepFindings findings)
     {
         var mode = findings.Config.Durability.Modes is [var onlyMode] ? Spelling.Of(onlyMode) : "all modes";
-        var corner = $"All {NumberText.Counted(findings.Scenarios, findings.Noun)}, {mode}";
+        var scenarios = findings.Deciding?.Scenarios.Count ?? findings.Scenarios;
+        var corner = $"{(scenarios < findings.Scenarios ? "First" : "All")} {NumberText.Counted(scenarios, findings.Noun)}, {mode}";
 
         // The sweep's own losses are in the answer's table, if the report has one.
         var lost = findings.Summary.TellsSafety ? Measure.Lost : Measure.LostInTest;
@@ -44,10 +45,10 @@ internal static class AnswerTable
         string? IfBroken(Promise promise, string heading) =>
             findings.Versions.Exists(version => findings.Keeps(version, promise) is Kept.No or Kept.UnlessDiskDies) ? heading : null;
         Func<ProtocolVersion, ReportCell> Keeps(Promise promise) => version => PromiseCell(findings, version, promise);
-        Func<ProtocolVersion, ReportCell> Share(Func<ProtocolTotals, long> countOf) => version =>
-            findings.IsCalm(version)
-                ? new("–", "")
-                : TableCells.Share(countOf(findings.TotalsOf(version)), findings.Scenarios);
+        Func<ProtocolVersion, ReportCell> Share(Measure failure, Func<ProtocolTotals, long> othersOf) => version =>
+            findings.IsCalm(version) ? new("–", "") : ShareWithout(failure, othersOf(findings.TotalsOf(version)), findings, version);
+        static long Recovered(ProtocolTotals totals) => totals.TrialCount - totals.CountOf(OutcomeKind.NotRecovered);
+        static long CaughtUp(ProtocolTotals totals) => totals.CountOf(OutcomeKind.CaughtUp);
 
         return new()
         {
@@ -57,11 +58,25 @@ internal static class AnswerTable
             { "stays_out", "Do discarded writes stay out?", Keeps(Promise.CameBack) },
             { "one_primary", IfBroken(Promise.TwoPrimaries, "Is there only one primary?"), Keeps(Promise.TwoPrimaries) },
             { "finds_primary", IfBroken(Promise.NoPrimary, "Does failover find a primary?"), Keeps(Promise.NoPrimary) },
-            { "recovered", "Does recovery complete?", Share(totals => totals.TrialCount - totals.CountOf(OutcomeKind.NotRecovered)) },
+            { "recovered", "Does recovery complete?", Share(Measure.NotRecovered, Recovered) },
             { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOff[version])) },
-            { Measure.CaughtUp.Name, "Catch-up in the first recovery?", Share(totals => totals.CountOf(OutcomeKind.CaughtUp)) },
-            { "explicit", "Is the outcome explicit?", Share(totals => totals.ExplicitCount) },
+            { Measure.CaughtUp.Name, "Catch-up in the first recovery?", Share(Measure.CaughtUp, CaughtUp) },
+            { "explicit", "Is the outcome explicit?", Share(Measure.NotExplicit, totals => totals.ExplicitCount) },
         };
+    }
+
+    /// <summary>If the sample has no such failure, it takes the whole sweep's share, and so hides none.</summary>
+    private static ReportCell ShareWithout(Measure failure, long sweptWithout, SweepFindings findings, ProtocolVersion version)
+    {
+        var sampled = findings.Deciding?.ResultOf(version)?.TotalOf(failure);
+        if (sampled is { Count: > 0, Trials: var trials })
+        {
+            return TableCells.Share(trials - sampled.Value.Count, trials);
+        }
+
+        var swept = TableCells.Share(sweptWithout, findings.Scenarios);
+        var isBeyondSample = sampled is not null && sweptWithout < findings.Scenarios;
+        return isBeyondSample ? swept with { Text = $"{swept.Text} of the whole sweep" } : swept;
     }
 
     private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)

@@ -91,7 +91,8 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
         var other = TextsOf(tuned);
         var areTimed = double.IsFinite(design[Measure.CompletedRecovery]) && double.IsFinite(tuned[Measure.CompletedRecovery]);
         return areTimed && own != other
-            ? $" It recovers in a mean of {own.Time} with up to {own.Wal} of WAL; {nameOfTuned} takes {other.Time} and {other.Wal}."
+            ? $" In this sample it recovers in a mean of {own.Time} with up to {own.Wal} of WAL; "
+                + $"{nameOfTuned} takes {other.Time} and {other.Wal}."
             : "";
     }
 }

@@ -120,8 +120,7 @@ internal sealed class SweepAnswer
         {
             var main = DecidingSection.MainRows(deciding, furtherChanges);
             var rows = deciding.Rows.FindAll(row => row == patched || main.Contains(row));
-            var aboutWorse = rows.Exists(row => deciding.WorseIn(row).Any()) ? DecidingSection.AboutWorse : null;
-            var legend = string.Join(' ', Present(aboutWorse, patched is null ? null : _aboutPatch));
+            var legend = string.Join(' ', DecidingSection.Legend(deciding, rows).Concat(Present(patched is null ? null : _aboutPatch)));
             return [.. above, "", .. DecidingSection.Lines(deciding, rows, width, isTerminal), .. Wrap(legend), .. below];
         }
 
@@ -140,7 +139,6 @@ internal sealed class SweepAnswer
         return new()
         {
             ["format"] = 1,
-            ["scenarios"] = _findings.Scenarios,
             ["question"] = question,
             ["answer"] = Plain(string.Join(' ', Sentences)),
             ["where"] = Deciding?.Where is { } where ? Plain(where) : null,

@@ -24,6 +24,7 @@ internal static class StepSection
         return new(Id, $"Why does {plan.To.Label} differ from {plan.From.Label}?")
         {
             Figures = [new(StepFigure.Of(chart))],
+            Remarks = findings.BeyondSample,
             Guide = [.. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}.")],
             Tables = [Table(chart.Table, rows)],
             Configs = [file],

@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The answer's one table, for the page, its file and the terminal.</summary>
 internal static class DecidingSection
 {
-    internal const string Id = "deciding", AdviceMark = ">", AboutWorse = $"{_worseMark} marks a number that the change makes worse.";
+    internal const string Id = "deciding", AdviceMark = ">", SweptMark = "†";
 
     private const string _worseMark = "!";
 
@@ -20,7 +20,7 @@ internal static class DecidingSection
     [
         "An indented row is the version above it with these changes to your config.",
         "\"No rebuild\" means that every replica recovers, and none is rebuilt. A write stall is over a minute without writes.",
-        "The recovery time is that of a scenario's slowest replica. Peak WAL is the most in any scenario; more scenarios can need more.",
+        "The recovery time is that of a scenario's slowest replica. Peak WAL is the most in this sample; more scenarios can need more.",
         "V1.5 patched has a safe failover, streams writes during a copy, and has no timer on its WAL. Any version could have these.",
         "On a shared link, the writes that are streamed during a copy take their bandwidth from rebuild_rate.",
     ];
@@ -40,10 +40,38 @@ internal static class DecidingSection
         return section with
         {
             Tables = [Table(deciding, deciding.Rows) with { IsStackedOnPhones = true }],
-            Remarks = deciding.Rows.Exists(row => deciding.WorseIn(row).Any()) ? [AboutWorse] : [],
+            Remarks = [.. Legend(deciding, deciding.Rows)],
             Guide = _guide,
             Commands = [.. notSwept.Select(CommandOf).Where(command => command.Line.Length > 0)],
         };
+    }
+
+    /// <summary>Explains the marks that some rows have.</summary>
+    internal static IEnumerable<string> Legend(DecidingFindings deciding, List<DecidingRow> rows)
+    {
+        if (rows.Exists(row => deciding.WorseIn(row).Any()))
+        {
+            yield return $"{_worseMark} marks a number that the change makes worse.";
+        }
+
+        if (rows.Exists(row => Measure.OfAnswer.Any(measure => deciding.IsBeyondSample(row, measure))))
+        {
+            yield return $"{SweptMark} marks the whole sweep's share of a failure too rare for the sample. Other rows may have it too.";
+        }
+    }
+
+    /// <summary>A number of the table, with its mark.</summary>
+    private static ReportCell Cell(DecidingFindings deciding, DecidingRow row, Measure measure)
+    {
+        var result = row.Result;
+        var isSwept = deciding.IsBeyondSample(row, measure);
+        var fallsBehind = isSwept || result.TotalOf(Measure.FirstMean).Trials > 0 || result[Measure.NoRebuild] > 0;
+        var isOfRecovery = measure == Measure.NoRebuild || measure == Measure.NotRecovered || measure == Measure.RecoveryP99;
+        var shown = isSwept ? measure.Shown(deciding.ValueOf(row, measure)) : result.Shown(measure).Value;
+        var value = isOfRecovery && !fallsBehind ? double.NaN : shown;
+        var isWorse = deciding.WorseIn(row).Contains(measure);
+        var mark = isWorse ? $"\u00a0{_worseMark}" : "";
+        return TableCells.Number(value, $"{measure.Format(value)}{mark}{(isSwept ? SweptMark : "")}") with { IsBroken = isWorse };
     }
 
     internal static string SayObstacle(SweepFindings findings)
@@ -75,7 +103,7 @@ internal static class DecidingSection
         ReportCell LabelOf(DecidingRow row) =>
             new(RowText.Description(row), string.Join(' ', row.Changes.Select(RowText.Spelled))) { Lines = [Indented(deciding, row)] };
 
-        var hasLosses = deciding.Rows.Exists(row => row.Result[Measure.Lost] > 0);
+        var hasLosses = deciding.Rows.Exists(row => deciding.ValueOf(row, Measure.Lost) > 0);
         var columns = new TableColumns<DecidingRow>
         {
             { Words("change", Corner(deciding.Scenarios)), LabelOf },
@@ -88,8 +116,10 @@ internal static class DecidingSection
             columns.Add(measure.Name, isShown ? measure.Heading : null, row => Cell(deciding, row, measure));
         }
 
-        columns.Add(Words("worse", null), row => ReportCell.Of(string.Join(' ', deciding.WorseIn(row).Select(measure => measure.Name))));
+        static ReportCell Names(IEnumerable<Measure> measures) => ReportCell.Of(string.Join(' ', measures.Select(measure => measure.Name)));
+        columns.Add(Words("worse", null), row => Names(deciding.WorseIn(row)));
         columns.Add(Words("advised", null), row => ReportCell.Of(row == deciding.Advice ? "true" : "false"));
+        columns.Add(Words("of_whole_sweep", null), row => Names(Measure.OfAnswer.Where(measure => deciding.IsBeyondSample(row, measure))));
         return columns.Of(Id, "Each version and change, on the same scenarios", rows, row => row.Version.Name);
     }
 
@@ -120,16 +150,4 @@ internal static class DecidingSection
 
     private static string Indented(DecidingFindings deciding, DecidingRow row) =>
         row == deciding.Advice ? $"{AdviceMark} {RowText.Label(row)}" : $"{(row.Changes.Count > 0 ? "  " : "")}{RowText.Label(row)}";
-
-    private static ReportCell Cell(DecidingFindings deciding, DecidingRow row, Measure measure)
-    {
-        var result = row.Result;
-        var fallsBehind = result.TotalOf(Measure.FirstMean).Trials > 0 || result[Measure.NoRebuild] > 0;
-        var isOfRecovery = measure == Measure.NoRebuild || measure == Measure.NotRecovered
-            || measure == Measure.RecoveryP99;
-        var value = isOfRecovery && !fallsBehind ? double.NaN : result.Shown(measure).Value;
-        var isWorse = deciding.WorseIn(row).Contains(measure);
-        var text = measure.Format(value);
-        return TableCells.Number(value, isWorse ? $"{text}\u00a0{_worseMark}" : text) with { IsBroken = isWorse };
-    }
 }

@@ -19,12 +19,27 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
     /// <summary>The rebuild_rate that a shared link needs; empty if none is enough. Null unless the config's strands more.</summary>
     internal string? SharedLink { get; init; }
 
+    /// <summary>The whole sweep's share of each harm that it found under a version, but that the sample lacks.</summary>
+    internal Dictionary<(ProtocolVersion Version, Measure Harm), double> BeyondSample { get; init; } = [];
+
     /// <summary>The row of a shared link, if that is clearly worse.</summary>
     internal DecidingRow? WorseOnSharedLink =>
         Rows.Find(row => row.Kind == RowRole.SharedLink && (SharedLink is not null || WorseIn(row).Any()));
 
     /// <summary>The version as configured; null if the table lacks it.</summary>
     internal ExperimentResult? ResultOf(ProtocolVersion version) => Rows.Find(row => row.Version.Equals(version))?.Result;
+
+    /// <summary>Whether a row shows the whole sweep's share, because "none" would hide a failure.</summary>
+    internal bool IsBeyondSample(DecidingRow row, Measure measure) =>
+        row.Changes.Count == 0 && BeyondSample.ContainsKey((row.Version, measure));
+
+    /// <summary>A row's number, as the report gives it everywhere. Less is better.</summary>
+    internal double ValueOf(DecidingRow row, Measure measure) =>
+        IsBeyondSample(row, measure) ? BeyondSample[(row.Version, measure)] : row.Result[measure];
+
+    /// <summary>The same for a version as configured; null if the table lacks it.</summary>
+    internal double? ShareOf(ProtocolVersion version, Measure harm) =>
+        Rows.Find(row => row.Version.Equals(version)) is { } row ? ValueOf(row, harm) : null;
 
     /// <summary>What a new design must beat: the version with its best settings, on the same hardware.</summary>
     internal DecidingRow Tuned(ProtocolVersion version)

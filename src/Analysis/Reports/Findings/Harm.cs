@@ -35,10 +35,9 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
 
     /// <summary>The share of scenarios that have the harm; NaN if that is unknown.</summary>
     internal double ShareOf(ProtocolVersion version) =>
-        Findings.Deciding?.ResultOf(version)?[Measure] ?? VersionMeasure.Of(Findings, Measure, version).Value;
+        Findings.Deciding?.ShareOf(version, Measure) ?? VersionMeasure.Of(Findings, Measure, version).Value;
 
-    internal string TextOf(ProtocolVersion version) =>
-        Findings.Deciding?.ResultOf(version)?.TextOf(Measure) ?? Measure.Text(ShareOf(version));
+    internal string TextOf(ProtocolVersion version) => Measure.Text(ShareOf(version));
 
     internal bool Separates(ProtocolVersion one, ProtocolVersion other) =>
         SayCheapCopies(one, other) is null && (IsClearGap(one, other) || IsClearGap(other, one));
@@ -82,7 +81,7 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
     /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>
     private bool IsClearGap(ProtocolVersion better, ProtocolVersion worse)
     {
-        var scenarios = Math.Min(Findings.Scenarios, WorkBudget.Scenarios);
+        var scenarios = Math.Min(Findings.Scenarios, ReportSample.Usual);
         var (low, high) = (ShareOf(better), ShareOf(worse));
         if (IsOfLosses)
         {

@@ -21,7 +21,7 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
-    /// <summary>The scenarios on which the report compares designs that the sweep did not run.</summary>
+    /// <summary>The one sample on which the report compares designs.</summary>
     internal ScenarioSet First { get; init; } = new(Config, Count: 0);
 
     internal ScenarioSet Failovers => First.WithFailingPrimary(SafetyTest);
@@ -42,11 +42,19 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The answer's table. Null if this program cannot simulate one of the versions.</summary>
     internal DecidingFindings? Deciding { get; init; }
 
-    /// <summary>V1.5 with a lag limit on <see cref="ForLosses"/>, for the slide of lost writes. Null unless V1.5 loses some.</summary>
+    /// <summary>V1.5 with a lag limit on <see cref="Failovers"/>, for the slide of lost writes. Null unless V1.5 loses some.</summary>
     internal ExperimentResult? WithLagLimit { get; init; }
 
-    /// <summary>Where lost writes are counted: in the safety test, or else in the scenarios of the answer's table.</summary>
-    internal ScenarioSet ForLosses { get; init; } = null!;
+    /// <summary>For a picture of the sample, a remark on the failures that only the whole sweep has. Empty if there are none.</summary>
+    internal string[] BeyondSample
+    {
+        get
+        {
+            var shares = (Deciding?.BeyondSample ?? []).Select(
+                one => $"{one.Key.Version.Label}, {one.Key.Harm.Heading} {one.Key.Harm.Text(one.Value)}").ToList();
+            return shares.Count == 0 ? [] : [$"Too rare for this sample, but found in the whole sweep: {string.Join("; ", shares)}."];
+        }
+    }
 
     /// <summary>Whether V2 strands clearly more replicas if its rebuild shares a link with the writes.</summary>
     internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink is { } row && row.Version.Base == ProtocolVersion.V2

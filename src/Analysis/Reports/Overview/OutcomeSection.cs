@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Deciding;
-using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
@@ -26,21 +25,21 @@ internal static class OutcomeSection
 
         var rows = RowsOf(findings);
         var main = rows.Find(row => row.Label == findings.MainVersion.Label)!;
-        var ownHarm = main.Result switch
+        var ownHarm = main switch
         {
-            { } result when result[Measure.Lost] > 0 => Measure.Lost,
-            { } result when result[Measure.WriteStall] >= _strikingStalls => Measure.WriteStall,
+            _ when main.ShareOf(Measure.Lost) > 0 => Measure.Lost,
+            _ when main.ShareOf(Measure.WriteStall) >= _strikingStalls => Measure.WriteStall,
             _ => null,
         };
-        var older = rows.Find(row => row.Label == ProtocolVersion.V15.Label)?.Result;
-        var stallsSaved = older?[Measure.WriteStall] - main.Result?[Measure.WriteStall];
+        var older = rows.Find(row => row.Label == ProtocolVersion.V15.Label);
+        var stallsSaved = older?.ShareOf(Measure.WriteStall) - main.ShareOf(Measure.WriteStall);
         var further = ownHarm ?? (stallsSaved >= _strikingStalls ? Measure.WriteStall : null);
 
         // Our own design comes on the last slide. It gets a bar here only if it has a harm of V2 to cure.
         var isV2Harmless = findings.MainVersion.Base == ProtocolVersion.V2 && main.Stranded == 0 && ownHarm is null;
         rows.RemoveAll(row => isV2Harmless && row.Label == findings.Choices?.Recommended.Label);
         OutcomeBar BarOf(Row row) =>
-            new(row.Label, row.NoRebuild, further is null ? [row.Stranded] : [row.Stranded, row.Result![further]]);
+            new(row.Label, row.NoRebuild, further is null ? [row.Stranded] : [row.Stranded, row.ShareOf(further)]);
         List<string> headings = [.. new[] { Measure.NotRecovered, further }.OfType<Measure>().Select(harm => harm.Heading)];
         var picture = new OutcomeBars(VersionMeasure.OfRebuilds(findings).Heading, headings, rows.ConvertAll(BarOf));
         var slide = new DeckSlide(Id, TitleOf(findings, main, ownHarm, rows), picture, LineOf(findings));
@@ -49,6 +48,7 @@ internal static class OutcomeSection
             Remarks =
             [
                 findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table." : "The whole sweep.",
+                .. findings.BeyondSample,
             ],
             Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
         };
@@ -56,9 +56,14 @@ internal static class OutcomeSection
 
     private static List<Row> RowsOf(SweepFindings findings)
     {
-        Row Counted(ProtocolVersion version) => new(
-            version.Label, RowRole.AsConfigured, 1 - VersionMeasure.Of(findings, VersionMeasure.OfRebuilds(findings), version).Value,
-            VersionMeasure.Of(findings, Measure.NotRecovered, version).Value, Result: null);
+        // Counts may lack the other harms, so the slide leaves them out.
+        double CountedShare(ProtocolVersion version, Measure measure) => measure switch
+        {
+            _ when measure == Measure.NoRebuild => VersionMeasure.Of(findings, VersionMeasure.OfRebuilds(findings), version).Value,
+            _ when measure == Measure.NotRecovered => VersionMeasure.Of(findings, measure, version).Value,
+            _ => double.NaN,
+        };
+        Row Counted(ProtocolVersion version) => new(version.Label, RowRole.AsConfigured, measure => CountedShare(version, measure));
         if (findings.Deciding is not { } deciding)
         {
             return findings.OnSlides(findings.Versions).ConvertAll(Counted);
@@ -66,17 +71,13 @@ internal static class OutcomeSection
 
         Row Simulated(DecidingRow row)
         {
-            // A long sweep can strand a replica beyond the table's scenarios, and "none" must not hide that.
-            var stranded = row.Result[Measure.NotRecovered];
-            var isSwept = row.Kind == RowRole.AsConfigured && findings.Versions.Contains(row.Version);
             var label = row.Kind switch
             {
                 RowRole.SharedLink => $"{row.Version.Label}, shared link",
                 RowRole.Reference => $"{row.Version.Label}: no timer, V2's failover and rebuild",
                 _ => row.Version.Label,
             };
-            var shown = stranded == 0 && isSwept ? Counted(row.Version).Stranded : stranded;
-            return new(label, row.Kind, row.Result.Shown(Measure.NoRebuild).Value, shown, row.Result);
+            return new(label, row.Kind, measure => deciding.ValueOf(row, measure));
         }
 
         // The slide on the chase has the shared link already.
@@ -94,7 +95,7 @@ internal static class OutcomeSection
         var strands = $"never recovers in {NumberText.RarePercent(main.Stranded)}";
         if (further is not null)
         {
-            var harm = $"{(further == Measure.Lost ? "loses" : "stalls")} writes in {main.Result!.TextOf(further)} {all}";
+            var harm = $"{(further == Measure.Lost ? "loses" : "stalls")} writes in {further.Text(main.ShareOf(further))} {all}";
             return main.Stranded > 0 ? $"{main.Label} {harm}, and {strands}" : $"{main.Label} recovers every replica, but {harm}";
         }
 
@@ -118,6 +119,10 @@ internal static class OutcomeSection
         ? "V2's rebuild needs its own link, or it strands replicas."
         : "A replica catches up by replaying WAL. A rebuild copies the volume.";
 
-    /// <summary><c>Result</c> is null if the report could not simulate the version.</summary>
-    private sealed record Row(string Label, RowRole Role, double NoRebuild, double Stranded, ExperimentResult? Result);
+    private sealed record Row(string Label, RowRole Role, Func<Measure, double> ShareOf)
+    {
+        public double NoRebuild => 1 - ShareOf(Measure.NoRebuild);
+
+        public double Stranded => ShareOf(Measure.NotRecovered);
+    }
 }

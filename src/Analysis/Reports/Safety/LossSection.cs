@@ -37,7 +37,8 @@ internal static class LossSection
         {
             Remarks =
             [
-                $"{DisplayText.Capital(findings.ForLosses.Name)}, under {VersionMeasure.ModesText(findings)}.",
+                $"{DisplayText.Capital(findings.Failovers.Name)}, under {VersionMeasure.ModesText(findings)}.",
+                .. findings.SafetyTest is null ? findings.BeyondSample : [],
                 .. findings.WithLagLimit is null ? Array.Empty<string>() : [_aboutLagLimit],
                 "\"None\" covers only these scenarios. \"Is it safe?\" below searches for worse faults, and shows how a write is lost.",
             ],
@@ -46,7 +47,7 @@ internal static class LossSection
     }
 
     private static double ShareOf(SweepFindings findings, ProtocolVersion version) => findings.SafetyTest is null
-        ? findings.Deciding?.ResultOf(version)?[Measure.Lost] ?? VersionMeasure.Of(findings, Measure.Lost, version).Value
+        ? findings.Deciding?.ShareOf(version, Measure.Lost) ?? VersionMeasure.Of(findings, Measure.Lost, version).Value
         : VersionMeasure.Of(findings, Measure.LostInTest, version).Value;
 
     private static string ShareText(double share) => Measure.Lost.Format(share);

@@ -74,7 +74,7 @@ internal static class AnswerStudy
             return null;
         }
 
-        var surveyed = scenarios.Take(WorkBudget.Scenarios);
+        var surveyed = scenarios.Take(ReportSample.Usual);
         var key = new SavedKey(Study.BoundaryOfTheHarm, scenarios.Config, surveyed.Count, row.Version)
         {
             Options = [worst.Key, row.Version.Label],

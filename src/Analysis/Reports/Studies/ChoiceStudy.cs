@@ -12,10 +12,9 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all as V2 recommended.</summary>
 /// <param name="findings">With their samples.</param>
 /// <param name="safety">The safety of the versions.</param>
-/// <param name="limits">The study of V2's limits.</param>
 /// <param name="ofV2">What the report's search finds for V2 without the choices.</param>
 /// <param name="runner">Runs the experiments.</param>
-internal sealed class ChoiceStudy(SweepFindings findings, SafetyCase safety, LimitStudy limits, VersionResult ofV2, ExperimentRunner runner)
+internal sealed class ChoiceStudy(SweepFindings findings, SafetyCase safety, VersionResult ofV2, ExperimentRunner runner)
 {
     private readonly ProtocolVersion _version = ofV2.Version;
     private readonly ProtocolVersion _recommended = RecommendedChanges.MadeBy(ofV2.Version, findings.Config.Protocols);
@@ -111,10 +110,7 @@ internal sealed class ChoiceStudy(SweepFindings findings, SafetyCase safety, Lim
         var failsLikeV2 = ofV2.Shortest.OfType<Counterexample>().Any(example => BrokenBy(example, Design.Of(_recommended)) != 0);
         var keepsLosses = choices.Losses?.Removed != choices.Losses?.Tried;
 
-        // The design is tried on at least as many scenarios as V2's limits are.
-        var scenarios = Math.Max(findings.First.Count, limits.Scenarios);
-        var sample = Run(findings.First with { Count = scenarios }, _recommended);
-        var harmsSample = Measure.OfBrokenData.Append(Measure.NotRecovered).Any(harm => sample[harm] != 0);
+        var harmsSample = Measure.OfBrokenData.Append(Measure.NotRecovered).Any(harm => choices.Results.AsSwept[harm] != 0);
         Measure[] inFailovers = [Measure.Lost, Measure.Leaked, Measure.LeftWithoutPrimary];
         var harmsFailovers = inFailovers.Any(harm => choices.Results[harm] > 0);
         return !(failsLikeV2 || keepsLosses || harmsSample || harmsFailovers || choices.RareRetries.BreaksPromise);

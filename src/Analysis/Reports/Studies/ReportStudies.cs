@@ -27,42 +27,64 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
     private readonly ExperimentRunner _runner = new(stop, saved);
     private readonly SweepConfig _config = counted.Config, _done = counted.Config.EndingAt(counted.Scenarios);
 
-    /// <summary>Studies that do not need each other get a thread each, because one may have to wait for its head start.</summary>
-    internal (SweepFindings Findings, SweepAnswer Answer) RunAll()
+    /// <summary>The answer, and the findings that it rests on.</summary>
+    internal (SweepFindings Findings, SweepAnswer Answer) Answer()
     {
         if (counted.Scenarios == 0)
         {
             return (counted, SweepAnswer.For(counted));
         }
 
+        var table = InParallel.Begin(() => AnswerStudy.Run(_done, saved, stop));
+        var sampled = Sample();
+        var safety = Safety(sampled);
+        var judged = sampled with
+        {
+            Safety = safety,
+            Choices = Choices(sampled, safety),
+            Deciding = Rows(sampled, ResultOf(table)),
+        };
+        var answer = SweepAnswer.For(judged);
+        return (judged with { ToBuild = answer.ToBuild?.Design }, answer);
+    }
+
+    /// <summary>Adds what only the page and the slides need. Each study gets a thread, because one may wait for its head start.</summary>
+    internal SweepFindings ForPictures(SweepFindings judged, HeadlinePair? pair)
+    {
+        if (counted.Scenarios == 0)
+        {
+            return judged;
+        }
+
         var limits = InParallel.Begin(Limits);
         var map = InParallel.Begin(Map);
         var cluster = InParallel.Begin(MapOfCluster);
-        var answered = InParallel.Begin(() => Answer(limits));
+        var steps = InParallel.Begin(() => Steps(judged, pair, judged.Choices));
+        var lagLimit = InParallel.Begin(() => WithLagLimit(judged.Failovers));
         var effects = InParallel.Begin(() => EffectsOf(ResultOf(limits)));
         var charts = InParallel.Begin(() => ChartsOf(ResultOf(limits)));
         var choices = InParallel.Begin(() => MapOfChoices(ResultOf(limits)));
-        Task.WhenAll(limits, map, cluster, answered, effects, charts, choices).GetAwaiter().GetResult();
+        Task.WhenAll(limits, map, cluster, steps, lagLimit, effects, charts, choices).GetAwaiter().GetResult();
 
-        var (judged, answer) = answered.Result;
-        var findings = judged with
+        return judged with
         {
+            LimitStudy = limits.Result,
             RegionSample = map.Result,
             ClusterView = cluster.Result,
+            Steps = steps.Result,
+            WithLagLimit = lagLimit.Result,
             LimitEffects = effects.Result,
             LimitEvidence = charts.Result,
             RightChoice = choices.Result?.WithSweepOf(charts.Result),
         };
-        return (findings, answer);
     }
 
     /// <summary>The findings with the safety test, the sets of scenarios, and what the counts do not say about each version.</summary>
     internal SweepFindings Sample()
     {
-        var test = counted.Summary.HasFailover ? null : SafetyTest.Of(_config, stop, saved, swept: counted.Scenarios);
-        var first = ScenarioSet.FirstOf(_config, counted.Scenarios, stop);
+        var test = counted.Summary.HasFailover ? null : SafetyTest.Of(_done, stop, saved);
+        var first = ScenarioSet.FirstOf(_done, stop);
         var failovers = first.WithFailingPrimary(test);
-        var countsInTable = test is null && AnswerStudy.CanRun(_done);
         CutOffTrials CutOff(ProtocolVersion version) => CutOffTrials.OfFailures(_config, version, counted.TotalsOf(version), stop, saved);
         BothResults Run(ProtocolVersion version) => new(_runner.Run(version, first), _runner.Run(version, failovers));
 
@@ -70,7 +92,6 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
         {
             SafetyTest = test,
             First = first,
-            ForLosses = countsInTable ? new DecidingStudy(_done, saved, stop).Scenarios : failovers,
             StoppedWrites = WriteStops.Find(_config, stop)?.Fact,
             CutOff = counted.Versions.ToDictionary(version => version, CutOff),
             Sampled = counted.Versions.ToDictionary(version => version, Run),
@@ -79,10 +100,20 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
     }
 
     /// <summary>The answer's table. A sweep whose numbers cannot be trusted gets its rows, but no advice.</summary>
-    internal DecidingFindings? Rows(SweepFindings sampled)
+    internal static DecidingFindings? Rows(SweepFindings sampled, DecidingFindings? table)
     {
-        var rows = AnswerStudy.Run(_done, saved, stop);
-        return rows is null || Headline.IfUntrustworthy(sampled) is null ? rows : rows with { Advice = null, Where = null };
+        if (table is null)
+        {
+            return null;
+        }
+
+        var unseen = from version in sampled.Versions
+                     from harm in RowRules.Harms
+                     let swept = VersionMeasure.Of(sampled, harm, version).Value
+                     where swept > 0 && table.ResultOf(version)![harm] == 0
+                     select KeyValuePair.Create((version, harm), swept);
+        table = table with { BeyondSample = unseen.ToDictionary() };
+        return Headline.IfUntrustworthy(sampled) is null ? table : table with { Advice = null, Where = null };
     }
 
     internal SafetyCase Safety(SweepFindings sampled) => new SafetyStudy(sampled, _runner).Run();
@@ -100,16 +131,17 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
 
     internal LimitStudy? Limits() => LimitStudy.For(_done, saved, stop);
 
-    internal List<LimitEffect> EffectsOf(LimitStudy? limits) =>
-        limits is null ? [] : LimitEffects.For(limits, counted.Scenarios, saved, stop);
+    internal List<LimitEffect> EffectsOf(LimitStudy? limits) => limits is null ? [] : LimitEffects.For(limits, saved, stop);
 
     internal LimitEvidence? ChartsOf(LimitStudy? limits) => limits is null ? null : LimitEvidence.Simulate(limits, saved, stop);
 
     /// <inheritdoc cref="SweepFindings.Choices"/>
-    internal OpenChoices? Choices(SweepFindings sampled, SafetyCase safety, LimitStudy? limits) =>
-        limits is { HasLimits: true } && safety.Check?.ResultOf(limits.Version) is { } ofV2
-            ? new ChoiceStudy(sampled, safety, limits, ofV2, _runner).Run()
-            : null;
+    internal OpenChoices? Choices(SweepFindings sampled, SafetyCase safety)
+    {
+        var advised = DecidingStudy.AdvisedIn(_config);
+        var ofV2 = advised.Base == ProtocolVersion.V2 ? safety.Check?.ResultOf(advised) : null;
+        return ofV2 is null ? null : new ChoiceStudy(sampled, safety, ofV2, _runner).Run();
+    }
 
     /// <summary>The steps between the two versions that the answer compares.</summary>
     internal StepChart? Steps(SweepFindings sampled, HeadlinePair? pair, OpenChoices? choices)
@@ -130,40 +162,17 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
     /// </summary>
     internal static double EstimateS(SweepConfig sweep, double trialsPerS, int threads)
     {
-        // A trial with a failing primary takes about three times as long as one without.
-        const double DrawingS = 3, OtherTrials = 900_000, LeastTrialsPerS = 50_000, FailoverCost = 3;
+        const double DrawingS = 3, TrialsOfSearches = 900_000, LeastTrialsPerS = 50_000;
 
-        // OtherTrials includes the steps' usual sample. A single version has no steps.
-        const int DesignsOfSteps = 12;
-        var designs = sweep.Protocols.Count > 1 ? DesignsOfSteps : 0;
-        var sampled = SafetyTest.SizeFor(sweep, sweep.Count);
-        var testCost = SweepTally.CanLosePrimary(sweep) ? 0 : FailoverCost;
-        var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
-        var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
-        var inParallel = ofSteps + ofSafetyTest + LimitEffects.TrialsFor(sweep.Count) + DecidingStudy.TrialsFor(sweep.Count);
-        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + (inParallel / threads);
-        return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
+        // About how many designs run on the sample as it is, and with a failing primary, which takes three times as long.
+        const int AsSwept = 80, InFailovers = 12, FailoverCost = 3;
+        var tested = SweepTally.CanLosePrimary(sweep) ? 0 : InFailovers + sweep.Protocols.Count;
+        var onSample = (double)ReportSample.WantedFor(sweep.Count) * (AsSwept + (FailoverCost * tested));
+        return DrawingS + ((TrialsOfSearches + (onSample / threads)) / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 
     /// <summary>Unlike <see cref="Task{TResult}.Result"/>, this does not wrap a failure.</summary>
     private static TResult ResultOf<TResult>(Task<TResult> study) => study.GetAwaiter().GetResult();
-
-    /// <summary>The answer, and the findings that it rests on or that follow from it.</summary>
-    private (SweepFindings Findings, SweepAnswer Answer) Answer(Task<LimitStudy?> limits)
-    {
-        var sampled = Sample();
-        var safety = Safety(sampled);
-        var judged = sampled with
-        {
-            Safety = safety,
-            WithLagLimit = WithLagLimit(sampled.ForLosses),
-            Deciding = Rows(sampled),
-            LimitStudy = ResultOf(limits),
-            Choices = Choices(sampled, safety, ResultOf(limits)),
-        };
-        var answer = SweepAnswer.For(judged);
-        return (judged with { ToBuild = answer.ToBuild?.Design, Steps = Steps(sampled, answer.Pair, judged.Choices) }, answer);
-    }
 
     private RightChoice? MapOfChoices(LimitStudy? limits) =>
         limits is null ? null : RightChoice.Of(_config, limits.Version, limits.SettingChanges, saved, stop);
@@ -182,21 +191,19 @@ internal sealed class HeadStart
     /// </summary>
     internal Task Begin(SweepConfig config, CancellationToken stop)
     {
-        void Others()
+        void Safety()
         {
-            AnswerStudy.Run(config, Saved, stop);
             SafetyStudy.Prepare(config, Saved, stop);
-            ClusterView.Simulate(config, Saved, stop);
-            var test = SafetyTest.Of(config, stop, Saved, swept: config.Count);
-            var first = ScenarioSet.FirstOf(config, config.Count, stop);
-            var hasV15AndV2 = config.Protocols.Contains(ProtocolVersion.V15) && config.Protocols.Contains(ProtocolVersion.V2);
-            if (hasV15AndV2 && StepPlan.Between(config, ProtocolVersion.V15, ProtocolVersion.V2) is { } plan)
-            {
-                StepTable.Simulate(plan, first, first.WithFailingPrimary(test), new(stop, Saved), before: [], after: []);
-            }
+            SafetyTest.Of(config, stop, Saved);
         }
 
-        // The study of limits mostly uses one thread, and much of the report waits for it.
-        return Task.WhenAll(InParallel.Begin(() => LimitStudy.For(config, Saved, stop)), InParallel.Begin(Others));
+        void Table()
+        {
+            AnswerStudy.Run(config, Saved, stop);
+            LimitStudy.For(config, Saved, stop);
+            ClusterView.Simulate(config, Saved, stop);
+        }
+
+        return Task.WhenAll(InParallel.Begin(Safety), InParallel.Begin(Table));
     }
 }

@@ -19,8 +19,6 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
 
     private readonly IReadOnlyList<Durability> _modes = VersionMeasure.ModesOf(findings);
 
-    private int Affordable => WorkBudget.ScenariosOf(_failing, WorkBudget.Scenarios, stop: runner.Stop);
-
     internal SafetyCase Run()
     {
         var config = findings.Config;
@@ -101,7 +99,7 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
             return null;
         }
 
-        return new CommonLoss(findings.ForLosses, loser, check.Plan.Versions, runner).Find(_modes);
+        return new CommonLoss(findings.Failovers, loser, check.Plan.Versions, runner).Find(_modes);
     }
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>
@@ -151,7 +149,7 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
             return false;
         }
 
-        var scenarios = findings.SafetyTest?.Config.Count ?? Affordable;
+        var scenarios = findings.Failovers.Count;
         var key = new SavedKey(Study.LossesWithAllDisks, _failing, scenarios, version) { Options = [promise, .. _modes] };
         return !runner.Saved.GetOrSimulate(key, () => ScenariosThatBreak(promise, version, scenarios, losesDisk: false).Any());
     }
@@ -165,7 +163,8 @@ internal sealed class SafetyStudy(SweepFindings findings, ExperimentRunner runne
         List<bool> removed = example is { LosesDisk: true } ? [SettingFix.Find(example) is not null] : [];
         if (found.BrokenInSample.ContainsKey(Promise.Lost) && SweepTally.CanLoseDisk(_failing))
         {
-            var key = new SavedKey(Study.RebuildsBesideOldData, _failing, Affordable, version) { Options = [removed.Count, .. _modes] };
+            var key = new SavedKey(Study.RebuildsBesideOldData, _failing, findings.Failovers.Count, version)
+            { Options = [removed.Count, .. _modes] };
             var losses = ScenariosThatBreak(Promise.Lost, version, key.Scenarios, losesDisk: true).Take(_mostLossesRetried - removed.Count);
             removed.AddRange(runner.Saved.GetOrSimulate(key, losses.Select(IsRemoved).ToArray));
         }

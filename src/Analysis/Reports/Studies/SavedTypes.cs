@@ -41,7 +41,6 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(VersionRegions.Ended[]))]
 [JsonSerializable(typeof(BreakEvenStudy))]
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]
-[JsonSerializable(typeof(LimitStudy))]
 [JsonSerializable(typeof(List<LimitEffect>))]
 [JsonSerializable(typeof(SafetyTest.SavedTest))]
 [JsonSerializable(typeof(SavedCheck))]

@@ -17,6 +17,7 @@ internal static class RepeatSection
             ("name", config.Name, config.Name),
             ("config_sha256", ConfigLock.Digest(config), ConfigLock.Digest(config)),
             ("seed", $"{config.Seed}", $"{config.Seed}"),
+            ("sampling", Spelling.Of(config.Sampler), Spelling.Of(config.Sampler)),
             ("scenarios", NumberText.Count(config.Count), $"{config.Count}"),
             ("model_version", $"{config.ModelVersion}", $"{config.ModelVersion}"),
             ("schema_version", $"{RowColumns.SchemaVersion}", $"{RowColumns.SchemaVersion}"),

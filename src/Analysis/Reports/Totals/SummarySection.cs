@@ -12,6 +12,9 @@ internal static class SummarySection
     internal static ReportSection Of(SweepFindings findings) => new("summary", "Totals by version")
     {
         Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures)],
+        Paragraphs = findings.Deciding is { Scenarios: var sample } && sample.Count < findings.Scenarios
+            ? [$"These are the totals of the whole sweep. The first table and the slides use {sample.Name}, so they can differ a little."]
+            : [],
     };
 
     /// <summary>The file has exact counts and times in seconds; the printed table has shares and times with units.</summary>

@@ -8,7 +8,7 @@ namespace WalSweep.Tests.Analysis.Advice;
 /// <summary>Finds every point of v2-chart-points.csv again, in the rows of ordinary sweeps with variants.</summary>
 public sealed class ChartPointTests
 {
-    private const int _count = 10_000;
+    private const int _count = 4_096;
     private const string _choices = "retention=break_even convergence=break_even rebuild_grant=live_copy promotion=established";
 
     private static readonly string[] _inputs =
@@ -98,8 +98,8 @@ public sealed class ChartPointTests
         static string DesignOf(Row point) => point["line"] == "retention_bytes"
             ? $"{point["changes"]} {Fixed} retention_bytes={point["x"]}B"
             : $"{point["changes"]} {_choices} break_even_factor={point["x"]}";
-        var rows = Run(points.Select(DesignOf), _count / 5);
-        var recovered = Enumerable.Range(0, _count / 5).Where(at => rows.Values.All(all => all[at]["ended"] == "completed"));
+        var rows = Run(points.Select(DesignOf));
+        var recovered = Enumerable.Range(0, _count).Where(at => rows.Values.All(all => all[at]["ended"] == "completed"));
         var compared = recovered.Take((int)points[0].Number("scenarios")).ToList();
         foreach (var point in points)
         {
@@ -109,7 +109,7 @@ public sealed class ChartPointTests
     }
 
     /// <summary>The rows of each design: a version's name, or changes as key=value. These apply to V2, or to "of".</summary>
-    private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs, int count = _count)
+    private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs)
     {
         var names = designs.Distinct().Index().ToDictionary(one => one.Item, one => one.Item.Contains('=') ? $"d{one.Index}" : one.Item);
         static JsonNode VariantOf(string design, string name)
@@ -126,7 +126,7 @@ public sealed class ChartPointTests
         }
 
         JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
-        var rows = RowsOf("boundaries", [$"count={count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
+        var rows = RowsOf("boundaries", [$"count={_count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
 
         return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));
     }

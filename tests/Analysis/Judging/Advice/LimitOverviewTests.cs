@@ -20,8 +20,7 @@ public sealed class LimitOverviewTests
         var slide = summary.Slide()!;
         var pairs = ((LimitBars)slide.Picture).Pairs;
 
-        // A few long replays decide what aborting saves in so small a sample.
-        Assert.Equal(["mean peak WAL", "mean write stall"], pairs.Select(pair => pair.Cost));
+        Assert.Equal(["mean peak WAL", "mean write stall", "mean peak WAL"], pairs.Select(pair => pair.Cost));
         var wal = summary.Rows[0][Measure.WalKept];
         Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
         var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
@@ -53,15 +52,13 @@ public sealed class LimitOverviewTests
     }
 
     [Fact]
-    public void A_long_sweep_gives_one_scenario_in_100_on_any_number_of_threads()
+    public void A_large_sample_gives_the_same_effects_on_any_number_of_threads()
     {
-        var study = ReviewTests.ReportOf("boundaries", 3000).Findings().LimitStudy!;
-        List<LimitEffect> EffectsOn(int threads) =>
-            InParallel.Within(threads, () => LimitEffects.For(study, swept: 3_500_000, new(), default));
+        var study = new LimitStudy(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")).EndingAt(32_768), ProtocolVersion.V2);
+        List<LimitEffect> EffectsOn(int threads) => InParallel.Within(threads, () => LimitEffects.For(study, new(), default));
         var effects = EffectsOn(threads: 1);
-        Assert.All(effects, effect => Assert.Equal(35_000, effect.Studied));
+        Assert.All(effects, effect => Assert.Equal(32_768, effect.Studied));
         Assert.Equal(effects.SelectMany(effect => effect.Costs), EffectsOn(threads: 3).SelectMany(effect => effect.Costs));
-        Assert.Equal(LimitEffects.TrialsFor(swept: 200_000_000), LimitEffects.TrialsFor(swept: 1_000_000_000_000));
     }
 
     [Fact]

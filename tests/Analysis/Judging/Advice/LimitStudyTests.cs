@@ -41,8 +41,8 @@ public sealed class LimitStudyTests
     {
         const double GiB = 1 << 30, Minute = 60;
         string[] asMeasured = ["parameters.reservation_ttl=5min", "parameters.max_rounds=32", "parameters.lease_renewal=assumed"];
-        var study = LimitStudy.For(Shipped("boundaries", ["count=2000", "seed=152", .. asMeasured]), new(), default)!;
-        var effects = LimitEffects.For(study, swept: 10_000_000, new(), default);
+        var study = new LimitStudy(Shipped("boundaries", ["count=65536", "seed=152", .. asMeasured]), ProtocolVersion.V2);
+        var effects = LimitEffects.For(study, new(), default);
         void AssertMeans(int group, Impact impact, Measure kind, double without, double with)
         {
             var cost = effects[group].Main(impact)!;

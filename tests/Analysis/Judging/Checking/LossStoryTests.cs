@@ -101,7 +101,8 @@ public sealed class LossStoryTests
     [Fact]
     public void The_commonest_loss_needs_both_replicas_to_drop_out_and_the_promotion_rule_prevents_it()
     {
-        var test = new ScenarioSet(ConfigReader.Load(Golden.PathOf("configs/boundaries.json")), 20_000).WithFailingPrimary();
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "sampling", "random")]);
+        var test = new ScenarioSet(config, 20_000).WithFailingPrimary();
         var story = new CommonLoss(test, _v15, [_v1, _v15, _v2], new(default, new())).Find([Durability.SyncQuorum])!;
         Assert.Equal((691, 691), (story.Counts!.Losses, story.Counts.Avoided));
         MessageAssert.Fits("If the primary fails during an outage, V1.5 loses writes in 3.5 % of 20,000 scenarios.", story.Caption);

@@ -186,13 +186,6 @@ public sealed class DecidingTableTests
         Assert.Equal(timeout, new ChangeList(config, ProtocolVersion.V2).All.Single(change => change.Key == "barrier_timeout").Text);
     }
 
-    [Theory]
-    [InlineData(300, 300)]
-    [InlineData(200_000, 200_000)]
-    [InlineData(250_000_000, 200_000)]
-    public void Every_row_has_the_whole_sweep_or_its_first_200_000_scenarios(long swept, int scenarios) =>
-        Assert.Equal(scenarios, new DecidingStudy(Configs.With("\"seed\": 1").EndingAt(swept), new(), default).Scenarios.Count);
-
     [Fact]
     public void A_report_that_cannot_simulate_a_version_says_so_and_keeps_the_file()
     {

@@ -17,7 +17,7 @@ public sealed class ExperimentResultTests
         var synchronous = rows.FindAll(row => row["durability"] != "best_effort");
         var exposed = Measure.Time("exposed", "exposed", TrialValue.Stored(RowColumns.ExposedS, trial => trial.Outcome.ExposedS));
 
-        var set = ScenarioSet.FirstOf(ConfigReader.Load(Golden.PathOf("configs/failover.json")), rows.Count, default);
+        var set = ScenarioSet.FirstOf(ConfigReader.Load(Golden.PathOf("configs/failover.json")).EndingAt(rows.Count), default);
         var sample = new ExperimentRunner(default).Run(new Experiment(ProtocolVersion.V15, set, [.. Measure.OfTrials, exposed]).Paired());
 
         var lost = synchronous.FindAll(row => row.Number("lost_entries") > 0);

@@ -6,16 +6,16 @@ namespace WalSweep.Tests.Analysis.Steps;
 /// <summary>The steps of a long sweep. They need only its count, so the sweep itself does not run.</summary>
 public sealed class StepGrowthTests
 {
-    private const int _sampled = 45_001;
+    private const int _sampled = 32_768;
 
     private static readonly SweepConfig _night = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"))
-        .With([ProtocolVersion.V15, ProtocolVersion.V2]).EndingAt(1_000L * _sampled);
+        .With([ProtocolVersion.V15, ProtocolVersion.V2]).EndingAt(100L * _sampled);
 
     [Fact]
     [Heavy]
     public void The_steps_the_picture_of_a_loss_and_the_safety_test_count_the_same_losses()
     {
-        var test = SafetyTest.Of(_night, default, swept: _night.Count)!;
+        var test = SafetyTest.Of(_night, default)!;
         var tested = test.CountsOf(ProtocolVersion.V15, _night.Durability.Modes.Except([Durability.BestEffort]));
         var step = new ExperimentRunner(default).Run(ProtocolVersion.V15, First.WithFailingPrimary());
 
@@ -46,8 +46,8 @@ public sealed class StepGrowthTests
     {
         var failover = ConfigReader.Load(Golden.PathOf("configs/failover.json"));
         double PlannedS(long count) => ReportStudies.EstimateS(failover.EndingAt(count), trialsPerS: 100_000, threads: 2);
-        Assert.InRange(PlannedS(2_000_000_000) - PlannedS(1_000_000_000), 25, 100);
+        Assert.InRange(PlannedS(14_000_000) - PlannedS(1_000_000), 25, 100);
     }
 
-    private static ScenarioSet First => ScenarioSet.FirstOf(_night, _night.Count, default);
+    private static ScenarioSet First => ScenarioSet.FirstOf(_night, default);
 }

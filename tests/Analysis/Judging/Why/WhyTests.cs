@@ -121,7 +121,7 @@ public sealed class WhyTests
     [Fact]
     public void A_mixed_scenario_differs_in_only_one_factor()
     {
-        var config = Config(Diagonal);
+        var config = Config($"\"sampling\": \"random\", {Diagonal}");
         var (mixer, question) = (new ScenarioMixer(config), new Question(ProtocolVersion.V2, BadEvent.All[0], null));
         (double Rate, double OutageS) Draw(long scenario, long? rateFrom = null)
         {

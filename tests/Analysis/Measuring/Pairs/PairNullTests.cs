@@ -89,7 +89,7 @@ public sealed class PairNullTests(ITestOutputHelper output)
 
     private static Outcome[] Outcomes(ulong seed, int count)
     {
-        var source = new ScenarioSource(_config.Specs, _config.Durability, seed);
+        var source = new ScenarioSource(_config.Specs, _config.Durability, seed, Sampler.Random);
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Deciding;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 
@@ -30,7 +31,7 @@ public sealed class SavedTrialsTests : IDisposable
     {
         var findings = ReportTwice("fleet", "--count", "600");
         AssertSaved(
-            Study.EffectsOfLimits, Study.RowsOfTheAnswer, Study.ForcedReplaysAndCopies, Study.SafetyTest,
+            Study.EffectsOfLimits, Study.DecidingSettings, Study.ForcedReplaysAndCopies, Study.SafetyTest,
             Study.MapOfOneCluster, Study.MapOfRegions, Study.Designs, Study.MapOfChoices);
         Assert.NotNull(findings.LimitStudy!.Retention);
         Assert.NotNull(findings.Safety.Loss!.Counts);
@@ -61,7 +62,7 @@ public sealed class SavedTrialsTests : IDisposable
     public void A_report_with_advice_is_the_same_from_the_file()
     {
         var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).Deciding!;
-        AssertSaved(Study.UnrecoveredReplicas, Study.DecidingSettings, Study.RowsOfTheAnswer, Study.BoundaryOfTheHarm);
+        AssertSaved(Study.UnrecoveredReplicas, Study.DecidingSettings, Study.Designs, Study.BoundaryOfTheHarm);
         Assert.NotNull(study.Advice);
     }
 
@@ -70,13 +71,12 @@ public sealed class SavedTrialsTests : IDisposable
     public void Special_numbers_survive()
     {
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
-        List<SettingChange> changes = [.. numbers.Select(number => new SettingChange(RecoveryParameters.MaxRounds, number))];
-        var study = new LimitStudy(1) { SettingChanges = changes };
-        Assert.Same(study, GetAndSave(study));
+        List<List<SavedChange>> rows = [[.. numbers.Select(number => new SavedChange("max_rounds", "", number))]];
+        Assert.Same(rows, GetAndSave(rows));
 
-        var loaded = GetAndSave(study with { SettingChanges = [] });
-        Assert.Equal(changes, loaded.SettingChanges);
-        Assert.True(double.IsNegative(loaded.SettingChanges[3].Value));
+        var loaded = Assert.Single(GetAndSave<List<List<SavedChange>>>([]));
+        Assert.Equal(rows[0], loaded);
+        Assert.True(double.IsNegative(loaded[3].Number!.Value));
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class SavedTrialsTests : IDisposable
     private T GetAndSave<T>(T simulated)
     {
         var saved = HeadStart.In(Layout).Saved;
-        var result = saved.GetOrSimulate(new(Study.Limits, SmallSweep.Config(1), 1), () => simulated);
+        var result = saved.GetOrSimulate(new(Study.Designs, SmallSweep.Config(1), 1), () => simulated);
         saved.Save(Layout);
         return result;
     }

@@ -91,7 +91,7 @@ public sealed class SharedTrialsTests
 
     [Fact]
     public void Trials_beyond_those_that_are_kept_follow_in_order() =>
-        AssertEqualToSingleTrials(new(), _regions, ProtocolVersion.V1, WorkBudget.Scenarios + 100);
+        AssertEqualToSingleTrials(new(), _regions, ProtocolVersion.V1, ReportSample.Usual + 100);
 
     [Fact]
     public void A_design_that_does_not_fit_gets_the_same_trials_and_leaves_the_room_to_others()

@@ -220,7 +220,7 @@ public sealed class ExploreServerTests
     [Fact]
     public void The_scenario_summary_names_the_versions_that_lost_acknowledged_writes()
     {
-        MessageAssert.InOrder(Sentence("failover", "scenario=0"), "V1 and V1.5 lost 172,289");
+        MessageAssert.InOrder(Sentence("failover", "scenario=0"), "V1 lost 9,973 acknowledged writes");
         Assert.DoesNotContain("lost", Sentence("bursty", "scenario=0"), StringComparison.Ordinal);
     }
 
