@@ -45,8 +45,8 @@ public sealed class PngPicturesTests : IDisposable
         // A figure's PNG is kept until the figure changes.
         string[] changed =
         [
-            "boundary-retention.png", "limits.png", "losses.png", "outcomes.png", "recovery.png", "regions.png", "right-choice.png",
-            "steps.png",
+            "boundary-break-even.png", "boundary-retention.png", "limit-savings.png", "limits.png", "losses.png", "outcomes.png",
+            "recovery.png", "regions.png", "right-choice.png", "steps.png",
         ];
         string[] unchanged = [.. all.Except([.. slides, .. changed])];
         Expect(ExitCode.Done, "report", _folder["out"]);

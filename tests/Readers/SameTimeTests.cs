@@ -28,9 +28,9 @@ public sealed class SameTimeTests
     [Fact]
     public void A_file_that_is_sorted_with_the_newest_first_needs_a_question_if_its_outages_would_vanish()
     {
-        var rows = "0u 1u 2u 2d 3u 3d 4u 5u 6u 7u 7d 8u 9u 10u 11u".Split(' ');
+        var rows = "0u 1u 2u 2d 3u 3d 4u 5u 6u 7u 7d 8u 9u 10u 11u 12d 13u".Split(' ');
         using var log = LogOf(rows.OrderByDescending(row => int.Parse(row[..^1], CultureInfo.InvariantCulture)));
-        Assert.Equal("120 60", log.Question().Answers[0]);
+        Assert.Equal("120 60 60", log.Question().Answers[0]);
     }
 
     [Fact]

@@ -21,7 +21,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     private const int _mostRisingByChance = 200, _mostGrowthByChance = 10;
 
     /// <summary>A load above this rate that grows by less than this factor never rises this often without a dip.</summary>
-    private const double _heavyLoadPerS = 1e8, _levelGrowth = 1.1, _mostRisingIfLevel = 10;
+    private const double _heavyLoadPerS = 1e8, _levelGrowth = 1.25, _mostRisingIfLevel = 10;
 
     /// <summary>dstat calls its bytes a second "writ".</summary>
     private static readonly string[] _rateWords = ["rate", "irate", "throughput", "bps", "writ"];

@@ -64,19 +64,19 @@ public sealed class OneSampleTests
         Assert.Equal(stalled, Harm.In(sampled with { Deciding = table })[2].ShareOf(ProtocolVersion.V2));
     }
 
-    /// <summary>The timer rebuilds after 6 % of the outages. That is a clear gain, although a few scenarios often show less.</summary>
+    /// <summary>The timer rebuilds after 5.5 % of the outages. That is a clear gain, although a few scenarios often show less.</summary>
     [Fact]
     public void A_search_keeps_a_change_that_only_just_fails_on_the_first_scenarios()
     {
         var wasInDoubt = false;
-        for (var seed = 1; seed <= 6; seed++)
+        for (var seed = 1; seed <= 8; seed++)
         {
             var config = Configs.With($$"""
                 "seed": {{seed}}, "sampling": "random", "protocols": ["v1_5"],
                 "parameters": { "retention_time": "60s", "retention_bytes": "4GiB" },
-                "weather": { "outage": { "choice": { "values": ["20s", "100s"], "weights": [94, 6] } } }
-                """).EndingAt(4096);
-            var trials = new SearchTrials(new(config, ProtocolVersion.V15), new(config, 4096), glanced: 256, default);
+                "weather": { "outage": { "choice": { "values": ["20s", "100s"], "weights": [945, 55] } } }
+                """).EndingAt(16_384);
+            var trials = new SearchTrials(new(config, ProtocolVersion.V15), new(config, 16_384), glanced: 1024, default);
             List<ComparedValue> lifted = [ChangeList.To(VolumeParameters.RetentionTime, double.PositiveInfinity)];
             static bool GainsFivePoints(RowPair pair) => RowRules.Gain(pair.Row, pair.Than, Measure.NoRebuild) >= 0.05;
 
