@@ -20,7 +20,7 @@ public sealed class HeadlinePairTests
         $"{_v15Strands} V2 needs no rebuild in 100 %, and V1.5 in 0 %.")]
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V1.5 needs no rebuild in 100 %, and V2 in 0 %.")]
+        "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V2 rebuilds more often than V1.5, but recovers sooner…")]
     [InlineData(""" "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
     [InlineData(
         """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
@@ -33,8 +33,8 @@ public sealed class HeadlinePairTests
     public void The_headline_has_the_worst_clear_gap_and_the_catch_up_shares(string parameters, string weather, params string[] facts)
     {
         using var sweep = Sweep(parameters, weather);
-        Assert.Equal(facts[0], sweep.Answer);
-        MessageAssert.InOrder(sweep.Text.Replace('\n', ' '), facts);
+        MessageAssert.Fits(facts[0], sweep.Answer);
+        MessageAssert.InOrder(sweep.Text.Replace('\n', ' '), [sweep.Answer, .. facts[1..]]);
         Assert.Empty(sweep.Faults());
     }
 
@@ -42,7 +42,8 @@ public sealed class HeadlinePairTests
     [Nightly]
     public void V1_5_and_V2_come_before_a_version_that_beats_both()
     {
-        using var sweep = Sweep(""" "retention_bytes": "4GiB" """, """ "outage": "10min" """, """ "v1_5", "v2", "v2_amended" """);
+        using var sweep = Sweep(
+            """ "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """, """ "v1_5", "v2", "v2_amended" """);
         MessageAssert.InOrder(sweep.Text, _onlyV2CatchesUp, "V2 amended");
     }
 

@@ -79,7 +79,8 @@ public sealed class RareSectionTests : IDisposable
         string[] changes =
         [
             """protocols=["v1_5","v2"]""", """weather.outage={"log_uniform":["100ms","1min"]}""", "weather.outages=16",
-            "weather.correlated_probability=1", "weather.burst_probability=1", $"count={Scenarios}",
+            "weather.correlated_probability=1", "weather.burst_probability=1", $"count={Scenarios}", "sampling=random",
+            "parameters.reservation_ttl=5min", "parameters.max_rounds=32", "parameters.lease_renewal=assumed",
         ];
         var set = changes.Select(change => change.Split('=')).Select(parts => new ConfigChange("--set", parts[0], parts[1]));
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), [.. set]);

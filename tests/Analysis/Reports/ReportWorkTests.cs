@@ -46,8 +46,8 @@ public sealed class ReportWorkTests : IDisposable
     public void The_safety_test_shrinks_to_fit_its_budget()
     {
         var config = SmallSweep.LongTrials(count: 50_000);
-        var findings = new SweepReport(config, 1, SweepTally.CountsOf(config)).Counted.WithSafetyTest();
-        Assert.InRange(findings.SafetyTest!.Config.Count, 400, 2_000);
+        var findings = new SweepReport(config, config.Count, SweepTally.CountsOf(config)).Counted.WithSafetyTest();
+        Assert.Equal((128, 128), (findings.First.Count, findings.SafetyTest!.Config.Count));
     }
 
     [Fact]

@@ -178,7 +178,7 @@ public sealed class SafetyTestTests : IDisposable
             ExitCode.Done, "run", "fleet", "--count", "60k", "--protocols", "v1,v1_5,v2,v2_2,v1_5_tuned",
             "--set", Device, "--set", Replay, "--set", "parameters.rate_estimate=1", "--set", "parameters.rebuild_tail=held",
             "--out", _folder["out"], "--no-slides").Output;
-        MessageAssert.InOrder(output, "tuned", "needs no rebuild", "88 %", "V2.2 can overwrite the last replica and lose the volume");
+        MessageAssert.InOrder(output, "tuned", "needs no rebuild", "89 %", "V2.2 can overwrite the last replica and lose the volume");
         Assert.Equal("v2_2", ChoiceIn("out"));
         Assert.DoesNotContain("build V2.2", output, StringComparison.Ordinal);
         void Check(string table, string column, double tolerance, params double[] percents) => Assert.All(

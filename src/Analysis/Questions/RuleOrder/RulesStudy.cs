@@ -21,8 +21,8 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
 
     public int Faults { get; init; } = CheckPlan.DefaultFaults;
 
-    /// <summary>In each half. The first half is reported, so a sweep of as many scenarios repeats the numbers.</summary>
-    public int Scenarios { get; init; } = WorkBudget.Scenarios;
+    /// <summary>In each half. The first half is reported, so a report with a sample of this size repeats the numbers.</summary>
+    public int Scenarios { get; init; } = ReportSample.Usual;
 
     /// <summary>Where a rule that gains nothing in the config gets another chance.</summary>
     public IReadOnlyList<NamedScenario> Scripted { get; init; } = [];

@@ -48,10 +48,15 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
         string? Say(ProtocolVersion copying, ProtocolVersion replaying)
         {
             var (faster, slower) = (Findings.Deciding?.ResultOf(copying), Findings.Deciding?.ResultOf(replaying));
-            return faster is not null && slower is not null && CheapCopies.Explain(faster, slower) && IsClearGap(replaying, copying)
-                ? $"{copying.Label} rebuilds more often than {replaying.Label}, but recovers sooner: "
-                    + $"in a mean of {CheapCopies.MeanIn(faster)}, against {CheapCopies.MeanIn(slower)}."
-                : null;
+            if (faster is null || slower is null || !CheapCopies.Explain(faster, slower) || !IsClearGap(replaying, copying))
+            {
+                return null;
+            }
+
+            // A few cheap copies can vanish in a mean of long recoveries. The shares then say more.
+            var (sooner, later) = (CheapCopies.MeanIn(faster), CheapCopies.MeanIn(slower));
+            var sentence = $"{copying.Label} rebuilds more often than {replaying.Label}, but recovers sooner: ";
+            return sooner == later ? null : $"{sentence}in a mean of {sooner}, against {later}.";
         }
 
         return Measure == Measure.NoRebuild ? Say(one, other) ?? Say(other, one) : null;

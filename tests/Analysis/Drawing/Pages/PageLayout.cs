@@ -37,7 +37,7 @@ internal static class PageLayout
                 continue;
               }
               // A box has blank space above and below its letters. Labels of a figure need a gap, or they read as one word.
-              const isTurned = parent.matches("[transform*=rotate]");
+              const isTurned = parent.matches("[transform*=rotate], [transform^='matrix(0 ']");
               const [x, y] = isTurned ? [0.15 * box.width, -1] : [svg ? -1 : 0.5, 0.15 * box.height];
               labels.push({ name, node, left: box.left + x, right: box.right - x, top: box.top + y, bottom: box.bottom - y });
             }

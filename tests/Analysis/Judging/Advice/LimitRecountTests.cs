@@ -9,6 +9,9 @@ namespace WalSweep.Tests.Analysis.Advice;
 [Heavy]
 public sealed class LimitRecountTests(ITestOutputHelper output)
 {
+    /// <summary>As a part of the number.</summary>
+    private const double _tolerance = 1e-7;
+
     private const string _variants = """
         protocols=["v2",
           { "name": "retention_bytes", "of": "v2", "rules": { "retention": "v2_3" }, "parameters": { "retention_bytes": "4MiB" } },
@@ -58,7 +61,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         using var folder = new TemporaryFolder();
         string[] sweep = ["run", "boundaries", "--count", "3000", "--set", "seed=77"];
         TestCli.Expect(ExitCode.Done, [.. sweep, "--protocols", "v2", "--no-slides", "--out", folder["v2"]]);
-        AssertRecounts(folder, folder["v2/report/limits.csv"], sweep);
+        AssertRecounts(folder, folder["v2/report/limits.csv"], toleranceOfPeak: _tolerance, sweep);
     }
 
     [NodeFact]
@@ -67,10 +70,12 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
     {
         using var folder = new TemporaryFolder();
         var published = Golden.PathOf("results/published/config.lock.json");
-        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", published, "--count", "2M");
+
+        // The published peaks lack the few writes in flight that correction 8 of docs/model.md adds to today's rows.
+        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), toleranceOfPeak: 1e-4, "run", published, "--count", "2M");
     }
 
-    private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)
+    private void AssertRecounts(TemporaryFolder folder, string table, double toleranceOfPeak, params string[] sweep)
     {
         string[] inTime = [.. sweep, "--set", _variants, "--set", "rows=all", "--no-report"];
         string[] longer = ["--set", "parameters.horizon=3000d", "--set", "parameters.event_budget=1M"];
@@ -82,11 +87,17 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder.Path, folder["queries.json"]);
         Assert.True(exitCode == 0, text);
 
-        static string Rounded(string cell) => double.TryParse(cell, CultureInfo.InvariantCulture, out var number) ? $"{number:G7}" : cell;
         var answers = JsonSerializer.Deserialize<string[][][]>(text)!;
-        string[] Cells(string[][] rows) =>
-            [.. rows[1..].SelectMany(row => answers[0][0].Select(name => $"{Rounded(row[Array.IndexOf(rows[0], name)])} {row[0]} {name}"))];
+        List<(string Name, string Text)> Cells(string[][] rows) =>
+            [.. rows[1..].SelectMany(row => answers[0][0].Select(name => ($"{name} of {row[0]}", row[Array.IndexOf(rows[0], name)])))];
+        var (recounted, stored) = (Cells(answers[0]), Cells(answers[1]));
         Assert.InRange(answers[1].Length - 1, 3, 9);
-        Assert.Equal(Cells(answers[0]), Cells(answers[1]));
+        Assert.Equal(recounted.Select(cell => cell.Name), stored.Select(cell => cell.Name));
+        Assert.All(recounted.Zip(stored).Where(cells => cells.First != cells.Second), cells =>
+        {
+            var tolerance = cells.First.Name.StartsWith("wal_peak", StringComparison.Ordinal) ? toleranceOfPeak : _tolerance;
+            var expected = double.Parse(cells.First.Text, CultureInfo.InvariantCulture);
+            Assert.Equal(expected, double.Parse(cells.Second.Text, CultureInfo.InvariantCulture), tolerance * expected);
+        });
     }
 }

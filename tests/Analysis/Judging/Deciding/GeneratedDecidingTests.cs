@@ -27,6 +27,8 @@ public sealed class GeneratedDecidingTests
     [Heavy]
     [MemberData(nameof(Seeds))]
     [InlineData(250016935)] // With tags of two bytes, two of its commands share a folder.
+    [InlineData(516218)] // Without its reservation time, V2 rebuilds less, but recovers more slowly.
+    [InlineData(516292)]
     public void Each_row_equals_the_sweep_of_its_command_and_no_clear_timer_or_budget_is_missing(int seed)
     {
         using var folder = new TemporaryFolder();
@@ -70,7 +72,8 @@ public sealed class GeneratedDecidingTests
         }
 
         var (before, after) = (Follow(advice with { Changes = [] }), Follow(advice));
-        var text = $"{RowText.Label(advice)}: {string.Join(' ', before.Harms)} -> {string.Join(' ', after.Harms)}";
+        var text = $"{RowText.Label(advice)}: {string.Join(' ', before.Harms)} -> {string.Join(' ', after.Harms)}, "
+            + $"mean recovery {before.MeanRecoveryS} -> {after.MeanRecoveryS}\n{sweep.Text}\n{Draw(seed).ToJsonString()}";
         var isSafetyMixed = sweep.Config.Durability.Modes.Count > 1;
         var isFaster = after.Shown()["slowest_s_p99"] < before.Shown()["slowest_s_p99"];
 
@@ -167,8 +170,12 @@ public sealed class GeneratedDecidingTests
         {
             static bool IsClear(int after, int before, int all) =>
                 20 * (before - after) >= all || (50 * before >= all && 2 * after <= before);
+
+            // Rebuilds are no harm if the replays that replace them are slower.
+            var isOnlySlower = MeanRecoveryS > than.MeanRecoveryS && Unrecovered >= than.Unrecovered;
+            var savesRebuilds = IsClear(Rebuilt, than.Rebuilt, rows.Count) && !isOnlySlower;
             return IsClear(Lost, than.Lost, rows.Count) || IsClear(Unrecovered, than.Unrecovered, rows.Count)
-                || IsClear(Stopped, than.Stopped, rows.Count) || IsClear(Rebuilt, than.Rebuilt, rows.Count);
+                || IsClear(Stopped, than.Stopped, rows.Count) || savesRebuilds;
         }
 
         private static double SlowestS(Dictionary<string, string> row)

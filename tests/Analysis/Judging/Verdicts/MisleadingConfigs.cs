@@ -11,7 +11,7 @@ internal static class MisleadingConfigs
 
     public static string Of(string name) => name switch
     {
-        "small_volume" => Config(40_000, $"{_anyRetention} volume_bytes=1GiB", "v1 v1_5 v2"),
+        "small_volume" => Config(ReportSample.Usual, $"{_anyRetention} volume_bytes=1GiB", "v1 v1_5 v2"),
         "retention" => Config(5_000, _anyRetention),
         "bigvol_rare" => Config(5_000, $"{_slowCopy} volume_bytes=4TiB wal_capacity_bytes=64GiB outage=1s..58min"),
         "hardware" => Config(

@@ -11,6 +11,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     private const string _catchesUp = "catch(?:es)? up", _noRebuild = "needs? no rebuild";
     private const string _verb = $"(?<verb>{_loses}|{_strands}|{_stalls}|{_catchesUp}|{_noRebuild})";
     private const string _share = @"(?<share>none|[<>]?[\d.]+ %)(?: of outages| of scenarios)?";
+    private const string _cheapCopies = @"(?:^|\. )(?<label>(?:(?!\. ).)+?) rebuilds more often than (?<label>.+?), but recovers sooner: "
+        + @"in a mean of (?<sooner>.+?), against (?<later>.+?)\.$";
 
     /// <summary>A gap of this size is clear in any sweep that is large enough for an answer.</summary>
     private const double _wideGap = 0.3;
@@ -98,7 +100,9 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             .Replace("recover without a rebuild", "need no rebuild in 0 %", StringComparison.Ordinal);
         var sentences = withShares.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)
             .Select(sentence => Regex.Match(sentence, $"{differing}|{alike}")).Where(sentence => sentence.Success).ToList();
-        var labels = sentences.SelectMany(sentence => sentence.Groups["label"].Captures).Select(label => label.Value).Distinct().ToList();
+        var ofCopies = Regex.Match(Answer, _cheapCopies);
+        var labels = sentences.Append(ofCopies).SelectMany(sentence => sentence.Groups["label"].Captures).Select(label => label.Value)
+            .Distinct().ToList();
         if (labels.ConvertAll(Named) is not [{ } first, { } second])
         {
             yield return (false, "the headline is not about two versions");
@@ -107,11 +111,20 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
         var verbs = sentences.ConvertAll(sentence => sentence.Groups["verb"].Value);
         bool IsOfCatchups(string verb) => Regex.IsMatch(verb, $"{_catchesUp}|{_noRebuild}");
-        yield return (verbs.Exists(IsOfCatchups), "the headline lacks the catch-up shares");
+        yield return (verbs.Exists(IsOfCatchups) || ofCopies.Success, "the headline lacks the catch-up shares");
+        if (ofCopies.Success)
+        {
+            var (copying, replaying) = (Named(ofCopies.Groups["label"].Captures[0].Value)!, Named(ofCopies.Groups["label"].Value)!);
+            yield return (copying.WithoutRebuild < replaying.WithoutRebuild, $"{copying.Label} does not rebuild more often");
+            yield return (copying.MeanRecoveryS < replaying.MeanRecoveryS, $"{copying.Label} does not recover sooner");
+            yield return (ofCopies.Groups["sooner"].Value != ofCopies.Groups["later"].Value, "the two times read the same");
+        }
+
+        var leading = verbs.FirstOrDefault("needs no rebuild");
         var differInHarm = IsFarWorse(first, second) || IsFarWorse(second, first);
-        yield return (!IsOfCatchups(verbs[0]) || !differInHarm, "the headline leaves out a harm");
+        yield return (!IsOfCatchups(leading) || !differInHarm, "the headline leaves out a harm");
         var bothLose = ShareOf(first, "loses writes") > 0 && ShareOf(second, "loses writes") > 0;
-        yield return (!bothLose || Regex.IsMatch(verbs[0], _loses), "the headline does not begin with the lost writes");
+        yield return (!bothLose || Regex.IsMatch(leading, _loses), "the headline does not begin with the lost writes");
         foreach (var (sentence, verb) in sentences.Zip(verbs))
         {
             var named = sentence.Groups["label"].Captures.Select(label => label.Value).ToList() is [_, _] own ? own : labels;

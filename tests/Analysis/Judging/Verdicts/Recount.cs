@@ -15,7 +15,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     public static readonly string[] Columns =
     [
         "protocol", "durability", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries",
-        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds", "scenario",
+        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds", "scenario", "worst_recovery_s",
     ];
 
     /// <summary>A value, and a range of three standard errors on each side. Less is better, except for caught_up.</summary>
@@ -59,6 +59,10 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     public double Explicit => rows.Average(row => row["explicit"] == "true" ? 1 : 0);
 
     public double WithoutRebuild => rows.Average(row => !Fails(row) && row["rebuilds"] == "0" ? 1 : 0);
+
+    /// <summary>Of the slowest replica, where all recover. A scenario without a recovery takes no time.</summary>
+    public double MeanRecoveryS => rows.Where(row => !Fails(row)).Average(row =>
+        double.TryParse(row["worst_recovery_s"], CultureInfo.InvariantCulture, out var timeS) ? double.MaxNumber(0, timeS) : 0);
 
     public double BlockedLong => rows.Average(row => StopsLong(row) ? 1 : 0);
 

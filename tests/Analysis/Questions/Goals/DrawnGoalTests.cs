@@ -72,10 +72,10 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             """;
     }
 
-    private static List<Outcome> Sweep(SweepConfig config, int count)
+    private static List<Outcome> Sweep(SweepConfig config, int count, long first = 0)
     {
         var buffer = new ScenarioBuffer(config.CreateSource(config.Protocols[0]));
-        return [.. Enumerable.Range(0, count).Select(number => Simulation.Run(config.Protocols[0], buffer.Draw(number).Scenario))];
+        return [.. Enumerable.Range(0, count).Select(number => Simulation.Run(config.Protocols[0], buffer.Draw(first + number).Scenario))];
     }
 
     /// <summary>1 or 0 for a share.</summary>
@@ -180,7 +180,9 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             var further = new ComparedValue("", setting, new ConstantSpec(edge.Number * (isLower ? 0.8 : 1.2)));
             if (!row.Search.Includes(worse) && !row.Search.Includes(further) && SettingSearch.IsValid(sweep, row.Version, worse))
             {
-                var beyond = Sweep(ComparedValue.SetAll(sweep, [worse]), 2 * _scenarios);
+                // An edge must also hold in as many scenarios of the next run.
+                var changed = ComparedValue.SetAll(sweep, [worse]);
+                List<Outcome> beyond = [.. Sweep(changed, _scenarios), .. Sweep(changed, _scenarios, SobolSequence.RunLength)];
                 var strandsMore = Stranded(beyond) > Math.Max(0, mostStranded - ErrorOf(mostStranded));
                 var overBeyond = question.ShareOver(beyond);
                 Assert.True(overBeyond > allowed - ErrorOf(allowed) || strandsMore, $"{overBeyond} beyond {edge.Text} meets {context}");

@@ -24,7 +24,7 @@ internal sealed record PlacedMap(Panel Panel, BoxPx Box, TextBlock Heading, Trac
 /// <summary>Groups of traced maps below each other. Their legend ends with the names of the edges that only have a number.</summary>
 internal sealed record MapPicture(string Description, List<MapGroup> Groups, MapSize Wide, MapSize Narrow) : IPicture
 {
-    private const double _gapPx = 20, _headingGapPx = 2, _belowPx = 4, _mostMapPx = 590;
+    private const double _gapPx = 23, _headingGapPx = 2, _belowPx = 4, _mostMapPx = 590;
 
     /// <summary>A heading may reach this far into the gap after its map.</summary>
     private const double _overhangPx = 9;
