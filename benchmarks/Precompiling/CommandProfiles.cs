@@ -19,6 +19,7 @@ internal static class CommandProfiles
         ["report"] = ["report", "results/regions", "--compare", "catchup_rate=50MB/s,100MB/s"],
         ["diff"] = ["diff", "results/regions", "v1_5", "v2"],
         ["replay"] = ["replay", "results/regions", "--scenario", "1"],
+        ["fleet"] = ["fleet", "my-fleet", "--compare", "retention_bytes", "--goal", "no_rebuild>=99%", "--only", "db,deploy,reboot"],
         ["compare"] = ["compare", "brief_disconnect"],
     };
 

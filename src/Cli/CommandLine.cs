@@ -19,7 +19,7 @@ internal static class CommandLine
         ("Run a sweep", [new RunVerb(), new PlanVerb(), new StatusVerb(), new MergeVerb(), new VerifyVerb()]),
         ("Read its results", [new ReportVerb(), new PlotVerb(), new AnalyzeVerb()]),
         ("Answer a question",
-            [new CheckVerb(), new RulesVerb(), new SizeVerb(), new WhyVerb(), new ServerVerb(), new ExploreVerb()]),
+            [new CheckVerb(), new RulesVerb(), new SizeVerb(), new WhyVerb(), new FleetVerb(), new ServerVerb(), new ExploreVerb()]),
         ("Inspect a scenario", [new ReplayVerb(), new DiffVerb(), new CompareVerb()]),
         ("Get started", [new ConfigsVerb(), new CompletionVerb(), new HelpVerb()]),
     ];

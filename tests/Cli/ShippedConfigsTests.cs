@@ -49,9 +49,9 @@ public sealed class ShippedConfigsTests
         Assert.InRange(list.Count(letter => letter == '\n'), 1, 24);
         var groups = Regex.Matches(list, @"\): walsweep configs (\S+)\n").Select(line => line.Groups[1].Value);
         string all = list + string.Concat(groups.Select(group => TestCli.RunAt(500, "configs", group).Output));
-        var listed = ShippedConfigs.All().Where(config => config.Group != ShippedConfigs.Server);
+        var listed = ShippedConfigs.All().Where(config => config.Group is not (ShippedConfigs.Server or ShippedConfigs.Fleet));
         Assert.All(listed, config => Assert.Contains($"  {config.Title()}\n", all, StringComparison.Ordinal));
-        MessageAssert.Names(list, "walsweep server server");
+        MessageAssert.Names(list, "walsweep server server", "walsweep fleet my-fleet");
         Assert.StartsWith("Sweeps: ", list, StringComparison.Ordinal);
         MessageAssert.Has("Sweeps: …\n  regions …\n  boundaries …\n  my-cluster ", list);
     }

@@ -15,7 +15,6 @@ internal sealed class ConfigArguments(Argument<string> path)
     private const string _setOption = "--set";
 
     private readonly Option<string?> _count = CountOption();
-    private readonly Option<string[]> _set = AssignmentOption(_setOption, "Overrides a parameter or config key", "retention_bytes=1GiB");
     private readonly Option<string?> _protocols = ProtocolsOption("[default: those of the config]");
 
     /// <summary>Whether the config must have a "server" block. Otherwise it must not.</summary>
@@ -29,6 +28,10 @@ internal sealed class ConfigArguments(Argument<string> path)
 
     /// <summary>Null if the command has no <c>--compare</c>.</summary>
     public CompareOption? Compare { get; init; }
+
+    public string SetExample { get; init; } = "retention_bytes=1GiB";
+
+    private Option<string[]> Set => field ??= AssignmentOption(_setOption, "Overrides a parameter or config key", SetExample);
 
     /// <summary>The option <c>--protocols</c>. Its names are checked later, because a file may define variants.</summary>
     public static Option<string?> ProtocolsOption(string ifAbsent)
@@ -52,7 +55,7 @@ internal sealed class ConfigArguments(Argument<string> path)
             command.Add(_protocols);
         }
 
-        command.Add(_set);
+        command.Add(Set);
         if (Compare is not null)
         {
             command.Add(Compare);
@@ -112,7 +115,7 @@ internal sealed class ConfigArguments(Argument<string> path)
 
     public ConfigChange[] ChangesIn(ParseResult call) =>
     [
-        .. (call.GetValue(_set) ?? []).Select(SettingOf),
+        .. (call.GetValue(Set) ?? []).Select(SettingOf),
         .. call.GetValue(_count) is { } count ? [new ConfigChange(_countOption, ConfigKeys.Count, count)] : Array.Empty<ConfigChange>(),
         .. call.GetValue(_protocols) is { } names ? [ConfigChange.OfVersions(names)] : Array.Empty<ConfigChange>(),
     ];

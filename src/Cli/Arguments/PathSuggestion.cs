@@ -46,10 +46,13 @@ internal static class PathSuggestion
             : For(path, _configs, Configs) ?? (ShippedConfigs.Nearest(path) is { } shipped ? $"Did you mean {shipped}?" : null);
     }
 
-    private static string VerbFor(string file) =>
-        ScenarioReader.IsScenario(file) ? "compare"
-        : Path.GetFileNameWithoutExtension(file) == ShippedConfigs.Server ? "server"
-        : "run";
+    private static string VerbFor(string file) => Path.GetFileNameWithoutExtension(file) switch
+    {
+        _ when ScenarioReader.IsScenario(file) => "compare",
+        ShippedConfigs.Server => ServerSpec.Key,
+        ShippedConfigs.Fleet => FleetSpec.Key,
+        _ => "run",
+    };
 
     private static bool IsLog(string path) => _logs.Contains(Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
 

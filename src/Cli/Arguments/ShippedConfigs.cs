@@ -10,8 +10,8 @@ internal static class ShippedConfigs
     /// <summary>The groups are subfolders of <c>configs</c>. Sweeps are at its top level.</summary>
     public const string Sweeps = "", Questions = "questions", Scripts = "scenarios", Incidents = "incidents", WeakSpots = "weak-spots";
 
-    /// <summary>A group of its own, although its one config is stored with the sweeps.</summary>
-    public const string Server = ServerSpec.Key;
+    /// <summary>Each is a group of its own, although its one config is stored with the sweeps.</summary>
+    public const string Server = ServerSpec.Key, Fleet = "my-fleet";
 
     /// <summary>The sweep to copy for a cluster of one's own.</summary>
     public const string Starter = "my-cluster";
@@ -105,7 +105,8 @@ internal static class ShippedConfigs
         string folder = Path.Combine(AppContext.BaseDirectory, _folder, group);
         return !Directory.Exists(folder) ? [] : PathText.FilesIn(folder, $"*{_ending}")
             .Where(path => !path.EndsWith($".schema{_ending}", StringComparison.Ordinal))
-            .Select(path => new ShippedConfig(NameOf(group, path) == Server ? Server : group, NameOf(group, path), path))
+            .Select(path => new ShippedConfig(group, NameOf(group, path), path))
+            .Select(config => config.Name is Server or Fleet ? config with { Group = config.Name } : config)
             .OrderBy(config => config.Name, StringComparer.Ordinal);
     }
 

@@ -12,7 +12,7 @@ internal sealed class AnswerFolder(string folder, Streams streams)
 {
     public const string ListName = ".walsweep-files";
 
-    private const int _largestListBytes = 1 << 20;
+    private const int _largestListBytes = 64 << 20;
 
     /// <summary>Whether it prints the path of each file that it writes.</summary>
     public bool ListsFiles { get; init; } = true;
@@ -52,10 +52,11 @@ internal sealed class AnswerFolder(string folder, Streams streams)
         List<(string Name, string Path, AtomicFile File)> staged = [];
         try
         {
-            foreach (var (name, content) in files)
+            var all = files.ToList();
+            AddToList(all);
+            foreach (var (name, content) in all)
             {
                 var path = Path.Combine(folder, name);
-                AddToList(name, content);
                 staged.Add((name, path, OutputFile.Begin(path)));
                 staged[^1].File.Append(content);
                 staged[^1].File.Flush();
@@ -90,11 +91,16 @@ internal sealed class AnswerFolder(string folder, Streams streams)
     private static void Create(string folder) => StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
 
     /// <summary>Both the old and the new content are listed, so the file is recognised whenever a kill comes.</summary>
-    private void AddToList(string name, byte[] content)
+    private void AddToList(List<(string Name, byte[] Content)> files)
     {
-        var (found, line) = (LineOfFile(name), LineOf(Convert.ToHexStringLower(SHA256.HashData(content)), name));
-        Lines.RemoveAll(other => other == line || (other != found && other.EndsWith(LineOf("", name), StringComparison.Ordinal)));
-        Lines.Add(line);
+        foreach (var (name, content) in files)
+        {
+            var (found, line) = (LineOfFile(name), LineOf(Convert.ToHexStringLower(SHA256.HashData(content)), name));
+            var ending = LineOf("", name);
+            Lines.RemoveAll(other => other == line || (other != found && other.EndsWith(ending, StringComparison.Ordinal)));
+            Lines.Add(line);
+        }
+
         Create(folder);
         AtomicFile.Write(ListPath, Encoding.UTF8.GetBytes(string.Concat(Lines.Select(one => $"{one}\n"))));
     }

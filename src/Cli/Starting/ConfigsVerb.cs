@@ -20,7 +20,7 @@ internal sealed class ConfigsVerb : Verb
     ];
 
     /// <summary>Every config and scenario has one of these. Many other JSON files have a name or a schema.</summary>
-    private static readonly string[] _tellingKeys = ["count", "protocols", "parameters", "weather", "timeline"];
+    private static readonly string[] _tellingKeys = ["count", "protocols", "parameters", "weather", "timeline", "fleet"];
 
     /// <summary>The sweeps to start with.</summary>
     private static readonly string[] _first = ["regions", "boundaries", ShippedConfigs.Starter];
@@ -72,6 +72,7 @@ internal sealed class ConfigsVerb : Verb
         {
             streams.Give(["", $"To edit a copy: {CommandText.Of("configs", ShippedConfigs.Starter, "--out", ".")}", ""]);
             streams.Give(_groups[1..].Select(one => $"{one.Purpose} ({all[one.Group].Count()}): {CommandText.Of("configs", one.Group)}"));
+            streams.Give($"A year of a whole fleet: {CommandText.Of("fleet", ShippedConfigs.Fleet)}");
             streams.Give($"A server with many volumes: {CommandText.Of("server", ShippedConfigs.Server)}");
         }
 

@@ -85,7 +85,7 @@ internal sealed class StateTrack(int host, bool hasNestedFaults)
             if (downs > 0 && ups > 0 && !countsFaults)
             {
                 var maySwap = step == 0 && rows[first] % 2 == open && at < rows.Length && rows[at] % 2 == next;
-                next = _wasSorted || maySwap || (_wasReversed && open == 0 && next == 0) ? found.StateAfterTie(_lines[first], open) : next;
+                next = _wasSorted || maySwap || (_wasReversed && next == 0) ? found.StateAfterTie(_lines[first], open) : next;
                 mixedAt ??= ticks;
             }
 

@@ -73,30 +73,44 @@ public sealed class ConfigReader
     internal static SweepConfig ParseChanged(string text, string file, IReadOnlyList<ConfigChange> changes) =>
         Parse(Encoding.UTF8.GetBytes(text), file, Environment.CurrentDirectory, changes, [], isRecord: false);
 
+    /// <summary>Reads a config that was put together from the parts of a file.</summary>
+    /// <exception cref="ConfigException">The config is invalid.</exception>
+    internal static SweepConfig Read(LocatedValue root, string folder) =>
+        new ConfigReader(root, folder, own: [], isRecord: false).ReadChanged(changes: [], folder, serverCommandWith: null);
+
     private static SweepConfig Load(string path, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own, bool isRecord) =>
         Parse(LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, own, isRecord);
 
     private static SweepConfig Parse(
         ReadOnlySpan<byte> text, string file, string folder, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own,
-        bool isRecord, Func<string, string>? serverCommandWith = null)
+        bool isRecord, Func<string, string>? serverCommandWith = null) =>
+        new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord).ReadChanged(changes, folder, serverCommandWith);
+
+    private SweepConfig ReadChanged(IReadOnlyList<ConfigChange> changes, string folder, Func<string, string>? serverCommandWith)
     {
-        var reader = new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord);
-        ConfigChange.Apply(changes, reader._root, reader._errors);
-        var config = reader.Read();
+        // The top level of a fleet's config need not be a valid sweep, so its other errors would only confuse.
+        if (_root.Find(FleetSpec.Key) is { } fleet)
+        {
+            _errors.Add(fleet, "a config with this block is for \"walsweep fleet\", whose page has a sweep for each class and incident");
+            _errors.ThrowIfAny();
+        }
+
+        ConfigChange.Apply(changes, _root, _errors);
+        var config = Read();
 
         // An override also replaces the values that "compare" lists for its key.
         config.Compare = [.. config.Compare.Select(term => changes.Any(one => one.Sets(term.Key)) ? term with { Values = [] } : term)];
         if (serverCommandWith is not null)
         {
-            config.Server = new ServerReader(reader._root, reader._errors, config.Specs, folder, serverCommandWith).Read();
-            reader.CheckVariantsOnVolumes(config);
+            config.Server = new ServerReader(_root, _errors, config.Specs, folder, serverCommandWith).Read();
+            CheckVariantsOnVolumes(config);
         }
-        else if (reader._root.Find(ServerSpec.Key) is { } server)
+        else if (_root.Find(ServerSpec.Key) is { } server)
         {
-            reader._errors.Add(server, "a config with this block is for \"walsweep server\"; other commands simulate one volume");
+            _errors.Add(server, "a config with this block is for \"walsweep server\"; other commands simulate one volume");
         }
 
-        reader._errors.ThrowIfAny();
+        _errors.ThrowIfAny();
         return config;
     }
 

@@ -175,7 +175,7 @@ internal static class ConfigKeys
     public static readonly string[] All =
         [
             Schema, Name, Title, Note, Seed, Sampling, Count, Protocols, Superseded, Durability, Rows, Parameters, Weather,
-            BoundaryCharts, Map, Compare, ServerSpec.Key,
+            BoundaryCharts, Map, Compare, ServerSpec.Key, FleetSpec.Key,
         ];
 
     public static readonly DurabilityWord[] DurabilityModes =

@@ -55,6 +55,14 @@ internal sealed class LocatedValue(JsonKind kind, TextPlace place, string text =
         _members.Add(new(key, place, value));
     }
 
+    /// <summary>Takes another object's member, in place of any with that key. The member keeps its path.</summary>
+    public void Borrow(LocatedMember member)
+    {
+        Remove(member.Key);
+        _members ??= [];
+        _members.Add(member);
+    }
+
     public void Remove(string key) => _members?.RemoveAll(member => member.Key == key);
 
     /// <summary>Rejects numbers that overflow to infinity.</summary>

@@ -198,9 +198,13 @@ public sealed class SweepConfig
             [.. Protocols.Where(version => version.Record is null)], rowsEvery: 1, Specs.With(changes));
 
     /// <summary>Another sweep on the same clusters and faults. Its name ends in <paramref name="suffix"/>.</summary>
-    internal SweepConfig Sibling(string suffix, string title, long count, IReadOnlyList<ProtocolVersion> protocols) => new()
+    internal SweepConfig Sibling(string suffix, string title, long count, IReadOnlyList<ProtocolVersion> protocols) =>
+        Named(NameWith(suffix), title, count, protocols);
+
+    /// <summary>The same with any name.</summary>
+    internal SweepConfig Named(string name, string title, long count, IReadOnlyList<ProtocolVersion> protocols) => new()
     {
-        Name = NameWith(suffix),
+        Name = name,
         Title = title,
         Note = "",
         Seed = Seed,

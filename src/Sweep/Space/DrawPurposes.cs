@@ -28,6 +28,7 @@ internal static class DrawPurposes
     public const int BaseNewer = 86;
     public const int Durability = 87;
     public const int DiskLoss = 95; // The ordinal is that of the primary loss.
+    public const int OutageDiskLoss = 102;
 
     /// <summary>The durability comes last. Each of the others is at its distance from <see cref="First"/>.</summary>
     public static ReadOnlySpan<uint> Always => [Restart, AddressChange, Correlated, Burst, Spike, ControlOutage, ControlPhase, Durability];

@@ -8,7 +8,7 @@ internal static class FaultSwitches
     /// <summary>The first that applies to a key is the cause to name.</summary>
     private static readonly Switch[] _switches =
     [
-        new(Outages, 0, Outage, OutageGap, RestartProbability, CorrelatedProbability, CorrelatedDelay),
+        new(Outages, 0, Outage, OutageGap, RestartProbability, OutageDiskLossProbability, CorrelatedProbability, CorrelatedDelay),
         new(Outages, 1, OutageGap),
         new(RestartProbability, 0, AddressChangeProbability),
         new(CorrelatedProbability, 0, CorrelatedDelay),
@@ -30,7 +30,8 @@ internal static class FaultSwitches
     public static string? WhyIdle(SpaceSpecs specs, ParameterDefinition key)
     {
         var isUsedByOthers = ParameterSpace.All.Any(other => specs[other] is RelativeSpec multiple && multiple.BaseParameter == key);
-        var restartsAfterLoss = key == AddressChangeProbability && specs.Support(PrimaryLosses).Max > 0;
+        var losesNode = specs.Support(PrimaryLosses).Max > 0 || specs.Support(OutageDiskLossProbability).Max > 0;
+        var restartsAfterLoss = key == AddressChangeProbability && losesNode;
         var endsLeases = key == RecoveryParameters.LeaseTimeout && specs.LosesControlPlaneWith(LeaseRenewal.Required);
         var off = Array.Find(_switches, one => one.Keys.Contains(key) && specs.Support(one.Parameter) == (one.OffAt, one.OffAt));
         return off is null || isUsedByOthers || restartsAfterLoss || endsLeases ? null : $"{off.Parameter.Path} is {off.OffAt}";

@@ -4,7 +4,7 @@ namespace WalSweep.Sweep.Space;
 internal static class ParameterSpace
 {
     /// <summary>One more than the highest possible slot. Slot 0 and those of <see cref="DrawPurposes"/> belong to no parameter.</summary>
-    internal const int Slots = 101;
+    internal const int Slots = 103;
 
     /// <summary>In documentation order. Keys and purposes are unique across sections.</summary>
     public static IReadOnlyList<ParameterDefinition> All { get; } =

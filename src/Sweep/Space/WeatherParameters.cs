@@ -40,6 +40,10 @@ internal static class WeatherParameters
     public static readonly ParameterDefinition AddressChangeProbability = Chance(
         46, "address_change_probability", "Probability that a process restarts at a new address. Each restart is drawn on its own.");
 
+    public static readonly ParameterDefinition OutageDiskLossProbability = Chance(
+        101, "outage_disk_loss_probability",
+        "Probability that replica 1 loses its disk in its first outage, and restarts empty. The scenario's outages are then crashes.");
+
     public static readonly ParameterDefinition CorrelatedProbability =
         Chance(47, "correlated_probability", "Probability that all other replicas have the same outages as replica 1.");
 

@@ -123,7 +123,8 @@ internal ref struct WeatherTimeline
         }
 
         weather.FirstOutageS = values[Outage];
-        weather.Restarted = Happens(DrawPurposes.Restart, values[RestartProbability]);
+        var losesDisk = Happens(DrawPurposes.OutageDiskLoss, 0, values[OutageDiskLossProbability]);
+        weather.Restarted = Happens(DrawPurposes.Restart, values[RestartProbability]) | losesDisk;
         weather.Correlated = replicas > 1 && Happens(DrawPurposes.Correlated, values[CorrelatedProbability]);
         var lastNode = weather.Correlated ? replicas : 1;
         var delayS = values[CorrelatedDelay];
@@ -160,6 +161,11 @@ internal ref struct WeatherTimeline
         }
 
         _outagesEndS = startS + ((lastNode - 1) * delayS);
+        if (losesDisk)
+        {
+            // The first fault is the first crash of replica 1.
+            _faults[0] = _faults[0] with { Kind = FaultKind.DiskLoss };
+        }
     }
 
     /// <summary>Every scenario draws for the first restart; later ones draw on demand.</summary>

@@ -24,7 +24,7 @@ public class ConfigMessageTests
         {
             Start + "\"zzz\": 1}",
             "c.json:1:27: unknown key \"zzz\"; …$schema, name, title, note, seed, sampling, count, protocols, superseded, durability, "
-            + "rows, parameters, weather, boundary_charts, map, compare, server"
+            + "rows, parameters, weather, boundary_charts, map, compare, server, fleet"
         },
         { Start + "\"seed\": 1, \"seed\": 2}", "c.json:1:38: the key \"seed\" is given twice, first in line 1" },
         { Start + "\"protocols\": []}", "c.json:1:40: protocols: …a list of versions such as [\"v1_5\", \"v2\"]…found an empty list" },

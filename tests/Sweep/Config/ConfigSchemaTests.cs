@@ -22,8 +22,12 @@ public class ConfigSchemaTests
                 .Select(path => "configs/" + Path.GetFileName(path)),
         ];
 
-    internal static SweepConfig Load(string path) =>
-        path == "configs/server.json" ? ConfigReader.LoadServer(Golden.PathOf(path), []) : ConfigReader.Load(Golden.PathOf(path));
+    internal static SweepConfig Load(string path) => path switch
+    {
+        "configs/server.json" => ConfigReader.LoadServer(Golden.PathOf(path), []),
+        "configs/my-fleet.json" => FleetReader.Load(Golden.PathOf(path), []).Common,
+        _ => ConfigReader.Load(Golden.PathOf(path)),
+    };
 
     [Fact]
     public void The_committed_schema_matches_the_declarations() =>

@@ -56,6 +56,11 @@ internal sealed class JsonSchemaJudge(JsonElement root)
             case "uniqueItems":
                 return value.ValueKind != JsonValueKind.Array
                     || value.EnumerateArray().Select(item => item.GetRawText()).Distinct().Count() == value.GetArrayLength();
+            case "minProperties":
+                return value.ValueKind != JsonValueKind.Object || value.GetPropertyCount() >= argument.GetInt32();
+            case "propertyNames":
+                return value.ValueKind != JsonValueKind.Object
+                    || value.EnumerateObject().All(member => Accepts(argument, JsonSerializer.SerializeToElement(member.Name)));
             case "items":
                 return value.ValueKind != JsonValueKind.Array || value.EnumerateArray().All(item => Accepts(argument, item));
             case "required":

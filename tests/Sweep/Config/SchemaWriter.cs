@@ -30,7 +30,7 @@ internal static class SchemaWriter
         }
 
         definitions[SpecReader.Times] = AnyOf(Drawn(UnitKind.Ratio));
-        return Document("WalSweep config", definitions, [ConfigKeys.Name, ConfigKeys.Count], new()
+        return Document("WalSweep config", definitions, [ConfigKeys.Name], new()
         {
             [ConfigKeys.Schema] = Described("Path of this schema, for editors.", AnyText()),
             [ConfigKeys.Name] = Described("Names the sweep and its results folder: lower-case letters, digits, \"_\" and \"-\".",
@@ -63,7 +63,44 @@ internal static class SchemaWriter
             [ConfigKeys.Weather] = Described("The faults.", Parameters(ParameterSection.Weather)),
             [ConfigKeys.Map] = Described("The report's map of one cluster.", Map()),
             [ServerSpec.Key] = Described("For \"walsweep server\": the volumes of a server, and the link that they share.", Server()),
-        });
+            [FleetSpec.Key] = Described("For \"walsweep fleet\": the classes of volumes, and the incidents that hit their nodes.", Fleet()),
+        }, anyRequired: [ConfigKeys.Count, FleetSpec.Key]);
+    }
+
+    private static JsonObject Fleet()
+    {
+        static JsonObject AsAtTopLevel(string key) => new() { ["$ref"] = $"#/properties/{key}" };
+        static JsonObject ByName(string meaning, JsonObject each) => new()
+        {
+            ["description"] = meaning,
+            ["type"] = "object",
+            ["minProperties"] = 1,
+            ["propertyNames"] = Pattern("^[a-z0-9][a-z0-9_-]{0,63}$"),
+            ["additionalProperties"] = each,
+        };
+        var volumes = new JsonObject
+        {
+            [FleetSpec.VolumesKey] = Whole("The number of volumes.", 1, FleetSpec.MostVolumes),
+            [ConfigKeys.Durability] = AsAtTopLevel(ConfigKeys.Durability),
+            [ConfigKeys.Parameters] = AsAtTopLevel(ConfigKeys.Parameters),
+        };
+        var incident = new JsonObject
+        {
+            [FleetSpec.PerYearKey] = new JsonObject
+            {
+                ["description"] = "How often each node has it in a year.",
+                ["type"] = "number",
+                ["minimum"] = FleetSpec.LeastPerYear,
+                ["maximum"] = FleetSpec.MostPerYear,
+            },
+            [ConfigKeys.Weather] = AsAtTopLevel(ConfigKeys.Weather),
+        };
+        var keys = new JsonObject
+        {
+            [FleetSpec.ClassesKey] = ByName("Volumes that are alike, by name.", Closed(volumes, FleetSpec.VolumesKey)),
+            [FleetSpec.IncidentsKey] = ByName("What takes a node down, by name.", Closed(incident, FleetSpec.PerYearKey)),
+        };
+        return Closed(keys, FleetSpec.ClassesKey, FleetSpec.IncidentsKey);
     }
 
     private static JsonObject Map()
@@ -291,9 +328,15 @@ internal static class SchemaWriter
     private static string SpecName(UnitKind unit) => ValueName(unit) + "_spec";
 
     // JSON Schema keywords.
-    public static string Document(string title, JsonObject definitions, string[] required, JsonObject properties)
+    public static string Document(
+        string title, JsonObject definitions, string[] required, JsonObject properties, string[]? anyRequired = null)
     {
         var schema = Closed(properties, required);
+        if (anyRequired is not null)
+        {
+            schema["anyOf"] = new JsonArray([.. anyRequired.Select(key => new JsonObject { ["required"] = new JsonArray(key) })]);
+        }
+
         schema.Insert(0, "$schema", "https://json-schema.org/draft/2020-12/schema");
         schema.Insert(1, "title", title);
         schema["$defs"] = definitions;

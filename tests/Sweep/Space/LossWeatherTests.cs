@@ -59,6 +59,30 @@ public class LossWeatherTests
         }
     }
 
+    [Fact]
+    public void A_replica_loses_its_disk_only_in_its_first_outage_which_is_then_a_crash()
+    {
+        static Scene With(string weather) =>
+            new(Configs.With(Everything.Replace("\"restart_probability\": 0.5", weather, StringComparison.Ordinal)));
+        var withDisks = With("\"restart_probability\": 0.5, \"outage_disk_loss_probability\": 0.25");
+        var (plain, crashing) = (new Scene(Configs.With(Everything)), With("\"restart_probability\": 1"));
+        for (var scenario = 0; scenario < 2_000; scenario++)
+        {
+            withDisks.Draw(scenario);
+            var losesDisk = withDisks.Weather.Outages > 0 && U(scenario, 102) < 0.25;
+            var alike = losesDisk ? crashing : plain;
+            alike.Draw(scenario);
+            var expected = alike.Timeline.ToArray();
+            if (losesDisk)
+            {
+                expected[Array.IndexOf(expected, new Fault(2, FaultKind.Crash, Node: 1))] = new(2, FaultKind.DiskLoss, Node: 1);
+            }
+
+            Assert.Empty(withDisks.Errors());
+            Assert.Equal(expected, withDisks.Timeline.ToArray());
+        }
+    }
+
     /// <summary>Each frequency may be off by 4.5 standard errors. With 9 checks, a correct sampler fails for one seed in 10,000.</summary>
     [Fact]
     public void Losses_occur_with_their_configured_probabilities()

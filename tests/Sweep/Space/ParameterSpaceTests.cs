@@ -18,7 +18,8 @@ public class ParameterSpaceTests
         35 lease_timeout, 100 lease_renewal, 96 lag_limit_entries,
         97 heartbeat_interval, 38 stale_client_share,
         36 horizon, 37 event_budget, 41 outages, 42 outage, 43 outage_gap, 44 outage_start, 45 restart_probability,
-        46 address_change_probability, 47 correlated_probability, 48 correlated_delay, 49 burst_probability, 50 burst_factor,
+        46 address_change_probability, 101 outage_disk_loss_probability,
+        47 correlated_probability, 48 correlated_delay, 49 burst_probability, 50 burst_factor,
         51 burst_delay, 52 burst_duration, 53 spike_probability, 54 spike_latency, 55 spike_delay, 56 spike_duration,
         57 control_outage_probability, 58 control_outage, 59 primary_losses, 60 primary_loss_delay, 61 primary_loss,
         62 primary_loss_gap, 63 isolation_probability, 73 partition_probability, 94 disk_loss_probability, 74 payload_loss_probability,
@@ -55,7 +56,7 @@ public class ParameterSpaceTests
                 ("Restart", 65), ("AddressChange", 66), ("Correlated", 67), ("Burst", 68), ("Spike", 69), ("ControlOutage", 70),
                 ("ControlPhase", 71), ("LossNode", 81),
                 ("Isolation", 82), ("Partition", 83), ("LossAddressChange", 84), ("PayloadLoss", 85), ("BaseNewer", 86), ("Durability", 87),
-                ("DiskLoss", 95),
+                ("DiskLoss", 95), ("OutageDiskLoss", 102),
             ],
             _drawPurposes);
         Assert.Equal((65, 8), (DrawPurposes.First, DrawPurposes.Count));

@@ -55,7 +55,7 @@ internal sealed class Scene(SweepConfig config, ScenarioSource source)
         Require(Near(ends.Sum(f => f.TimeS) - starts.Sum(f => f.TimeS), _weather.OutageTotalS, ends.Sum(f => f.TimeS)),
             "all outages last as said");
         Require(_weather.AddressChanged == faults.Any(f => f.Kind == FaultKind.RestartNewAddress), "the address changes as said");
-        Require(_weather.Restarted == ofOutages.Any(f => f.Kind == FaultKind.Crash), "crashes as said");
+        Require(_weather.Restarted == ofOutages.Any(f => f.Kind is FaultKind.Crash or FaultKind.DiskLoss), "crashes as said");
         Require(!_weather.Restarted || !ofOutages.Any(f => f.Kind == FaultKind.LinkDown), "crashes or link outages, not both");
         Require(losses > 1 || _weather.Correlated == ofOutages.Any(f => f.Node > 1 && f.Kind is FaultKind.LinkDown or FaultKind.Crash),
             "other replicas fail as said");

@@ -21,8 +21,9 @@ internal sealed class ChangeList
     /// <summary>Every kind of fault besides the outage. A special case comes before its general kind.</summary>
     private static readonly ParameterDefinition[] _faults =
     [
-        AddressChangeProbability, RestartProbability, CorrelatedProbability, BurstProbability, SpikeProbability, ControlOutageProbability,
-        DiskLossProbability, PartitionProbability, IsolationProbability, PrimaryLosses, PayloadLossProbability, BaseNewerProbability,
+        AddressChangeProbability, OutageDiskLossProbability, RestartProbability, CorrelatedProbability, BurstProbability, SpikeProbability,
+        ControlOutageProbability, DiskLossProbability, PartitionProbability, IsolationProbability, PrimaryLosses, PayloadLossProbability,
+        BaseNewerProbability,
     ];
 
     /// <param name="sweep">With all its versions, because they decide the link.</param>

@@ -62,19 +62,24 @@ internal sealed class SearchTrials
     private static RowPair Moved(RowPair pair, int sign)
     {
         var (row, than, _) = pair;
-        Total[] totals = [.. row.Totals];
+        Total[] totals = [.. row.Totals], others = [.. than.Totals];
         foreach (var harm in RowRules.Harms)
         {
             var (trials, count, _) = row.TotalOf(harm);
-            var error = (long)Math.Ceiling(_standardErrors * Math.Sqrt(Math.Abs(count - than.TotalOf(harm).Count)));
-            totals[Array.IndexOf(row.Keys, harm.Key)] = Total.OfShare(Math.Clamp(count + (sign * error), 0, trials), trials);
+            var (index, otherCount) = (Array.IndexOf(row.Keys, harm.Key), than.TotalOf(harm).Count);
+            var wanted = count + (sign * (long)Math.Ceiling(_standardErrors * Math.Sqrt(Math.Abs(count - otherCount))));
+            var moved = Math.Clamp(wanted, 0, trials);
+            totals[index] = Total.OfShare(moved, trials);
+
+            // A harm that the row removes altogether cannot get smaller, so the other side's gets larger instead.
+            others[index] = Total.OfShare(Math.Clamp(otherCount + moved - wanted, 0, trials), trials);
         }
 
         var time = row.TotalOf(RowRules.Time);
         var gapS = Math.Abs(time.Estimate.Value - than[RowRules.Time]);
         var movedS = time.Estimate.Value + (double.IsFinite(gapS) ? sign * _partOfTimeGap * gapS : 0);
         totals[Array.IndexOf(row.Keys, RowRules.Time.Key)] = time with { Estimate = time.Estimate with { Value = movedS } };
-        return pair with { Row = row with { Totals = totals } };
+        return pair with { Row = row with { Totals = totals }, Than = than with { Totals = others } };
     }
 
     private ExperimentResult Simulate(List<ComparedValue> row, ScenarioSet scenarios)

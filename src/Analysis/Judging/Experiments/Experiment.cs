@@ -14,6 +14,9 @@ internal sealed record Experiment(ProtocolVersion Version, ScenarioSet Scenarios
     /// <summary>The measures whose value in each trial is kept, for <see cref="ExperimentResult.Trials"/>. Null keeps no trial.</summary>
     public IReadOnlyList<Measure>? KeptPerTrial { get; init; }
 
+    /// <summary>A median whose whole distribution is kept, as <see cref="ExperimentResult.Spread"/>.</summary>
+    public Measure? SpreadOf { get; init; }
+
     /// <summary>The same experiment, to be compared with another scenario by scenario. Only shares and mean times are kept.</summary>
     public Experiment Paired() => this with
     {
@@ -23,7 +26,7 @@ internal sealed record Experiment(ProtocolVersion Version, ScenarioSet Scenarios
     /// <summary>Its measures, and those that are needed to read them, over the trials that each covers.</summary>
     public List<Measure> Tallied()
     {
-        var all = Measures.Concat(Measures.Select(measure => measure.VoidedBy).OfType<Measure>());
+        var all = Measures.Concat(Measures.Select(measure => measure.VoidedBy).Append(SpreadOf).OfType<Measure>());
         var promises = !TrialValues.IsBestEffort;
         Measure Limited(Measure measure) => Scenarios.SkipsBestEffort && measure.IsOfFailovers ? measure.OnlyIf(promises) : measure;
         return [.. all.Concat([Measure.Unsettled, Measure.EverWithoutPrimary]).DistinctBy(measure => measure.Key).Select(Limited)];

@@ -19,6 +19,12 @@ internal sealed record ExperimentResult(int Scenarios, string[] Keys, Total[] To
     /// <summary>Null unless the experiment has <see cref="Experiment.KeptPerTrial"/>. It is not saved.</summary>
     internal KeptTrials? Trials { get; init; }
 
+    /// <summary>Null unless the experiment has <see cref="Experiment.SpreadOf"/>. It is not saved.</summary>
+    internal (double Value, long Count)[]? Spread { get; init; }
+
+    /// <summary>Whether it is a <see cref="WeighedResult.Mix"/>, whose counts are rounded. It is not saved.</summary>
+    internal bool IsWeighed { get; init; }
+
     /// <summary>Less is better. See <see cref="Shown"/> for the number that people see.</summary>
     public double this[Measure measure] => TotalOf(measure).Estimate.Value;
 
@@ -39,7 +45,8 @@ internal sealed record ExperimentResult(int Scenarios, string[] Keys, Total[] To
         var total = TotalOf(measure);
         if (measure.IsMoreBetter)
         {
-            return Total.OfShare(total.Trials - total.Count, total.Trials).Estimate;
+            var (harm, (low, high)) = total.Estimate;
+            return IsWeighed ? new(1 - harm, new(1 - high, 1 - low)) : Total.OfShare(total.Trials - total.Count, total.Trials).Estimate;
         }
 
         return measure.VoidedBy is { } endless && this[endless] > 0 ? Total.None.Estimate : total.Estimate;

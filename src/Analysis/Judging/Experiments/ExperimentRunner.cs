@@ -91,6 +91,7 @@ internal sealed class ExperimentRunner(CancellationToken stop, SavedTrials? save
         {
             CommonestReason = most == 0 ? null : (Cause)commonest,
             Trials = kept,
+            Spread = experiment.SpreadOf is { } median ? ((QuantileSums)sum[median]).Spread() : null,
         };
     }
 

@@ -17,6 +17,7 @@ internal sealed record Factor(string Name, params int[] Purposes)
         [
             (WeatherParameters.RestartProbability, new("restart or link failure", DrawPurposes.Restart)),
             (WeatherParameters.AddressChangeProbability, new("a new address", DrawPurposes.AddressChange, DrawPurposes.LossAddressChange)),
+            (WeatherParameters.OutageDiskLossProbability, new("a replica's lost disk", DrawPurposes.OutageDiskLoss)),
             (WeatherParameters.CorrelatedProbability, new("all replicas fail", DrawPurposes.Correlated)),
             (WeatherParameters.BurstProbability, new("a burst", DrawPurposes.Burst)),
             (WeatherParameters.SpikeProbability, new("a latency spike", DrawPurposes.Spike)),

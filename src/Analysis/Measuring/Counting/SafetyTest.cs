@@ -77,6 +77,12 @@ internal sealed class SafetyTest
             changes[budget] = budget.Default;
         }
 
+        // The test destroys the primary's disk, and no version promises to survive the loss of two.
+        if (sweep.Specs.Support(WeatherParameters.OutageDiskLossProbability).Max > 0)
+        {
+            changes[WeatherParameters.OutageDiskLossProbability] = new ConstantSpec(0);
+        }
+
         if (Staggers(sweep))
         {
             changes[WeatherParameters.CorrelatedDelay] = UpTo(60);

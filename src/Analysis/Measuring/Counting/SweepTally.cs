@@ -106,10 +106,14 @@ internal sealed class SweepTally : ITally
     internal static bool CanStopServing(SweepConfig config) => CanLosePrimary(config)
         || config.Protocols.Any(version => config.Specs.For(version).LosesControlPlaneWith(LeaseRenewal.Required));
 
-    /// <summary>Only a node loss that is a crash can destroy a disk.</summary>
-    internal static bool CanLoseDisk(SweepConfig config) =>
-        CanLosePrimary(config) && config.Specs.Support(WeatherParameters.DiskLossProbability).Max > 0
-        && config.Specs.Support(WeatherParameters.IsolationProbability).Min < 1;
+    /// <summary>Whether a primary can fail, and a disk can die too: in an outage, or in a node loss that is a crash.</summary>
+    internal static bool CanLoseDisk(SweepConfig config)
+    {
+        var specs = config.Specs;
+        var diesInCrash = specs.Support(WeatherParameters.DiskLossProbability).Max > 0
+            && specs.Support(WeatherParameters.IsolationProbability).Min < 1;
+        return CanLosePrimary(config) && (diesInCrash || specs.Support(WeatherParameters.OutageDiskLossProbability).Max > 0);
+    }
 
     private void Count()
     {

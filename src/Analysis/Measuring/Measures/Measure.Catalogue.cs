@@ -60,6 +60,10 @@ internal sealed partial record Measure
 
     internal static readonly Measure MeanSent = Listed(Size("sent_mean", "mean data sent", SentBytes) with { VoidedBy = NotRecovered });
 
+    /// <summary>A trial that never recovers counts as one. It may have none, or as many as the horizon has room for.</summary>
+    internal static readonly Measure MeanRebuilds =
+        new("rebuilds_mean", "mean rebuilds", Statistic.Mean, Maps.AxisUnit.None, If(Recovers, Rebuilds, 1));
+
     internal static readonly Measure MedianRecovery = Time("recovery_median", "median recovery", SlowestS, Statistic.Median);
 
     /// <summary>The mean recovery in the scenarios in which every replica recovers.</summary>

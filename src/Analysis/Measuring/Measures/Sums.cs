@@ -287,6 +287,13 @@ internal sealed class QuantileSums(int groups, Measure measure, Sums? ranksLast)
         _finite[group].Merge(((QuantileSums)other)._finite[otherGroup]);
     }
 
+    /// <summary>All values of the first group, rounded, each with how often it occurs. They ascend, and may end with never.</summary>
+    public (double Value, long Count)[] Spread() =>
+    [
+        .. _finite[0].Spread().Select(slot => (slot.Value * _unit, slot.Count)),
+        .. Counts[0] > 0 ? [(double.PositiveInfinity, Counts[0])] : Array.Empty<(double, long)>(),
+    ];
+
     /// <summary>A small integer is the lower edge of its slot and alone in it, so it is known exactly.</summary>
     private Measured At(int group, long rank)
     {

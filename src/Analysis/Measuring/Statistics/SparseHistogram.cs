@@ -37,19 +37,33 @@ internal sealed class SparseHistogram
     /// <summary>The <paramref name="rank"/>th smallest number, counted from 1, and its bounds. There must be that many.</summary>
     internal Measured AtRank(long rank)
     {
-        for (var page = 0; page < _pages.Length; page++)
+        foreach (var (slot, count) in FilledSlots())
         {
-            for (var slot = 0; slot < _pages[page]?.Length; slot++)
+            rank -= count;
+            if (rank <= 0)
             {
-                rank -= _pages[page]![slot];
-                if (rank <= 0)
-                {
-                    return In((page * _pageSlots) + slot);
-                }
+                return In(slot);
             }
         }
 
         throw new ArgumentOutOfRangeException(nameof(rank));
+    }
+
+    /// <summary>The middle of each slot that has numbers, and how many it has. They ascend.</summary>
+    internal IEnumerable<(double Value, long Count)> Spread() => FilledSlots().Select(filled => (In(filled.Slot).Value, filled.Count));
+
+    private IEnumerable<(int Slot, long Count)> FilledSlots()
+    {
+        for (var page = 0; page < _pages.Length; page++)
+        {
+            for (var slot = 0; slot < _pages[page]?.Length; slot++)
+            {
+                if (_pages[page]![slot] > 0)
+                {
+                    yield return ((page * _pageSlots) + slot, _pages[page]![slot]);
+                }
+            }
+        }
     }
 
     /// <summary>The first slot has zero, and what is too small to tell from it.</summary>

@@ -7,8 +7,11 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>Simulates any scenario of a config under one version, which the config need not list. Each thread needs its own.</summary>
 internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion version, CancellationToken stop)
 {
-    /// <summary>Batches grow from the shortest to the longest, so a caller that stops early wastes few trials.</summary>
-    private const int _shortestBatch = 16, _longestBatch = 512;
+    /// <summary>
+    /// Batches grow from the shortest to the longest, so a caller that stops early wastes few trials. A longer one would be on the heap
+    /// for large objects, whose collections slow a search of many small samples by a fifth.
+    /// </summary>
+    private const int _shortestBatch = 16, _longestBatch = 128;
 
     private readonly Shortcut _shortcut = Shortcut.Alone(version);
     private readonly FinishedTrial _latest = new();

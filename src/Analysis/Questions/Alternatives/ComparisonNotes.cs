@@ -12,6 +12,9 @@ namespace WalSweep.Analysis.Alternatives;
 /// <summary>The few sentences without which the table of a comparison would mislead. They give no advice, and name no winner.</summary>
 internal static class ComparisonNotes
 {
+    public const string OnStuck = "\"Stuck\" means that writes stay blocked or slowed for good.";
+    public const string OnOwnLink = "Writes that are streamed during a copy get extra bandwidth, and do not count as data sent.";
+
     private const double _nearlyFullShare = 0.99;
 
     private static readonly string[] _keysOfCommitLatency =
@@ -207,7 +210,7 @@ internal static class ComparisonNotes
             ? "The value \"shared\" puts them on the copy's link."
             : $"To put them on the copy's link, run the sweep with --set {tail.Path}=shared";
         var streams = comparison.Rows.Any(row => row[Measure.Rebuilt] > 0 && SpecsOf(comparison, row).StreamsOnOwnLink(row.Version));
-        return streams ? $"Writes that are streamed during a copy get extra bandwidth, and do not count as data sent. {remedy}" : null;
+        return streams ? $"{OnOwnLink} {remedy}" : null;
     }
 
     /// <summary>A config that lists no versions gets the three generations, so its user may not know that there is a fourth.</summary>
@@ -228,7 +231,7 @@ internal static class ComparisonNotes
 
         if (comparison.Rows.Any(row => row.Result[Measure.Stuck] > 0))
         {
-            yield return "\"Stuck\" means that writes stay blocked or slowed for good.";
+            yield return OnStuck;
         }
     }
 
@@ -252,7 +255,7 @@ internal static class ComparisonNotes
     }
 
     /// <summary>A line for each distinct answer, with the values for which it holds.</summary>
-    private static IEnumerable<string> OnSafety(IReadOnlyList<SafetyFinding> findings)
+    public static IEnumerable<string> OnSafety(IReadOnlyList<SafetyFinding> findings)
     {
         static string InWords(SafetyFinding finding) => finding.Kept switch
         {

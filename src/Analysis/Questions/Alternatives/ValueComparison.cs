@@ -132,6 +132,14 @@ internal sealed record ValueComparison(
         return known.With(areListed ? ordered : [.. ordered.Intersect(known.Shown)]);
     }
 
+    /// <summary>The same, but a config that lists no versions gets V2 recommended too, as its report does.</summary>
+    public static SweepConfig WithRecommended(SweepConfig config, ComparisonQuestion question)
+    {
+        var sweep = WithComparedVersions(config, question);
+        var listsNone = question.Versions.Count == 0 && sweep.Protocols.SequenceEqual(ProtocolVersion.Generations);
+        return listsNone ? sweep.With([.. sweep.Protocols, ProtocolVersion.V2Recommended]) : sweep;
+    }
+
     private static List<Experiment> ExperimentsOf(List<PlannedRow> rows) =>
         [.. rows.Select(row => row.Own).Union(rows.Select(row => row.WithFailingPrimary).OfType<Experiment>())];
 

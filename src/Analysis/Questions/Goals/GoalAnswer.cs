@@ -25,8 +25,10 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
     public bool IsMet => Rows.Exists(row => row is { Kind: GoalRowKind.Version, IsMet: true });
 
-    public List<string> Notes =>
-        [.. OnMisses(), .. OnHarm(), .. OnShortStalls(), .. OnSlowReplay(), .. OnLostWrites(), .. OnKey()];
+    public List<string> Notes => [.. NotesOnRows, .. OnLostWrites(), .. OnKey()];
+
+    /// <summary>The notes that do not depend on the config's weather.</summary>
+    public List<string> NotesOnRows => [.. OnMisses(), .. OnHarm(), .. OnShortStalls(), .. OnSlowReplay()];
 
     public List<string> AllNotes => [.. Notes, ComparedCluster.Describe(Sweep, Question)];
 
@@ -40,16 +42,9 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
                 { "protocol", "version", ColumnRole.Key, row => new(LabelOf(row)) },
                 { new(Question.Setting.Key, Question.Setting.Key) { IsNumber = false }, row => new(row.Answer) },
             };
-            foreach (var goal in Question.Goals)
+            foreach (var measure in GoalRow.MeasuresOf(Rows))
             {
-                string TextOf(GoalRow row) => IsIdle(row, goal) ? "–" : goal.Format(row.WorstIn(goal.Measure));
-                columns.Add(goal.Measure.Key, $"{goal.Measure.Heading} there", row => new(TextOf(row)));
-            }
-
-            foreach (var measure in Measure.OfAnswer.Intersect(Rows.SelectMany(row => row.Costs)))
-            {
-                string TextOf(GoalRow row) => measure.Format(row.WorstIn(measure)) + (row.Costs.Contains(measure) ? "\u00a0!" : "");
-                columns.Add(measure.Key, $"{measure.Heading} there", row => new(TextOf(row)));
+                columns.Add(measure.Key, $"{measure.Heading} there", row => new(row.TextOf(measure)));
             }
 
             return columns.Of(Rows, row => row.Version);
@@ -76,25 +71,15 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         }
     }
 
-    /// <summary>A config that lists no versions gets V2 recommended too, as its report does.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static GoalAnswer Run(SweepConfig config, GoalQuestion question, long swept, ExperimentRunner runner)
     {
-        var sweep = ValueComparison.WithComparedVersions(config, question);
-        if (question.Versions.Count == 0 && sweep.Protocols.SequenceEqual(ProtocolVersion.Generations))
-        {
-            sweep = sweep.With([.. sweep.Protocols, ProtocolVersion.V2Recommended]);
-        }
-
+        var sweep = ValueComparison.WithRecommended(config, question);
         var scenarios = question.SizeFor(sweep, swept);
         var rows = InParallel.Map(sweep.Protocols, version => GoalRow.Of(sweep.With([version]), question, scenarios, runner), runner.Stop);
         var answer = new GoalAnswer(sweep, question, scenarios, [.. rows.SelectMany(some => some)]);
         return answer with { Chart = new(answer) };
     }
-
-    /// <summary>Whether a goal is about recoveries, and there are none.</summary>
-    private static bool IsIdle(GoalRow row, Goal goal) =>
-        !goal.IgnoresStranding && row.Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
 
     private IEnumerable<string> OnMisses()
     {
@@ -111,7 +96,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             yield return $"{key} makes no clear difference under {DisplayText.Listed(missed[""])}.";
         }
 
-        if (Rows.Exists(row => Question.Goals.Exists(goal => IsIdle(row, goal))))
+        if (Rows.Exists(row => Question.Goals.Exists(row.IsIdleFor)))
         {
             yield return "– no replica falls behind, so the goal is not put to the test";
         }

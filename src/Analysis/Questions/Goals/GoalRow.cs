@@ -62,7 +62,7 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     public string Answer => this switch
     {
         { SearchesKey: false } => "as configured",
-        { IsMet: true } => string.Join(", or ", Search.Ranges.Select(TextOf)),
+        { IsMet: true } => string.Join(", or ", Search.Ranges.Select(range => TextOf(range))),
         { AvoidsHarm: true } => "no harmless value",
         _ => "no value",
     };
@@ -83,12 +83,12 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     {
         GoalSearch SearchIn(SweepConfig config) => new(new(config, question, scenarios, runner), question.Setting, question.Conditions);
         var meeting = SearchIn(sweep).Run();
-        var own = Offer(GoalRowKind.Version, meeting);
+        var ownRows = OwnRows(meeting);
+        var own = ownRows[0];
         var mayShareLink = own.IsMet && sweep.Specs.StreamsOnOwnLink(own.Version);
         GoalRow?[] rows =
         [
-            own,
-            own.AvoidsHarm ? new(GoalRowKind.IgnoringHarm, meeting) : null,
+            .. ownRows,
             mayShareLink ? OnSharedLink(SearchIn(ChangeList.With(sweep, own.Version, [ChangeList.SharedLink]))) : null,
             new GoalChanges(own.Search).Find(),
         ];
@@ -106,6 +106,30 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
             return own.Search.Ranges.TrueForAll(IsKept) ? null : row;
         }
     }
+
+    /// <summary>The row of a finished search. If it leaves out harmful values, a second row has those too.</summary>
+    public static List<GoalRow> OwnRows(GoalSearch meeting)
+    {
+        var own = Offer(GoalRowKind.Version, meeting);
+        return own.AvoidsHarm ? [own, new(GoalRowKind.IgnoringHarm, meeting)] : [own];
+    }
+
+    /// <summary>The columns of a table of such rows: the goals, and then what any row makes worse.</summary>
+    public static List<Measure> MeasuresOf(List<GoalRow> rows) =>
+    [
+        .. rows[0].Search.Trials.Question.Goals.Select(goal => goal.Measure),
+        .. Measure.OfAnswer.Intersect(rows.SelectMany(row => row.Costs)),
+    ];
+
+    /// <summary>Its cell in one of those columns.</summary>
+    public string TextOf(Measure measure) => Search.Trials.Question.Goals.Find(goal => goal.Measure == measure) switch
+    {
+        null => measure.Format(WorstIn(measure)) + (Costs.Contains(measure) ? "\u00a0!" : ""),
+        var goal => IsIdleFor(goal) ? "–" : goal.Format(WorstIn(measure)),
+    };
+
+    /// <summary>Whether a goal is about recoveries, and there are none.</summary>
+    public bool IsIdleFor(Goal goal) => !goal.IgnoresStranding && Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
 
     /// <summary>The worst among its values.</summary>
     public double WorstIn(Measure measure) => Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);

@@ -22,14 +22,21 @@ internal sealed class GoalTrials
 
     private readonly ConcurrentDictionary<(string Value, int Sample), Lazy<ComparedRow>> _rows = [];
     private readonly ExperimentRunner _runner;
+    private readonly Func<ScenarioSet, ComparedValue[], ExperimentResult> _simulate;
 
     /// <summary>The trials of the config itself, against which a value's harm is measured.</summary>
     private readonly GoalTrials _asConfigured;
 
-    /// <summary>The sweep has one version. The first samples are for the scan, and then they grow to all scenarios.</summary>
-    public GoalTrials(SweepConfig sweep, GoalQuestion question, int scenarios, ExperimentRunner runner)
+    /// <summary>
+    /// The sweep has one version. The first samples are for the scan, and then they grow to all scenarios. <paramref name="simulate"/>
+    /// replaces the one experiment on a sample. It also gets the values that the sample's config has been given.
+    /// </summary>
+    public GoalTrials(
+        SweepConfig sweep, GoalQuestion question, int scenarios, ExperimentRunner runner,
+        Func<ScenarioSet, ComparedValue[], ExperimentResult>? simulate = null)
     {
         (Sweep, Question, _runner, _asConfigured) = (sweep, question, runner, this);
+        _simulate = simulate ?? ((sample, _) => runner.SimulateAll([new(sample.Config.Protocols[0], sample, _measures)])[0]);
         var scanned = (int)Math.Min(scenarios, Math.Max(GoalQuestion.LeastScenarios, question.WantedScenarios / _wantedPerScanned));
         Sizes = [scanned / _growth, scanned];
         while (Sizes[^1] < scenarios)
@@ -39,8 +46,11 @@ internal sealed class GoalTrials
         }
     }
 
-    private GoalTrials(GoalTrials usual, SweepConfig changed) =>
-        (Sweep, Question, Sizes, _runner, _asConfigured) = (changed, usual.Question, usual.Sizes, usual._runner, usual._asConfigured);
+    private GoalTrials(GoalTrials usual, SweepConfig changed, ComparedValue[] besides)
+    {
+        (Sweep, Question, Sizes, Besides) = (ComparedValue.SetAll(changed, besides), usual.Question, usual.Sizes, besides);
+        (_runner, _simulate, _asConfigured) = (usual._runner, usual._simulate, usual._asConfigured);
+    }
 
     /// <summary>The index of the smallest sample.</summary>
     public static int First => 0;
@@ -73,8 +83,11 @@ internal sealed class GoalTrials
 
     private List<int> Sizes { get; }
 
-    /// <summary>The same goals and scenarios for a changed config.</summary>
-    public GoalTrials For(SweepConfig changed) => new(this, changed);
+    /// <summary>Values that every trial has, besides the one that is tested.</summary>
+    private ComparedValue[] Besides { get; } = [];
+
+    /// <summary>The same goals and scenarios for a changed config, or with some values set.</summary>
+    public GoalTrials For(SweepConfig changed, params ComparedValue[] besides) => new(this, changed, besides);
 
     /// <summary>A null value leaves the config as it is.</summary>
     public ComparedRow RowOf(ComparedValue? value, int sample) =>
@@ -152,14 +165,13 @@ internal sealed class GoalTrials
         var config = ComparedValue.SetAll(Sweep, values);
         var count = Sizes[Math.Min(sample, Full)];
         var start = sample == Fresh ? SobolSequence.NextRunAfter(count) : 0;
-        ExperimentResult Run(Experiment one) => _runner.SimulateAll([one with { Scenarios = one.Scenarios with { Start = start } }])[0];
-
-        var result = Run(new(Version, new(config, count), _measures));
+        var result = _simulate(new(config, count) { Start = start }, [.. Besides, .. values]);
         var withFailingPrimary = SweepTally.CanLosePrimary(config) ? result : null;
         if (withFailingPrimary is null && Question.Goals.Exists(goal => goal.Measure == Measure.Lost))
         {
             var test = ValueComparison.SafetyTestOf(config, values, Question.TestSizeFor(count));
-            withFailingPrimary = test is null ? null : Run(test);
+            test = test is null ? null : test with { Scenarios = test.Scenarios with { Start = start } };
+            withFailingPrimary = test is null ? null : _runner.SimulateAll([test])[0];
         }
 
         return new(Version, values, result, withFailingPrimary, CutOff: default);

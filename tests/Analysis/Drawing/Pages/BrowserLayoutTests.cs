@@ -14,7 +14,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
         string[] configs =
         [
             .. Directory.GetFiles(Golden.PathOf("configs"), "*.json")
-                .Where(path => Path.GetFileName(path) is not ("walsweep.schema.json" or "server.json")),
+                .Where(path => Path.GetFileName(path) is not ("walsweep.schema.json" or "server.json" or "my-fleet.json")),
         ];
         Assert.InRange(configs.Length, 10, 100);
         List<string> faults = [];

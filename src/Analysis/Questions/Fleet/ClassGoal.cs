@@ -1,0 +1,84 @@
+using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Goals;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using static WalSweep.Sweep.Space.VolumeParameters;
+
+namespace WalSweep.Analysis.Fleet;
+
+/// <summary>What <c>--goal</c> finds for one class under one version. It judges the class's year, with its incidents weighed.</summary>
+/// <param name="Class">The class.</param>
+/// <param name="Rows">The version's own row, and then those that say more.</param>
+/// <param name="Values">What the year's table uses: the edge of the answer, and any larger device. Empty keeps the config's.</param>
+internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, ComparedValue[] Values)
+{
+    /// <summary>
+    /// An experiment gets this fraction of the scenarios that the search asks for. A year has several experiments, and each has so few
+    /// draws that even sampling gains most. The rarest share that a goal allows still gets a dozen cases.
+    /// </summary>
+    private const int _askedPerSimulated = 8;
+
+    private const int _mostAddedScenarios = 1 << 20;
+
+    public GoalRow Own => Rows[0];
+
+    public ProtocolVersion Version => Own.Version;
+
+    /// <summary>The row with the larger device; null if the class needs none, or if none helps.</summary>
+    public GoalRow? WithDevice { get; private init; }
+
+    /// <summary>The size of each experiment that confirms an answer.</summary>
+    public static int ScenariosFor(GoalQuestion question, long count) =>
+        (int)Math.Max(count, Math.Min(question.WantedScenarios / _askedPerSimulated, _mostAddedScenarios));
+
+    /// <summary>A class's config with only its own form of a version.</summary>
+    public static SweepConfig Alone(SweepConfig config, ProtocolVersion version) => config.With([config.Protocols.First(version.Equals)]);
+
+    public static ClassGoal Find(
+        FleetSpec fleet, VolumeClass volumes, ProtocolVersion version, GoalQuestion question, ExperimentRunner runner)
+    {
+        ExperimentResult YearOf(ScenarioSet asked, ComparedValue[] values)
+        {
+            var planned = fleet.ExperimentsOf(volumes, asked.Config, values).Select(experiment => (experiment, values));
+            return FleetYear.Simulate(planned, version, asked with { Count = asked.Count / _askedPerSimulated }, runner).Result;
+        }
+
+        var scenarios = _askedPerSimulated * ScenariosFor(question, volumes.Config.Count);
+        var trials = new GoalTrials(Alone(volumes.Config, version), question, scenarios, runner, YearOf);
+        var rows = GoalRow.OwnRows(new GoalSearch(trials, question.Setting, question.Conditions).Run());
+        if (!rows[0].IsMet && WithLargerDevice(trials) is var (row, values))
+        {
+            return new(volumes, [.. rows, row], values) { WithDevice = row };
+        }
+
+        var cause = new GoalChanges(rows[0].Search).Find();
+        return new(volumes, cause is null ? rows : [.. rows, cause], EdgeOf(rows[0].Search));
+    }
+
+    /// <summary>Empty if any value will do, or none.</summary>
+    private static ComparedValue[] EdgeOf(GoalSearch search) => search.IsMet ? [.. search.Edges.Take(1)] : [];
+
+    /// <summary>Finds the key's value on the largest device, and then the smallest device for that value.</summary>
+    private static (GoalRow Row, ComparedValue[] Values)? WithLargerDevice(GoalTrials trials)
+    {
+        var (question, list) = (trials.Question, new ChangeList(trials.Sweep, trials.Version));
+        var largest = list.Hardware.Find(change => change.Parameter == WalCapacityBytes);
+        if (largest is null || question.Setting == WalCapacityBytes)
+        {
+            return null;
+        }
+
+        var roomy = new GoalSearch(trials.For(trials.Sweep, largest), question.Setting, question.WithChange);
+        if (roomy.Scanned.Count == 0 || !roomy.Run().IsMet)
+        {
+            return null;
+        }
+
+        var edge = EdgeOf(roomy);
+        var devices = new GoalSearch(trials.For(trials.Sweep, edge), WalCapacityBytes, question.WithChange).Run();
+        var leastBytes = edge is [var kept] && kept.Parameter == RetentionBytes ? kept.Number / Change.MostOfDevice : 0;
+        var device = devices.Values.Find(value => value.Number >= leastBytes && devices.Includes(value));
+        return device is null ? null : (new(GoalRowKind.Changed, roomy, device), [.. edge, device]);
+    }
+}

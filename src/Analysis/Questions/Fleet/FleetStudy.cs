@@ -1,0 +1,123 @@
+using WalSweep.Analysis.Alternatives;
+using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Goals;
+using WalSweep.Analysis.Measures;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Fleet;
+
+/// <summary>The answer of <c>walsweep fleet</c>: a year for each version, and for each value that is compared.</summary>
+/// <param name="Fleet">Its classes have the versions that are shown.</param>
+/// <param name="Years">By version, and then by value.</param>
+/// <param name="Goals">By version, and then by class. Empty without a goal.</param>
+internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<ClassGoal> Goals)
+{
+    /// <summary>Whether each version keeps acknowledged writes, if faults overlap.</summary>
+    public List<SafetyFinding> Safety { get; private init; } = [];
+
+    /// <summary>The version whose classes are shown first: V2, if it is there.</summary>
+    public ProtocolVersion Main => DecidingStudy.AdvisedIn(Fleet.Common);
+
+    public int Scenarios => Years[0].Parts[0].Result.Scenarios;
+
+    /// <summary>False if there is a goal, and no version meets it in all classes.</summary>
+    public bool IsMet => Goals.Count == 0 || Goals.GroupBy(goal => goal.Version).Any(same => same.All(goal => goal.Own.IsMet));
+
+    /// <summary><paramref name="questionOf"/> reads the options for a class, whose entry size converts their rates.</summary>
+    /// <exception cref="ConfigException">The question does not suit the fleet.</exception>
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public static FleetStudy Run(FleetSpec given, Func<SweepConfig, ComparisonQuestion?> questionOf, ExperimentRunner runner)
+    {
+        var questions = given.Classes.ConvertAll(one => questionOf(one.Config) ?? new(one.Config.Title, []));
+        RequireSuitable(given, questions);
+        var fleet = given with { Classes = [.. given.Classes.Zip(questions, WithShownVersions)] };
+        if (questions[0] is GoalQuestion)
+        {
+            return Search(fleet, [.. questions.Cast<GoalQuestion>()], runner);
+        }
+
+        var combinations = questions.ConvertAll(question => question.Combinations());
+        var plans = combinations[0].Select((_, index) => PlanOf(fleet, combinations.Select(ofClass => ofClass[index]))).ToList();
+        var safety = InParallel.Begin(() => FleetSafety.Search(plans.SelectMany(plan => plan, (_, one) => one.Experiment), runner.Stop));
+        FleetYear YearOf(ProtocolVersion version, int index) =>
+            FleetYear.Simulate(plans[index], version, new(fleet.Common, (int)fleet.Common.Count), runner) with
+            {
+                Condition = ComparedValue.Describe(combinations[0][index]),
+                FileTag = plans.Count == 1 ? "" : FormattableString.Invariant($"{index + 1}"),
+            };
+        List<FleetYear> years = [.. fleet.Common.Protocols.SelectMany(version => plans.Select((_, index) => YearOf(version, index)))];
+        return new(fleet, years, Goals: []) { Safety = safety.GetAwaiter().GetResult().WithLossesIn(years) };
+    }
+
+    private static FleetStudy Search(FleetSpec fleet, List<GoalQuestion> questions, ExperimentRunner runner)
+    {
+        var scenarios = ClassGoal.ScenariosFor(questions[0], fleet.Common.Count);
+        var asked = fleet.Common.Protocols.SelectMany(version => fleet.Classes.Zip(questions, (one, question) => (one, question, version)));
+        var goals = InParallel.Map([.. asked], ask => ClassGoal.Find(fleet, ask.one, ask.version, ask.question, runner), runner.Stop);
+        FleetYear YearOf(ProtocolVersion version, IEnumerable<ClassGoal> ofClasses)
+        {
+            var alone = fleet.Classes.ConvertAll(one => one with { Config = ClassGoal.Alone(one.Config, version).EndingAt(scenarios) });
+            var plan = PlanOf(fleet with { Classes = alone }, ofClasses.Select(goal => goal.Values));
+            return FleetYear.Simulate(plan, version, new(fleet.Common, scenarios), runner) with { FileTag = version.Name };
+        }
+
+        List<FleetYear> years = [.. goals.GroupBy(goal => goal.Version, YearOf)];
+        var safety = FleetSafety.Search(years.SelectMany(year => year.Parts, (_, part) => part.Experiment), runner.Stop);
+        return new(fleet, years, [.. goals]) { Safety = safety.WithLossesIn(years) };
+    }
+
+    private static List<(FleetExperiment Experiment, ComparedValue[] Values)> PlanOf(
+        FleetSpec fleet, IEnumerable<ComparedValue[]> valuesOfClasses) =>
+    [
+        .. from pair in fleet.Classes.Zip(valuesOfClasses)
+           from experiment in fleet.ExperimentsOf(pair.First, pair.First.Config, pair.Second)
+           select (experiment, pair.Second),
+    ];
+
+    private static VolumeClass WithShownVersions(VolumeClass volumes, ComparisonQuestion question) =>
+        volumes with { Config = ValueComparison.WithRecommended(volumes.Config, question) };
+
+    private static void RequireSuitable(FleetSpec fleet, List<ComparisonQuestion> questions)
+    {
+        static IEnumerable<string> TextsOf(ComparisonQuestion question) => question.Combinations().Select(ComparedValue.Describe);
+        static ConfigException Refusal(string message) => new([new(new(CompareTerm.Option), "", message)]);
+
+        var first = questions[0];
+        foreach (var value in first.Keys.SelectMany(key => key.Values).Where(value => value.Parameter is not null))
+        {
+            var isSearchedOutages = first is GoalQuestion && value.Parameter == WeatherParameters.Outages;
+            if (FleetSpec.WhyNot(value.Parameter!, isSearchedOutages ? AutoSpec.Instance : value.Spec) is { } reason)
+            {
+                throw Refusal($"{value.Key}: {reason}");
+            }
+        }
+
+        if (first is GoalQuestion search)
+        {
+            if (search.Goals.Exists(goal => goal.Measure == Measure.Lost))
+            {
+                throw Goal.Refusal("writes are mostly lost when faults overlap, and a fleet's incidents never do. Use walsweep check");
+            }
+
+            return;
+        }
+
+        // A key alone takes its values from the config, where each class or incident may have its own.
+        var unlisted = first.Keys.FirstOrDefault(key => !key.IsListed && fleet.Common.Compare.All(term => term.Key != key.Name));
+        var isOfIncidents = unlisted?.Parameter?.Section == ParameterSection.Weather;
+        if (isOfIncidents || questions.Exists(other => !TextsOf(other).SequenceEqual(TextsOf(first))))
+        {
+            throw Refusal($"list the values to compare: {(unlisted ?? first.Keys[0]).Name}=VALUE,VALUE");
+        }
+
+        var pairs = fleet.Classes.Count * fleet.Incidents.Count * first.Combinations().Count;
+        if (pairs > FleetSpec.MostPairs)
+        {
+            throw Refusal(FormattableString.Invariant(
+                $"classes × incidents × values are {pairs:#,0}, and the limit is {FleetSpec.MostPairs:#,0}. Use {FleetSpec.OnlyOption}"));
+        }
+    }
+}

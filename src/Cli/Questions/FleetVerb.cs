@@ -1,0 +1,135 @@
+using System.CommandLine;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Fleet;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Slides;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Cli;
+
+/// <summary><c>fleet</c>: the rebuilds, stalls and WAL of a year, by class of volume and by incident.</summary>
+internal sealed class FleetVerb : Verb
+{
+    private const string _page = "index.html", _table = $"{FleetPage.Name}.csv", _figure = $"{FleetPage.Name}.svg";
+    private const string _slide = $"slide-{FleetPage.Name}.png", _experiments = "experiments";
+    private const int _widestLine = 100;
+
+    /// <summary>Each file stays open until its group is complete.</summary>
+    private const int _filesAtOnce = 200;
+
+    public override string Name => FleetSpec.Key;
+
+    public override string Example => $"walsweep fleet {ShippedConfigs.Fleet}";
+
+    public override Command Build(Streams streams)
+    {
+        var path = SweepArguments.Required("CONFIG", $"A config with a \"fleet\" block: a file, or {ShippedConfigs.Fleet}.", "a config");
+        path.Suggest(() => [ShippedConfigs.Fleet]);
+        var compare = new CompareOption
+        {
+            Description = "Gives the year for each value, such as retention_bytes=4GiB,64GiB. With --goal, finds each class's value.",
+        };
+        var config = new ConfigArguments(path) { Compare = compare, SetExample = "retention_bytes=8GiB, or db.retention_bytes=46GiB" };
+        var only = CommandSyntax.TextOption(
+            FleetSpec.OnlyOption, "name,name", "Keeps only these classes, incidents or roles, such as db,deploy or primary.");
+        var table = CommandSyntax.OutputOption("--csv", "Also writes every experiment into this file.");
+        var folder = SweepArguments.Out("The folder for the page, its slide and its experiments. [default: results/<config name>]");
+        var (open, threads) = (SweepArguments.Open(), SweepArguments.Threads());
+        var command = new Command(Name, "Adds up a year of a whole fleet: rebuilds, stalls and WAL, by class of volume and by incident.");
+        config.AddTo(command);
+        Array.ForEach<Option>([compare.Goals, only, table, folder, open, threads], command.Add);
+        command.SetAction(call =>
+        {
+            var names = call.GetValue(only)?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
+            var fleet = FleetReader.Load(config.PathIn(call), config.ChangesIn(call)).Only(names);
+            var root = SweepArguments.FolderFor(fleet.Common.Name, call.GetValue(folder));
+            OutputFile.Require(call.GetValue(table));
+            AnswerFolder.Reserve(root, _page, _table, _figure, _slide);
+            streams.Warn(fleet.Warnings);
+
+            var threadCount = SweepArguments.OrAllProcessors(call.GetValue(threads));
+            var study = Run(fleet, sweep => compare.QuestionIn(call, sweep), threadCount, streams);
+            Give(study, streams);
+            streams.Give(WholeYearCommand(study, config.WordIn(call), config.ChangesIn(call)));
+            Write(study, root, call.GetValue(table), streams);
+            if (call.GetValue(open))
+            {
+                Browser.Open(Path.Combine(root, _page), streams);
+            }
+
+            return study.IsMet ? ExitCode.Done : ExitCode.Unequal;
+        });
+        return command;
+    }
+
+    public override string? Hint(Exception failure) =>
+        failure is ConfigException refusal && !File.Exists(refusal.Errors[0].Place.File) ? PathSuggestion.ForConfig(refusal) : null;
+
+    private static FleetStudy Run(FleetSpec fleet, Func<SweepConfig, ComparisonQuestion?> questionOf, int threads, Streams streams)
+    {
+        using var progress = ProgressDisplay.SayWhileWaiting(streams, () => ["the fleet's experiments"]);
+        return Interruption.Run(stop => InParallel.Within(threads, () => FleetStudy.Run(fleet, questionOf, new ExperimentRunner(stop))));
+    }
+
+    private static void Give(FleetStudy study, Streams streams)
+    {
+        IEnumerable<string> Wrap(string text) => TerminalLayout.Wrap(text, Math.Min(streams.Width, _widestLine));
+        IEnumerable<string> Lines(ReportTable table) => streams.Fit(table with { Caption = "" });
+        if (study.Goals.Count > 0)
+        {
+            streams.Give([.. Wrap(FleetText.GoalTitle(study)), .. Wrap(FleetText.GoalAnswer(study)), .. Lines(FleetTables.Goals(study))]);
+            streams.Give(["", .. FleetText.GoalNotes(study).SelectMany(Wrap), ""]);
+        }
+
+        streams.Give(FleetText.Opening(study).Prepend(FleetText.Headline(study)).SelectMany(Wrap));
+        streams.Give([.. Lines(FleetTables.Year(study)), .. Wrap(FleetTables.Footnote)]);
+        streams.Give(study.Fleet.Incidents.Count > 1 ? Lines(FleetTables.Incidents(study)) : []);
+        streams.Give(["", .. FleetText.Notes(study).SelectMany(Wrap)]);
+    }
+
+    /// <summary>A goal is often set for only the common incidents. The rare ones still happen.</summary>
+    private static string[] WholeYearCommand(FleetStudy study, string config, ConfigChange[] changes)
+    {
+        string[] values =
+        [
+            .. from goal in study.Goals
+               where goal.Version.Equals(study.Main)
+               from value in goal.Values
+               where value.Parameter!.SectionKey == ConfigKeys.Parameters
+               from word in new[] { "--set", $"{goal.Class.Name}.{value.Key}={value.Text}" }
+               select word,
+        ];
+        var command = CommandText.Of([FleetSpec.Key, config, .. changes.SelectMany(change => change.Arguments), .. values]);
+        var isNew = study.Fleet.LeftOut.Count > 0 && values.Length > 0;
+        return isNew ? ["", $"The whole year with the values of {study.Main.Label}:", $"    {command}"] : [];
+    }
+
+    /// <summary>The page comes last, so that it never names a config that is not there.</summary>
+    private static void Write(FleetStudy study, string root, string? tablePath, Streams streams)
+    {
+        var page = new FleetPage(study, name => CommandText.Of("run", Path.Combine(root, _experiments, name)));
+        var csv = OutputFile.BytesOf(page.Experiments.WriteCsv);
+        if (tablePath is not null)
+        {
+            OutputFile.Write(tablePath, csv, streams);
+        }
+
+        var png = InParallel.Begin(() => ReportSlides.Of(page.Slide).ToPng());
+        var folder = new AnswerFolder(root, streams) { ListsFiles = false };
+        string[] ofPage = [_page, _table, _figure, _slide];
+        foreach (var configs in page.Configs.Chunk(_filesAtOnce))
+        {
+            folder.Write(configs.Select(config => (Path.Combine(_experiments, config.Name), config.Content)), stale: ofPage);
+        }
+
+        List<(string Name, byte[] Content)> files = [(_table, csv), (_figure, SvgWriter.ToBytes(page.Slide.Figure))];
+        var problem = PngPictures.ProblemOf(() => files.Add((_slide, png.GetAwaiter().GetResult())));
+        streams.Say(problem is null ? [] : [$"The fleet has no slide: {problem}"]);
+        var html = SlideLinks.AddTo(PageWriter.Write(page.ToPage()), problem is null ? [_slide] : []);
+        folder.Write([.. files, (_page, Encoding.UTF8.GetBytes(html))], stale: []);
+        FileLink.Say("Page: ", Path.Combine(root, _page), "", streams);
+    }
+}
