@@ -5,7 +5,7 @@ using WalSweep.Sweep.Rows;
 namespace WalSweep.Sweep.Replay;
 
 /// <summary>
-/// A JSON Lines trace (src/Sweep/Replay/README.md). Numbers use the shortest round-trip form; unknown, unlimited and never are null.
+/// A JSON Lines trace (docs/trace.md). Numbers use the shortest round-trip form; unknown, unlimited and never are null.
 /// </summary>
 internal static class JsonTrace
 {

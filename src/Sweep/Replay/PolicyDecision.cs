@@ -14,7 +14,7 @@ internal sealed record PolicyDecision(string Hook, int Node, string Verdict, Cau
     internal Fact? Limit { get; init; }
 }
 
-/// <summary>The hooks' names in traces and pictures (src/Sweep/Replay/README.md).</summary>
+/// <summary>The hooks' names in traces and pictures (docs/trace.md).</summary>
 internal static class PolicyHooks
 {
     /// <summary>Whether a replica that is behind may try to catch up.</summary>

@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Scenarios;
 
 namespace WalSweep.Tests.Sweep.Replay;
 
-/// <summary>The JSON trace matches src/Sweep/Replay/README.md.</summary>
+/// <summary>The JSON trace matches docs/trace.md.</summary>
 public sealed partial class JsonTraceTests
 {
     private static ProtocolVersion[] Versions =>
@@ -67,7 +67,7 @@ public sealed partial class JsonTraceTests
     private static SortedDictionary<string, SortedSet<string>> DocumentedKeys()
     {
         static IEnumerable<string> Quoted(string text) => text.Split('`').Where((_, index) => index % 2 == 1);
-        string page = Golden.Read("src/Sweep/Replay/README.md");
+        string page = Golden.Read("docs/trace.md");
         Assert.Contains("The key `line` gives its kind.", page, StringComparison.Ordinal);
         var documented = new SortedDictionary<string, SortedSet<string>>();
         foreach (Match section in Regex.Matches(page, @"(?ms)^### (?<kinds>[^\n]+)$(?<body>.*?)(?=^#|\z)"))
@@ -89,7 +89,7 @@ public sealed partial class JsonTraceTests
     [Fact]
     public void The_trace_format_page_lists_the_facts_and_verdicts_of_every_hook()
     {
-        var page = Golden.Read("src/Sweep/Replay/README.md");
+        var page = Golden.Read("docs/trace.md");
         var decisions =
             Scripts.Shipped.SelectMany(name => Versions.SelectMany(version => Replays.Trace(name, version).Events))
                 .SelectMany(one => one.Steps).OfType<PolicyDecision>().ToList();
