@@ -12,7 +12,7 @@ public sealed class CommandLineTests
         var (output, errors) = TestCli.Expect(ExitCode.Done, "--version");
         Assert.Equal($"{HostFacts.ProgramVersion}\n", output);
         MessageAssert.Names(errors, $"newer than Release {ProgramVersion.LastRelease}.");
-        string releases = Golden.Read("src/Sweep/Results/README.md");
+        string releases = Golden.Read("docs/releases.md");
         Assert.Contains($"| Release {ProgramVersion.LastRelease} |", releases, StringComparison.Ordinal);
         Assert.DoesNotContain($"| Release {ProgramVersion.LastRelease + 1} |", releases, StringComparison.Ordinal);
     }

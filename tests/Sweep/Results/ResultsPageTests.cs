@@ -32,7 +32,7 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, NotebookS
         ];
         Assert.Equal(expected, DerivedTable.Read(Page, "## Format versions").Select(row => (row[0], row[1], row[2])));
         var models = Enumerable.Range(StoredFolder.Model, Simulation.ModelVersion - StoredFolder.Model + 1).Select(Text);
-        Assert.Equal(models, DerivedTable.Read("src/Sweep/Results/README.md", "## Folders of another model").Select(row => row[0]));
+        Assert.Equal(models, DerivedTable.Read("docs/releases.md", "## Folders of another model").Select(row => row[0]));
     }
 
     /// <summary>The tables below the queries are what DuckDB answers on the results of the sweep regions.</summary>
