@@ -24,6 +24,7 @@ internal sealed record Verdict<T>
 /// <param name="HasMore">Whether readings with yet other answers were left out.</param>
 internal sealed record FileQuestion(LogProblem Problem, IReadOnlyList<Offer> Offers, bool HasMore)
 {
+    /// <summary>Each offer is a whole command, and more of them would bury the question.</summary>
     public const int MostOffers = 4;
 }
 
