@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace WalSweep.Analysis.Checking;
 
-/// <summary>A check's result for programs (the README of this folder, "JSON").</summary>
+/// <summary>A check's result for programs (docs/check.md, "JSON").</summary>
 internal static class CheckJson
 {
     public static string Text(CheckResult result) => Example.Indented(ToJson(result));

@@ -16,6 +16,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Beyond these, a report's random sequences are fewer in proportion.</summary>
     private const int _eventsForAllRandom = 50;
 
+    /// <summary>A loss with a dead disk is rare and needs many tries. Setbacks are aimed at their flaw, and long, so they get few.</summary>
     private const int _lostDiskSequencesPerRandom = 8, _mostSetbackSequences = 1024;
 
     private const StepKinds _kindsOfRandomOnly = StepKinds.Burst | StepKinds.Slow | StepKinds.Payload;
@@ -33,7 +34,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Scenarios that lose more disks are left out. The default of <see cref="LostDisks"/> must not hide any.</summary>
     public int LostDisksInSweep { get; init; } = int.MaxValue;
 
-    /// <summary>The most sequences of <see cref="LostDiskPlan"/>.</summary>
+    /// <summary>The most sequences of <see cref="LostDiskPlan"/>. It bounds their time for a version that loses nothing.</summary>
     public long MostLostDiskSequences { get; init; } = 16_384;
 
     /// <summary>Longer sequences hit only the primary and the control plane.</summary>

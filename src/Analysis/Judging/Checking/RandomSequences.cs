@@ -22,6 +22,7 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
 {
     public const int FewestSteps = 2, MostSteps = 10;
 
+    /// <summary>Gaps range from less than a default round trip to more than the usual timers.</summary>
     private const double _shortestGapS = 0.0005, _longestGapS = 3600;
 
     /// <summary>The range of a burst, as multiples of the usual write rate.</summary>

@@ -143,7 +143,7 @@ public sealed class FindingsTests
     {
         var result = Run(_usual with { Modes = Enum.GetValues<Durability>() });
         var shown = result.Versions.Where(found => ProtocolVersion.Generations.Contains(found.Version));
-        DerivedTable.Check("src/Analysis/Judging/Checking/README.md", "## What it finds",
+        DerivedTable.Check("docs/check.md", "## What it finds",
         [
             $"| mode | version | {string.Join(" | ", Enum.GetValues<Promise>().Select(promise => $"`{Spelling.Of(promise)}`"))} |",
             "|---|---|--:|--:|--:|--:|--:|",
