@@ -19,7 +19,7 @@ internal enum SizeAction
 /// <param name="Bytes">The size that the advice is about: today's if it stays, and otherwise the new one.</param>
 internal sealed record SizeDecision(SizeAction Action, double NeededBytes, double Bytes)
 {
-    /// <summary>How much of the free space a lowered size takes.</summary>
+    /// <summary>How much of the free space a lowered size takes. The rest is a margin for whatever else grows on that disk.</summary>
     public const double ShareOfRoom = 0.75;
 
     /// <summary>Whether the setting changes.</summary>

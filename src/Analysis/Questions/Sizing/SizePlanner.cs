@@ -28,6 +28,7 @@ internal sealed record SizePlan(
 /// <summary>Finds what to set in a config so that one version catches up.</summary>
 internal sealed class SizePlanner
 {
+    /// <summary>A search simulates many values, so it takes fewer scenarios than the row that it then shows.</summary>
     private const int _searchedScenarios = 4_096, _probedScenarios = 2_048;
     private const int _replicasForQuorum = 2;
     private const double _leastShare = 0.001;

@@ -1,6 +1,6 @@
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>The real servers that <c>size</c> knows. The README of this folder links their documentation.</summary>
+/// <summary>The real servers that <c>size</c> knows. docs/sizing.md links their documentation.</summary>
 internal static class SystemProfiles
 {
     private const double _kiB = 1024;
