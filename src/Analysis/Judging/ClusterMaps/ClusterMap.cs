@@ -30,7 +30,7 @@ internal sealed class ClusterMap
 {
     internal const string Name = "cluster-map";
 
-    /// <summary>Edges are accurate to one part in this many.</summary>
+    /// <summary>Edges are accurate to one part in this many, which is finer than a pixel of the map.</summary>
     internal const int FinestCells = 1024;
 
     private const int _coarsestCells = 64;

@@ -16,7 +16,7 @@ internal sealed class StepPlan
     public const string Lagging = "lagging", Reservations = "reservations", Restarts = "restarts";
     public const string TailChasing = "tail_chasing", Lineage = "lineage";
 
-    /// <summary>More settings than these make one step together.</summary>
+    /// <summary>More settings than these make one step together, so that they do not crowd out the rules.</summary>
     private const int _mostSettingSteps = 3;
 
     /// <summary>The time limit on keeping WAL, which only V1.5's rule of retention obeys.</summary>

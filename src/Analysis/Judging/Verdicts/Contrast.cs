@@ -4,7 +4,7 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Verdicts;
 
-/// <summary>How much a difference weighs. The README of this folder states the same rule.</summary>
+/// <summary>How much a difference weighs. docs/statistics.md states the same rule.</summary>
 internal enum Weight
 {
     /// <summary>The difference may be chance, or is too small to matter.</summary>

@@ -21,6 +21,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     /// <summary>Enough unrecovered trials to know their parts to within five points. Each can take a millisecond.</summary>
     private const int _mostFailures = 400;
 
+    /// <summary>Ten years, the longest horizon that a config allows.</summary>
     private const double _liftedHorizonS = 3650 * 86_400.0;
 
     /// <summary>The most frequent end of the unrecovered trials; null if none was seen.</summary>

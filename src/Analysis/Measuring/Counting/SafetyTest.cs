@@ -19,6 +19,7 @@ internal sealed class SafetyTest
     internal static readonly Dictionary<ParameterDefinition, ParameterSpec> Weather = new()
     {
         [WeatherParameters.PrimaryLosses] = new ConstantSpec(1),
+        // The primary fails while a replica is likely to be behind, and stays away long enough to be replaced.
         [WeatherParameters.PrimaryLossDelay] = UpTo(120),
         [WeatherParameters.PrimaryLoss] = new ConstantSpec(600),
         [WeatherParameters.IsolationProbability] = new ConstantSpec(0.5),

@@ -30,16 +30,19 @@ internal static class Margins
         /// <summary>Any loss of writes matters. One in a thousand scenarios outweighs every gain in time.</summary>
         internal static readonly Gaps OfSafety = new(Least: 0, Large: 0.001);
 
+        /// <summary>A stranded replica needs an operator, so one in a thousand already matters.</summary>
         internal static readonly Gaps OfNotRecovered = new(Least: 0.001, Large: 0.01);
 
-        /// <summary>A time needs no least gap, because <see cref="IsLonger"/> has a floor.</summary>
+        /// <summary>A time needs no least gap, because <see cref="IsLonger"/> has a floor. A p99 varies more, so it needs more.</summary>
         internal static readonly Gaps OfTimeS = new(Least: 0, Large: 10), OfTailS = new(Least: 0, Large: 60);
 
+        /// <summary>Being later in a few scenarios is normal for any design, so this share needs wide gaps.</summary>
         internal static readonly Gaps OfLaterShare = new(Least: 0.05, Large: 0.25);
 
         /// <summary>Catch-ups only break a tie, so no gap in them is large.</summary>
         internal static readonly Gaps OfCaughtUp = new(Least: 0.01, Large: 1);
 
+        /// <summary>Nobody notices a few MiB on a WAL device. A GiB can decide its size.</summary>
         internal static readonly Gaps OfWalBytes = new(Least: 16 << 20, Large: 1 << 30);
 
         /// <summary>The difference from which a measure matters, and from which it can be large: a share, seconds or bytes.</summary>

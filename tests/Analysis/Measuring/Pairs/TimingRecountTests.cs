@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Pairs;
 
-/// <summary>DuckDB counts the clear differences of the fleet sweep again, as the README of Verdicts defines them.</summary>
+/// <summary>DuckDB counts the clear differences of the fleet sweep again, as docs/statistics.md defines them.</summary>
 [Heavy]
 public sealed class TimingRecountTests(ITestOutputHelper output)
 {
