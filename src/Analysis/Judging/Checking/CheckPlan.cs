@@ -16,7 +16,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Beyond these, a report's random sequences are fewer in proportion.</summary>
     private const int _eventsForAllRandom = 50;
 
-    /// <summary>A loss with a dead disk is rare and needs many tries. Setbacks are aimed at their flaw, and long, so they get few.</summary>
+    /// <summary>A loss with a dead disk is rare and needs many tries. Setbacks aim at their flaw, so fewer are enough.</summary>
     private const int _lostDiskSequencesPerRandom = 8, _mostSetbackSequences = 1024;
 
     private const StepKinds _kindsOfRandomOnly = StepKinds.Burst | StepKinds.Slow | StepKinds.Payload;
