@@ -22,7 +22,7 @@ internal sealed record Guide(double At, string Style, string Label = "", bool Is
     internal double? To { get; init; }
 }
 
-/// <summary>Curves over two axes, with guides and dots. Each label goes to the nearest free place.</summary>
+/// <summary>Curves over two axes, with guides and dots. Each label goes to the nearest free place, or else below the figure.</summary>
 internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) : IPicture
 {
     private const double _largeDotPx = 6, _dotPx = 3.6;
@@ -61,7 +61,9 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
     public double Draw(ICanvas canvas, Room room)
     {
         var area = Panel.AreaIn(room, ownHeightPx: 228);
-        return Panel.Draw(canvas, area.Box, () => DrawContent(canvas, area));
+        List<TextBlock> unplaced = [];
+        var bottomPx = Panel.Draw(canvas, area.Box, () => DrawContent(canvas, area, unplaced));
+        return room.Height is null ? unplaced.Aggregate(bottomPx, (y, label) => label.Draw(canvas, area.Box.X, y)) : bottomPx;
     }
 
     private static BoxPx BoxOf(Guide guide, PlotArea area)
@@ -72,7 +74,7 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
             : area.Box with { Y = area.YOf(guide.At), Height = 0 };
     }
 
-    private void DrawContent(ICanvas canvas, PlotArea area)
+    private void DrawContent(ICanvas canvas, PlotArea area, List<TextBlock> unplaced)
     {
         var inner = area.Box.Grown(-_insetPx);
         var labels = new LabelRoom(Panel.IsLarge ? inner with { Y = area.Box.Y, Height = area.Box.Height } : inner, stepPx: 4);
@@ -99,22 +101,23 @@ internal sealed record CurvePicture(Panel Panel, IReadOnlyList<Series> Curves) :
             labels.Avoid(BoxPx.Around(area.PointOf(dot.X, dot.Y), 2 * DotPx));
         }
 
-        LabelMarks(canvas, area, labels);
+        LabelMarks(canvas, area, labels, unplaced);
         if (NamesCurves)
         {
             NameCurves(canvas, lines.ConvertAll(line => line.Count > 0 ? Polyline.Spaced(line, _stepPx) : line), labels);
         }
     }
 
-    private void LabelMarks(ICanvas canvas, PlotArea area, LabelRoom labels)
+    private void LabelMarks(ICanvas canvas, PlotArea area, LabelRoom labels, List<TextBlock> unplaced)
     {
         // The tests of a place are tried in turn.
         void Label(PointPx near, string text, TextStyle style, params Func<BoxPx, bool>[] tests)
         {
-            var lines = style.Wrap(text, _mostLabelShare * area.Box.Width, mostLines: 2);
+            var lines = style.Wrap(text, _mostLabelShare * area.Box.Width, mostLines: 3);
             var places = tests.Append(_ => true).Select(test => labels.TakeNear(near, lines, reachPx: area.Box.Width, test));
             if (text.Length == 0 || places.FirstOrDefault(place => place is not null) is not { } found)
             {
+                unplaced.Add(style.Wrap(text, area.Box.Width));
                 return;
             }
 

@@ -15,8 +15,9 @@ internal sealed record HarmBars(string Harm, List<HarmBar> Bars) : IPicture
 
     public double Draw(ICanvas canvas, Room room)
     {
-        var box = room.Box(_headingPx + (BarRows.PageRowPx * Bars.Count));
-        var rows = new BarRows(Bars.ConvertAll(bar => bar.Label), box with { Y = box.Y + _headingPx, Height = box.Height - _headingPx });
+        var labels = Bars.ConvertAll(bar => bar.Label);
+        var box = room.Box(_headingPx + (BarRows.RowPxFor(labels, room.Width) * Bars.Count));
+        var rows = new BarRows(labels, box with { Y = box.Y + _headingPx, Height = box.Height - _headingPx });
         var roomPx = box.Right - rows.LeftPx - BarRows.GapPx;
         double TextPx(HarmBar bar) => Math.Min(_mostTextShare * roomPx, DeckStyles.Strong.WidthPx(bar.Text));
         var pxPerShare = Bars.Where(bar => bar.Share > 0).Select(bar => (roomPx - TextPx(bar)) / bar.Share).DefaultIfEmpty().Min();
