@@ -10,8 +10,8 @@ internal static class TableWriter
         table.RequireRectangle();
         var caption = table.IsOfPageOnly
             ? Html.Of("caption", table.Caption, ("class", "unseen"))
-            : Html.Of(
-                "caption", Html.Of("span", table.Caption), Html.Of("a", table.FileName, ("class", "files"), ("href", table.FileName)));
+            : Html.Of("caption", Html.Of(
+                "div", Html.Of("span", table.Caption), Html.Of("a", table.FileName, ("class", "files"), ("href", table.FileName))));
         bool HasValues(int column) => table.Rows.Count == 0 || table.Rows.Any(row => row.Cells[column].Text is not ("" or "–"));
         int[] shown = [.. table.ShownColumns().Where(column => column == 0 || HasValues(column))];
         var parts = table.IsTurned ? Turned(table, shown) : Upright(table, shown);

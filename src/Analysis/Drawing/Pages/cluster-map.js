@@ -44,11 +44,13 @@
     hide();
     const [x, y] = data.axes.map((axis, which) => axis[point[which]]);
     // An option stays on one line with its value.
-    const command = `${data.command} ${x.option} ${y.option}`.split(/(--at \S+)/).map((text, at) => at % 2 ? make("span", text) : text);
-    card.replaceChildren(make("strong", `${x.words}, ${y.words}`), ...data.labels.flatMap((_, panel) => result(panel)),
-      make("code", ...command));
+    const command = `${data.command} ${x.option} ${y.option}`.split(/(?<= )(--\S+ \S+)/)
+      .map((text, at) => at % 2 ? make("span", text) : text);
+    const code = make("code", ...command);
+    card.replaceChildren(make("strong", `${x.words}, ${y.words}`), ...data.labels.flatMap((_, panel) => result(panel)), code);
     card.classList.toggle("pinned", pinned);
     script?.before(card);
+    code.dispatchEvent(new Event("command-shown", { bubbles: true }));
     for (const frame of frames) {
       const box = frame.getBBox(), mark = document.createElementNS("http://www.w3.org/2000/svg", "circle");
       const attributes = { class: "point", r: 4, cx: box.x + x.at * box.width, cy: box.y + (1 - y.at) * box.height };

@@ -288,6 +288,8 @@
     }
   });
   document.querySelectorAll("dd > code, .recommendation > code").forEach(addCopyButton);
+  // The map of one cluster announces the command of each card.
+  document.addEventListener("command-shown", event => addCopyButton(/** @type {Element} */ (event.target)));
   document.querySelector(".controls")?.removeAttribute("hidden");
   document.documentElement.classList.add("live");
 })();
