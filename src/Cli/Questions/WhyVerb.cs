@@ -18,6 +18,8 @@ internal sealed class WhyVerb : Verb
 
     public override string Example => "walsweep why boundaries v1_5 not_recovered --than v2";
 
+    public override bool TakesSweepId => true;
+
     private static string Events => string.Join(", ", BadEvent.All.Select(one => one.Name));
 
     public override Command Build(Streams streams)

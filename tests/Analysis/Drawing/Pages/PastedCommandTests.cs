@@ -42,6 +42,39 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         Assert.All(kinds.Except(slow), AssertWorksOnOwnSweep);
     }
 
+    [PosixFact]
+    [Sampled]
+    public void Every_command_on_the_pages_of_shipped_sweeps_a_goal_and_a_fleet_runs()
+    {
+        (string Command, string Page)[] pages =
+        [
+            ("run boundaries --no-slides", "report/index.html"), ("run regions --no-slides", "report/index.html"),
+            ("run my-cluster --no-slides --compare rebuild_rate --goal recovery_p99<2h", "comparison/index.html"),
+            ("fleet my-fleet", "index.html"),
+        ];
+        HashSet<string> verbs = [];
+        foreach (var (command, page) in TestSample.Cases(pages, one => one == pages[0]))
+        {
+            using var folder = new TemporaryFolder();
+            var root = folder[$"results/{command.Split(' ')[1]}"];
+            Expect(ExitCode.Done, [.. command.Split(' '), "--count", "4096", "--out", root]);
+            foreach (var line in CommandsIn(Path.Combine(root, page)).Distinct())
+            {
+                var words = QuotingTests.WordsOf(line.Replace(" results/", $" {folder["results"]}/", StringComparison.Ordinal));
+
+                // Other sweeps would be large, and write to the current folder.
+                string[] small = words.Contains(SweepId.Option) ? [] : ["--count", "256", "--out", folder[Path.GetRandomFileName()]];
+                var isSampled = verbs.Add(words[0]) && words[0] is not ("rules" or "report");
+                if (isSampled || TestSample.IsFull)
+                {
+                    RunQuickly([.. words, .. small]);
+                }
+            }
+        }
+
+        Assert.Equal(["analyze", "check", "plot", "replay", "report", "rules", "run", "why"], verbs.Order(StringComparer.Ordinal));
+    }
+
     [BrowserFact]
     public async Task The_page_of_an_advised_sweep_names_its_own_folder()
     {
@@ -206,12 +239,13 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         return string.Join(' ', new[] { words[0], file, words.ElementAtOrDefault(4) }.OfType<string>());
     }
 
-    /// <summary>The commands as a reader without JavaScript sees them, except those that run a shipped sweep.</summary>
+    /// <summary>The commands as a reader without JavaScript sees them.</summary>
+    private static IEnumerable<string> CommandsIn(string page) =>
+        Regex.Matches(File.ReadAllText(page), "<code>(walsweep [^<]*)</code>").Select(one => WebUtility.HtmlDecode(one.Groups[1].Value));
+
+    /// <summary>A report's commands, except those that run a shipped sweep.</summary>
     private static List<string> StoredCommandsOf(string root) =>
-    [
-        .. Regex.Matches(File.ReadAllText(PageOf(root)), "<code>(walsweep [^<]*results/[^<]*)</code>")
-            .Select(found => WebUtility.HtmlDecode(found.Groups[1].Value)),
-    ];
+        [.. CommandsIn(PageOf(root)).Where(line => line.Contains("results/", StringComparison.Ordinal))];
 
     private static void Copy(string from, string to)
     {
@@ -223,7 +257,8 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         }
     }
 
-    private static void AssertWorksOnOwnSweep(string[] words)
+    /// <summary>Checks the exit code, and returns the output.</summary>
+    private static string RunQuickly(string[] words)
     {
         // The shortest searches are enough.
         words = Array.ConvertAll(words, word => word == "400k" ? "1" : word);
@@ -238,7 +273,12 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
         // Without --protocols, a check includes V1, which is unsafe.
         var isUnsafe = words[0] == "check" && !words.Contains("--protocols");
-        var output = Expect(isUnsafe ? ExitCode.Unequal : ExitCode.Done, [.. words, .. quickly]).Output;
+        return Expect(isUnsafe ? ExitCode.Unequal : ExitCode.Done, [.. words, .. quickly]).Output;
+    }
+
+    private static void AssertWorksOnOwnSweep(string[] words)
+    {
+        var output = RunQuickly(words);
         if (words[0] == "run")
         {
             var made = ConfigReader.Load(new ResultsLayout(words[^1]).ConfigLockPath);
@@ -261,6 +301,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
         await opened.Page.Keyboard.PressAsync("Escape");
         await opened.Page.Locator("figure:has(script.points) .panel > .frame:visible").First.ClickAsync();
         lines.Add(await opened.Page.InnerTextAsync(".card code"));
+        Assert.True(await opened.Page.IsVisibleAsync(".card code + .copy"));
         return lines.FindAll(line => !line.StartsWith("walsweep run configs/", StringComparison.Ordinal));
     }
 
