@@ -53,7 +53,8 @@ public sealed class GoalOptionTests : IDisposable
 
         Assert.Matches(@"\nv2,56MiB/s,16384,[^\n]*,,false,[^\n]*\nv2,57MiB/s,16384,[^\n]*,,true,", Csv);
         Assert.Matches(@"\nv2,87MiB/s,16384,[^\n]*,rebuild_tail=shared,true,", Csv);
-        MessageAssert.Names(File.ReadAllText(_folder["out/comparison/index.html"]), "on a shared link", "<img", "write_rate 30MiB/s");
+        var page = File.ReadAllText(_folder["out/comparison/index.html"]);
+        MessageAssert.Names(page, "class=\"indent2\">on a shared link", "<img", "class=\"narrow\"", "write_rate 30MiB/s");
         Assert.Matches(@"goal: 2\sh", File.ReadAllText(_folder["out/comparison/comparison.svg"]));
 
         var csv = Csv;

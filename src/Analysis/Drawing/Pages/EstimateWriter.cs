@@ -57,9 +57,10 @@ internal static class EstimateWriter
     private static ReportCell CellOf(EstimateColumn column, EstimateCell cell)
     {
         var written = cell.InFile is null ? TableCells.Number(cell.Value, cell.Text) : new(cell.Text, cell.InFile);
+        var isIndented = cell.Text.StartsWith('\u00a0');
         return column.Interval == IntervalColumns.Next
             ? written with { Text = cell.Detail ?? cell.Text }
-            : written with { Detail = cell.Detail };
+            : written with { Detail = cell.Detail, Lines = isIndented ? [$"  {cell.Text.TrimStart()}"] : null };
     }
 
     private static string MarkOf(int footnote) => footnote < 0 ? "" : $"({(char)('a' + footnote)})";

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Alternatives;
@@ -14,6 +15,7 @@ internal static class ComparisonPage
         main .scroll{margin-bottom:1rem}
         thead>tr>*{max-width:none}
         img{width:100%;margin-bottom:.75rem;border:1px solid var(--line)}
+        img.narrow{width:calc(100% + 1.5rem);border:0}
         figcaption a{margin-left:1rem}
         """;
 
@@ -37,17 +39,21 @@ internal static class ComparisonPage
             comparison.AllNotes.Select(note => Html.Of("p", note)),
             comparison.Warnings.Select(warning => Html.Of("p", warning, ("class", "warning"))),
             slideSvg is null ? null : Html.Of("h2", "As a slide"),
-            slideSvg is null ? null : Figure(slideSvg, comparison.PictureText));
+            slideSvg is null ? null : FigureOf(slideSvg, comparison));
         return Html.Write(Html.Of("html", ("lang", "en"), head, Html.Of("body", main)));
     }
 
-    private static XElement Figure(byte[] svg, string description)
+    private static XElement FigureOf(byte[] slideSvg, IComparison comparison)
     {
         static XElement Link(string file) => Html.Of("a", file, ("href", file));
 
         // Html.Of would cut so long a text.
-        var source = new XAttribute("src", $"data:image/svg+xml;base64,{Convert.ToBase64String(svg)}");
-        var picture = Html.Of("img", source, ("alt", description));
-        return Html.Of("figure", picture, Html.Of("figcaption", ("class", "files"), Link(PngName), Link(SvgName)));
+        XElement Image(byte[] svg, string? layout) => Html.Of(
+            "img", new XAttribute("src", $"data:image/svg+xml;base64,{Convert.ToBase64String(svg)}"), ("alt", comparison.PictureText),
+            ("class", layout));
+        XElement[] images = comparison.OnPhones is { } narrow
+            ? [Image(slideSvg, "wide"), Image(SvgWriter.ToBytes(narrow), "narrow")]
+            : [Image(slideSvg, layout: null)];
+        return Html.Of("figure", images, Html.Of("figcaption", ("class", "files"), Link(PngName), Link(SvgName)));
     }
 }
