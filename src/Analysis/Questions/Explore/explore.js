@@ -1,4 +1,4 @@
-// The address holds the state: changed parameters, the view, the axes and the mark. Text is only ever set as text.
+// The address holds the state: changed parameters, the view, the axes, the mark and its version. Text is only ever set as text.
 import { nearest, paint, picture, plotOf, pointedAt, themed } from "./maps.js";
 /** @import { Control, ControlParts, Frame, Numbers, Setup, Values } from "./types" */
 
@@ -41,7 +41,7 @@ const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]
 const asText = values => Object.entries(values).map(([key, value]) => [key, `${value}`]);
 /** @param {string} name @param {URLSearchParams} query @param {Values} more */
 const link = (name, query, more) => `${name}?${new URLSearchParams([...query, ...asText(more)])}`;
-const noMark = { scenario: "", px: "", py: "" };
+const noMark = { scenario: "", px: "", py: "", protocol: "" };
 /** @param {URLSearchParams} query */
 const configOf = query => without(query, "view", ...Object.keys(noMark));
 /** @param {URLSearchParams} query */
@@ -65,7 +65,9 @@ function change(values, gesture) {
 const remember = () => history.replaceState(was, "", `#${state}`);
 
 function restore() {
+  const earlier = state?.get("protocol");
   [state, was, lastChange] = [new URLSearchParams(location.hash.slice(1)), history.state, noChange];
+  isAwaitingTimeline = state.has("protocol") && state.get("protocol") !== earlier;
   update();
 }
 
@@ -165,26 +167,30 @@ function repaint() {
   }));
 }
 
-/** After a click, the page scrolls until the first timeline begins in sight. A slider or a key must not move the page.
- * @param {Element} image */
-function revealTimeline(image) {
+/** After a click, the page scrolls towards the map's timeline, but not past the map's heading. A slider or a key must not move the page.
+ * @param {Element} map */
+function revealTimeline(map) {
   isAwaitingTimeline = false;
-  const { top, height } = image.getBoundingClientRect();
-  scrollBy({ top: Math.max(0, top + Math.min(height, innerHeight / 2) - innerHeight) });
+  [...$("maps").children].forEach(one => one.classList.toggle("chosen", one === map));
+  const { top, height } = $("timelines").children[0].getBoundingClientRect();
+  const mostPx = map.getBoundingClientRect().top - parseFloat(getComputedStyle(map).scrollMarginTop);
+  scrollBy({ top: Math.min(mostPx, Math.max(0, top + Math.min(height, innerHeight / 2) - innerHeight)) });
 }
 
-/** Timelines cost more than maps, so they wait until nothing moves, and come one at a time.
+/** Timelines cost more than maps, so they wait until nothing moves, and come one at a time. The marked version's is first.
  * @param {URLSearchParams} asked */
 async function showTimelines(asked) {
   await new Promise(done => setTimeout(done, 150));
-  for (const [index, { name, label }] of setup.versions.entries()) {
+  const chosen = Math.max(0, setup.versions.findIndex(({ name }) => name === asked.get("protocol")));
+  for (const [index, { name, label }] of [setup.versions[chosen], ...setup.versions.toSpliced(chosen, 1)].entries()) {
     if (isBusy || shown !== asked || !frame?.sentence) return;
-    const src = link("timeline", asked, { protocol: name }), earlier = $("timelines").children[index];
-    if (earlier?.getAttribute("src") === src) continue;
-    const image = make("img", { src, alt: `Timeline of the marked scenario under ${label}` });
-    earlier ? earlier.replaceWith(image) : $("timelines").append(image);
-    await image.decode().catch(() => say(`The timeline under ${label} could not be drawn.`));
-    if (index === 0 && isAwaitingTimeline) revealTimeline(image);
+    const src = link("timeline", without(asked, "protocol"), { protocol: name }), earlier = $("timelines").children[index];
+    if (earlier?.getAttribute("src") !== src) {
+      const image = make("img", { src, alt: `Timeline of the marked scenario under ${label}` });
+      earlier ? earlier.replaceWith(image) : $("timelines").append(image);
+      await image.decode().catch(() => say(`The timeline under ${label} could not be drawn.`));
+    }
+    if (index === 0 && isAwaitingTimeline && shown === asked) revealTimeline($("maps").children[chosen]);
   }
 }
 
@@ -232,14 +238,14 @@ function showControls() {
   $("reset").toggleAttribute("disabled", changesOf(state).size === 0);
 }
 
-/** @param {{label: string}} version */
-function addMap({ label }) {
+/** @param {{name: string, label: string}} version */
+function addMap({ name, label }) {
   const map = copyOf("map"), [heading, canvas] = /** @type {[Element, HTMLCanvasElement]} */ ([...map.children]);
   heading.textContent = label;
   canvas.ariaLabel = `Map of ${label}. Arrow keys mark a scenario, and Escape clears the mark.`;
   canvas.onclick = event => {
     isAwaitingTimeline = true;
-    mark(pointedAt(canvas, event));
+    mark(name, pointedAt(canvas, event));
   };
   canvas.onkeydown = event => {
     const move = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1], Enter: [0, 0], " ": [0, 0] }[event.key];
@@ -247,19 +253,19 @@ function addMap({ label }) {
     if (!move || event.altKey || event.metaKey) return;
     event.preventDefault();
     const place = state.has("px") ? [Number(state.get("px")) / 1000, Number(state.get("py")) / 1000] : frame?.marked ?? [.5, .5];
-    mark(place.map((at, axis) => at + .04 * move[axis]), "scenario");
+    mark(name, place.map((at, axis) => at + .04 * move[axis]), "scenario");
   };
   canvases.push(canvas);
   $("maps").append(map);
 }
 
 /** Marks a point of the cluster's map, in thousandths of its axes, or else the nearest scenario.
- * @param {number[]} place @param {string} [gesture] */
-function mark(place, gesture) {
+ * @param {string} protocol @param {number[]} place @param {string} [gesture] */
+function mark(protocol, place, gesture) {
   if (!frame) return;
   const [px, py] = place.map(at => Math.round(1000 * Math.max(0, Math.min(1, at))));
   const marked = frame.isOfCluster ? { px, py } : { scenario: nearest(dots.subarray(0, frame.count * step), step, place) };
-  change({ ...noMark, ...marked }, gesture);
+  change({ ...noMark, ...marked, protocol }, gesture);
 }
 
 document.title = $("title").textContent = setup.title;

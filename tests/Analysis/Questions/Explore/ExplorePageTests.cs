@@ -54,6 +54,31 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    public Task A_click_and_its_address_show_that_versions_timeline_below_its_map() =>
+        UseAsync(["bursty", "--set", "count=500"], async (page, _) =>
+    {
+        const string AreBothInSight = """
+            () => {
+              const [heading, image] = [maps.children[1].firstElementChild, timelines.firstElementChild];
+              const isOnTop = (part, downPx) =>
+                document.elementFromPoint(part.getBoundingClientRect().x + 5, part.getBoundingClientRect().y + downPx) === part;
+              return image?.src.endsWith("protocol=v1_5") && scrollY > 0 && isOnTop(heading, 5) && isOnTop(image, 40);
+            }
+            """;
+        foreach (var (width, height) in ((int, int)[])[(1280, 650), (390, 844)])
+        {
+            await page.SetViewportSizeAsync(width, height);
+            await page.Locator("canvas").Nth(1).ClickAsync();
+            await page.WaitForFunctionAsync(AreBothInSight);
+
+            var shared = await AddressAsync(page);
+            await page.GotoAsync("about:blank");
+            await page.GotoAsync(shared);
+            await page.WaitForFunctionAsync(AreBothInSight);
+        }
+    });
+
+    [BrowserFact]
     public Task An_invalid_value_shows_the_config_error_and_keeps_the_picture() =>
         UseAsync(["bursty", "--set", "count=2000"], async (page, _) =>
     {
