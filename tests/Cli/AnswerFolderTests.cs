@@ -14,6 +14,7 @@ public sealed class AnswerFolderTests : IDisposable
         ["rules"] = (_rules, "design.json"),
         ["why"] = ("why bursty v2 rebuilt", "example-1.json"),
         ["compare"] = ("compare brief_disconnect", "compare.md"),
+        ["fleet"] = ("fleet my-fleet --only vm,deploy,replica --protocols v2", "fleet.csv"),
         ["server"] = ("server --count 1 --set server.volumes=2", "slide-server.png"),
         ["size"] = ("size bursty", "sizing.png"),
         ["configs"] = ("configs regions", "walsweep.schema.json"),

@@ -17,9 +17,6 @@ internal sealed class FleetVerb : Verb
     private const string _slide = $"slide-{FleetPage.Name}.png", _experiments = "experiments";
     private const int _widestLine = 100;
 
-    /// <summary>Each file stays open until its group is complete.</summary>
-    private const int _filesAtOnce = 200;
-
     public override string Name => FleetSpec.Key;
 
     public override string Example => $"walsweep fleet {ShippedConfigs.Fleet}";
@@ -65,8 +62,14 @@ internal sealed class FleetVerb : Verb
         return command;
     }
 
-    public override string? Hint(Exception failure) =>
-        failure is ConfigException refusal && !File.Exists(refusal.Errors[0].Place.File) ? PathSuggestion.ForConfig(refusal) : null;
+    public override string? Hint(Exception failure) => failure switch
+    {
+        ConfigException { Errors: [{ Place.File: CompareTerm.Option } first, ..] }
+            when first.Message.StartsWith("unknown", StringComparison.Ordinal) =>
+            $"For one class or incident, give the key alone, and use {FleetSpec.OnlyOption}. To change volumes or per_year, use --set.",
+        ConfigException refusal when !File.Exists(refusal.Errors[0].Place.File) => PathSuggestion.ForConfig(refusal),
+        _ => null,
+    };
 
     private static FleetStudy Run(FleetSpec fleet, Func<SweepConfig, ComparisonQuestion?> questionOf, int threads, Streams streams)
     {
@@ -87,7 +90,7 @@ internal sealed class FleetVerb : Verb
         streams.Give(FleetText.Opening(study).Prepend(FleetText.Headline(study)).SelectMany(Wrap));
         streams.Give([.. Lines(FleetTables.Year(study)), .. Wrap(FleetTables.Footnote)]);
         streams.Give(study.Fleet.Incidents.Count > 1 ? Lines(FleetTables.Incidents(study)) : []);
-        streams.Give(["", .. FleetText.Notes(study).SelectMany(Wrap)]);
+        streams.Give(["", .. FleetNotes.Of(study).SelectMany(Wrap)]);
     }
 
     /// <summary>A goal is often set for only the common incidents. The rare ones still happen.</summary>
@@ -107,7 +110,7 @@ internal sealed class FleetVerb : Verb
         return isNew ? ["", $"The whole year with the values of {study.Main.Label}:", $"    {command}"] : [];
     }
 
-    /// <summary>The page comes last, so that it never names a config that is not there.</summary>
+    /// <summary>The old page goes first, and the new one comes last. So no page ever stands beside the files of another.</summary>
     private static void Write(FleetStudy study, string root, string? tablePath, Streams streams)
     {
         var page = new FleetPage(study, name => CommandText.Of("run", Path.Combine(root, _experiments, name)));
@@ -118,18 +121,16 @@ internal sealed class FleetVerb : Verb
         }
 
         var png = InParallel.Begin(() => ReportSlides.Of(page.Slide).ToPng());
-        var folder = new AnswerFolder(root, streams) { ListsFiles = false };
-        string[] ofPage = [_page, _table, _figure, _slide];
-        foreach (var configs in page.Configs.Chunk(_filesAtOnce))
-        {
-            folder.Write(configs.Select(config => (Path.Combine(_experiments, config.Name), config.Content)), stale: ofPage);
-        }
-
-        List<(string Name, byte[] Content)> files = [(_table, csv), (_figure, SvgWriter.ToBytes(page.Slide.Figure))];
+        var configs = page.Configs.Select(config => (Name: Path.Combine(_experiments, config.Name), config.Content)).ToList();
+        List<(string Name, byte[] Content)> files = [.. configs, (_table, csv), (_figure, SvgWriter.ToBytes(page.Slide.Figure))];
         var problem = PngPictures.ProblemOf(() => files.Add((_slide, png.GetAwaiter().GetResult())));
         streams.Say(problem is null ? [] : [$"The fleet has no slide: {problem}"]);
         var html = SlideLinks.AddTo(PageWriter.Write(page.ToPage()), problem is null ? [_slide] : []);
-        folder.Write([.. files, (_page, Encoding.UTF8.GetBytes(html))], stale: []);
-        FileLink.Say("Page: ", Path.Combine(root, _page), "", streams);
+
+        var experiments = new DirectoryInfo(Path.Combine(root, _experiments));
+        var earlier = experiments.Exists ? experiments.EnumerateFiles().Select(file => Path.Combine(_experiments, file.Name)) : [];
+        string[] stale = [_page, _slide, .. earlier.Except(configs.Select(config => config.Name))];
+        new AnswerFolder(root, streams) { ListsFiles = false }.Write([.. files, (_page, Encoding.UTF8.GetBytes(html))], stale);
+        FileLink.Say("Each class under each version: ", Path.Combine(root, _page), "", streams);
     }
 }

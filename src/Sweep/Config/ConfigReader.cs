@@ -73,18 +73,22 @@ public sealed class ConfigReader
     internal static SweepConfig ParseChanged(string text, string file, IReadOnlyList<ConfigChange> changes) =>
         Parse(Encoding.UTF8.GetBytes(text), file, Environment.CurrentDirectory, changes, [], isRecord: false);
 
-    /// <summary>Reads a config that was put together from the parts of a file.</summary>
+    /// <summary>Reads a config that was put together from the parts of a file, and already has its overrides.</summary>
     /// <exception cref="ConfigException">The config is invalid.</exception>
-    internal static SweepConfig Read(LocatedValue root, string folder) =>
-        new ConfigReader(root, folder, own: [], isRecord: false).ReadChanged(changes: [], folder, serverCommandWith: null);
+    internal static SweepConfig Read(LocatedValue root, string folder, IReadOnlyList<ConfigChange> applied) =>
+        new ConfigReader(root, folder, own: [], isRecord: false).ReadChanged(applied, folder, serverCommandWith: null);
 
     private static SweepConfig Load(string path, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own, bool isRecord) =>
         Parse(LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, own, isRecord);
 
     private static SweepConfig Parse(
         ReadOnlySpan<byte> text, string file, string folder, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own,
-        bool isRecord, Func<string, string>? serverCommandWith = null) =>
-        new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord).ReadChanged(changes, folder, serverCommandWith);
+        bool isRecord, Func<string, string>? serverCommandWith = null)
+    {
+        var reader = new ConfigReader(LocatedJson.Read(text, file), folder, own, isRecord);
+        ConfigChange.Apply(changes, reader._root, reader._errors);
+        return reader.ReadChanged(changes, folder, serverCommandWith);
+    }
 
     private SweepConfig ReadChanged(IReadOnlyList<ConfigChange> changes, string folder, Func<string, string>? serverCommandWith)
     {
@@ -95,7 +99,6 @@ public sealed class ConfigReader
             _errors.ThrowIfAny();
         }
 
-        ConfigChange.Apply(changes, _root, _errors);
         var config = Read();
 
         // An override also replaces the values that "compare" lists for its key.

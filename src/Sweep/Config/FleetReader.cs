@@ -15,9 +15,11 @@ internal sealed class FleetReader
     private readonly LocatedValue _root;
     private readonly string _folder;
     private readonly ErrorList _errors = new();
+    private readonly IReadOnlyList<ConfigChange> _changes;
 
-    private FleetReader(string path)
+    private FleetReader(string path, IReadOnlyList<ConfigChange> changes)
     {
+        _changes = changes;
         _root = LocatedJson.Read(LocatedJson.ReadFile(path), path);
         _folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
     }
@@ -30,7 +32,7 @@ internal sealed class FleetReader
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
     public static FleetSpec Load(string path, IReadOnlyList<ConfigChange> changes)
     {
-        var reader = new FleetReader(path);
+        var reader = new FleetReader(path, changes);
         FleetChanges.Apply(changes, reader._root, reader._errors);
         return reader.Read();
     }
@@ -159,7 +161,7 @@ internal sealed class FleetReader
 
         try
         {
-            var config = ConfigReader.Read(sweep, _folder);
+            var config = ConfigReader.Read(sweep, _folder, _changes);
             return new(volumes.Key, incident.Key, config, [.. WhatFleetsRefuse(sweep, config, incident)]);
         }
         catch (ConfigException refusal)

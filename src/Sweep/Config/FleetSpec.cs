@@ -115,8 +115,11 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
 
     private static void RequireValid(SweepConfig sweep, string name, IReadOnlyList<ComparedValue> values)
     {
-        var allSpecs = sweep.Protocols.Select(sweep.Specs.For).Distinct();
-        if (allSpecs.SelectMany(specs => SpaceRules.Check(specs)).FirstOrDefault() is { } breach)
+        // Only one replica loses its disk, so the weight of a case that hits all would be wrong.
+        var hitsAll = sweep.Specs.Support(CorrelatedProbability).Max > 0 && sweep.Specs.Support(OutageDiskLossProbability).Max > 0;
+        var breaches = sweep.Protocols.Select(sweep.Specs.For).Distinct().SelectMany(specs => SpaceRules.Check(specs));
+        var ofDisks = new RuleBreach("a disk dies on one node at a time, so give it an incident of its own", CorrelatedProbability);
+        if ((hitsAll ? ofDisks : breaches.FirstOrDefault()) is { } breach)
         {
             var condition = values.Count > 0 ? $" with {ComparedValue.Describe(values)}" : "";
             var message = $"cannot run {name}{condition}. {breach.Concerned[0].Key}: {breach.Message}";

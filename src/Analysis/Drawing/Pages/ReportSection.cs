@@ -29,7 +29,7 @@ internal sealed record ReportSection(string Id, string Heading)
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
     /// <summary>Null unless it is part of the deck. The page then shows the slide, and folds the rest of the section below it.</summary>
-    internal DeckSlide? Slide { get; private init; }
+    internal DeckSlide? Slide { get; init; }
 
     /// <summary>The slide's picture on the page. Null if that is a table.</summary>
     internal ReportFigure? Picture { get; private init; }

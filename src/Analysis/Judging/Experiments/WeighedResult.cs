@@ -9,8 +9,8 @@ internal readonly record struct WeighedResult(ExperimentResult Result, double We
     private const int _p99PerMille = 990;
 
     /// <summary>
-    /// The result of one large experiment that has each part's scenarios in proportion to its weight. The parts have the same size, and
-    /// the <see cref="Experiment.SpreadOf"/> their slowest recoveries. They share their draws, so the intervals assume that they err alike.
+    /// The result of one large experiment that has each part's scenarios in proportion to its weight. All parts must have the same size,
+    /// and a <see cref="ExperimentResult.Spread"/> of their recoveries. They share their draws, so their errors add up in full.
     /// </summary>
     public static ExperimentResult Mix(IReadOnlyList<WeighedResult> parts, IReadOnlyList<Measure> measures)
     {
@@ -22,6 +22,8 @@ internal readonly record struct WeighedResult(ExperimentResult Result, double We
                 .Where(part => part.Total.Trials > 0).ToList();
             double Sum(Func<Total, double> of) => totals.Sum(part => part.Share * of(part.Total));
             double Mean(Func<Measured, double> of) => Sum(total => total.Trials * of(total.Estimate)) / Sum(total => total.Trials);
+
+            // The counts are those of that large experiment. They are rounded up, so that a rare harm does not vanish.
             long Scaled(Func<Total, double> count) => (long)Math.Ceiling(parts.Count * Sum(count));
             if (totals.Count == 0)
             {

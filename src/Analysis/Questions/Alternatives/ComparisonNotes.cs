@@ -15,7 +15,7 @@ internal static class ComparisonNotes
     public const string OnStuck = "\"Stuck\" means that writes stay blocked or slowed for good.";
     public const string OnOwnLink = "Writes that are streamed during a copy get extra bandwidth, and do not count as data sent.";
 
-    private const double _nearlyFullShare = 0.99;
+    public const double NearlyFullShare = 0.99;
 
     private static readonly string[] _keysOfCommitLatency =
         [ConfigKeys.Durability, VolumeParameters.Latency.Key, VolumeParameters.Fsync.Key];
@@ -131,7 +131,7 @@ internal static class ComparisonNotes
             var specs = SpecsOf(comparison, row);
             var device = VolumeParameters.WalCapacityBytes;
             var deviceBytes = specs.Support(device).Max;
-            var fillsDevice = comparison.Rows.Any(one => one[Measure.PeakWal] >= _nearlyFullShare * deviceBytes);
+            var fillsDevice = comparison.Rows.Any(one => one[Measure.PeakWal] >= NearlyFullShare * deviceBytes);
             if (key.Parameter == VolumeParameters.RetentionBytes && specs.Support(key.Parameter).Min >= deviceBytes && fillsDevice)
             {
                 return $"{device.Key} caps them at {NumberText.Bytes(deviceBytes)}";

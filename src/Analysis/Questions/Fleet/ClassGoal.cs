@@ -45,21 +45,19 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Compared
         }
 
         var scenarios = _askedPerSimulated * ScenariosFor(question, volumes.Config.Count);
-        var trials = new GoalTrials(Alone(volumes.Config, version), question, scenarios, runner, YearOf);
-        var rows = GoalRow.OwnRows(new GoalSearch(trials, question.Setting, question.Conditions).Run());
-        if (!rows[0].IsMet && WithLargerDevice(trials) is var (row, values))
-        {
-            return new(volumes, [.. rows, row], values) { WithDevice = row };
-        }
-
-        var cause = new GoalChanges(rows[0].Search).Find();
-        return new(volumes, cause is null ? rows : [.. rows, cause], EdgeOf(rows[0].Search));
+        var rows = GoalRow.Of(Alone(volumes.Config, version), question, config => new(config, question, scenarios, runner, YearOf));
+        return !rows[0].IsMet && WithLargerDevice(rows[0].Search.Trials) is var (row, values)
+            ? new(volumes, [.. rows, row], values) { WithDevice = row }
+            : new(volumes, rows, EdgeOf(rows[0]));
     }
 
     /// <summary>Empty if any value will do, or none.</summary>
-    private static ComparedValue[] EdgeOf(GoalSearch search) => search.IsMet ? [.. search.Edges.Take(1)] : [];
+    private static ComparedValue[] EdgeOf(GoalRow row) => row is { IsMet: true, SearchesKey: true } ? [.. row.Search.Edges.Take(1)] : [];
 
-    /// <summary>Finds the key's value on the largest device, and then the smallest device for that value.</summary>
+    /// <summary>
+    /// Finds the key's value on the largest device, with any limit lifted that then stands in the way. Then it finds the smallest device
+    /// for that. Null if no device helps, or if the class's own is large enough.
+    /// </summary>
     private static (GoalRow Row, ComparedValue[] Values)? WithLargerDevice(GoalTrials trials)
     {
         var (question, list) = (trials.Question, new ChangeList(trials.Sweep, trials.Version));
@@ -69,16 +67,18 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Compared
             return null;
         }
 
-        var roomy = new GoalSearch(trials.For(trials.Sweep, largest), question.Setting, question.WithChange);
-        if (roomy.Scanned.Count == 0 || !roomy.Run().IsMet)
+        var roomy = new GoalSearch(trials.For(trials.Sweep, largest), question.Setting, question.WithChange).Run();
+        if ((roomy.IsMet ? new(GoalRowKind.Changed, roomy) : new GoalChanges(roomy).Find()) is not { } row)
         {
             return null;
         }
 
-        var edge = EdgeOf(roomy);
-        var devices = new GoalSearch(trials.For(trials.Sweep, edge), WalCapacityBytes, question.WithChange).Run();
-        var leastBytes = edge is [var kept] && kept.Parameter == RetentionBytes ? kept.Number / Change.MostOfDevice : 0;
+        ComparedValue[] values = [.. EdgeOf(row), .. row.Changes];
+        var devices = new GoalSearch(trials.For(trials.Sweep, values), WalCapacityBytes, question.WithChange).Run();
+        var leastBytes = (Array.Find(values, value => value.Parameter == RetentionBytes)?.Number ?? 0) / Change.MostOfDevice;
         var device = devices.Values.Find(value => value.Number >= leastBytes && devices.Includes(value));
-        return device is null ? null : (new(GoalRowKind.Changed, roomy, device), [.. edge, device]);
+        return device?.Number > list.Specs.Support(WalCapacityBytes).Min
+            ? (row with { Changes = [device, .. row.Changes] }, [.. values, device])
+            : null;
     }
 }

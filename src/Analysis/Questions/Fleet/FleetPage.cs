@@ -50,7 +50,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
         {
             Display = SectionDisplay.AsAnswer,
             Tables = [Stacked(FleetTables.Year(study))],
-            Remarks = [FleetTables.Footnote, .. FleetText.Notes(study)],
+            Remarks = [FleetTables.Footnote, .. FleetNotes.Of(study)],
         };
         var classes = new ReportSection("classes", "Each class under each version")
         {
@@ -91,7 +91,8 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
         ]);
         List<string> headings =
             ["rebuilds after", .. incidents.Select(one => one.Heading), "in all", .. harms.Select(one => one.Heading), "WAL"];
-        string[] line = [$"A year of {NumberText.Counted(years[0].Volumes, "volume")}.", .. FleetText.Opening(study)];
+        var tuned = study.Goals is [var goal, ..] ? $", with each class's {goal.Own.Search.Setting.Key} set for the goal" : "";
+        string[] line = [$"A year of {NumberText.Counted(years[0].Volumes, "volume")}{tuned}.", .. FleetText.Opening(study)];
         return new(Name, FleetText.Headline(study), new BarTable(headings, years.ConvertAll(RowOf)), string.Join(' ', line));
     }
 

@@ -18,6 +18,9 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
     /// <summary>Whether each version keeps acknowledged writes, if faults overlap.</summary>
     public List<SafetyFinding> Safety { get; private init; } = [];
 
+    /// <summary>The main version's year without the values of a goal, which may be better. Null without a goal.</summary>
+    public FleetYear? AsConfigured { get; private init; }
+
     /// <summary>The version whose classes are shown first: V2, if it is there.</summary>
     public ProtocolVersion Main => DecidingStudy.AdvisedIn(Fleet.Common);
 
@@ -43,7 +46,7 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         var plans = combinations[0].Select((_, index) => PlanOf(fleet, combinations.Select(ofClass => ofClass[index]))).ToList();
         var safety = InParallel.Begin(() => FleetSafety.Search(plans.SelectMany(plan => plan, (_, one) => one.Experiment), runner.Stop));
         FleetYear YearOf(ProtocolVersion version, int index) =>
-            FleetYear.Simulate(plans[index], version, new(fleet.Common, (int)fleet.Common.Count), runner) with
+            FleetYear.Simulate(plans[index], version, new(fleet.Common, (int)fleet.Common.Count), runner).WithSharedLink(runner) with
             {
                 Condition = ComparedValue.Describe(combinations[0][index]),
                 FileTag = plans.Count == 1 ? "" : FormattableString.Invariant($"{index + 1}"),
@@ -57,16 +60,18 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         var scenarios = ClassGoal.ScenariosFor(questions[0], fleet.Common.Count);
         var asked = fleet.Common.Protocols.SelectMany(version => fleet.Classes.Zip(questions, (one, question) => (one, question, version)));
         var goals = InParallel.Map([.. asked], ask => ClassGoal.Find(fleet, ask.one, ask.version, ask.question, runner), runner.Stop);
-        FleetYear YearOf(ProtocolVersion version, IEnumerable<ClassGoal> ofClasses)
+        FleetYear YearOf(ProtocolVersion version, IEnumerable<ComparedValue[]> valuesOfClasses)
         {
             var alone = fleet.Classes.ConvertAll(one => one with { Config = ClassGoal.Alone(one.Config, version).EndingAt(scenarios) });
-            var plan = PlanOf(fleet with { Classes = alone }, ofClasses.Select(goal => goal.Values));
-            return FleetYear.Simulate(plan, version, new(fleet.Common, scenarios), runner) with { FileTag = version.Name };
+            var plan = PlanOf(fleet with { Classes = alone }, valuesOfClasses);
+            var year = FleetYear.Simulate(plan, version, new(fleet.Common, scenarios), runner);
+            return year.WithSharedLink(runner) with { FileTag = version.Name };
         }
 
-        List<FleetYear> years = [.. goals.GroupBy(goal => goal.Version, YearOf)];
+        List<FleetYear> years = [.. goals.GroupBy(goal => goal.Version, goal => goal.Values, YearOf)];
+        var asConfigured = YearOf(DecidingStudy.AdvisedIn(fleet.Common), fleet.Classes.Select(_ => Array.Empty<ComparedValue>()));
         var safety = FleetSafety.Search(years.SelectMany(year => year.Parts, (_, part) => part.Experiment), runner.Stop);
-        return new(fleet, years, [.. goals]) { Safety = safety.WithLossesIn(years) };
+        return new(fleet, years, [.. goals]) { Safety = safety.WithLossesIn(years), AsConfigured = asConfigured };
     }
 
     private static List<(FleetExperiment Experiment, ComparedValue[] Values)> PlanOf(
@@ -83,9 +88,9 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
     private static void RequireSuitable(FleetSpec fleet, List<ComparisonQuestion> questions)
     {
         static IEnumerable<string> TextsOf(ComparisonQuestion question) => question.Combinations().Select(ComparedValue.Describe);
-        static ConfigException Refusal(string message) => new([new(new(CompareTerm.Option), "", message)]);
 
         var first = questions[0];
+        ConfigException Refusal(string message) => new([new(first.Terms[0].Place, "", message)]);
         foreach (var value in first.Keys.SelectMany(key => key.Values).Where(value => value.Parameter is not null))
         {
             var isSearchedOutages = first is GoalQuestion && value.Parameter == WeatherParameters.Outages;

@@ -1,9 +1,8 @@
-using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Goals;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Fleet;
 
@@ -11,9 +10,7 @@ namespace WalSweep.Analysis.Fleet;
 internal static class FleetText
 {
     private const int _mostInSentence = 4;
-
-    private const string _leftOut = "This leaves out incidents that overlap by chance, handing over a primary before a deploy, and volumes "
-        + "that share a link (see walsweep server).";
+    private const string _stranded = "A replica never recovers";
 
     /// <summary>A number of events in a year, with two digits.</summary>
     public static string Count(double count) => count switch
@@ -30,64 +27,50 @@ internal static class FleetText
         var isCompared = years[0].Condition.Length > 0;
         string Later(FleetYear year) =>
             isCompared ? $"{Count(year.Rebuilds)} with {year.Condition}" : $"{year.Name}\u00a0{Count(year.Rebuilds)}";
-        var volumes = years[0].Rebuilds == 0 ? "no volumes" : $"{Count(years[0].Rebuilds)} volumes";
+        var volumes = Count(years[0].Rebuilds) switch { "none" => "no volumes", "1" => "1 volume", var many => $"{many} volumes" };
         var first = $"{years[0].Version.Label} would rebuild {volumes} a year{(isCompared ? $" with {years[0].Condition}" : "")}";
         List<string> clauses = [first, .. years.Skip(1).Select(Later)];
         var rebuilds = clauses.Count == 1 ? first : $"{string.Join(", ", clauses[..^1])}, and {clauses[^1]}";
-        string[] harms = [.. Harm(years, Measure.Lost, "Writes are lost"), .. Harm(years, Measure.NotRecovered, "A replica is stranded")];
-        return string.Join(' ', [$"{rebuilds}.", .. harms]);
+        var lost = Harm("Writes are lost", years, year => year.Sum(Measure.Lost));
+        return string.Join(' ', [$"{rebuilds}.", .. lost, .. Harm(_stranded, years, year => year.Sum(Measure.NotRecovered))]);
     }
 
-    /// <summary>Where most of the rebuilds come from, and what the year does not cover.</summary>
+    /// <summary>Where most of the rebuilds come from, what a shared link would cost, and what the year does not cover.</summary>
     public static List<string> Opening(FleetStudy study)
     {
-        List<string> lines = [];
         var years = Featured(study);
         var year = years.Find(one => one.Version == ProtocolVersion.V15) ?? years[0];
-        var causes = year.By(experiment => (experiment.Incident.Name, experiment.Role)).ToList();
-        if (year.Rebuilds > 0 && causes.Count > 1)
+        return
+        [
+            .. CostOfFewest(years),
+            .. study.AsConfigured is { } before ? [BeforeGoal(before)] : Array.Empty<string>(),
+            .. Cause(year, Measure.MeanRebuilds, "the rebuilds follow", namesClass: false),
+            .. Harm("If writes share the copy's link, a replica never recovers a further", study.Years, one => one.StrandedOnSharedLink),
+            .. study.Fleet.LeftOut.Count == 0 ? Array.Empty<string>() : [$"Not included: {Few(study.Fleet.LeftOut)}."],
+        ];
+    }
+
+    /// <summary>The incident and role that have most of a sum. Empty if there is only one, or if the sum is 0 or has no value.</summary>
+    public static string[] Cause(FleetYear year, Measure measure, string what, bool namesClass)
+    {
+        var causes = year.By(one => (namesClass ? one.Class.Name : "", one.Incident.Name, one.Role)).ToList();
+        if (causes.Count == 1 || !(year.Sum(measure) is > 0 and < double.PositiveInfinity))
         {
-            var largest = causes.MaxBy(cause => cause.Rebuilds)!;
-            var (_, incident, role, _, _) = largest.Parts[0].Experiment;
-            var share = NumberText.Percent(largest.Rebuilds / year.Rebuilds);
-            lines.Add($"Under {year.Name}, {share} of the rebuilds follow \"{incident.Name}\" on {NodeOf(role)}.");
+            return [];
         }
 
-        return study.Fleet.LeftOut.Count == 0 ? lines : [.. lines, $"The year leaves out {Few(study.Fleet.LeftOut)}."];
+        var largest = causes.MaxBy(cause => cause.Sum(measure))!;
+        var (volumes, incident, role, _, _) = largest.Parts[0].Experiment;
+        var (share, where) = (NumberText.Percent(largest.Sum(measure) / year.Sum(measure)), namesClass ? $" of {volumes.Name}" : "");
+        return [$"Under {year.Name}, {share} of {what} \"{incident.Name}\" on {NodeOf(role)}{where}."];
     }
 
     public static string NodeOf(FleetRole role) => role == FleetRole.Primary ? "the primary" : "a replica";
 
-    /// <summary>What follows the tables, a line each.</summary>
-    public static List<string> Notes(FleetStudy study)
-    {
-        List<string> notes = [];
-        if (study.Years.Exists(year => year.Sum(Measure.NotRecovered) > 0))
-        {
-            notes.Add("A replica that never recovers counts as one rebuild, and as the slowest. It leaves the other sums without a value.");
-        }
-
-        if (study.Years.Exists(year => year.Sum(Measure.Stuck) > 0))
-        {
-            notes.Add(ComparisonNotes.OnStuck);
-        }
-
-        var parts = study.Years.SelectMany(year => year.Parts).ToList();
-        notes.AddRange([.. OnCappedRetention(parts), .. ComparisonNotes.OnSafety(study.Safety)]);
-        if (parts.Exists(part => part.Result[Measure.Rebuilt] > 0 && part.Experiment.Config.Specs.StreamsOnOwnLink(part.Version)))
-        {
-            notes.Add($"{ComparisonNotes.OnOwnLink} To put them on the copy's link, add --set {RecoveryParameters.RebuildTail.Key}=shared");
-        }
-
-        var (experiment, _, values, _) = parts.MaxBy(part => part.Values.Length)!;
-        var sweep = experiment.Config.With([.. study.Fleet.Common.Protocols]);
-        return [.. notes, .. values.SelectMany(value => ComparisonNotes.OnTiedSettings(sweep, values, value.Parameter)), _leftOut];
-    }
-
     public static string GoalTitle(FleetStudy study)
     {
         var goals = study.Goals[0].Own.Search.Trials.Question.Goals;
-        var asked = string.Join(", and ", goals).Replace("scenario", "incident", StringComparison.Ordinal);
+        var asked = string.Join(", and ", goals.Select(goal => goal.Describe("incident")));
         return $"{(goals.Count == 1 ? "Goal" : "Goals")} for each class: {asked}.";
     }
 
@@ -103,8 +86,9 @@ internal static class FleetText
 
         var wal = NumberText.RoughBytes(study.Years.Find(year => year.Version.Equals(study.Main))!.WalBytes);
         var cramped = own.Where(goal => goal.WithDevice is not null).Select(goal => goal.Class.Name).ToList();
-        var devices = cramped.Count == 0 ? "" : $", but needs a larger WAL device for {Few(cramped)}";
-        return $"{study.Main.Label} meets it with {wal} of WAL in all{devices}.";
+        return cramped.Count == 0
+            ? $"{study.Main.Label} meets it with {wal} of WAL in all."
+            : $"{study.Main.Label} needs a larger WAL device for {Few(cramped)}. Then it takes {wal} of WAL in all.";
     }
 
     /// <summary>A note that only some classes get starts with their names.</summary>
@@ -120,16 +104,15 @@ internal static class FleetText
         var byText = from ofClass in study.Goals.GroupBy(goal => goal.Class.Name)
                      from note in NotesOf(ofClass)
                      group ofClass.Key by note;
-        bool IsGeneral(IGrouping<string, string> same) => same.Count() == study.Fleet.Classes.Count || !char.IsLetter(same.Key[0]);
         return
         [
-            .. byText.Select(same => IsGeneral(same) ? same.Key : $"{Few([.. same])}: {same.Key}"),
-            "The year below takes the edge of each answer. With \"any\" or \"no value\", a class keeps the config's value.",
+            .. byText.Select(same => same.Count() == study.Fleet.Classes.Count ? same.Key : $"{Few([.. same])}: {same.Key}"),
+            "The year uses the limit in each row that shows its WAL. If that row has none, the class keeps the config's value.",
         ];
     }
 
     /// <summary>A long list ends in a number.</summary>
-    private static string Few(List<string> names) => DisplayText.Listed(
+    public static string Few(List<string> names) => DisplayText.Listed(
         names.Count <= _mostInSentence ? names : [.. names[..(_mostInSentence - 1)], $"{names.Count - _mostInSentence + 1} more"]);
 
     /// <summary>
@@ -144,24 +127,25 @@ internal static class FleetText
         return years.Count <= _mostInSentence ? years : [years[0], years[^1]];
     }
 
-    private static string[] Harm(List<FleetYear> years, Measure harm, string fact)
+    private static string BeforeGoal(FleetYear year) =>
+        $"As configured, {year.Name} would rebuild {Count(year.Rebuilds)}, with {NumberText.RoughBytes(year.WalBytes)} of WAL.";
+
+    /// <summary>A design in which writes wait for every replica has few rebuilds, so the headline alone would favour it.</summary>
+    private static string[] CostOfFewest(List<FleetYear> years)
     {
-        var byCount = years.Where(year => year.Sum(harm) > 0).GroupBy(year => Count(year.Sum(harm)), year => year.Name);
-        var clauses = byCount.Select((same, index) => $"{same.Key} times{(index == 0 ? " a year" : "")} under {DisplayText.Listed(same)}");
-        return byCount.Any() ? [$"{fact} {string.Join(", and ", clauses)}."] : [];
+        static double StallS(FleetYear year) => year.Sum(Measure.MeanStall) / year.Volumes;
+        var (fewest, steadiest) = (years.MinBy(year => year.Rebuilds)!, years.MinBy(StallS)!);
+        var (longS, shortS) = (StallS(fewest), StallS(steadiest));
+        return double.IsFinite(longS) && Margins.IsLonger(longS, shortS)
+            ? [$"But under {fewest.Name}, a volume has no writes for {NumberText.Duration(longS)} a year, "
+                + $"against {NumberText.Duration(shortS)} under {steadiest.Name}."]
+            : [];
     }
 
-    /// <summary>A retention that the device cannot hold would otherwise look as if it bought nothing.</summary>
-    private static string[] OnCappedRetention(List<FleetPart> parts)
+    private static string[] Harm(string fact, List<FleetYear> years, Func<FleetYear, double> countOf)
     {
-        var (retention, device) = (VolumeParameters.RetentionBytes, VolumeParameters.WalCapacityBytes);
-        bool IsCapped(FleetPart part)
-        {
-            var specs = part.Experiment.Config.Specs;
-            return specs.Support(retention).Min > specs.Support(device).Max;
-        }
-
-        var classes = parts.Where(IsCapped).Select(part => part.Experiment.Class.Name).Distinct().ToList();
-        return classes.Count == 0 ? [] : [$"In {Few(classes)}, {retention.Key} exceeds {device.Key}, so the device caps it."];
+        var byCount = years.Where(year => countOf(year) > 0).GroupBy(year => Count(countOf(year)), year => year.Name);
+        var clauses = byCount.Select((same, index) => $"{same.Key} times{(index == 0 ? " a year" : "")} under {Few([.. same])}");
+        return byCount.Any() ? [$"{fact} {string.Join(", and ", clauses)}."] : [];
     }
 }

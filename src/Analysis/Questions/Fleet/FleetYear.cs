@@ -3,12 +3,20 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Fleet;
 
 /// <summary>An experiment under one version. <paramref name="Values"/> are those that were compared, or that a goal found.</summary>
 internal sealed record FleetPart(FleetExperiment Experiment, ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result)
 {
+    public SpaceSpecs Specs => Experiment.Config.Specs.For(OwnVersion);
+
+    /// <summary>Whether it has rebuilds, and streams the writes during those on a link of their own.</summary>
+    public bool StreamsOnOwnLink => Result[Measure.Rebuilt] > 0 && Experiment.Config.Specs.StreamsOnOwnLink(OwnVersion);
+
+    private ProtocolVersion OwnVersion => Experiment.Config.Protocols.First(Version.Equals);
+
     /// <summary>A mean added up over a year's cases, or the number of those that a share counts. NaN if a mean has no value.</summary>
     public double Sum(Measure measure) => Experiment.PerYear * Result.Shown(measure).Value;
 }
@@ -27,6 +35,9 @@ internal sealed record FleetYear(List<FleetPart> Parts)
 
     /// <summary>What sets the files of its experiments apart from those of other years. Empty if all years have the same.</summary>
     public string FileTag { get; init; } = "";
+
+    /// <summary>The further replicas that never recover if writes share the link. See <see cref="WithSharedLink"/>.</summary>
+    public double StrandedOnSharedLink { get; private init; }
 
     public string Name => Condition.Length == 0 ? Version.Label : $"{Version.Label} with {Condition}";
 
@@ -57,6 +68,21 @@ internal sealed record FleetYear(List<FleetPart> Parts)
         var plan = planned.ToList();
         var results = runner.SimulateAll(plan.ConvertAll(one => Under(one.Experiment.Config)));
         return new([.. plan.Zip(results, (one, result) => new FleetPart(one.Experiment, version, one.Values, result))]);
+    }
+
+    /// <summary>A version that streams is assumed to have a link for that. So its rebuilds run again without one.</summary>
+    public FleetYear WithSharedLink(ExperimentRunner runner)
+    {
+        SweepConfig Shared(SweepConfig config) => ChangeList.With(config, config.Protocols.First(Version.Equals), [ChangeList.SharedLink]);
+        var streamed = Parts.FindAll(part => part.StreamsOnOwnLink);
+        if (streamed.Count == 0)
+        {
+            return this;
+        }
+
+        var planned = streamed.Select(part => (part.Experiment with { Config = Shared(part.Experiment.Config) }, part.Values));
+        var shared = Simulate(planned, Version, new(streamed[0].Experiment.Config, streamed[0].Result.Scenarios), runner);
+        return this with { StrandedOnSharedLink = shared.Sum(Measure.NotRecovered) - streamed.Sum(part => part.Sum(Measure.NotRecovered)) };
     }
 
     /// <inheritdoc cref="FleetPart.Sum"/>

@@ -94,7 +94,10 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
         return Measure.IsShare ? NumberText.ExactPercent(Measure.IsMoreBetter ? 1 - harm : harm) : UnitText.TimeRoundedDown(value);
     }
 
-    public override string ToString()
+    public override string ToString() => Describe("scenario");
+
+    /// <summary><paramref name="noun"/> is what a share counts.</summary>
+    public string Describe(string noun)
     {
         var (strict, orEqual) = Measure.IsMoreBetter ? ("over", "at least") : ("under", "at most");
         var bound = $"{(AllowsEqual ? orEqual : strict)} {LimitText}";
@@ -103,10 +106,10 @@ internal sealed partial record Goal(Measure Measure, double Limit, bool AllowsEq
             return $"{Measure.Heading} {bound}";
         }
 
-        var allOrNone = Measure.IsMoreBetter ? "every scenario" : "no scenario";
+        var allOrNone = Measure.IsMoreBetter ? $"every {noun}" : $"no {noun}";
         var length = Measure == Measure.WriteStall ? " of over a minute" : "";
         return Measure == Measure.NotRecovered && AllowedShare == 0 ? "every replica recovers"
-            : $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of scenarios")}";
+            : $"{Measure.Heading}{length} in {(AllowedShare == 0 ? allOrNone : $"{bound} of {noun}s")}";
     }
 
     private static UnitKind KindOf(AxisUnit unit) => unit == AxisUnit.Seconds ? UnitKind.Duration : UnitKind.Size;

@@ -79,7 +79,8 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     {
         var sweep = ValueComparison.WithRecommended(config, question);
         var scenarios = question.SizeFor(sweep, swept);
-        var rows = InParallel.Map(sweep.Protocols, version => GoalRow.Of(sweep.With([version]), question, scenarios, runner), runner.Stop);
+        GoalTrials TrialsOf(SweepConfig ofVersion) => new(ofVersion, question, scenarios, runner);
+        var rows = InParallel.Map(sweep.Protocols, version => GoalRow.Of(sweep.With([version]), question, TrialsOf), runner.Stop);
         var answer = new GoalAnswer(sweep, question, scenarios, [.. rows.SelectMany(some => some)]);
         return answer with { Chart = new(answer) };
     }

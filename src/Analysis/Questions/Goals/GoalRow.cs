@@ -78,17 +78,17 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
         var (first, last) => $"{first} to {last}",
     };
 
-    /// <summary>A version's row, and then those that say more.</summary>
-    public static List<GoalRow> Of(SweepConfig sweep, GoalQuestion question, int scenarios, ExperimentRunner runner)
+    /// <summary>A version's row, and then those that say more. <paramref name="trialsOf"/> gives the trials of a config.</summary>
+    public static List<GoalRow> Of(SweepConfig sweep, GoalQuestion question, Func<SweepConfig, GoalTrials> trialsOf)
     {
-        GoalSearch SearchIn(SweepConfig config) => new(new(config, question, scenarios, runner), question.Setting, question.Conditions);
+        GoalSearch SearchIn(SweepConfig config) => new(trialsOf(config), question.Setting, question.Conditions);
         var meeting = SearchIn(sweep).Run();
-        var ownRows = OwnRows(meeting);
-        var own = ownRows[0];
+        var own = Offer(GoalRowKind.Version, meeting);
         var mayShareLink = own.IsMet && sweep.Specs.StreamsOnOwnLink(own.Version);
         GoalRow?[] rows =
         [
-            .. ownRows,
+            own,
+            own.AvoidsHarm ? new(GoalRowKind.IgnoringHarm, meeting) : null,
             mayShareLink ? OnSharedLink(SearchIn(ChangeList.With(sweep, own.Version, [ChangeList.SharedLink]))) : null,
             new GoalChanges(own.Search).Find(),
         ];
@@ -105,13 +105,6 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
             bool IsKept(IndexRange range) => row.Search.Ranges.Exists(other => other.First <= range.First && other.Last >= range.Last);
             return own.Search.Ranges.TrueForAll(IsKept) ? null : row;
         }
-    }
-
-    /// <summary>The row of a finished search. If it leaves out harmful values, a second row has those too.</summary>
-    public static List<GoalRow> OwnRows(GoalSearch meeting)
-    {
-        var own = Offer(GoalRowKind.Version, meeting);
-        return own.AvoidsHarm ? [own, new(GoalRowKind.IgnoringHarm, meeting)] : [own];
     }
 
     /// <summary>The columns of a table of such rows: the goals, and then what any row makes worse.</summary>

@@ -162,6 +162,12 @@ internal sealed class GoalTrials
 
     private ComparedRow Simulate(ComparedValue[] values, int sample)
     {
+        // A version with its own value ignores the config's, so one simulation serves all values.
+        if (values is [{ Parameter: { } key }] && ComparedCluster.HasOwn(Version, key))
+        {
+            return RowOf(value: null, sample) with { Values = values };
+        }
+
         var config = ComparedValue.SetAll(Sweep, values);
         var count = Sizes[Math.Min(sample, Full)];
         var start = sample == Fresh ? SobolSequence.NextRunAfter(count) : 0;

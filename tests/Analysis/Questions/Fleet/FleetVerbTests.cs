@@ -33,6 +33,16 @@ public sealed class FleetVerbTests : IDisposable
         Assert.Equal(retentions, string.Join(' ', sizes.Select(size => Units.Format(size, UnitKind.Size))));
     }
 
+    /// <summary>With one replica, writes wait whenever it is away. So it misses nothing, and needs no rebuild.</summary>
+    [Fact]
+    [Heavy]
+    public void Few_rebuilds_come_with_their_cost_in_stalls()
+    {
+        var output = Fleet(ExitCode.Done, _config, "--only", "db", "--compare", "replicas=1,2").Output.Replace('\n', ' ');
+        MessageAssert.Fits("…But under V2 with replicas 1, a volume has no writes for … a year, against … with replicas 2.…", output);
+        MessageAssert.Names(output, "In db, a quorum with one replica makes writes wait");
+    }
+
     [Fact]
     public void A_setting_can_name_the_keys_of_a_class_or_an_incident_and_a_rate_follows_each_entry_size()
     {
@@ -73,6 +83,8 @@ public sealed class FleetVerbTests : IDisposable
     [InlineData("hits the primary like any other node", "--compare", "primary_loss=1s,2s")]
     [InlineData("list the values to compare: outage=VALUE,VALUE", "--compare", "outage")]
     [InlineData("an incident is one outage", "--compare", "outages", "--goal", "no_rebuild>9%")]
+    [InlineData("give it an incident of its own", "--set", "correlated_probability=1", "--set", "outage_disk_loss_probability=1")]
+    [InlineData("give the key alone, and use --only", "--compare", "db.retention_bytes=1GiB,2GiB")]
     [InlineData("Use walsweep check", "--compare", "retention_bytes", "--goal", "lost_writes=0")]
     public void A_wrong_option_is_refused(string message, params string[] options) =>
         MessageAssert.Has(message, Fleet(ExitCode.Usage, _config, options).Errors);
@@ -87,6 +99,13 @@ public sealed class FleetVerbTests : IDisposable
         config["fleet"]!["incidents"] = Many(13, "i", """{ "per_year": 1, "weather": { "outage": "1s" } }""");
         MessageAssert.Has("are 1,001 pairs; the limit is 1,000", Fleet(ExitCode.Usage, config.ToJsonString()).Errors);
         MessageAssert.Has("is for \"walsweep fleet\"", TestCli.Expect(ExitCode.Usage, "run", _folder["x.json"]).Errors);
+    }
+
+    [Fact]
+    public void A_setting_replaces_the_values_that_the_config_compares()
+    {
+        var config = _config.Replace("\"name\"", "\"compare\": [\"retention_bytes=1GiB,2GiB\"], \"name\"", StringComparison.Ordinal);
+        Assert.Equal("retention_bytes 3GiB", FleetRun.Of(FleetRun.Read(config, "retention_bytes=3GiB")).Years.Single().Condition);
     }
 
     [Fact]
@@ -128,11 +147,15 @@ public sealed class FleetVerbTests : IDisposable
         Assert.Equal(one, Fleet(ExitCode.Done, config, "--threads", "4").Output);
         Assert.Equal(files, TemporaryFolder.HashesOf(_folder["out"]));
         Assert.Contains("slide-fleet.png", files.Keys);
-        foreach (var text in new[] { "out/index.html", "out/fleet.svg" }.Select(name => File.ReadAllText(_folder[name])))
+        foreach (var name in (string[])["out/index.html", "out/fleet.svg"])
         {
+            var text = File.ReadAllText(_folder[name]);
             Assert.Contains("&lt;b&gt;=A1", text, StringComparison.Ordinal);
             Assert.DoesNotContain("<b>=A1", text, StringComparison.Ordinal);
         }
+
+        Fleet(ExitCode.Done, config, "--only", "db,primary");
+        Assert.Equal(["db.outage.primary.json"], Directory.GetFiles(_folder["out/experiments"]).Select(Path.GetFileName));
     }
 
     private (string Output, string Errors) Fleet(int exitCode, string config, params string[] options)

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Fleet;
-using WalSweep.Analysis.Measures;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
@@ -61,7 +60,7 @@ public sealed class FleetYearTests
         Assert.Equal(
             ("15", "15", "–", "–", "never"),
             (cells["rebuilds"], cells["never recover"], cells["data sent"], cells["recovering*"], cells["p99 recovery"]));
-        Assert.EndsWith("A replica is stranded 15 times a year under V2.", FleetText.Headline(study), StringComparison.Ordinal);
+        Assert.EndsWith("A replica never recovers 15 times a year under V2.", FleetText.Headline(study), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -70,12 +69,12 @@ public sealed class FleetYearTests
         const string DeadDisk = """ "outage": "1h", "outage_disk_loss_probability": 1 """;
         var (safe, risky) = (FleetRun.Of(Simple(DeadDisk)), FleetRun.Of(Simple(DeadDisk, "durability=best_effort", "latency=20ms")));
         Assert.DoesNotContain(FleetTables.Year(safe).Columns, column => column.Heading == "lose writes");
-        Assert.Contains("Are acknowledged writes safe? V2: yes, unless a disk dies.", FleetText.Notes(safe));
+        Assert.Contains("Are acknowledged writes safe? V2: yes, unless a disk dies.", FleetNotes.Of(safe));
 
         // The disk of each of the ten primaries dies every other year.
         Assert.Contains(FleetTables.Year(risky).Columns, column => column.Heading == "lose writes");
         Assert.Equal(5, risky.Years[0].Sum(Measure.Lost), tolerance: 0.05);
-        Assert.Contains("Are acknowledged writes safe? V2: no.", FleetText.Notes(risky));
+        Assert.Contains("Are acknowledged writes safe? V2: no.", FleetNotes.Of(risky));
     }
 
     [Theory]

@@ -246,7 +246,7 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         public (List<GoalRow> Rows, string Context) Ask(ITestOutputHelper output)
         {
             var question = (GoalQuestion)GoalQuestion.Read(Config, [Setting.Key], [GoalText])!;
-            var rows = GoalRow.Of(Config, question, question.SizeFor(Config, Config.Count), new(default));
+            var rows = GoalRow.Of(Config, question, config => new(config, question, question.SizeFor(Config, Config.Count), new(default)));
             var summary = $"{Setting.Key}, {GoalText}: {string.Join("; ", rows.Select(row => $"{row.Name} {row.Answer}"))}";
             output.WriteLine(summary);
             return (rows, $"{summary}, in\n{Json}");
