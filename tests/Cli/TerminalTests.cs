@@ -88,6 +88,7 @@ public sealed partial class TerminalTests
     private static IEnumerable<string> Words(string output) =>
         EscapeSequences().Replace(output, "").Split('\n').SkipWhile(line => !line.Contains("no rebuild", StringComparison.Ordinal))
             .TakeWhile(line => !line.StartsWith("Report: ", StringComparison.Ordinal))
+            .Where(line => !line.StartsWith("After ", StringComparison.Ordinal)) // only a slow run says what it is doing
             .Select(line => string.Join(' ', line.Split((char[])[' ', '\r'], StringSplitOptions.RemoveEmptyEntries)));
 
     /// <summary>One escape sequence.</summary>
