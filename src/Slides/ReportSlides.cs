@@ -13,9 +13,13 @@ internal static class ReportSlides
     internal static List<DeckSlide> DeckOf(SweepReport report) =>
         [.. report.Sections().Select(section => section.Slide).OfType<DeckSlide>()];
 
-    /// <summary>A long title or line takes room from the picture, because no text may get smaller.</summary>
-    internal static Slide Of(DeckSlide slide) =>
-        Slide.Of(slide.Title, origin: "", slide.Picture) with { Caption = slide.Line, TitleLines = 3, CaptionLines = 3 };
+    /// <summary>A long title or line takes room from the picture, so that no text gets smaller. A scorecard has none to give.</summary>
+    internal static Slide Of(DeckSlide slide) => Slide.Of(slide.Title, origin: "", slide.Picture) with
+    {
+        Caption = slide.Line,
+        TitleLines = slide.Picture is ScoreTable ? 2 : 3,
+        CaptionLines = 3,
+    };
 
     /// <summary>The files, each with its name.</summary>
     internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report)

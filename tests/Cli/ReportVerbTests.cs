@@ -13,6 +13,7 @@ public sealed class ReportVerbTests
         "boundary-break-even.svg", "boundary-examples.svg", "boundary-retention.svg", "causes.csv", "cluster-map.svg",
         "deciding.csv", "index.html", "limit-savings.svg", "limits.csv", "limits.svg", "losses.svg", "lost-writes.svg", "outcomes.svg",
         "rare.csv", "recovery.svg", "regions.svg", "review.pdf", "right-choice.svg", "safety-test.csv", "safety-test.json",
+        "scorecard.csv",
         "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png", "slide-lost-writes.png",
         "slide-outcomes.png", "slide-regions.png", "slide-setup.png", "steps.csv", "steps.json", "steps.svg", "summary.csv",
         "v2-chart-points.csv", "v2-choices.json", "verdict.json",

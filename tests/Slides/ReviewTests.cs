@@ -15,10 +15,9 @@ public sealed class ReviewTests
         var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "We simulated 20,000 scenarios…\nV1.5 loses writes in 3.…\n"
-                + "V2 needs no rebuild in 5…, much like a patched V1.5; but it never strands a replica\n"
+            "…?\nAgainst V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
-                + "V2 needs these … limits: they cut mean peak WAL and mean write stall by over …\n"
+                + "V2 caps its WAL in … of scenarios. That cuts their mean peak WAL (…), but means slower recovery\n"
                 + "With … of retention, V2 needs no rebuild in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"
                 + "Build V2 with three changes…",
@@ -57,7 +56,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("V2's retention cuts mean peak WAL"));
+        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("That cuts their mean peak WAL"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }
@@ -99,11 +98,11 @@ public sealed class ReviewTests
         const int MostWords = 70, SmallestTextPx = 36;
         var review = SlidesOf(report);
         Assert.InRange(review.Count, 1, 9);
-        foreach (var labels in review.Select(DrawnLabel.Of))
+        foreach (var (labels, slide) in review.Select(DrawnLabel.Of).Zip(ReportSlides.DeckOf(report)))
         {
             var text = string.Join(' ', labels.Select(label => label.Text));
             var words = Regex.Replace(text, @"\d\s([KMGT]iB(/s)?|B(/s)?|ms|s|min|h|d)\b", "0").Split(' ', '\u00a0');
-            Assert.True(words.Count(word => word.Any(char.IsLetter)) <= MostWords, text);
+            Assert.True(words.Count(word => word.Any(char.IsLetter)) <= MostWords || slide.Picture is ScoreTable, text);
             Assert.All(labels, label => Assert.True(Math.Round(label.SizePx) >= SmallestTextPx, label.Text));
         }
     }

@@ -45,32 +45,82 @@ public sealed class StorySlideTests
     private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
     [Fact]
-    public void The_bars_of_the_outcomes_are_the_shares_of_the_trials()
+    public void The_scorecard_has_the_shares_of_the_trials()
     {
         var (report, simulated) = _rounds.Value;
-        var bars = ((OutcomeBars)OutcomeSection.Of(report.Findings())!.Slide!.Picture).Bars.ToDictionary(bar => bar.Label);
+        var card = new Scorecard(report.Findings()).Rows.ToDictionary(row => row.Name);
         foreach (var version in new[] { _v15, _v2 })
         {
-            var kinds = simulated.Trials.Where(trial => trial.Version == version)
-                .Select(trial => OutcomeKinds.Of(trial.Outcome.Ended, trial.Outcome.Path, trial.Outcome.Explicit)).ToList();
-            double ShareOf(OutcomeKind kind) => (double)kinds.Count(one => one == kind) / _scenarios;
-            Assert.Equal(ShareOf(OutcomeKind.CaughtUp), bars[version.Label].NoRebuild, tolerance: 1e-9);
-            Assert.Equal(ShareOf(OutcomeKind.NotRecovered), bars[version.Label].Harms[0], tolerance: 1e-9);
+            var outcomes = simulated.Trials.Where(trial => trial.Version == version).Select(trial => trial.Outcome).ToList();
+            double ShareOf(Func<Outcome, bool> has) => (double)outcomes.Count(has) / _scenarios;
+            Assert.Equal(ShareOf(one => one.Rebuilds > 0 || one.Ended != Ending.Completed), card["no_rebuild"].Of(version).Value, 9);
+            Assert.Equal(ShareOf(one => one.Ended != Ending.Completed), card["not_recovered"].Of(version).Value, 9);
+            Assert.Equal(outcomes.Max(one => one.WalPeakBytes), card["peak_wal"].Of(version).Value);
         }
 
-        Assert.InRange(bars["V1.5"].Harms[0], 0.05, 0.3);
+        Assert.InRange(card["not_recovered"].Of(_v15).Value, 0.05, 0.3);
     }
 
     [Fact]
-    public void The_title_of_the_outcomes_names_the_harm_that_V2_does()
+    public void The_scorecard_has_the_same_rows_whoever_wins_but_a_shared_link_only_if_a_version_streams()
     {
-        static string TitleOf(Lazy<Swept> swept) => OutcomeSection.Of(swept.Value.Report.Findings())!.Heading;
-        MessageAssert.Fits("V2 needs no rebuild in …, much like a patched V1.5; but it never strands a replica", TitleOf(_rounds));
-        MessageAssert.Has("V2 … stalls writes in … of outages", TitleOf(_nvme));
+        static IEnumerable<string> RowsOf(SweepFindings findings) => new Scorecard(findings).Rows.Select(row => row.Name);
+        string[] all =
+        [
+            "no_rebuild", "not_recovered", "not_recovered_shared", "write_stall", "peak_wal", "no_rebuild_restart", "lost_writes",
+            "unavailable_s_mean", "safe",
+        ];
+        Assert.All([_rounds, _nvme, _wan], swept => Assert.Equal(all, RowsOf(swept.Value.Report.Findings())));
+        Assert.Equal(all.Except(["not_recovered_shared"]), RowsOf(ReportOf("regions", 300, ConfigChange.OfVersions("v1,v1_5")).Findings()));
+    }
 
-        var held = ReportOf("boundaries", 2000, Parameter("rebuild_tail", "held")).Findings();
-        var stranded = NumberText.RarePercent((double)held.TotalsOf(_v2).CountOf(OutcomeKind.NotRecovered) / held.Scenarios);
-        MessageAssert.Has($"V2 never recovers in {stranded} of", OutcomeSection.Of(held)!.Heading);
+    /// <summary>The rows that no other table has are held against sweeps that a user would write for them.</summary>
+    [Fact]
+    public void The_scorecard_of_boundaries_shows_the_costs_of_V2_beside_its_gains()
+    {
+        const int Scenarios = 4096;
+        var findings = ReportOf("boundaries", Scenarios).Findings();
+        var card = new Scorecard(findings).Rows.ToDictionary(row => row.Name);
+        double Share(ProtocolVersion version, Func<Outcome, bool> has, params ConfigChange[] changes)
+        {
+            var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), changes);
+            return new VersionTrials(config, version, default).FinishRange(0, Scenarios).Average(trial => has(trial.Outcome) ? 1 : 0);
+        }
+
+        ConfigChange restart = new("--set", "weather", """{ "outages": 0, "primary_losses": 1, "primary_loss": "1min" }""");
+        foreach (var version in new[] { _v15, _v2, ProtocolVersion.V2Recommended })
+        {
+            Assert.Equal(Share(version, one => one.Rebuilds > 0, restart), card["no_rebuild_restart"].Of(version).Value, tolerance: 0.002);
+        }
+
+        var stranded = Share(_v2, one => one.Ended != Ending.Completed, Parameter("rebuild_tail", "shared"));
+        Assert.Equal(stranded, card["not_recovered_shared"].Of(_v2).Value, 9);
+
+        var section = OutcomeSection.Of(findings)!;
+        var table = (ScoreTable)section.Slide!.Picture;
+        string Ranks(string label) => string.Join(' ', table.Lines.Last(line => line.Label == label).Cells.Select(cell => cell.Rank));
+        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 recommended"], table.Versions);
+        Assert.Equal("Worst Between Best Best Best", Ranks("loses writes"));
+        Assert.Equal(["no", "no", "yes", "no", "yes"], table.Lines[^1].Cells.Select(cell => cell.Text));
+        MessageAssert.Fits(
+            "Against V1.5, V2 cuts lost writes from 3.… % to none, but raises the time without a primary from … s to … min",
+            section.Heading);
+        MessageAssert.Has("With … GiB of retention, V2 needs no rebuild in …", section.Slide.Line);
+        MessageAssert.Has("With 1 GiB for both, V1.5 patched needs no rebuild in …", string.Join(' ', section.Remarks));
+    }
+
+    [Fact]
+    public void The_slide_takes_five_of_many_versions_and_a_label_of_ones_own_gets_no_apostrophe()
+    {
+        const string Versions = """
+            ["v1", "v1_5", "v1_5_built", "v2_amended", { "name": "ours", "label": "Ours", "of": "v2", "parameters": { "max_rounds": 99 } }]
+            """;
+        var report = ReportOf("regions", 1000, new ConfigChange("--set", "protocols", Versions));
+        var section = OutcomeSection.Of(report.Findings())!;
+        var (onSlide, onPage) = ((ScoreTable)section.Slide!.Picture, (ScoreTable)section.Picture!.File.Picture);
+        Assert.Equal((5, 7), (onSlide.Versions.Count, onPage.Versions.Count));
+        Assert.Subset(onSlide.Versions.ToHashSet(), new HashSet<string> { "V1.5", "V1.5 patched", "Ours" });
+        Assert.DoesNotMatch("Ours's|Build Ours with", PageWriter.Write(report.Page()).Replace("&#39;", "'", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -148,6 +198,7 @@ public sealed class StorySlideTests
         var ofV2 = strandedOnSharedLink > 0 ? "recovers if its rebuild has its own link" : "aborts and rebuilds";
         Assert.Equal($"When writes outrun catch-up, V1.5 never recovers; V2 {ofV2}", slide.Title);
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
+        MessageAssert.Has("That is 28 % of the outages.", slide.Line);
         Assert.Equal(["V1.5", "V1.5 patched, own link", "V2, own link", "V2, shared link"], bars.Keys);
         Assert.Equal(strandedOnSharedLink, bars["V2, shared link"]);
     }
@@ -158,6 +209,30 @@ public sealed class StorySlideTests
         ConfigChange[] small = [Parameter("retention_bytes", "64MiB"), Parameter("wal_capacity_bytes", "4GiB")];
         MessageAssert.Names(RetentionSection.Of(ReportOf("my-cluster", 1000, small).Findings())!.Heading, "needs a larger WAL device");
     }
+
+    [Fact]
+    public void More_retention_buys_nothing_only_if_the_curve_is_level_from_there_on()
+    {
+        var slide = RetentionSection.Of(ReportOf("my-cluster", 4096).Findings())!.Slide!;
+        MessageAssert.Fits("With … of retention, V2 needs no rebuild in 99.… % of outages; more buys little", slide.Title);
+    }
+
+    [Fact]
+    public void The_map_of_a_sweep_with_several_durability_modes_draws_one_and_names_it()
+    {
+        var findings = ReportOf("failover", 4096).Findings();
+        var drawn = new ScenarioBuffer(findings.Config.CreateSource());
+        var panel = FirstMap.Of(findings)!.Panel;
+        Assert.Equal(panel.Sampled.Count, panel.Cells.All.Total);
+        Assert.All(panel.Sampled, trial => Assert.Equal(Durability.SyncQuorum, drawn.Draw(trial.Scenario).Parameters.Durability));
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum.");
+    }
+
+    /// <summary>With this much retention, a replay of over two minutes is cut short in the upper right corner.</summary>
+    [Fact]
+    public void The_title_of_the_map_admits_a_corner_that_another_limit_cuts_off() => MessageAssert.Fits(
+        "V2 catches up only while …, and not always then",
+        RegionSection.Of(ReportOf("my-cluster", 16_384, Parameter("reservation_ttl", "2min")).Findings())!.Heading);
 
     [Fact]
     public void If_every_version_streams_the_title_of_the_chase_is_about_the_shared_link()

@@ -121,7 +121,8 @@ internal sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths,
         }
 
         var pictures = StorageException.Guard(files.Folder, () => Directory.GetFiles(files.Folder, "slide-*.png"));
-        List<string> slides = [SlideLinks.Deck, .. pictures.Select(path => Path.GetFileName(path))];
+        var inDeckOrder = pictures.Select(path => Path.GetFileName(path)).OrderBy(name => earlier.IndexOf(name, StringComparison.Ordinal));
+        List<string> slides = [SlideLinks.Deck, .. inDeckOrder];
         slides.ForEach(files.Keep);
         return slides.FindAll(name => SlideLinks.Has(earlier, name) && File.Exists(files.PathOf(name)));
     }

@@ -11,8 +11,8 @@ internal static class ReportSections
     [
         new(DecidingSection.Of),
         new(SetupSection.Of),
-        new(LossSection.Of),
         new(OutcomeSection.Of),
+        new(LossSection.Of),
         new(RegionSection.Of),
         new(LimitSection.Of),
         new(RetentionSection.Of),

@@ -49,6 +49,10 @@ internal static class DisplayText
     public static string Listed(IEnumerable<string> names) =>
         names.ToList() is { Count: > 1 } several ? $"{string.Join(", ", several.SkipLast(1))} and {several[^1]}" : string.Concat(names);
 
+    /// <summary>Such as "V2's retention". A label of a user's own may not take an apostrophe, so it gets "the retention of Ours".</summary>
+    internal static string Owned(ProtocolVersion owner, string thing) =>
+        owner.IsBuiltIn && !owner.IsVariant ? $"{owner.Label}'s {thing}" : $"the {thing} of {owner.Label}";
+
     internal static string Capital(string text) => text.Length == 0 ? "" : char.ToUpperInvariant(text[0]) + text[1..];
 
     /// <summary>Estimated width of a text in a sans-serif font, in the unit of <paramref name="sizePx"/>.</summary>

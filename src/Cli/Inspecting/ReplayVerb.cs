@@ -28,7 +28,7 @@ internal sealed class ReplayVerb : Verb
         var protocol = TextOption(
             "--protocol", "v", "The version to replay. [default: every version of the sweep, or every version that compare runs]");
         protocol.CompletionSources.Add(Suggestions.Versions);
-        var json = new Option<bool>("--json") { Description = "Prints one JSON object per line (see src/Sweep/Replay/README.md)." };
+        var json = new Option<bool>("--json") { Description = "Prints one JSON object per line (see docs/trace.md)." };
         var svg = OutputOption("--svg", "Also draws the timeline of one version into this file.");
         var png = OutputOption("--png", "Draws the timeline as a slide, without the list of events.");
         var map = new MapOptions("Replays a point of a sweep's map of one cluster");

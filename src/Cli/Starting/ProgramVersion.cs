@@ -7,7 +7,7 @@ namespace WalSweep.Cli;
 /// <summary>Prints <c>--version</c>. Scripts read the standard output, so the sentence about releases goes to standard error.</summary>
 internal sealed class ProgramVersion(Streams streams) : SynchronousCommandLineAction
 {
-    /// <summary>The last row of the releases in src/Sweep/Results/README.md.</summary>
+    /// <summary>The last row of the releases in docs/releases.md.</summary>
     internal const int LastRelease = 14;
 
     /// <inheritdoc/>

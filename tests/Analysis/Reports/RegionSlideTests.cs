@@ -23,7 +23,7 @@ public sealed class RegionSlideTests
         var config = Configs.Parse($$"""
             { "name": "timed", "count": 100, "parameters": { "retention_time": {{timer}} }, "weather": { "outage": "20min" } }
             """);
-        var terms = FormulaTerms.Draw(config.CreateSource(), 100);
+        var terms = FormulaTerms.Draw(config, version: null, 100);
         Assert.Equal(60 * minutes, VersionRegions.Simulate(config, ProtocolVersion.V15, terms, new(), default).TimerS);
     }
 

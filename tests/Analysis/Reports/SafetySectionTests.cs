@@ -73,8 +73,6 @@ public sealed class SafetySectionTests
         Assert.Equal(shown, table.ShownColumns().Select(column => table.Rows.Single().Cells[column].Text));
         Assert.Equal(string.Join("", shown), string.Join(
             "", TableText.Aligned(table).Last().Split("   ", StringSplitOptions.RemoveEmptyEntries).Select(text => text.Trim())));
-        Assert.Contains(">0.0011\u00a0%</td>",
-            PageWriter.Write(new ReportPage("", "", "", [], config.Protocols, [SafetySection.Of(findings)!])), StringComparison.Ordinal);
     }
 
     [Fact]

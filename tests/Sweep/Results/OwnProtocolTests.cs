@@ -169,7 +169,7 @@ public sealed class OwnProtocolTests
         string[] ofTheTable = ["deciding.csv", "outcomes.svg", "losses.svg", "boundary-retention.svg", "v2-chart-points.csv"];
         Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
             .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && !ofTheTable.Contains(file.Key))
-            .Where(file => file.Key is not ("cluster-map.svg" or "lost-writes.svg" or "regions.svg"))
+            .Where(file => file.Key is not ("cluster-map.svg" or "lost-writes.svg" or "regions.svg" or "scorecard.csv"))
             .ToDictionary();
         string Verdict() => JsonNode.Parse(File.ReadAllText($"{reportFolder}/verdict.json"))!["verdict"]!.ToJsonString();
         var (written, verdict) = (FromCounts(), Verdict());

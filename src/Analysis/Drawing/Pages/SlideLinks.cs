@@ -20,7 +20,7 @@ internal static partial class SlideLinks
             return page;
         }
 
-        List<XElement> pictures = [.. files.Except([Deck]).Order(StringComparer.Ordinal).Select(file => Html.Of("li", Link(file)))];
+        List<XElement> pictures = [.. files.Except([Deck]).Select(file => Html.Of("li", Link(file)))];
         var links = Html.Of(
             "div", ("id", "slides"), Html.Of("span", "Slides:"),
             files.Contains(Deck) ? Link(Deck) : null,

@@ -16,6 +16,9 @@ internal sealed record Chase(int Scenarios, ChasedVersion Old, ChasedVersion? Pa
 {
     private const int _leastScenarios = 30;
 
+    /// <summary>The share of the sweep's scenarios in which writes outrun the replay.</summary>
+    public double Share { get; private init; }
+
     /// <summary>An endless replay takes many events, so a chase gets one scenario for this many of the study's.</summary>
     private const int _studiedPerScenario = 10;
 
@@ -47,7 +50,11 @@ internal sealed record Chase(int Scenarios, ChasedVersion Old, ChasedVersion? Pa
             Design.Of(v2).With(RecommendedChanges.StreamOnSharedLink).AsVariant($"{v2.Name}_shared", $"{v2.Label} on a shared link", v2);
         var ofPatched = patched is null ? null : Under(patched);
         var ofShared = hasOwnLink ? Under(shared) : null;
-        return new(scenarios.Count, Under(ProtocolVersion.V15), ofPatched, Under(v2), ofShared);
+        var searched = scenarios.Count == study.Scenarios / _studiedPerScenario ? scenarios[^1] + 1 : config.Count;
+        return new(scenarios.Count, Under(ProtocolVersion.V15), ofPatched, Under(v2), ofShared)
+        {
+            Share = (double)scenarios.Count / searched,
+        };
     }
 
     private static List<long> FindScenarios(LimitStudy study, CancellationToken stop)

@@ -175,7 +175,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
 
         var avoided = counts.Avoided == counts.Losses
             ? "all of these losses"
-            : $"{NumberText.Count(counts.Avoided)} of {Loser.Version.Label}'s {NumberText.Count(counts.Losses)} losses";
+            : $"{NumberText.Count(counts.Avoided)} of {DisplayText.Owned(Loser.Version, $"{NumberText.Count(counts.Losses)} losses")}";
         var byRule = MainRule is { } rule ? $", and its {rule.Name.Replace('_', ' ')} rule alone avoids most" : "";
         return $"{Rival.Version.Label} avoids {avoided}{byRule}.";
     }

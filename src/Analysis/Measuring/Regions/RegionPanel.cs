@@ -67,7 +67,7 @@ internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double
     /// <summary>The median stands for a term if its quartiles are less than this factor apart.</summary>
     private const double _mostSpread = 2.5;
 
-    /// <summary>The share that catches up must fall this much across the line.</summary>
+    /// <summary>The share that catches up must fall this much across the line, or the map would show no edge there.</summary>
     private const double _leastDrop = 0.4;
 
     private double WindowBytes { get; init; }

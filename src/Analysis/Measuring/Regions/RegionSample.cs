@@ -29,7 +29,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         }
 
         var count = ReportSample.SizeOf(config, stop);
-        var terms = FormulaTerms.Draw(config.CreateSource(), count);
+        var terms = FormulaTerms.Draw(config, version: null, count);
         List<ProtocolVersion> versions = [mainVersion, .. config.Shown.Intersect([ProtocolVersion.V15]).Except([mainVersion])];
         var results = InParallel.Map(versions, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop);
         return results[0].Trials.Count < LeastScenarios ? null : new(count, [.. results], results[0]);

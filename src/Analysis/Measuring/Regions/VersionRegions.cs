@@ -42,19 +42,21 @@ internal readonly record struct RegionTrial(
 
 /// <summary>What the formula needs of a scenario. It is not saved, because drawing a scenario again is cheap.</summary>
 internal readonly record struct FormulaTerms(
-    bool HasOutage, double OutageS, double WriteBytesPerS, double RetentionBytes, double WindowBytes, double DeviceBytes, double TimerS)
+    bool IsOnMap, double OutageS, double WriteBytesPerS, double RetentionBytes, double WindowBytes, double DeviceBytes, double TimerS)
 {
-    internal static FormulaTerms[] Draw(ScenarioSource source, int count)
+    /// <summary>A map has the scenarios with an outage under one durability mode, because the modes differ too much to blend.</summary>
+    internal static FormulaTerms[] Draw(SweepConfig config, ProtocolVersion? version, int count)
     {
-        var drawn = new ScenarioBuffer(source);
+        var drawn = new ScenarioBuffer(version is null ? config.CreateSource() : config.CreateSource(version));
+        var mode = OneCluster.Fixed(config.Durability).Modes[0];
         var terms = new FormulaTerms[count];
         for (var scenario = 0; scenario < count; scenario++)
         {
             var weather = drawn.Draw(scenario).Weather;
             ref readonly var p = ref drawn.Parameters;
             terms[scenario] = new(
-                weather.Outages > 0, weather.FirstOutageS, p.WriteRatePerS * p.EntryBytes, p.RetentionBytes, p.CheckpointWindowBytes,
-                p.WalCapacityBytes, p.RetentionTimeS);
+                weather.Outages > 0 && p.Durability == mode, weather.FirstOutageS, p.WriteRatePerS * p.EntryBytes, p.RetentionBytes,
+                p.CheckpointWindowBytes, p.WalCapacityBytes, p.RetentionTimeS);
         }
 
         return terms;
@@ -88,7 +90,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
         var ends = saved.GetOrSimulate(new(Study.MapOfRegions, config, count, version), SimulateAll);
         var hasSettings = version is Variant { Settings.Count: > 0 };
-        var own = hasSettings ? FormulaTerms.Draw(config.CreateSource(version), count) : swept;
+        var own = hasSettings ? FormulaTerms.Draw(config, version, count) : swept;
         var trials = WithTerms(ends, own, version);
         return new(version, trials) { TimerS = MedianTimerS(config.Specs.For(version), trials) };
     }
@@ -115,7 +117,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         for (var scenario = 0; scenario < ends.Length; scenario++)
         {
             var own = ofVersion[scenario];
-            if (!own.HasOutage)
+            if (!own.IsOnMap)
             {
                 continue;
             }

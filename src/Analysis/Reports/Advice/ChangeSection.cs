@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
@@ -72,10 +73,18 @@ internal static class ChangeSection
             return new(Id, $"{DisplayText.Capital(choices.Changes)} to V2, not advised here", table, SayObjection(findings, choices));
         }
 
-        var isFaster = choices.OfBreakEven.Before.IsWorseThan(choices.OfBreakEven.After, Measure.CompletedRecovery);
+        var isFaster = Tuned(findings).Result.IsWorseThan(choices.OfBreakEven.After, Measure.CompletedRecovery);
         var survivesDisk = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
         var purpose = survivesDisk && isFaster && choices.WithStreaming is null ? ": two for dead disks, one for speed" : "";
         return new(Id, choices.Advice + purpose, table, choices.IsSound ? SayAdvice(findings, choices) : SayObjection(findings, choices));
+    }
+
+    /// <summary>A setting is cheaper than a new rule, so the gain in time is that against V2 with its best settings.</summary>
+    private static (ExperimentResult Result, string Name) Tuned(SweepFindings findings)
+    {
+        var choices = findings.Choices!;
+        var tuned = findings.Deciding?.Tuned(choices.Version);
+        return tuned is { Changes: [_, ..] } ? (tuned.Result, "tuned V2") : (choices.OfBreakEven.Before, "V2");
     }
 
     private static string SayObjection(SweepFindings findings, OpenChoices choices) => Promises.In(choices.Search.Broken).ToList() switch
@@ -120,9 +129,12 @@ internal static class ChangeSection
         var gain = choices.OfStream is { } effect
             ? Sentence(effect, [Measure.NotRecovered])
             : IfNeeded(choices, RecommendedChanges.Stream, "Completes a rebuild that failed in our search.");
+        var briefly = choices.OfStream is var (before, after)
+            ? $"stranded: {before.TextOf(Measure.NotRecovered)} → {after.TextOf(Measure.NotRecovered)}"
+            : Briefly(choices, RecommendedChanges.Stream, "no failed rebuild");
         return new(
             OnPage: ["Stream new writes to the replica during a copy", gain, "Bandwidth for the stream."],
-            OnSlide: ["Stream writes during a copy", Briefly(choices, RecommendedChanges.Stream, "more replicas recover"), "bandwidth"]);
+            OnSlide: ["Stream writes during a copy", briefly, "bandwidth"]);
     }
 
     private static Row Beside(OpenChoices choices)
@@ -135,7 +147,7 @@ internal static class ChangeSection
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
             OnSlide:
             [
-                "Keep old data during a rebuild", Briefly(choices, RecommendedChanges.Beside, "writes survive a dead disk"),
+                "Keep old data during a rebuild", Briefly(choices, RecommendedChanges.Beside, "dead disk: no lost writes"),
                 "room for a second copy",
             ]);
     }
@@ -161,7 +173,7 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Replicas confirm a new primary",
-                Briefly(choices, RecommendedChanges.Establish, "failover survives a dead disk"),
+                Briefly(choices, RecommendedChanges.Establish, "dead disk: no endless failover"),
                 afterS > beforeS && double.IsFinite(afterS)
                     ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer"
                     : "reads wait for the replicas",
@@ -182,6 +194,8 @@ internal static class ChangeSection
         var walBytes = after[Measure.PeakWal];
         var slower = prices.Contains(Measure.CompletedRecovery) ? "slower recovery, and " : "";
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
+        var (tuned, nameOfTuned) = Tuned(findings);
+        var times = $"mean recovery {CheapCopies.MeanIn(after)}; {nameOfTuned} {CheapCopies.MeanIn(tuned)}";
         return new(
             OnPage:
             [
@@ -195,8 +209,8 @@ internal static class ChangeSection
             OnSlide:
             [
                 "Rebuild only if faster",
-                before.IsWorseThan(after, Measure.CompletedRecovery) ? "faster recovery" : "nothing to tune",
-                $"{slower}keeps missed WAL, up\u00a0to\u00a0{NumberText.Bytes(walBytes)} in this sample",
+                times,
+                $"{slower}peak WAL {NumberText.Bytes(walBytes)}; {nameOfTuned} {tuned.TextOf(Measure.PeakWal)}",
             ]);
     }
 

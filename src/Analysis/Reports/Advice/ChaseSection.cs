@@ -26,7 +26,8 @@ internal static class ChaseSection
         var chase = findings.LimitEvidence!.Chase!;
         var bars = DrawnOf(chase).ConvertAll(one => BarOf(chase, one));
         var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
-        var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), LineOf(findings, chase));
+        var line = $"That is {NumberText.RarePercent(chase.Share)} of the {findings.Noun}s. {LineOf(findings, chase)}";
+        var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), line);
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
         {

@@ -9,19 +9,20 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>How the file and the slide name one cost of a limit.</summary>
 /// <param name="Measure">The cost.</param>
 /// <param name="Name">Its name in the file.</param>
+/// <param name="Noun">Its name on the slide, which says once that these are means.</param>
 /// <param name="More">The slide's words if a limit raises it.</param>
-internal sealed record CostWords(Measure Measure, string Name, string More)
+internal sealed record CostWords(Measure Measure, string Name, string Noun, string More)
 {
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
 
     public static CostWords[] All { get; } =
     [
-        new(Measure.MeanStall, "without_writes_s_mean", "longer write stalls"),
-        new(Measure.WalKept, "wal_peak_bytes_mean", "more peak WAL"),
-        new(Measure.MeanSent, "transferred_bytes_mean", "more traffic"),
-        new(Measure.CompletedRecovery, Measure.CompletedRecovery.Name, "slower recovery"),
-        new(Measure.NotRecovered, "not_recovered_share", "stranded replicas"),
+        new(Measure.MeanStall, "without_writes_s_mean", "write stall", "longer write stalls"),
+        new(Measure.WalKept, "wal_peak_bytes_mean", "peak WAL", "more peak WAL"),
+        new(Measure.MeanSent, "transferred_bytes_mean", "data sent", "more traffic"),
+        new(Measure.CompletedRecovery, Measure.CompletedRecovery.Name, "recovery", "slower recovery"),
+        new(Measure.NotRecovered, "not_recovered_share", "never recovers", "stranded replicas"),
     ];
 
     public static CostWords Of(Measure measure) => Array.Find(All, words => words.Measure == measure)!;
@@ -31,19 +32,13 @@ internal sealed record CostWords(Measure Measure, string Name, string More)
     /// <summary>Such as "mean peak WAL (40 → 3.6 GiB)".</summary>
     public static string SayCut(PairedCost cost) => $"{(cost.Measure.IsShare ? Of(cost).More : cost.Measure.Heading)} ({FromTo(cost)})";
 
-    public static LimitPair PairOf(V2Limit limit, PairedCost cost)
+    public static LimitPair PairOf(PairedCost cost)
     {
         var isEndless = cost.With.IsEndless || cost.Without.IsEndless;
         LimitBar BarOf(MeanCost side) => isEndless
             ? new(side.EndlessShare, $"no end in {NumberText.Percent(side.EndlessShare)}")
             : new(side.Mean, Of(cost).RoughFormat(side.Mean));
-        var action = limit switch
-        {
-            _ when limit == V2Limit.Retention => "Cap the WAL",
-            _ when limit == V2Limit.FullDevice => "Drop the replica*",
-            _ => "Abort a slow replay",
-        };
-        return new(cost.Measure.Heading, action, BarOf(cost.Without), BarOf(cost.With), isEndless);
+        return new(Of(cost).Noun, BarOf(cost.Without), BarOf(cost.With));
     }
 
     /// <summary>Null if few recover later, or if the mean already says so.</summary>

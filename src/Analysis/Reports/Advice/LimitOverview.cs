@@ -63,7 +63,7 @@ internal sealed class LimitOverview(LimitStudy study, List<LimitEffect> effects)
     {
         var columns = new EstimateColumns<LimitEffect>
         {
-            { "limit", $"{study.Version.Label}'s limit", ColumnRole.Key, LabelOf },
+            { "limit", DisplayText.Owned(study.Version, "limit"), ColumnRole.Key, LabelOf },
             { "affects", "affects", ColumnRole.Key, effect => EstimateCell.Of(effect.AffectedShare, NumberText.RarePercent) },
         };
         foreach (var cost in CostWords.All)

@@ -30,17 +30,13 @@ internal sealed class LimitSummary
     {
         get
         {
-            var owner = $"{_study.Version.Label}'s";
             var savings = Rows.Select(row => row.Main(Impact.Better)).OfType<PairedCost>().Where(cost => !cost.IsUnsteady);
             List<string> cuts = [.. savings.DistinctBy(cost => cost.Measure).Take(_mostInTitle).Select(CostWords.SayCut)];
-            if (cuts.Count == 0)
-            {
-                return $"{owner} limits save nothing clear, and affect up to {NumberText.RarePercent(Rows.Max(row => row.AffectedShare))} "
-                    + "of outages";
-            }
-
-            var subject = Rows is [var only] ? $"{only.Limit.Label} cuts" : "limits cut";
-            return $"{owner} {subject} {DisplayText.Listed(cuts)}";
+            var limits = DisplayText.Owned(_study.Version, "limits");
+            var most = NumberText.RarePercent(Rows.Max(row => row.AffectedShare));
+            return cuts.Count > 0
+                ? $"Where they are hit, {limits} cut {DisplayText.Listed(cuts)}"
+                : $"{DisplayText.Capital(limits)} save nothing clear, and affect up to {most} of outages";
         }
     }
 
@@ -66,29 +62,22 @@ internal sealed class LimitSummary
         }
     }
 
-    /// <summary>What each of the three groups saves most. A single saving leaves room for its cost. Null if there is no saving.</summary>
+    /// <summary>Always all three groups, each with its main saving and its main cost. Null if the sweep reaches none of them.</summary>
     public DeckSlide? Slide()
     {
-        var groups = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit));
-        var saving = groups.FindAll(effect => effect.Drawn(Impact.Better) is not null);
-        if (saving.Count == 0)
+        var reached = Rows.FindAll(effect => V2Limit.Groups.Contains(effect.Limit));
+        if (reached.Count == 0)
         {
             return null;
         }
 
-        var pairs = saving.ConvertAll(effect => CostWords.PairOf(effect.Limit, effect.Drawn(Impact.Better)!));
-        var title = saving is [var only] ? TitleOf(only) : TitleOf(pairs);
-        if (saving is [var single] && single.Drawn(Impact.Worse) is { } cost)
-        {
-            pairs.Add(CostWords.PairOf(single.Limit, cost));
-        }
-
-        var footnote = saving.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0With no WAL cap." : "";
-        var cases = saving.Count == 1
-            ? $"Averages of the {NumberText.RarePercent(saving[0].AffectedShare)} of outages that hit it."
-            : "Averages, if a limit is hit.";
-        var line = $"{cases} {SayPrice(groups)}{footnote}";
-        return new(LimitOverview.Name, title, new LimitBars(pairs), line) { FigureName = "limit-savings" };
+        LimitRow RowOf(V2Limit limit) => reached.Find(effect => effect.Limit == limit) is { } effect
+            ? new(ActionOf(limit).Order, $"hit in {NumberText.RarePercent(effect.AffectedShare)}", [SavingOf(effect), CostOf(effect)])
+            : new(ActionOf(limit).Order.TrimEnd('*'), "rarely or never hit", Pairs: []);
+        var footnote = reached.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0With no WAL cap." : "";
+        var title = TitleOf(reached.OrderBy(effect => effect.Drawn(Impact.Better) is null).First());
+        var picture = new LimitBars([.. V2Limit.Groups.Select(RowOf)]);
+        return new(LimitOverview.Name, title, picture, $"Means, where a limit is hit.{footnote}") { FigureName = "limit-savings" };
     }
 
     /// <summary>A limit, with its value if the config has only one.</summary>
@@ -119,35 +108,31 @@ internal sealed class LimitSummary
         _ => DisplayText.Capital(limit.Label),
     };
 
-    /// <summary>Every clear cost of any limit. One that helps on average can still delay many recoveries.</summary>
-    private static string SayPrice(List<LimitEffect> effects)
+    private static (string Order, string Statement) ActionOf(V2Limit limit) => limit switch
     {
-        var worse = effects.SelectMany(effect => effect.Costs).Where(cost => cost.Impact == Impact.Worse);
-        List<string> prices = [.. CostWords.All.Intersect(worse.Select(CostWords.Of)).Reverse().Select(cost => cost.More)];
-        if (effects.Where(effect => effect.DelaysMany).MaxBy(effect => effect.LaterShare) is { } slowest)
-        {
-            prices.Remove(CostWords.Of(Measure.CompletedRecovery).More);
-            prices.Add($"{(effects.Count > 1 ? "up to " : "")}{NumberText.Percent(slowest.LaterShare)} recover more slowly");
-        }
+        _ when limit == V2Limit.Retention => ("Cap the WAL", "caps its WAL"),
+        _ when limit == V2Limit.FullDevice => ("Drop the replica*", "would drop the replica"),
+        _ => ("Abort a slow replay", "aborts a slow replay"),
+    };
 
-        return prices.Count == 0 ? "No cost is clear." : $"The price: {string.Join("; ", prices)}.";
-    }
+    private static LimitPair SavingOf(LimitEffect effect) =>
+        effect.Drawn(Impact.Better) is { } saving ? CostWords.PairOf(saving) : new("nothing clear");
 
-    private string TitleOf(LimitEffect only)
+    /// <summary>A limit that helps on average can still delay many recoveries. A cost that a few scenarios decide gets no bars.</summary>
+    private static LimitPair CostOf(LimitEffect effect) => effect switch
     {
-        var limit = only.Limit == V2Limit.Retention ? "retention" : "limit";
-        var cost = only.Drawn(Impact.Worse) is { } worse ? $", at the cost of {CostWords.Of(worse).More}" : "";
-        return $"{_study.Version.Label}'s {limit} cuts {CostWords.SayCut(only.Drawn(Impact.Better)!)}{cost}";
-    }
+        _ when effect.Drawn(Impact.Worse) is { } cost => CostWords.PairOf(cost),
+        { DelaysMany: true } => new($"{NumberText.Percent(effect.LaterShare)} recover more slowly"),
+        _ => new(effect.Main(Impact.Worse) is { } unsteady ? CostWords.Of(unsteady).More : "nothing clear"),
+    };
 
-    private string TitleOf(List<LimitPair> savings)
+    private string TitleOf(LimitEffect effect)
     {
-        // The whole tenths that every pair exceeds.
-        var leastCut = savings.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
-        var tenths = Math.Ceiling(10 * leastCut) - 1;
-        var amount = tenths > 0 && !savings.Exists(pair => pair.IsOfEndless) ? $" by over {NumberText.Percent(tenths / 10)}" : "";
-        var costs = DisplayText.Listed(savings.Select(pair => pair.Cost).Distinct());
-        return $"{_study.Version.Label} needs these {(savings.Count == 2 ? "two" : "three")} limits: they cut {costs}{amount}";
+        var share = NumberText.RarePercent(effect.AffectedShare);
+        var hit = $"{_study.Version.Label} {ActionOf(effect.Limit).Statement} in {share} of {SweepFindings.NounOf(_study.Config)}s.";
+        var saving = effect.Drawn(Impact.Better) is { } cut ? $"cuts their {CostWords.SayCut(cut)}" : "saves nothing clear";
+        var worse = effect.Drawn(Impact.Worse)?.Measure ?? (effect.DelaysMany ? Measure.CompletedRecovery : null);
+        return $"{hit} That {saving}{(worse is null ? "" : $", but means {CostWords.Of(worse).More}")}";
     }
 
     private bool Matters(LimitEffect effect)

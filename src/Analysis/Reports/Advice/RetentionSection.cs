@@ -78,7 +78,7 @@ internal static class RetentionSection
         ChartRow RowOf(ExperimentResult point) => new(
             study.Version.Name, point.At, SizeOf(point.At), point.Scenarios,
             [.. ValueCurve.Measures.Select(measure => new ChartValue(measure, point.Shown(measure)))]);
-        var corner = $"{study.Version.Label}'s retention";
+        var corner = DisplayText.Owned(study.Version, "retention");
         return new(_setting.Key, corner, string.Join(' ', OtherChanges(study)), points.ConvertAll(RowOf));
     }
 
@@ -100,7 +100,8 @@ internal static class RetentionSection
 
     private static string TitleOf(LimitStudy study, string noun, ExperimentResult chosen, ExperimentResult best, bool isCutOff)
     {
-        var more = (NoRebuild(best) - NoRebuild(chosen)) switch
+        var most = study.Retention!.Points.Where(point => point.At >= chosen.At).Max(NoRebuild);
+        var more = (most - NoRebuild(chosen)) switch
         {
             _ when isCutOff => "much more needs a larger WAL device",
             <= 0 => "more buys nothing",

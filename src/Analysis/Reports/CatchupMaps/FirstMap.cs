@@ -11,12 +11,12 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="IsSampled">False if they are the stored counts of the whole sweep.</param>
 internal sealed record FirstMap(RegionPanel Panel, bool IsSampled)
 {
-    /// <summary>A retention is drawn only if it has this share of the scenarios of the commonest one.</summary>
+    /// <summary>A retention with less than this share of the commonest one's scenarios would give a sparse and untypical map.</summary>
     private const double _leastShareOfFullest = 0.1;
 
     /// <summary>
-    /// The counts serve if the formula describes their map, or if there is no sample. Otherwise the sample finds the two axes that
-    /// decide. Null if no two quantities vary, or the scenarios are too few.
+    /// The counts serve if the formula describes their map and they have one durability mode, or if there is no sample. Otherwise the
+    /// sample finds the two axes that decide. Null if no two quantities vary, or the scenarios are too few.
     /// </summary>
     internal static FirstMap? Of(SweepFindings findings)
     {
@@ -24,7 +24,7 @@ internal sealed record FirstMap(RegionPanel Panel, bool IsSampled)
         var counted = Counted(findings, findings.MainVersion);
         var hasFormula = counted is { IsOverWriteBytes: true, Retention: not null, Edge: not null }
             && FormulaScore.Of(counted.Sampled).Holds;
-        if (hasFormula || sample is null)
+        if ((hasFormula && !findings.Config.Durability.IsDrawn) || sample is null)
         {
             return counted is null ? null : new(counted, IsSampled: false);
         }

@@ -20,6 +20,9 @@ internal static class RegionSection
     /// <summary>The title is about the replicas that never recover from this share on.</summary>
     private const double _strikingShare = 0.1;
 
+    /// <summary>A cell is well inside a line up to this share of the line's outage. One or two such can fail by chance.</summary>
+    private const double _wellInside = 0.8, _mostStrayCells = 2;
+
     /// <summary>A smaller share is not worth a sentence.</summary>
     private const double _notableShare = 0.005;
 
@@ -42,7 +45,8 @@ internal static class RegionSection
         var hasThirdRegion = picture.Regions.Contains(OutcomeRegion.NeverRecovers);
         var retention = SayRetention(panel);
         var colours = hasThirdRegion ? "Red: over one in five never recover." : "";
-        var line = string.Join(' ', new[] { retention, SayTimer(timed), colours }.Where(sentence => sentence.Length > 0));
+        var empty = picture.HasEmptyCells ? "Blank: no scenario." : "";
+        var line = Joined(SayMode(findings, map.IsSampled), retention, SayTimer(timed), colours, empty);
         var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, line.Length > 0 ? line : _colours);
         return ReportSection.Of(Id, slide) with
         {
@@ -74,6 +78,7 @@ internal static class RegionSection
         var row0 = ClusterRow.Of(map, [panel], Id);
         var own = map.Part.Lines.Count == 1 ? "the white line" : "the crossing of the white lines";
         var line = map.Part.IsWhole ? "One typical cluster." : $"One cluster. Only {own} is this config; the rest is \"what if\".";
+        line = Joined(line, SayMode(findings, hasOneMode: true), picture.HasEmptyCells ? "Blank: cut off by the simulator." : "");
         return ReportSection.Of(Id, new(Id, row0.Title, picture, line)) with { Remarks = [map.Description] };
     }
 
@@ -84,6 +89,31 @@ internal static class RegionSection
         OutcomeKind.NotRecovered => OutcomeRegion.NeverRecovers,
         _ => OutcomeRegion.Rebuilds,
     };
+
+    private static string Joined(params string[] sentences) => string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+
+    /// <summary>Empty if the sweep has only one durability mode.</summary>
+    private static string SayMode(SweepFindings findings, bool hasOneMode) => findings.Config.Durability switch
+    {
+        { Modes.Count: 1 } => "",
+        var modes when hasOneMode => $"Under {Spelling.Of(OneCluster.Fixed(modes).Modes[0])}.",
+        _ => "All durability modes together.",
+    };
+
+    /// <summary>Whether the map has a patch that does not catch up, although it lies well inside the formula's line.</summary>
+    private static bool FailsInsideFormula(RegionPanel panel)
+    {
+        var (cells, edge) = (panel.Cells, panel.Edge!);
+        bool IsInside((int X, int Y) at)
+        {
+            var (from, to) = cells.Y.RangeOf(at.Y);
+            var endS = Math.Min(Math.Min(edge.OutageSAt(from), edge.OutageSAt(to)), panel.Timer?.MedianS ?? double.PositiveInfinity);
+            return cells.X.RangeOf(at.X).To < _wellInside * endS;
+        }
+
+        var regions = PlotArea.CellsOf(cells.X, cells.Y).Where(IsInside).Select(at => OutcomeRegions.Of(cells[at.X, at.Y]));
+        return regions.Count(region => region is not (null or OutcomeRegion.CatchesUp)) > _mostStrayCells;
+    }
 
     private static bool ShowsFormula(RegionPanel panel) => panel.Edge is not null && FormulaScore.Of(panel.Sampled).Holds;
 
@@ -98,7 +128,9 @@ internal static class RegionSection
             var timer = panel.Timer is null ? "" : ", and its timer lasts";
             var isByWriteRate = panel.Cells.Y.Column == VolumeParameters.WriteRate.Column;
             var missed = isByWriteRate ? "outage\u00a0×\u00a0write\u00a0rate fits" : "the writes missed in the outage fit";
-            return $"{version} catches up while {missed} {retention}{timer}";
+            return FailsInsideFormula(panel)
+                ? $"{version} catches up only while {missed} {retention}{timer}, and not always then"
+                : $"{version} catches up while {missed} {retention}{timer}";
         }
 
         var isStranded = outcomes.ShareOf(OutcomeKind.NotRecovered) >= _strikingShare;

@@ -15,6 +15,7 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Plural">The same for two versions.</param>
 internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb, string Plural)
 {
+    /// <summary>A rarer harm is in the table, but would distract from the answer in a sentence.</summary>
     private const double _leastNotableShare = 0.01;
 
     internal bool IsOfLosses => Measure == Measure.Lost;

@@ -47,7 +47,7 @@ internal sealed record OpenChoices(
     /// <summary>V2 streams, unless the config says otherwise. Then that is a fourth change.</summary>
     internal string Changes => WithStreaming is null ? "three changes" : "four changes";
 
-    internal string Advice => $"Build {Version.Label} with {Changes}";
+    internal string Advice => Version.IsVariant ? $"Make {Changes} to {Version.Label}" : $"Build {Version.Label} with {Changes}";
 
     /// <summary>V2 with only the choices that it needs, as released files have it.</summary>
     internal Variant WithNeeded => Design.Of(Version).With(Needed).AsVariant("v2_with_choices", "V2 with these choices", Version);

@@ -60,6 +60,15 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink is { } row && row.Version.Base == ProtocolVersion.V2
         && RowRules.StrandsMore(row.Result, than: Deciding.ResultOf(row.Version)!);
 
+    /// <summary>The columns of the scorecard: the sweep's versions, with V1.5 patched and V2 recommended if the table has them.</summary>
+    internal List<ProtocolVersion> Compared => Deciding is null
+        ? Versions
+        : [.. Deciding.Rows.Where(row => row.Kind is RowRole.AsConfigured or RowRole.Reference).Select(row => row.Version)];
+
+    internal ProtocolVersion? Patched => Deciding?.Rows.Find(row => row.Kind == RowRole.Reference)?.Version;
+
+    internal Scores? Scores { get; init; }
+
     internal RegionSample? RegionSample { get; init; }
 
     internal ClusterView? ClusterView { get; init; }

@@ -1,19 +1,24 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The slide of outcomes. Its bars are rows of the answer's table, and its title names the main version's worst harm.</summary>
+/// <summary>The slide of the <see cref="Scorecard"/>. Its title names V2's main gain over V1.5, and its main cost.</summary>
 internal static class OutcomeSection
 {
     internal const string Id = "outcomes";
 
-    /// <summary>Write stalls get a column if V2 has this share of them, or saves it. A few are beyond any design.</summary>
-    private const double _strikingStalls = 0.1;
+    private const int _mostColumns = 5;
+
+    /// <summary>The rows from which a title picks, the most important first.</summary>
+    private static readonly Measure[] _byImportance =
+    [
+        Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.WithoutPrimary, Measure.NoRebuild, Measure.CaughtUp,
+        Measure.PeakWal,
+    ];
 
     /// <summary>Null if no replica ever falls behind.</summary>
     internal static ReportSection? Of(SweepFindings findings)
@@ -23,106 +28,102 @@ internal static class OutcomeSection
             return null;
         }
 
-        var rows = RowsOf(findings);
-        var main = rows.Find(row => row.Label == findings.MainVersion.Label)!;
-        var ownHarm = main switch
+        var (card, all, main) = (new Scorecard(findings), findings.Compared, findings.MainVersion);
+        var rival = all.Where(version => !version.Equals(main)).OrderBy(version => version != ProtocolVersion.V15).FirstOrDefault();
+        ProtocolVersion?[] first = [main, rival, findings.ToBuild, findings.Patched, findings.Choices?.Recommended];
+        var onSlide = all.Intersect(first.OfType<ProtocolVersion>().Union(all).Intersect(all).Take(_mostColumns)).ToList();
+        var slide = new DeckSlide(Id, TitleOf(findings, card, rival), card.PictureOf(onSlide), LineOf(findings));
+        return ReportSection.Of(Id, slide with { Picture = card.PictureOf(all) }) with
         {
-            _ when main.ShareOf(Measure.Lost) > 0 => Measure.Lost,
-            _ when main.ShareOf(Measure.WriteStall) >= _strikingStalls => Measure.WriteStall,
-            _ => null,
-        };
-        var older = rows.Find(row => row.Label == ProtocolVersion.V15.Label);
-        var stallsSaved = older?.ShareOf(Measure.WriteStall) - main.ShareOf(Measure.WriteStall);
-        var further = ownHarm ?? (stallsSaved >= _strikingStalls ? Measure.WriteStall : null);
-
-        // Our own design comes on the last slide. It gets a bar here only if it has a harm of V2 to cure.
-        var isV2Harmless = findings.MainVersion.Base == ProtocolVersion.V2 && main.Stranded == 0 && ownHarm is null;
-        rows.RemoveAll(row => isV2Harmless && row.Label == findings.Choices?.Recommended.Label);
-        OutcomeBar BarOf(Row row) =>
-            new(row.Label, row.NoRebuild, further is null ? [row.Stranded] : [row.Stranded, row.ShareOf(further)]);
-        List<string> headings = [.. new[] { Measure.NotRecovered, further }.OfType<Measure>().Select(harm => harm.Heading)];
-        var picture = new OutcomeBars(VersionMeasure.OfRebuilds(findings).Heading, headings, rows.ConvertAll(BarOf));
-        var slide = new DeckSlide(Id, TitleOf(findings, main, ownHarm, rows), picture, LineOf(findings));
-        return ReportSection.Of(Id, slide) with
-        {
-            Remarks =
-            [
-                findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table." : "The whole sweep.",
-                .. findings.BeyondSample,
-            ],
+            Slide = slide,
+            Remarks = [.. Remarks(findings)],
+            Tables = [FileOf(card, all)],
             Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
         };
     }
 
-    private static List<Row> RowsOf(SweepFindings findings)
+    private static string TitleOf(SweepFindings findings, Scorecard card, ProtocolVersion? rival)
     {
-        // Counts may lack the other harms, so the slide leaves them out.
-        double CountedShare(ProtocolVersion version, Measure measure) => measure switch
+        var main = findings.MainVersion;
+        if (rival is null)
         {
-            _ when measure == Measure.NoRebuild => VersionMeasure.Of(findings, VersionMeasure.OfRebuilds(findings), version).Value,
-            _ when measure == Measure.NotRecovered => VersionMeasure.Of(findings, measure, version).Value,
-            _ => double.NaN,
+            return $"{main.Label} {card.Rows[0].Label} in {card.Rows[0].TextOf(main)} of {findings.Noun}s";
+        }
+
+        var rows = card.Rows.Where(row => row.Noun.Length > 0).OrderBy(row => Array.IndexOf(_byImportance, row.Measure)).ToList();
+        string? Say(ScoreRow? row, string ofHarm, string ofGoodShare) => row is null ? null
+            : $"{(row.Measure!.IsMoreBetter ? ofGoodShare : ofHarm)} {row.Noun} from {row.TextOf(rival)} to {row.TextOf(main)}";
+
+        var gain = Say(rows.Find(row => card.IsWorse(row, rival, main)), "cuts", "lifts");
+        var cost = Say(rows.Find(row => card.IsWorse(row, main, rival)), "raises", "lowers");
+        return (gain, cost) switch
+        {
+            (null, null) => $"{main.Label} and {rival.Label} differ clearly in none of these numbers",
+            (null, _) => $"Against {rival.Label}, {main.Label} gains nothing clear, and {cost}",
+            (_, null) => $"Against {rival.Label}, {main.Label} {gain}, at no clear cost here",
+            _ => $"Against {rival.Label}, {main.Label} {gain}, but {cost}",
         };
-        Row Counted(ProtocolVersion version) => new(version.Label, RowRole.AsConfigured, measure => CountedShare(version, measure));
-        if (findings.Deciding is not { } deciding)
-        {
-            return findings.OnSlides(findings.Versions).ConvertAll(Counted);
-        }
-
-        Row Simulated(DecidingRow row)
-        {
-            var label = row.Kind switch
-            {
-                RowRole.SharedLink => $"{row.Version.Label}, shared link",
-                RowRole.Reference => $"{row.Version.Label}: no timer, V2's failover and rebuild",
-                _ => row.Version.Label,
-            };
-            return new(label, row.Kind, measure => deciding.ValueOf(row, measure));
-        }
-
-        // The slide on the chase has the shared link already.
-        var versions = findings.OnSlides([.. deciding.Rows.Where(row => row.Kind == RowRole.AsConfigured).Select(row => row.Version)]);
-        var sharedLink = findings.LimitEvidence?.Chase?.OnSharedLink is null ? deciding.WorseOnSharedLink : null;
-        bool IsShown(DecidingRow row) =>
-            row.Kind == RowRole.Reference || row == sharedLink || (row.Kind == RowRole.AsConfigured && versions.Contains(row.Version));
-        return deciding.Rows.FindAll(IsShown).ConvertAll(Simulated);
     }
 
-    private static string TitleOf(SweepFindings findings, Row main, Measure? further, List<Row> rows)
+    /// <summary>The picture has the config's settings, so the line gives the main version with better ones.</summary>
+    private static string LineOf(SweepFindings findings)
     {
-        var all = $"of {findings.Noun}s";
-        var noRebuild = $"{Harm.In(findings)[^1].Verb} in {NumberText.Percent(main.NoRebuild)}";
-        var strands = $"never recovers in {NumberText.RarePercent(main.Stranded)}";
-        if (further is not null)
+        List<string> sentences = findings.Patched is null ? [] : ["Patched: safe failover, streaming, no timer."];
+        if (findings.Deciding is { } deciding && deciding.Tuned(findings.MainVersion) is { Changes: [_, ..] changes } tuned)
         {
-            var harm = $"{(further == Measure.Lost ? "loses" : "stalls")} writes in {further.Text(main.ShareOf(further))} {all}";
-            return main.Stranded > 0 ? $"{main.Label} {harm}, and {strands}" : $"{main.Label} recovers every replica, but {harm}";
+            var isRetention = changes is [{ Spec: ConstantSpec } only] && only.Parameter == VolumeParameters.RetentionBytes;
+            var subject = isRetention ? $"With {SpecText.Spaced(changes[0])} of retention, {tuned.Version.Label}" : deciding.NameOf(tuned);
+            sentences.Add($"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.");
         }
 
-        if (main.Stranded > 0)
-        {
-            return $"{main.Label} {strands} {all}{(main.NoRebuild > 0 ? $", and {noRebuild}" : "")}";
-        }
-
-        if (rows.Find(row => row.Role == RowRole.SharedLink) is { Stranded: > 0 } shared)
-        {
-            return $"{main.Label} {noRebuild} {all}; on a shared link, it never recovers in {NumberText.RarePercent(shared.Stranded)}";
-        }
-
-        var patched = rows.Find(row => row.Role == RowRole.Reference);
-        return patched is { Stranded: > 0 } && Math.Abs(patched.NoRebuild - main.NoRebuild) < Margins.InPicture.LeastChange
-            ? $"{main.Label} {noRebuild}, much like a patched V1.5; but it never strands a replica"
-            : $"{main.Label} recovers every replica, and {noRebuild} {all}";
+        sentences.AddRange(findings.Deciding?.BeyondSample.Count > 0 ? ["†\u00a0Too rare for the sample."] : []);
+        return sentences.Count > 0 ? string.Join(' ', sentences) : "A replica catches up by replaying WAL. A rebuild copies the volume.";
     }
 
-    private static string LineOf(SweepFindings findings) => findings.NeedsOwnLink
-        ? "V2's rebuild needs its own link, or it strands replicas."
-        : "A replica catches up by replaying WAL. A rebuild copies the volume.";
-
-    private sealed record Row(string Label, RowRole Role, Func<Measure, double> ShareOf)
+    private static IEnumerable<string> Remarks(SweepFindings findings)
     {
-        public double NoRebuild => 1 - ShareOf(Measure.NoRebuild);
+        var source = findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table" : "The whole sweep";
+        yield return $"{source}. A row marks its best and its worst only if they clearly differ.";
+        foreach (var remark in findings.BeyondSample)
+        {
+            yield return remark;
+        }
 
-        public double Stranded => ShareOf(Measure.NotRecovered);
+        if (findings.Scores is not { } scores)
+        {
+            yield break;
+        }
+
+        yield return $"\"The primary restarts\" is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
+        if (findings.Patched is not null)
+        {
+            var window = VolumeParameters.CheckpointWindow.Key;
+            var numbers = scores.WithWindow is not var (bytes, patched, ofV2) ? ""
+                : $" With {NumberText.Bytes(bytes)} for both, V1.5 patched needs no rebuild in {patched.TextOf(Measure.NoRebuild)}, "
+                    + $"and {findings.Deciding!.Advised.Label} in {ofV2.TextOf(Measure.NoRebuild)}.";
+            yield return $"V1.5's primary catches up too if {window} is as large as the retention.{numbers}";
+        }
+
+        var stuck = from column in scores.ByVersion
+                    let share = column.Value.InFailovers[Measure.LeftWithoutPrimary]
+                    where share > 0
+                    select $"{NumberText.RarePercent(share)} under {column.Key.Label}";
+        var forGood = stuck.Any() ? $" A volume stays without a primary for good in {DisplayText.Listed(stuck)}." : "";
+        yield return $"Failovers are under {VersionMeasure.ModesText(findings)}. Their mean leaves out endless trials.{forGood}";
+        yield return "\"Safe\" means that neither these failovers nor the search of \"Is it safe?\" lost an acknowledged write.";
+    }
+
+    private static ReportTable FileOf(Scorecard card, List<ProtocolVersion> versions)
+    {
+        var columns = new TableColumns<ProtocolVersion>();
+        columns.Add(new ReportColumn("protocol", "version", IsNumber: false), TableCells.Version);
+        foreach (var row in card.Rows)
+        {
+            double ValueOf(ProtocolVersion version) => row.Measure?.Shown(row.Of(version).Value) ?? 1 - row.Of(version).Value;
+            var heading = row.Group.Length > 0 ? $"{row.Group}: {row.Label}" : row.Label;
+            columns.Add(row.Name, heading, version => TableCells.Number(ValueOf(version), row.TextOf(version)));
+        }
+
+        return columns.Of("scorecard", "The scorecard", versions, version => version.Name) with { IsFileOnly = true, IsTurned = true };
     }
 }

@@ -7,36 +7,54 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The first slide: what was simulated.</summary>
+/// <summary>The first slide: the question, the versions, and what was simulated.</summary>
 internal static class SetupSection
 {
     internal const string Id = "setup";
 
-    private static readonly (string Name, ParameterDefinition Parameter)[] _shown =
+    private const string _usualQuestion = "When a replica falls behind, does it catch up?";
+
+    /// <summary>A longer title of a config would crowd the slide.</summary>
+    private const int _longestQuestion = 80;
+
+    private static readonly (ProtocolVersion Version, string Words)[] _generations =
     [
-        ("Outage", WeatherParameters.Outage), ("Write rate", VolumeParameters.WriteRate), ("Catch-up rate", VolumeParameters.CatchupRate),
-        ("Volume", RecoveryParameters.VolumeBytes), ("Rebuild rate", RecoveryParameters.RebuildRate),
-        ("WAL retention", VolumeParameters.RetentionBytes),
+        (ProtocolVersion.V1, "always copies the volume"), (ProtocolVersion.V15, "replays the WAL, if still there"),
+        (ProtocolVersion.V2, "reserves the WAL; rebuilds beyond a limit"),
     ];
 
     internal static ReportSection Of(SweepFindings findings)
     {
         var config = findings.Config;
         var specs = config.Specs.For(findings.MainVersion);
+        string Range(ParameterDefinition parameter) => RangeOf(specs, parameter);
+        var shown = _generations.Where(one => findings.Versions.Exists(version => version.Origin == one.Version));
+        List<string[]> rows =
+        [
+            .. shown.Select(one => new[] { one.Version.Label, one.Words }),
+            ["Outage", $"{Range(WeatherParameters.Outage)}; {SayFailovers(specs)}"],
+            ["Writes", $"{Range(VolumeParameters.WriteRate)}; replay {Range(VolumeParameters.CatchupRate)}"],
+            ["Volume", $"{Range(RecoveryParameters.VolumeBytes)}; copy {Range(RecoveryParameters.RebuildRate)}"],
+            ["Retention", Range(VolumeParameters.RetentionBytes)],
+            ["Durability", $"{string.Join(", ", config.Durability.Modes.Select(mode => Spelling.Of(mode)))}; {SayReplicas(specs)}"],
+        ];
         var noun = findings.Scenarios == 1 ? findings.Noun : $"{findings.Noun}s";
-        var title = $"We simulated {Spoken(findings.Scenarios)} {noun} on clusters like these";
-        List<string[]> rows = [.. _shown.Select(row => new[] { row.Name, RangeOf(specs, row.Parameter) })];
-        var line = $"{SayReplicas(specs)}. Assumed ranges, not field data. Config {config.Name}, seed {config.Seed}.";
+        var compared = findings.Deciding?.Scenarios.Count ?? findings.Scenarios;
+        var sample = compared < findings.Scenarios ? $"; comparisons use {NumberText.Count(compared)}" : "";
+        var line = $"{Spoken(findings.Scenarios)} {noun}{sample}. Assumed ranges. Config {config.Name}, seed {config.Seed}.";
+        var title = config.Title is { Length: <= _longestQuestion } and [.., '?'] ? config.Title : _usualQuestion;
         return ReportSection.Of(Id, new(Id, title, new WordTable([], rows), line)) with
         {
-            Remarks =
-            [
-                $"Writes are acknowledged under {VersionMeasure.ModesText(config.Durability.Modes)}.",
-                "Every version gets the same scenarios.",
-                $"{ConfigLock.FileName} in the results folder has every parameter.",
-            ],
+            Remarks = ["Every version gets the same scenarios.", $"{ConfigLock.FileName} in the results folder has every parameter."],
         };
     }
+
+    private static string SayFailovers(SpaceSpecs specs) => specs.Support(WeatherParameters.PrimaryLosses) switch
+    {
+        (_, 0) => "no failovers",
+        (0, _) => "some failovers",
+        _ => "always with failovers",
+    };
 
     private static string Spoken(long count)
     {
@@ -46,10 +64,9 @@ internal static class SetupSection
 
     private static string SayReplicas(SpaceSpecs specs)
     {
-        string[] words = ["no", "one", "two", "three", "four"];
         var (least, most) = specs.Support(VolumeParameters.Replicas);
-        var count = least == most ? words[(int)most] : $"{words[(int)least]} to {words[(int)most]}";
-        return $"A primary and {count} replica{(most == 1 ? "" : "s")}";
+        var count = least == most ? $"{most}" : $"{least}–{most}";
+        return $"{count} replica{(most == 1 ? "" : "s")}";
     }
 
     /// <summary>Rates are in bytes, if all entries have one size.</summary>
@@ -65,6 +82,6 @@ internal static class SetupSection
             ? NumberText.Duration(value)
             : SpecText.Brief(value * (entryBytes ?? 1), entryBytes is null ? parameter.Unit : UnitKind.ByteRate);
         var (least, most) = MapPlan.Range(specs, parameter);
-        return least == most ? TextOf(least) : $"{TextOf(least)} to {TextOf(most)}";
+        return least == most ? TextOf(least) : $"{TextOf(least)} – {TextOf(most)}";
     }
 }

@@ -88,7 +88,7 @@ internal static class RareSection
         {
             var name = choices.Version.Label;
             var failed = retries.Failed == 0 ? "none" : NumberText.Count(retries.Failed);
-            yield return $"We ran {retries.Tried} of {name}'s rare cases again, and {choices.Recommended.Label} failed in {failed}.";
+            yield return $"We ran {retries.Tried} of the rare cases of {name} again, and {choices.Recommended.Label} failed in {failed}.";
         }
     }
 

@@ -48,10 +48,8 @@ internal static class SafetySection
         var lines = from mode in findings.Config.Durability.Modes
                     from version in findings.Config.Protocols.Index()
                     select (mode, version.Item, findings.Counts.TotalsOf(version.Index));
-        return new ReportSection(Id, "What is lost with a primary")
-        {
-            Tables = [columns.Of(Id, "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name)],
-        };
+        var table = columns.Of(Id, "Scenarios with lost or returning writes, by durability mode", lines, line => line.Version.Name);
+        return new(Id, "What is lost with a primary") { Tables = [table with { IsFileOnly = true }] };
     }
 
     internal static ReportColumn Group(string name, Measure measure) => new(name, measure.Heading, BeginsGroup: true);

@@ -26,7 +26,7 @@ internal static class SafetyTestSection
         }
 
         var file = ReportConfig.Of(Id, test.Config);
-        return section with { Tables = [Table(test)], Configs = file is null ? [] : [file] };
+        return section with { Tables = [Table(test) with { IsFileOnly = true }], Configs = file is null ? [] : [file] };
     }
 
     private static ReportTable Table(SafetyTest test)

@@ -64,7 +64,8 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
         var effects = InParallel.Begin(() => EffectsOf(ResultOf(limits)));
         var charts = InParallel.Begin(() => ChartsOf(ResultOf(limits)));
         var choices = InParallel.Begin(() => MapOfChoices(ResultOf(limits)));
-        Task.WhenAll(limits, map, cluster, steps, lagLimit, effects, charts, choices).GetAwaiter().GetResult();
+        var scores = InParallel.Begin(new ScoreStudy(judged, _runner).Run);
+        Task.WhenAll(limits, map, cluster, steps, lagLimit, effects, charts, choices, scores).GetAwaiter().GetResult();
 
         return judged with
         {
@@ -72,6 +73,7 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
             RegionSample = map.Result,
             ClusterView = cluster.Result,
             Steps = steps.Result,
+            Scores = scores.Result,
             WithLagLimit = lagLimit.Result,
             LimitEffects = effects.Result,
             LimitEvidence = charts.Result,

@@ -117,8 +117,8 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var page = opened.Page;
         await page.ClickAsync("header summary");
         var links = await page.Locator("header a:visible").EvaluateAllAsync<string[]>("all => all.map(one => one.getAttribute('href'))");
-        var pictures = Directory.GetFiles(report, "slide-*.png").Select(Path.GetFileName).Order(StringComparer.Ordinal);
-        Assert.Equal(pictures.Prepend("review.pdf"), links);
+        Assert.Equal(["review.pdf", "slide-setup.png", "slide-outcomes.png"], links[..3]);
+        Assert.Equal(Directory.GetFiles(report, "slide-*.png").Select(Path.GetFileName).ToHashSet(), [.. links[1..]]);
         await page.ClickAsync("header summary");
 
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 
 public sealed class SlideLinksTests : IDisposable
 {
-    private static readonly string[] _slides = ["review.pdf", "slide-a.png", "slide-b.png"];
+    private static readonly string[] _slides = ["review.pdf", "slide-b.png", "slide-a.png", "slide-c.png"];
 
     private readonly TemporaryFolder _folder = new();
 

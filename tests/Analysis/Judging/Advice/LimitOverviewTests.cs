@@ -8,8 +8,8 @@ public sealed class LimitOverviewTests
 {
     [Theory]
     [InlineData(
-        "boundaries", "V2's limits cut mean peak WAL (… → … GiB), mean write stall (… min → … s) and mean completed recovery (… → … min)")]
-    [InlineData("regions", "V2's retention cuts mean peak WAL (… → …)")]
+        "boundaries", "…V2's limits cut mean peak WAL (… → … GiB), mean write stall (… min → … s) and mean completed recovery (… → … min)")]
+    [InlineData("regions", "Where they are hit, V2's limits cut mean peak WAL (… → …)")]
     public void The_title_gives_what_the_limits_save(string sweep, string title) =>
         MessageAssert.Fits(title, OverviewOf(sweep, count: 30_000).Summary.Title.Replace('\u00a0', ' '));
 
@@ -18,25 +18,24 @@ public sealed class LimitOverviewTests
     {
         var summary = OverviewOf("boundaries", count: 30_000).Summary;
         var slide = summary.Slide()!;
-        var pairs = ((LimitBars)slide.Picture).Pairs;
+        var rows = ((LimitBars)slide.Picture).Rows;
 
-        Assert.Equal(["mean peak WAL", "mean write stall", "mean peak WAL"], pairs.Select(pair => pair.Cost));
-        var wal = summary.Rows[0][Measure.WalKept];
-        Assert.Equal((wal.Without.Mean, wal.With.Mean), (pairs[0].Without.Size, pairs[0].With.Size));
-        var leastCut = pairs.Min(pair => 1 - (pair.With.Size / pair.Without.Size));
-        MessageAssert.Names(slide.Title, $"by over {Math.Floor(10 * leastCut)}0 %");
-        MessageAssert.Names(slide.Line, $"up to {NumberText.Percent(summary.Rows.Max(row => row.LaterShare))} recover more slowly");
+        Assert.Equal(["peak WAL", "write stall", "peak WAL"], rows.Select(row => row.Pairs[0].Words));
+        Assert.All(rows, row => Assert.Equal(2, row.Pairs.Count));
+        var (wal, drawn) = (summary.Rows[0][Measure.WalKept], rows[0].Pairs[0]);
+        Assert.Equal((wal.Without.Mean, wal.With.Mean), (drawn.Without!.Size, drawn.With!.Size));
+        MessageAssert.Names(slide.Title, $"in {NumberText.Percent(summary.Rows[0].AffectedShare)} of scenarios");
     }
 
     [Fact]
-    public void A_single_saving_is_drawn_with_its_cost()
+    public void A_limit_that_the_sweep_does_not_reach_keeps_its_row_and_says_so()
     {
         var slide = OverviewOf("regions").Summary.Slide()!;
-        var pairs = ((LimitBars)slide.Picture).Pairs;
+        var rows = ((LimitBars)slide.Picture).Rows;
         Assert.Equal(
-            [("mean peak WAL", true), ("mean completed recovery", false)],
-            pairs.Select(pair => (pair.Cost, pair.With.Size < pair.Without.Size)));
-        MessageAssert.Fits("V2's retention cuts mean peak WAL (…), at the cost of slower recovery", slide.Title);
+            [("peak WAL", true), ("recovery", false)], rows[0].Pairs.Select(one => (one.Words, one.With!.Size < one.Without!.Size)));
+        Assert.Equal(["rarely or never hit", "rarely or never hit"], rows[1..].Select(row => row.Share));
+        MessageAssert.Fits("V2 caps its WAL in … of outages. That cuts their mean peak WAL (…), but means slower recovery", slide.Title);
     }
 
     [Fact]

@@ -12,6 +12,7 @@ internal static class DeckStyles
     internal const string OnDark = "deck-on-dark", OnLight = "deck-on-light";
     internal const string Curve = "deck-curve", GoodCurve = "deck-good-curve", Dot = "deck-dot";
     internal const string Edge = "deck-edge", Mark = "deck-mark", MarkGround = "deck-mark-ground";
+    internal const string Tick = "deck-tick", Cross = "deck-cross", BestGround = "deck-best", WorstGround = "deck-worst";
 
     internal static TextStyle Plain { get; } = new("deck", 15, LinePx);
 
@@ -41,6 +42,10 @@ internal static class DeckStyles
         .ws .{{Dot}}{fill:{{Palette.Ink(isDark)}}}
         .ws .{{Curve}}{fill:none;stroke:{{Palette.BlueLine(isDark)}};stroke-width:3.5px;stroke-linejoin:round}
         .ws .{{GoodCurve}}{fill:none;stroke:{{Palette.GreenLine(isDark)}};stroke-width:3.5px}
+        .ws .{{Tick}}{fill:none;stroke:{{Palette.GreenLine(isDark)}};stroke-width:2px}
+        .ws .{{Cross}}{fill:none;stroke:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}};stroke-width:2px}
+        .ws .{{BestGround}}{fill:{{Theme.OnGround(Palette.GreenLine(isDark), 18, isDark)}}}
+        .ws .{{WorstGround}}{fill:{{Theme.OnGround(OutcomeColours.Harm, isDark ? 35 : 16, isDark)}}}
         .ws .{{Edge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px}
         .ws .{{MarkGround}}{fill:none;stroke:{{Palette.MapEdge}};stroke-width:3px}
         .ws .{{Mark}}{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px;stroke-dasharray:5 3}

@@ -3,52 +3,76 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>One side of a <see cref="LimitPair"/>: the size of its bar in any unit, and its value in words.</summary>
 internal sealed record LimitBar(double Size, string Text);
 
-/// <summary>A cost without a limit and with it. If it often has no end, the bars are the shares in which it has none.</summary>
-internal sealed record LimitPair(string Cost, string Limit, LimitBar Without, LimitBar With, bool IsOfEndless);
+/// <summary>A cost without a limit and with it. If it has no bars, <paramref name="Words"/> stand alone.</summary>
+internal sealed record LimitPair(string Words, LimitBar? Without = null, LimitBar? With = null);
 
-/// <summary>Two bars for each cost. Each pair has its own unit, so its longer bar has the full length. That one is red.</summary>
-internal sealed record LimitBars(List<LimitPair> Pairs) : IPicture
+/// <summary>A limit, how often it is hit, and what it mainly saves and costs. It has no pairs if it is not reached.</summary>
+internal sealed record LimitRow(string Limit, string Share, List<LimitPair> Pairs);
+
+/// <summary>A row for each limit. Each pair has its own unit, so its longer bar has the full length.</summary>
+internal sealed record LimitBars(List<LimitRow> Rows) : IPicture
 {
-    private const double _pairPx = 84, _barPx = 28, _shortestPx = 2;
-    private const string _without = "no\u00a0limit", _with = "with\u00a0limit";
+    private const double _linePx = DeckStyles.LinePx, _paddingPx = 8, _barPx = 14, _shortestPx = 2, _labelShare = 0.28, _barShare = 0.35;
 
-    /// <summary>The bars leave the rest of the room to their values.</summary>
-    private const double _barShare = 0.55;
+    private static readonly string[] _headings = ["saves", "costs"];
 
-    public string Description =>
-        string.Join(' ', Pairs.Select(one => $"{one.Limit}: {one.Cost} {one.Without.Text} → {one.With.Text}."));
+    public string Description => string.Join(' ', Rows.Select(row =>
+        $"{row.Limit}, {row.Share}{string.Concat(_headings.Zip(row.Pairs, (heading, pair) => $"; {heading} {Describe(pair)}"))}."));
 
     public double Draw(ICanvas canvas, Room room)
     {
-        var box = room.Box(_pairPx * Pairs.Count);
-        var namesPx = Pairs.Max(pair => Math.Max(DeckStyles.Strong.WidthPx(pair.Limit), DeckStyles.Plain.WidthPx(pair.Cost)));
-        var leftPx = box.X + namesPx + BarRows.GapPx;
-        var roomPx = box.Right - leftPx - BarRows.GapPx;
-
-        // On a phone, the words after the longest bar still need two lines.
-        string[] WordsOf(LimitPair pair) =>
-            pair.Without.Size > pair.With.Size ? [$"{_without}:", pair.Without.Text] : [$"{_with}:", pair.With.Text];
-        var wordsPx = Pairs.SelectMany(WordsOf).Max(DeckStyles.Strong.WidthPx);
-        var longestPx = Math.Min(_barShare * roomPx, roomPx - wordsPx);
-        void DrawBar(double topPx, LimitBar own, LimitBar other, string name)
+        // On a phone, each limit stands above its pairs.
+        var labelPx = room.IsNarrow ? 0 : _labelShare * room.Width;
+        var pairPx = (room.Width - labelPx) / _headings.Length;
+        var rowPx = Math.Max((3 * _linePx) + _paddingPx, ((room.Height - _linePx) / Rows.Count) ?? 0);
+        foreach (var (column, heading) in _headings.Index())
         {
-            var isWorse = own.Size > other.Size;
-            var share = isWorse ? 1 : own.Size / other.Size;
-            var bar = new BoxPx(leftPx, topPx, Math.Max(_shortestPx, share * longestPx), _barPx);
-            var style = isWorse ? DeckStyles.HarmText : DeckStyles.GoodText;
-            canvas.Rectangle(bar, isWorse ? DeckStyles.Harm : DeckStyles.Good);
-            style.Wrap($"{name}: {own.Text}", roomPx - bar.Width, mostLines: 2).Draw(canvas, new(bar.Right + BarRows.GapPx, bar.Middle.Y));
+            DeckStyles.Muted.Draw(canvas, new(room.X + labelPx + (column * pairPx), room.Y + (_linePx / 2)), heading);
         }
 
-        foreach (var (row, pair) in Pairs.Index())
+        var y = room.Y + _linePx;
+        foreach (var row in Rows)
         {
-            var middlePx = box.Y + (box.Height * (row + 0.5) / Pairs.Count);
-            DeckStyles.Strong.Draw(canvas, new(box.X, middlePx - (DeckStyles.LinePx / 2)), pair.Limit);
-            DeckStyles.Plain.Draw(canvas, new(box.X, middlePx + (DeckStyles.LinePx / 2)), pair.Cost);
-            DrawBar(middlePx - _barPx - 2, pair.Without, pair.With, _without);
-            DrawBar(middlePx + 2, pair.With, pair.Without, _with);
+            canvas.LevelLine(room.X, room.Right, y, Theme.GridStyle);
+            var middlePx = y + (room.IsNarrow ? _linePx + (_paddingPx / 2) : rowPx / 2);
+            DeckStyles.Strong.Draw(canvas, new(room.X, middlePx - (_linePx / 2)), row.Limit);
+            DeckStyles.Muted.Draw(canvas, new(room.X, middlePx + (_linePx / 2)), row.Share);
+            y += room.IsNarrow ? (2 * _linePx) + _paddingPx : 0;
+            foreach (var (column, pair) in row.Pairs.Index())
+            {
+                DrawPair(canvas, pair, new(room.X + labelPx + (column * pairPx), y, pairPx, rowPx));
+            }
+
+            y += room.IsNarrow && row.Pairs.Count == 0 ? 0 : rowPx;
         }
 
-        return box.Bottom;
+        return y;
+    }
+
+    private static string Describe(LimitPair pair) =>
+        pair.With is null ? pair.Words : $"{pair.Words} {pair.Without!.Text} → {pair.With.Text}";
+
+    private static void DrawPair(ICanvas canvas, LimitPair pair, BoxPx box)
+    {
+        if (pair is not { Without: { } without, With: { } with })
+        {
+            DeckStyles.Plain.Wrap(pair.Words, box.Width - _paddingPx).Draw(canvas, new(box.X, box.Middle.Y));
+            return;
+        }
+
+        var isWorse = with.Size > without.Size;
+        var wordsPx = DeckStyles.Strong.WidthPx(isWorse ? $"{with.Text} with" : $"{without.Text} without");
+        var longestPx = Math.Clamp(box.Width - (2 * _paddingPx) - wordsPx, _shortestPx, _barShare * box.Width);
+        void DrawBar(LimitBar bar, string side, double middlePx, string fill, TextStyle style)
+        {
+            var lengthPx = Math.Max(_shortestPx, longestPx * bar.Size / Math.Max(with.Size, without.Size));
+            canvas.Rectangle(new(box.X, middlePx - (_barPx / 2), lengthPx, _barPx), fill);
+            style.Draw(canvas, new(box.X + lengthPx + _paddingPx, middlePx), $"{bar.Text} {side}");
+        }
+
+        DeckStyles.Plain.Draw(canvas, new(box.X, box.Middle.Y - _linePx), pair.Words);
+        DrawBar(without, "without", box.Middle.Y, Theme.Plain, DeckStyles.Plain);
+        var (fill, style) = isWorse ? (DeckStyles.Harm, DeckStyles.HarmText) : (DeckStyles.Good, DeckStyles.GoodText);
+        DrawBar(with, "with", box.Middle.Y + _linePx, fill, style);
     }
 }

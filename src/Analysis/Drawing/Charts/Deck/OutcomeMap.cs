@@ -34,6 +34,8 @@ internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?>
     internal List<OutcomeRegion> Regions =>
         [.. PlotArea.CellsOf(X, Y).Select(at => RegionAt(at.X, at.Y)).OfType<OutcomeRegion>().Distinct().Order()];
 
+    internal bool HasEmptyCells => PlotArea.CellsOf(X, Y).Any(at => RegionAt(at.X, at.Y) is null);
+
     public string Description => $"A map over {AxisText.Span(X)} and {AxisText.Span(Y)}, with the regions "
         + $"{DisplayText.Listed(Regions.Select(region => $"\"{_looks[(int)region].Name}\""))}. "
         + string.Join(' ', Curves.Select(curve => $"Line: {curve.Label}."));

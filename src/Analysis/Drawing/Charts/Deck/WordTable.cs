@@ -7,7 +7,7 @@ internal sealed record WordTable(string[] Headings, List<string[]> Rows) : IPict
     private const int _mostLines = 3;
 
     /// <summary>Without headings, the values start here, so that they stay near their names.</summary>
-    private const double _nameShare = 0.3;
+    private const double _nameShare = 0.16;
 
     /// <summary>The first column has longer and bolder words, so it is this many times as wide as another.</summary>
     private const double _firstColumnFactor = 1.2;

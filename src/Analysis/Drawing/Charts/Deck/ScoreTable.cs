@@ -1,0 +1,125 @@
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>Where a number stands in its row.</summary>
+internal enum Rank
+{
+    Between,
+    Best,
+    Worst,
+}
+
+internal sealed record ScoreCell(string Text, Rank Rank);
+
+/// <summary>A row of a <see cref="ScoreTable"/>. A heading may have no cells.</summary>
+internal sealed record ScoreLine(string Label, bool IsHeading, List<ScoreCell> Cells);
+
+/// <summary>A column for each version. The best and the worst of a row get a tint and a sign. Columns that do not fit go below.</summary>
+internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) : IPicture
+{
+    private const double _labelPx = 240, _columnPx = 96, _narrowColumnPx = 72, _indentPx = 12, _rowPx = 19, _pageRowPx = 25;
+    private const double _signPx = 4, _gapPx = 2;
+    private const int _headingLines = 2;
+
+    public double LeastWidthPx => _labelPx + (_columnPx * Versions.Count);
+
+    public string Description => string.Join(' ', Lines.Select(Describe));
+
+    public double Draw(ICanvas canvas, Room room)
+    {
+        // On a phone, each label stands above its numbers.
+        var (labelPx, leastPx) = room.IsNarrow ? (0, _narrowColumnPx) : (_labelPx, _columnPx);
+        var perBlock = Math.Clamp((int)((room.Width + 1 - labelPx) / leastPx), 1, Versions.Count);
+        var rowPx = Math.Max(_rowPx, ((room.Height - (_headingLines * DeckStyles.LinePx)) / Lines.Count) ?? _pageRowPx);
+        var columnPx = (room.Width - labelPx) / perBlock;
+        var y = room.Y;
+        foreach (var columns in Enumerable.Range(0, Versions.Count).Chunk(perBlock))
+        {
+            var first = new BoxPx(room.X + labelPx, columns[0] == 0 ? y : y + rowPx, columnPx, rowPx);
+            y = DrawBlock(canvas, room, columns, first);
+        }
+
+        return y;
+    }
+
+    private static void DrawSign(ICanvas canvas, Rank rank, PointPx at)
+    {
+        PointPx Point(double right, double down) => new(at.X + (right * _signPx), at.Y + (down * _signPx));
+        if (rank == Rank.Best)
+        {
+            canvas.Line([Point(-1, 0), Point(-0.3, 0.9), Point(1, -1)], DeckStyles.Tick);
+        }
+        else
+        {
+            canvas.Line([Point(-0.8, -0.8), Point(0.8, 0.8)], DeckStyles.Cross);
+            canvas.Line([Point(-0.8, 0.8), Point(0.8, -0.8)], DeckStyles.Cross);
+        }
+    }
+
+    private static void DrawCell(ICanvas canvas, ScoreCell cell, BoxPx box, TextStyle style)
+    {
+        if (cell.Rank != Rank.Between)
+        {
+            canvas.Rectangle(box.Grown(-_gapPx / 2), cell.Rank == Rank.Best ? DeckStyles.BestGround : DeckStyles.WorstGround);
+            DrawSign(canvas, cell.Rank, new(box.X + (2 * _signPx), box.Middle.Y));
+        }
+
+        style.Draw(canvas, box.Middle with { X = box.Middle.X + _signPx }, cell.Text, Anchor.Middle);
+    }
+
+    /// <summary><paramref name="first"/> has the size of a cell, and the corner at which the headings begin.</summary>
+    private double DrawBlock(ICanvas canvas, Room room, int[] columns, BoxPx first)
+    {
+        var (plain, strong) = room.IsNarrow ? (TextStyle.Detail, TextStyle.Strong) : (DeckStyles.Plain, DeckStyles.Strong);
+        BoxPx CellAt(int column, double topPx) => first with { X = first.X + ((column - columns[0]) * first.Width), Y = topPx };
+        var y = DrawLegend(canvas, room with { Y = first.Y }, plain);
+        foreach (var column in columns)
+        {
+            // A single word such as "recommended" may take a little of its neighbours' room.
+            var style = room.IsNarrow ? TextStyle.Note : plain;
+            var wordPx = Versions[column].Split(' ').Max(style.WidthPx) + 1;
+            var name = style.Wrap(Versions[column], Math.Clamp(wordPx, first.Width - _gapPx, first.Width + (2 * _indentPx)), _headingLines);
+            name.Draw(canvas, CellAt(column, y).Middle.X, y - name.HeightPx, Anchor.Middle);
+        }
+
+        foreach (var line in Lines)
+        {
+            if (line.IsHeading)
+            {
+                canvas.LevelLine(room.X, room.Right, y, Theme.GridStyle);
+            }
+
+            var indentPx = line.IsHeading || room.IsNarrow ? 0 : _indentPx;
+            (line.IsHeading ? strong : plain).Draw(canvas, new(room.X + indentPx, y + (first.Height / 2)), line.Label);
+            y += room.IsNarrow && line.Cells.Count > 0 ? plain.LinePx + (2 * _gapPx) : 0;
+            foreach (var column in line.Cells.Count > 0 ? columns : [])
+            {
+                DrawCell(canvas, line.Cells[column], CellAt(column, y), plain);
+            }
+
+            y += first.Height;
+        }
+
+        return y;
+    }
+
+    /// <summary>Returns where the headings of the columns end. They stand beside it, or on a phone below it.</summary>
+    private static double DrawLegend(ICanvas canvas, Room room, TextStyle style)
+    {
+        var (x, y) = (room.X + _signPx, room.Y + (room.IsNarrow ? DeckStyles.LinePx / 2 : DeckStyles.LinePx));
+        foreach (var (rank, word) in new[] { (Rank.Best, "best"), (Rank.Worst, "worst") })
+        {
+            DrawSign(canvas, rank, new(x, y));
+            style.In(Theme.Muted).Draw(canvas, new(x + (2 * _signPx), y), word);
+            x += style.WidthPx(word) + (2 * _indentPx);
+        }
+
+        return room.Y + (DeckStyles.LinePx * (_headingLines + (room.IsNarrow ? 1 : 0)));
+    }
+
+    private string Describe(ScoreLine line)
+    {
+        static string Said(ScoreCell cell) => cell.Rank == Rank.Between ? cell.Text : $"{cell.Text} ({Spelling.Of(cell.Rank)})";
+        var cells = string.Join(", ", Versions.Zip(line.Cells, (version, cell) => $"{version} {Said(cell)}"));
+        return cells.Length == 0 ? $"{line.Label}." : $"{line.Label}: {cells}.";
+    }
+}

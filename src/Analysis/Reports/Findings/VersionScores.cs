@@ -1,0 +1,21 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>What the scorecard simulates for one of its columns, besides the row of the answer's table.</summary>
+/// <param name="OnSharedLink">Null unless the version streams on a link of its own.</param>
+/// <param name="AfterRestart">If only the primary restarts.</param>
+/// <param name="InFailovers">The safety test, or the sweep's own failovers.</param>
+/// <param name="KeepsWrites">What the search for faults and those scenarios found.</param>
+internal sealed record VersionScores(
+    ExperimentResult? OnSharedLink, ExperimentResult AfterRestart, ExperimentResult InFailovers, Kept KeepsWrites);
+
+/// <summary>The results behind the scorecard.</summary>
+/// <param name="ByVersion">One for each column.</param>
+/// <param name="RestartS">How long the primary that restarts is away.</param>
+/// <param name="WithWindow">Null without V1.5 patched, or if the config rules it out.</param>
+internal sealed record Scores(Dictionary<ProtocolVersion, VersionScores> ByVersion, double RestartS, EqualWindows? WithWindow);
+
+/// <summary>That restart under V1.5 patched and under V2, if the checkpoint window and the retention both have one size.</summary>
+internal sealed record EqualWindows(double Bytes, ExperimentResult Patched, ExperimentResult OfV2);
