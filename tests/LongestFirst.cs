@@ -1,6 +1,7 @@
-using Xunit.Abstractions;
+using Xunit.Sdk;
+using Xunit.v3;
 
-[assembly: TestCollectionOrderer("WalSweep.Tests.LongestFirst", "WalSweep.Tests")]
+[assembly: TestCollectionOrderer<WalSweep.Tests.LongestFirst>]
 
 namespace WalSweep.Tests;
 
@@ -8,7 +9,10 @@ namespace WalSweep.Tests;
 public sealed class LongestFirst : ITestCollectionOrderer
 {
     /// <inheritdoc/>
-    public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderByDescending(collection =>
-            collection.DisplayName.Contains(nameof(Engine.Naive.GridComparison), StringComparison.Ordinal));
+    public IReadOnlyCollection<TCollection> OrderTestCollections<TCollection>(IReadOnlyCollection<TCollection> testCollections)
+        where TCollection : notnull, ITestCollection =>
+    [
+        .. testCollections.OrderByDescending(collection =>
+            collection.TestCollectionDisplayName.Contains(nameof(Engine.Naive.GridComparison), StringComparison.Ordinal)),
+    ];
 }

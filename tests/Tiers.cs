@@ -1,6 +1,6 @@
 using System.Reflection;
-using Xunit.Abstractions;
 using Xunit.Sdk;
+using Xunit.v3;
 
 namespace WalSweep.Tests;
 
@@ -16,28 +16,26 @@ public sealed class BeforePublishingAttribute() : TierAttribute("publish");
 /// <summary>Uses <see cref="TestSample"/>. It stays in its tier, and <c>.ci/nightly</c> repeats it at full size on new seeds.</summary>
 public sealed class SampledAttribute() : TierAttribute("sampled");
 
-/// <summary>A case of a <c>[Sampled]</c> theory that only its full size has. Otherwise it is like <c>[InlineData]</c>.</summary>
+/// <summary>A case of a <c>[Sampled]</c> theory that only its full size runs. Otherwise it is like <c>[InlineData]</c>.</summary>
 [AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
 public sealed class NightlyDataAttribute(params object?[] values) : DataAttribute
 {
     public IReadOnlyList<object?> Values => values;
 
     /// <inheritdoc/>
-    public override IEnumerable<object?[]> GetData(MethodInfo testMethod) => TestSample.IsFull ? [values] : [];
+    public override ValueTask<IReadOnlyCollection<ITheoryDataRow>> GetData(MethodInfo testMethod, DisposalTracker disposalTracker) =>
+        new([new TheoryDataRow(values) { Skip = TestSample.IsFull ? null : "runs in .ci/nightly" }]);
+
+    /// <inheritdoc/>
+    public override bool SupportsDiscoveryEnumeration() => true;
 }
 
 /// <summary>Gives a test or a class the trait <c>Tier</c>.</summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
-[TraitDiscoverer("WalSweep.Tests.TierDiscoverer", "WalSweep.Tests")]
 public abstract class TierAttribute(string tier) : Attribute, ITraitAttribute
 {
     public string Tier => tier;
-}
 
-/// <summary>Tells xUnit which trait a <see cref="TierAttribute"/> stands for.</summary>
-public sealed class TierDiscoverer : ITraitDiscoverer
-{
     /// <inheritdoc/>
-    public IEnumerable<KeyValuePair<string, string>> GetTraits(IAttributeInfo traitAttribute) =>
-        [new("Tier", traitAttribute.GetNamedArgument<string>(nameof(TierAttribute.Tier)))];
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("Tier", tier)];
 }

@@ -29,7 +29,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - uses: actions/setup-python@v6
         with:
           python-version: '3.12'
@@ -51,7 +54,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: dotnet build -c Release benchmarks/Regression
       - name: Compare the speed with the base
         shell: bash # Naming the shell sets pipefail, so tee does not hide a failure.
@@ -75,7 +78,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       # The README's commands, one per step: PowerShell reports only the exit code of a step's last command.
       - run: dotnet pack src/Cli -o packages
       - run: dotnet tool install -g walsweep --source packages

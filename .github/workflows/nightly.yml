@@ -21,7 +21,7 @@ jobs:
     runs-on: ubuntu-24.04
     # Wine, qemu and the real servers need Debian's packages. Slurm needs root and namespaces.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     timeout-minutes: 180
     steps:
@@ -31,7 +31,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - name: Install the Python packages of the tests
         if: matrix.part == 'samples'
         run: |

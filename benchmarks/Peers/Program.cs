@@ -15,7 +15,7 @@ using WalSweep.Sweep.Space;
 //     dotnet build benchmarks/Peers -c Release -o results/peers -p:SimSharp=/path/to/SimSharp.dll
 //     gcc -O3 -flto -std=gnu2x -DNDEBUG -D_POSIX_C_SOURCE=200809L -I$CIMBA/include -I$CIMBA/src -I$CIMBA/build/include \
 //       -I$CIMBA/build/codegen benchmarks/Peers/cimba_trial.c $CIMBA/build/src/libcimba.a -lm -lpthread -o results/peers/cimba_trial
-//     dotnet pack src/Cli && cp src/Cli/obj/Release/net10.0/linux-x64/R2R/*.dll results/peers
+//     dotnet pack src/Cli && cp src/Cli/obj/Release/net11.0/linux-x64/R2R/*.dll results/peers
 //     taskset -c 1 dotnet results/peers/WalSweep.Peers.dll configs/regions.json results/peers/cimba_trial
 const int WarmUpTurns = 4;
 const int Turns = 41;

@@ -54,6 +54,9 @@ internal sealed class Subject
     {
         git.Extract(revision, folder);
         LayProbe(git.Root, folder);
+
+        // A revision may ask for an SDK that is no longer installed. Both get the newest, and the newest runtime.
+        File.Delete(Path.Combine(folder, "global.json"));
         var subject = new Subject(revision, folder, stop);
         subject.Compile(_probeFolder, "probe");
         subject.ConfigureProbe();
@@ -144,7 +147,7 @@ internal sealed class Subject
         [
             "build", project, "-c", "Release", "-o", Path.Combine("built", output), "-m:1", "-nodeReuse:false", "-nologo", "-v", "quiet",
             "-p:TreatWarningsAsErrors=false", "-p:RunAnalyzers=false", "-p:GenerateDocumentationFile=false", "-p:DebugType=none",
-            "-p:EmbedAllSources=false", "-p:NuGetAudit=false",
+            "-p:EmbedAllSources=false", "-p:NuGetAudit=false", "-p:RollForward=LatestMajor",
         ];
         MSBuild(project, arguments);
     }

@@ -23,7 +23,7 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
         if (SvgTexts.Of(canvas) is { } texts)
         {
             using var ours = FontOf(SlideFonts.Of(IsBold));
-            canvas.DrawText(texts.PlaceholderFor(text), x, baseline, ours, paint);
+            canvas.DrawText(texts.PlaceholderFor(text), x, baseline, SKTextAlign.Left, ours, paint);
             return;
         }
 
@@ -52,7 +52,7 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
 
             if (shaper is null)
             {
-                canvas.DrawText(part, x, baseline, font, paint);
+                canvas.DrawText(part, x, baseline, SKTextAlign.Left, font, paint);
             }
             else
             {
@@ -182,7 +182,7 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     /// <summary>Splits the text into runs of one font.</summary>
     private List<(string Text, SKTypeface Typeface)> Parts(string text)
     {
-        if (text.Length > 0 && SlideFonts.Of(IsBold).ContainsGlyphs(text))
+        if (text.Length > 0 && SlideFonts.Of(IsBold).Has(text))
         {
             return [(text, SlideFonts.Of(IsBold))];
         }
@@ -221,12 +221,18 @@ internal static class SlideFonts
 
     internal static SKTypeface Of(bool isBold) => isBold ? _bold : _regular;
 
-    internal static bool Covers(string text) => text.Length == 0 || _regular.ContainsGlyphs(text);
+    internal static bool Covers(string text) => text.Length == 0 || _regular.Has(text);
+
+    internal static bool Has(this SKTypeface typeface, string text)
+    {
+        using var font = new SKFont(typeface);
+        return font.ContainsGlyphs(text);
+    }
 
     internal static SKTypeface For(int character, bool isBold)
     {
         var usual = Of(isBold);
-        if (usual.ContainsGlyph(character))
+        if (usual.Has(character))
         {
             return usual;
         }
@@ -235,11 +241,13 @@ internal static class SlideFonts
         return other == _regular ? usual : other;
     }
 
+    private static bool Has(this SKTypeface typeface, int character) => typeface.Has(char.ConvertFromUtf32(character));
+
     /// <summary>Skia finds a fallback font by itself only on Windows and macOS.</summary>
     private static SKTypeface Find(int character) =>
         SKFontManager.Default.MatchCharacter(character)
         ?? SKFontManager.Default.FontFamilies.Order(StringComparer.Ordinal).Select(SKTypeface.FromFamilyName)
-            .FirstOrDefault(font => font.ContainsGlyph(character))
+            .FirstOrDefault(font => font.Has(character))
         ?? _regular;
 
     private static SKTypeface Load(string file)

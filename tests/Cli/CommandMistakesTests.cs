@@ -143,7 +143,7 @@ public sealed class CommandMistakesTests
     public void In_a_clone_suggested_commands_start_with_dotnet_run()
     {
         string clone = Golden.PathOf("");
-        string program = Path.Combine(clone, "src", "Cli", "bin", "Release", "net10.0");
+        string program = Path.Combine(clone, "src", "Cli", "bin", "Release", "net11.0");
         Assert.Equal($"dotnet run -c Release --project {Path.Combine("src", "Cli")} --", CommandText.ProgramIn(program, clone));
         Assert.Equal("walsweep", CommandText.ProgramIn(Path.GetTempPath(), clone));
     }

@@ -308,6 +308,7 @@ public sealed class ExportTests : IDisposable
             ("xl/workbook.xml", $"<workbook {Main} xmlns:r='{Relations}'><workbookPr {properties}/>"
                 + "<sheets><sheet name='Log' sheetId='1' r:id='log'/></sheets></workbook>"),
             ("xl/_rels/workbook.xml.rels", $"<Relationships xmlns='{Schemas}/package/2006/relationships'>"
+                + $"<Relationship Id='styles' Type='{Relations}/styles' Target='styles.xml'/>"
                 + $"<Relationship Id='log' Type='{Relations}/worksheet' Target='worksheets/log.xml'/></Relationships>"),
             ("xl/styles.xml",
                 $"<styleSheet {Main}><cellXfs><xf numFmtId='0'/><xf numFmtId='22'/><xf numFmtId='21'/></cellXfs></styleSheet>"),

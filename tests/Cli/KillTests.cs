@@ -1,5 +1,4 @@
 using WalSweep.Tests.Sweep.Running;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Cli;
 

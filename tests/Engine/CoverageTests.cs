@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine;
 
 /// <summary>Every legal transition and every reason happens, and tests/Engine/coverage.md names the first scenario of each.</summary>

@@ -20,7 +20,7 @@ internal sealed class MutantRun : IDisposable
     /// <summary>The verb with which this program runs tests in a child process.</summary>
     public const string TryVerb = "try";
 
-    private const string TestAssembly = "tests/bin/Release/net10.0/WalSweep.Tests.dll";
+    private const string TestAssembly = "tests/bin/Release/net11.0/WalSweep.Tests.dll";
     private const int LeastLimitS = 60;
     private const int LimitPerTime = 6;
 

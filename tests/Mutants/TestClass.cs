@@ -49,6 +49,20 @@ internal sealed class TestClass(Type type)
         return isTheory ? sources.SelectMany(source => Data(source, method)) : [];
     }
 
-    private static IEnumerable<object?[]> Data(Attribute attribute, MethodInfo method) =>
-        (IEnumerable<object?[]>)attribute.GetType().GetMethod("GetData")!.Invoke(attribute, [method])!;
+    private static IEnumerable<object?[]> Data(Attribute attribute, MethodInfo method)
+    {
+        // xUnit tells [MemberData] its class during discovery.
+        if (attribute.GetType().GetProperty("MemberType") is { } owner && owner.GetValue(attribute) is null)
+        {
+            owner.SetValue(attribute, method.ReflectedType);
+        }
+
+        var getData = attribute.GetType().GetMethod("GetData")!;
+        dynamic tracker = Activator.CreateInstance(getData.GetParameters()[1].ParameterType)!;
+        IEnumerable<dynamic> rows = ((dynamic)attribute).GetData(method, tracker).AsTask().Result;
+        return rows.Where(row => row.Skip is null).Select(ArgumentsOf);
+    }
+
+    private static object?[] ArgumentsOf(object row) =>
+        (object?[])row.GetType().GetInterface("ITheoryDataRow")!.GetMethod("GetData")!.Invoke(row, parameters: null)!;
 }

@@ -154,7 +154,8 @@ public sealed class LogFormatTests
                 + Each(at => $"<sheet name='{sheets[at].Name}' sheetId='{at + 1}' state='{State(at)}' r:id='s{at}'/>")
                 + "</sheets></workbook>",
             ["xl/_rels/workbook.xml.rels"] = "<Relationships xmlns='http://schemas.openxmlformats.org/package/2006/relationships'>"
-                + Each(at => $"<Relationship Id='s{at}' Type='{Relations}/worksheet' Target='worksheets/s{at}.xml'/>") + "</Relationships>",
+                + Each(at => $"<Relationship Id='s{at}' Type='{Relations}/worksheet' Target='worksheets/s{at}.xml'/>")
+                + $"<Relationship Id='styles' Type='{Relations}/styles' Target='styles.xml'/></Relationships>",
             ["xl/styles.xml"] = $"<styleSheet xmlns='{Spreadsheet}'><cellXfs>"
                 + "<xf numFmtId='0'/><xf numFmtId='22'/><xf numFmtId='21'/><xf numFmtId='46'/></cellXfs></styleSheet>",
         };

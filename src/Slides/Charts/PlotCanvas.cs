@@ -85,12 +85,13 @@ internal sealed class PlotCanvas : ICanvas, IDisposable
 
     public void Region(IEnumerable<List<PointPx>> outlines, string style) => Painter.Add(_plot, (pack, axes) =>
     {
-        using var path = new SKPath();
+        using var shapes = new SKPathBuilder();
         foreach (var outline in outlines)
         {
-            path.AddPoly([.. outline.ConvertAll(point => PixelOf(axes, point))]);
+            shapes.AddPoly([.. outline.ConvertAll(point => PixelOf(axes, point))]);
         }
 
+        using var path = shapes.Detach();
         using var paint = new SKPaint { Color = PlotStyles.Fill(style).ToSKColor(), IsAntialias = true };
         pack.Canvas.DrawPath(path, paint);
         if (_styles.Line(style) is { Width: > 0 } border)

@@ -22,10 +22,10 @@ internal sealed class PlotFonts : IFontResolver
         (label.Font, label.FontName, label.FontSize, label.ForeColor, label.Bold) = (null, Name, sizePx, colour, isBold);
 
     /// <summary>ScottPlot has one font per label. If Inter lacks a character, this picks a system font that has them all.</summary>
-    internal static string NameFor(string text) => SlideFonts.Of(isBold: false).ContainsGlyphs(text)
+    internal static string NameFor(string text) => SlideFonts.Covers(text)
         ? Name
         : text.EnumerateRunes().Select(rune => SlideFonts.For(rune.Value, isBold: false))
-            .FirstOrDefault(font => font.ContainsGlyphs(text))?.FamilyName ?? Name;
+            .FirstOrDefault(font => font.Has(text))?.FamilyName ?? Name;
 
     /// <summary>Gives a label a font for a text, unless someone has chosen another.</summary>
     internal static void Cover(LabelStyle label, string text) => label.FontName = label.FontName == Name ? NameFor(text) : label.FontName;

@@ -134,7 +134,7 @@ internal sealed class HeatPanels
         var (width, height) = ((double)_counts.Width, (double)_counts.Height);
         Painter.Add(plot, (pack, axes) =>
         {
-            using var squares = new SKPath();
+            using var squares = new SKPathBuilder();
             foreach (var (place, share) in marked)
             {
                 var (y, x) = Math.DivRem(place, _counts.Width);
@@ -144,7 +144,8 @@ internal sealed class HeatPanels
             }
 
             using var paint = new SKPaint { Color = PlotColours.NotRecovered.ToSKColor(), IsAntialias = true };
-            pack.Canvas.DrawPath(squares, paint);
+            using var path = squares.Detach();
+            pack.Canvas.DrawPath(path, paint);
         });
     }
 

@@ -46,7 +46,7 @@ public sealed partial class MissingDataTests
     {
         var all = string.Concat(_sources.Select(File.ReadAllText));
         Assert.Equal(MadeMissing().Count(all), Missing().Count(all));
-        string[] classes = [.. Named.Select(row => (string)row[0])];
+        string[] classes = [.. Named.Select(row => row.Data.Item1)];
         Assert.Equal(["LimitSection", "RecoverySection"], classes.Distinct().Order(StringComparer.Ordinal));
     }
 

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.ExactAnswers;
 
 /// <summary>Catch-up after a random outage: its duration, its number of rounds, and its chance of success under V2's limits.</summary>

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.ExactAnswers;
 
 /// <summary>How many acknowledged writes are lost when the primary crashes and a replica is promoted.</summary>

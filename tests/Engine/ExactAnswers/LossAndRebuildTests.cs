@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.ExactAnswers;
 
 /// <summary>When history is lost midway, and how long a rebuild lasts.</summary>

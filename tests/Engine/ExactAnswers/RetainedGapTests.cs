@@ -1,6 +1,5 @@
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Space;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Engine.ExactAnswers;
 

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.Metamorphic;
 
 /// <summary>Faults after the end of a trial, or of a recovery, do not change what was measured before.</summary>

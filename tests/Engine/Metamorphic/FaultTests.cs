@@ -1,5 +1,4 @@
 using WalSweep.Tests.Engine.Naive;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Engine.Metamorphic;
 

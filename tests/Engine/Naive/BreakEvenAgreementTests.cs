@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, under V2 recommended and mixes with its rules (docs/model.md §25).</summary>

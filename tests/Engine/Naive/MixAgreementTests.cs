@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, under random mixes of rules (docs/model.md §17, §22, §23).</summary>

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, where copies share their link with the live writes (docs/model.md §26).</summary>

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine;
 
 /// <summary>Compares V2.2 with the earlier versions.</summary>

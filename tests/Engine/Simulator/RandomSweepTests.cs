@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine;
 
 /// <summary>Properties of every trial, checked on a wide range of random scenarios.</summary>

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Engine;
 
 /// <summary>Compares sets of entries stored as ranges with a plain hash set.</summary>

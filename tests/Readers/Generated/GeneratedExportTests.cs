@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace WalSweep.Tests.Readers.Generated;
 
 /// <summary>

@@ -4,7 +4,6 @@ using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Repository.Notebook;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Parquet;
 

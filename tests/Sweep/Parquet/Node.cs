@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Tests.Sweep.Running;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Parquet;
 

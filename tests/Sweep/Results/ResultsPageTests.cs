@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Results;
 

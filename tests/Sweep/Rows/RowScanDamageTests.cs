@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using WalSweep.Tests.Sweep.Parquet;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Rows;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Running;
 

@@ -1,5 +1,4 @@
 using System.Numerics;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Sampling;
 

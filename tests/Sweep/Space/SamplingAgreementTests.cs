@@ -1,6 +1,5 @@
 using MathNet.Numerics.Statistics;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Space;
 

@@ -2,7 +2,7 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Advice;
 
-public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper output)
+public sealed class RecommendedDesignTests(ITestOutputHelper output)
 {
     [Fact]
     [Heavy]

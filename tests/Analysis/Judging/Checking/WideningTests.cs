@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Checking;
 

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.ClusterMaps;
 

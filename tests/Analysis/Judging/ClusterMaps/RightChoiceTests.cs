@@ -3,7 +3,6 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Analysis.Advice;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.ClusterMaps;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Verdicts;
 

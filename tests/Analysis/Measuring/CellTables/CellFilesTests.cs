@@ -2,7 +2,6 @@ using System.Text.Json;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Running;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.CellTables;
 

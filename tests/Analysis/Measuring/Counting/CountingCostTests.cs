@@ -1,6 +1,5 @@
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Counting;
 

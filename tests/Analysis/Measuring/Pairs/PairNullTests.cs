@@ -1,6 +1,5 @@
 using WalSweep.Tests.Analysis.Counting;
 using WalSweep.Tests.Sweep.Config;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Pairs;
 

@@ -1,7 +1,6 @@
 using System.Numerics;
 using MathNet.Numerics;
 using MathNet.Numerics.Distributions;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Statistics;
 

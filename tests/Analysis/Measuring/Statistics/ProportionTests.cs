@@ -1,5 +1,4 @@
 using MathNet.Numerics.Distributions;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Statistics;
 

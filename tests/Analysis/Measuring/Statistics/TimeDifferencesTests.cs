@@ -2,7 +2,6 @@ using FsCheck;
 using FsCheck.Fluent;
 using MathNet.Numerics.Distributions;
 using WalSweep.Tests.Analysis.Counting;
-using Xunit.Abstractions;
 using Interval = WalSweep.Analysis.Statistics.Interval;
 
 namespace WalSweep.Tests.Analysis.Statistics;

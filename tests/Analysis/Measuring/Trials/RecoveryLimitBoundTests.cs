@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Why;
 using WalSweep.Tests.Engine;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Trials;
 

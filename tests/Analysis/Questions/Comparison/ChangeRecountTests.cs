@@ -5,7 +5,6 @@ using WalSweep.Analysis.Alternatives;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Running;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Comparison;
 

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Goals;
-using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Goals;
 
