@@ -41,7 +41,7 @@ public sealed class RulesVerbTests : IDisposable
         var answer = JsonNode.Parse(Run("rules", "fleet", "--json", "--out", _folder["plan"]))!;
         Golden.Check("docs/gallery/rules.svg", File.ReadAllText(_folder["plan/rules.svg"]));
         Assert.Equal("""["rebuild_grant","epoch_on_restart","fencing","promotion"]""", answer["smallest_changes"]![0]!.ToJsonString());
-        Assert.Equal(["retention", "promotion"], answer["traps"]!.AsArray().Select(trap => $"{trap!["change"]}"));
+        Assert.Equal(["retention", "rebuild_grant", "promotion"], answer["traps"]!.AsArray().Select(trap => $"{trap!["change"]}"));
         Assert.Contains("promotion_hold", answer["left_out"]!.AsArray().Select(one => $"{one!["change"]}"));
 
         Run("run", _folder["plan/design.json"], "--out", _folder["sweep"], "--no-slides");

@@ -175,7 +175,7 @@ internal static class ChangeSection
                 "Replicas confirm a new primary",
                 Briefly(choices, RecommendedChanges.Establish, "dead disk: no endless failover"),
                 afterS > beforeS && double.IsFinite(afterS)
-                    ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer"
+                    ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer (median)"
                     : "reads wait for the replicas",
             ]);
     }

@@ -103,6 +103,15 @@ internal static class ChaseSection
             return $"In this config, {own.Label} holds new writes during a rebuild, and must replay them afterwards.";
         }
 
+        // A shared link also strands replicas outside the picture.
+        var row = new Scorecard(findings).Rows.Find(one => one.Name == Scorecard.SharedLinkRow);
+        var hasScores = findings.Scores?.ByVersion is { } scores && scores.ContainsKey(own) && scores.ContainsKey(chase.Old.Version);
+        if (chase.OnSharedLink is not null && row is not null && hasScores && row.Of(own).Value > 0)
+        {
+            return $"In all {findings.Noun}s, {own.Label} strands {row.TextOf(own)} if writes share its copy's link, "
+                + $"and {chase.Old.Version.Label} {row.TextOf(chase.Old.Version)}.";
+        }
+
         var isShared = chase.OnSharedLink is null || chase.OnSharedLink.Stranded > chase.Own.Stranded;
         return $"{own.Label} streams new writes during a rebuild.{(isShared ? " On a shared link they slow the copy down." : "")}";
     }

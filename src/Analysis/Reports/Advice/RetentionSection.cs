@@ -16,7 +16,7 @@ internal static class RetentionSection
     internal const string Id = "boundary-retention";
 
     /// <summary>More retention "buys little" if the largest adds less than this share with no rebuild.</summary>
-    private const double _littleGain = 0.1;
+    private const double _littleGain = 0.05;
 
     /// <summary>The curve ends at the WAL device. It says what more retention buys only if it goes this many times further.</summary>
     private const double _leastReach = 2;

@@ -65,15 +65,18 @@ internal static class OutcomeSection
         };
     }
 
-    /// <summary>The picture has the config's settings, so the line gives the main version with better ones.</summary>
+    /// <summary>The picture has the config's settings, so the line gives the main version and V1.5 with better ones.</summary>
     private static string LineOf(SweepFindings findings)
     {
         List<string> sentences = findings.Patched is null ? [] : ["Patched: safe failover, streaming, no timer."];
         if (findings.Deciding is { } deciding && deciding.Tuned(findings.MainVersion) is { Changes: [_, ..] changes } tuned)
         {
             var isRetention = changes is [{ Spec: ConstantSpec } only] && only.Parameter == VolumeParameters.RetentionBytes;
-            var subject = isRetention ? $"With {SpecText.Spaced(changes[0])} of retention, {tuned.Version.Label}" : deciding.NameOf(tuned);
-            sentences.Add($"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.");
+            var subject = isRetention ? $"Retaining {SpecText.Spaced(changes[0])}, {tuned.Version.Label}" : deciding.NameOf(tuned);
+            var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
+            var older = hasOlder ? deciding.Tuned(ProtocolVersion.V15) : null;
+            var ofOlder = older is { Changes: [_, ..] } ? $"; tuned V1.5 in {older.Result.TextOf(Measure.NoRebuild)}" : "";
+            sentences.Add($"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}{ofOlder}.");
         }
 
         sentences.AddRange(findings.Deciding?.BeyondSample.Count > 0 ? ["†\u00a0Too rare for the sample."] : []);

@@ -33,6 +33,8 @@ internal sealed record ScoreRow(string Name, string Group, string Label, string 
 /// <summary>The same rows for every sweep, whoever wins. So no rule can leave out a cost.</summary>
 internal sealed class Scorecard(SweepFindings findings)
 {
+    internal const string SharedLinkRow = "not_recovered_shared";
+
     /// <summary>A rare share is clearly larger than another if it is this many times as large, and if that is no chance.</summary>
     private const double _timesRare = 1.5, _standardErrors = 2;
 
@@ -94,11 +96,11 @@ internal sealed class Scorecard(SweepFindings findings)
         yield return Swept(Measure.NotRecovered, "never recovers", "stranded replicas");
         if (findings.Compared.Exists(specs.Streams))
         {
-            yield return new("not_recovered_shared", swept, "the same on a shared link", Noun: "", Measure.NotRecovered, OnSharedLink);
+            yield return new(SharedLinkRow, swept, "the same on a shared link", Noun: "", Measure.NotRecovered, OnSharedLink);
         }
 
         yield return Swept(Measure.WriteStall, "stalls writes over a minute", "write stalls");
-        yield return Swept(Measure.PeakWal, Measure.PeakWal.Heading, Measure.PeakWal.Heading);
+        yield return Swept(Measure.PeakWal, $"{Measure.PeakWal.Heading}, at worst", Measure.PeakWal.Heading);
         yield return new(
             "no_rebuild_restart", "The primary restarts", "needs no rebuild", "restarts without a rebuild", Measure.NoRebuild,
             version => In(version, scores => scores.AfterRestart, Measure.NoRebuild));

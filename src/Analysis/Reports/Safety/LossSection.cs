@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
@@ -30,7 +31,8 @@ internal static class LossSection
             return null;
         }
 
-        var picture = new HarmBars("loses acknowledged writes", BarsOf(findings, versions));
+        var harm = findings.SafetyTest is null ? "loses acknowledged writes" : "loses writes, if a replica is away";
+        var picture = new HarmBars(harm, BarsOf(findings, versions));
         var slide = new DeckSlide("lost-writes", TitleOf(findings, versions), picture, LineOf(findings)) { FigureName = Id };
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -106,7 +108,17 @@ internal static class LossSection
             _ when main == ProtocolVersion.V2 && ShareOf(findings, main) == 0 => " V2 waits for a replica that has the writes.",
             _ => "",
         };
-        return scenarios + remark;
+        return scenarios + remark + SayTooFewCopies(findings);
+    }
+
+    /// <summary>It comes close to a loss, and can be too rare for the sample of the other slides.</summary>
+    private static string SayTooFewCopies(SweepFindings findings)
+    {
+        var main = findings.MainVersion;
+        var line = new RareFailures(findings).Lines.Find(one => one.Version == main && one.Failure == RareFailure.TooFewCopies);
+        return line is { Cases.Count: > 0 }
+            ? $" {main.Label} had too few durable copies in {NumberText.Counted(line.Cases.Count, "scenario")}."
+            : "";
     }
 
     /// <summary>A version that promotes nobody loses nothing, so the bar comes with its cost, on the same scenarios.</summary>

@@ -59,7 +59,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     {
         const string AreBothInSight = """
             () => {
-              const [heading, image] = [maps.children[1].firstElementChild, timelines.firstElementChild];
+              const [heading, image] = [maps.children[1]?.firstElementChild, timelines.firstElementChild];
               const isOnTop = (part, downPx) =>
                 document.elementFromPoint(part.getBoundingClientRect().x + 5, part.getBoundingClientRect().y + downPx) === part;
               return image?.src.endsWith("protocol=v1_5") && scrollY > 0 && isOnTop(heading, 5) && isOnTop(image, 40);

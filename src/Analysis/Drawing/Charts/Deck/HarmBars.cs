@@ -23,7 +23,8 @@ internal sealed record HarmBars(string Harm, List<HarmBar> Bars) : IPicture
         var pxPerShare = Bars.Where(bar => bar.Share > 0).Select(bar => (roomPx - TextPx(bar)) / bar.Share).DefaultIfEmpty().Min();
 
         rows.DrawLabels(canvas);
-        DeckStyles.HarmText.Draw(canvas, new(rows.LeftPx, box.Y + (_headingPx / 2)), Harm);
+        var headingLeftPx = Math.Min(rows.LeftPx, box.Right - DeckStyles.HarmText.WidthPx(Harm));
+        DeckStyles.HarmText.Draw(canvas, new(headingLeftPx, box.Y + (_headingPx / 2)), Harm);
         foreach (var (row, bar) in Bars.Index())
         {
             var textPx = rows.LeftPx;
