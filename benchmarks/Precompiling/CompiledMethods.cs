@@ -25,7 +25,8 @@ internal sealed class CompiledMethods : EventListener
     public void Save(string path)
     {
         Thread.Sleep(_eventDelay);
-        var methods = _ids.Distinct().Select(MethodOf).Where(IsGeneric).OrderBy(NameOf, StringComparer.Ordinal).ToList();
+        var methods = _ids.Distinct().Select(MethodOf).Where(IsGeneric).Where(method => !IsDefaultComparer(method))
+            .OrderBy(NameOf, StringComparer.Ordinal).ToList();
 
         var assembly = new PersistedAssemblyBuilder(new AssemblyName("profile"), typeof(object).Assembly);
         var module = assembly.DefineDynamicModule("profile");
@@ -74,6 +75,9 @@ internal sealed class CompiledMethods : EventListener
     private static MethodBase MethodOf(ulong id) => MethodBase.GetMethodFromHandle(RuntimeMethodHandle.FromIntPtr((nint)id), default)!;
 
     private static bool IsGeneric(MethodBase method) => method.IsGenericMethod || method.DeclaringType is { IsGenericType: true };
+
+    /// <summary>The precompiler of .NET 11 crashes on the method that creates the comparer of a nullable type.</summary>
+    private static bool IsDefaultComparer(MethodBase method) => method.DeclaringType?.Name is "Comparer`1" or "EqualityComparer`1";
 
     private static string NameOf(MethodBase method) => $"{method.DeclaringType} {method}";
 
