@@ -9,10 +9,10 @@ namespace WalSweep.Analysis.Fleet;
 internal static class FleetNotes
 {
     private const string _leftOut = "The tables leave out incidents that overlap by chance, handing over a primary before a deploy, and "
-        + "volumes that share a link. For the load on one machine, write a config for walsweep server.";
+        + "volumes that share a link. For the load on one machine, start from walsweep configs server.";
 
     private const string _onSafety =
-        "That includes faults that overlap. To see which lose writes and how often, run an experiment's command from the page.";
+        "That includes faults that overlap. For how often they lose writes, run an experiment on a replica, and read its scorecard.";
 
     private const string _onStranded =
         "A replica that never recovers counts as one rebuild, and as the slowest. The data sent and the time are then unknown (–).";

@@ -8,7 +8,8 @@ namespace WalSweep.Analysis.Fleet;
 /// <summary>A fleet's tables for people. Each has a row for each year, and below some years a row for each class.</summary>
 internal static class FleetTables
 {
-    public const string Footnote = "* a year, for each volume. WAL is the peak of one node, times the volumes.";
+    public const string Footnote =
+        "* a year, for each volume. A recovery starts when the outage ends. WAL is the peak of one node, times the volumes.";
 
     private const int _mostIncidents = 5;
 
