@@ -105,10 +105,10 @@ public sealed class StorySlideTests
         MessageAssert.Fits(
             "Against V1.5, V2 cuts lost writes from 3.… % to none, but raises the time without a primary from … s to … min",
             section.Heading);
-        MessageAssert.Has("Retaining … GiB, V2 needs no rebuild in …; tuned V1.5 in …", section.Slide.Line);
+        MessageAssert.Has("With … GiB of retention, V2 needs no rebuild in …. V1.5 reaches … with its best settings.", section.Slide.Line);
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
-        MessageAssert.Has($"In all scenarios, V2 strands {shared[3].Text} …, and V1.5 {shared[1].Text}.", chase);
+        MessageAssert.Has($"In all scenarios, V2 strands {shared[3].Text} …. V1.5 strands {shared[1].Text}.", chase);
         MessageAssert.Has("With 1 GiB for both, V1.5 patched needs no rebuild in …", string.Join(' ', section.Remarks));
     }
 

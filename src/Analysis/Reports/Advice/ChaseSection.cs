@@ -108,8 +108,8 @@ internal static class ChaseSection
         var hasScores = findings.Scores?.ByVersion is { } scores && scores.ContainsKey(own) && scores.ContainsKey(chase.Old.Version);
         if (chase.OnSharedLink is not null && row is not null && hasScores && row.Of(own).Value > 0)
         {
-            return $"In all {findings.Noun}s, {own.Label} strands {row.TextOf(own)} if writes share its copy's link, "
-                + $"and {chase.Old.Version.Label} {row.TextOf(chase.Old.Version)}.";
+            return $"In all {findings.Noun}s, {own.Label} strands {row.TextOf(own)} if writes share its copy's link. "
+                + $"{chase.Old.Version.Label} strands {row.TextOf(chase.Old.Version)}.";
         }
 
         var isShared = chase.OnSharedLink is null || chase.OnSharedLink.Stranded > chase.Own.Stranded;

@@ -72,11 +72,13 @@ internal static class OutcomeSection
         if (findings.Deciding is { } deciding && deciding.Tuned(findings.MainVersion) is { Changes: [_, ..] changes } tuned)
         {
             var isRetention = changes is [{ Spec: ConstantSpec } only] && only.Parameter == VolumeParameters.RetentionBytes;
-            var subject = isRetention ? $"Retaining {SpecText.Spaced(changes[0])}, {tuned.Version.Label}" : deciding.NameOf(tuned);
+            var subject = isRetention ? $"With {SpecText.Spaced(changes[0])} of retention, {tuned.Version.Label}" : deciding.NameOf(tuned);
+            sentences.Add($"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.");
             var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
-            var older = hasOlder ? deciding.Tuned(ProtocolVersion.V15) : null;
-            var ofOlder = older is { Changes: [_, ..] } ? $"; tuned V1.5 in {older.Result.TextOf(Measure.NoRebuild)}" : "";
-            sentences.Add($"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}{ofOlder}.");
+            if (hasOlder && deciding.Tuned(ProtocolVersion.V15) is { Changes: [_, ..] } older)
+            {
+                sentences.Add($"V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)} with its best settings.");
+            }
         }
 
         sentences.AddRange(findings.Deciding?.BeyondSample.Count > 0 ? ["†\u00a0Too rare for the sample."] : []);
