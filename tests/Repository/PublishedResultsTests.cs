@@ -11,16 +11,11 @@ public sealed class PublishedResultsTests
     private const string Outdated =
         "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 
-    /// <summary>The page's command names the settings in which the published sweep differs from the shipped config.</summary>
-    private static string[] Settings =>
-        [.. Regex.Matches(Golden.Read("results/README.md").Split("## The large sweep")[1], @"(?<=--set )\S+").Select(set => set.Value)];
-
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
         var published = SweepFolder.ReadLocked(new ResultsLayout(Golden.PathOf(Folder)))!;
-        var changes = Settings.Select(setting => setting.Split('=')).Select(setting => new ConfigChange("--set", setting[0], setting[1]));
-        var shipped = ConfigReader.LoadChanged(Golden.PathOf(Config), [.. changes]);
+        var shipped = ConfigReader.Load(Golden.PathOf(Config));
         Assert.True(ConfigLock.Digest(published) == ConfigLock.Digest(shipped), $"{Config} has changed. {Outdated}");
         Assert.True(published.ModelVersion == Simulation.ModelVersion, $"The model version has changed. {Outdated}");
         Assert.All(Table("summary.csv"), row => Assert.Equal("250000000", row["trials"]));
@@ -30,8 +25,7 @@ public sealed class PublishedResultsTests
     public void The_first_published_scenarios_still_give_the_same_outcomes()
     {
         using var folder = new TemporaryFolder();
-        var options = Settings.SelectMany(setting => new[] { "--set", setting });
-        TestCli.Expect(ExitCode.Done, ["run", Golden.PathOf(Config), .. options, "--count", "2000", "--out", folder.Path, "--no-report"]);
+        TestCli.Expect(ExitCode.Done, "run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report");
         var today = TestCli.Run("analyze", folder.Path, "--table", "causes", "--format", "csv").Output;
         Assert.True(today == Golden.Read($"{Folder}/causes-of-first-2000.csv"), $"The simulator gives other outcomes. {Outdated}");
     }
@@ -66,14 +60,32 @@ public sealed class PublishedResultsTests
         const double MinuteS = 60;
         double InSafetyTest(string version, string measure) =>
             Number(Table("steps.csv").Single(row => row["protocol"] == version && row["measure"] == $"test_{measure}")["value"]);
-        void AssertSays(string page, FormattableString text) =>
-            MessageAssert.Names(Golden.Read(page), FormattableString.Invariant(text).Replace('\u00a0', ' '));
 
-        var (olderS, newerS) = (InSafetyTest("v1_5", "unavailable_s_mean"), InSafetyTest("v2", "unavailable_s_mean"));
-        AssertSays("results/README.md", $"a mean of {newerS / MinuteS:0} min, against V1.5's {olderS:0} s");
-        (olderS, newerS) = (InSafetyTest("v1_5", "without_writes_s_mean"), InSafetyTest("v2", "without_writes_s_mean"));
-        AssertSays("results/README.md", $"Writes stop for {newerS / MinuteS:0} min, against {olderS / MinuteS:0} min");
+        var (olderS, newerS) = (InSafetyTest("v1_5", "without_writes_s_mean"), InSafetyTest("v2", "without_writes_s_mean"));
+        AssertSays("results/README.md", $"a mean of {newerS / MinuteS:0} min under V2, against {olderS / MinuteS:0} min under V1.5");
     }
+
+    [Fact]
+    public void The_README_quotes_the_published_scorecard()
+    {
+        var card = Table("scorecard.csv").ToDictionary(row => row["protocol"]);
+        double Of(string version, string column) => Number(card[version][column]);
+        string Share(string version, string column) => NumberText.RarePercent(Of(version, column));
+        string WithoutPrimary(string version) => NumberText.Duration(Of(version, "unavailable_s_mean"));
+
+        Assert.All(["v1_5_patched", "v2", "v2_recommended"], version => Assert.Equal(0, Of(version, "lost_writes")));
+        Assert.Equal(["v1_5_patched", "v2_recommended"], card.Keys.Where(version => Of(version, "safe") == 1));
+        AssertSays("README.md", $"V1.5 loses writes in {Share("v1_5", "lost_writes")}, and V2 in none");
+        AssertSays("README.md", $"V1.5 strands {Share("v1_5", "not_recovered")}");
+        AssertSays("README.md", $"in {Share("v2", "no_rebuild_restart")}, and V1.5 in {Share("v1_5", "no_rebuild_restart")}");
+        AssertSays("README.md", $"rises from {WithoutPrimary("v1_5")} to {WithoutPrimary("v2")}");
+        AssertSays("README.md", $"on a shared link it strands {Share("v2", "not_recovered_shared")}");
+        AssertSays("README.md", $"writes, strands {Share("v1_5_patched", "not_recovered")}");
+        Assert.All(["v1_5_patched", "v2"], version => AssertSays("README.md", $"in {Share(version, "no_rebuild")}, as V2 does"));
+    }
+
+    private static void AssertSays(string page, FormattableString text) =>
+        MessageAssert.Names(Regex.Replace(Golden.Read(page), @"\s+", " "), FormattableString.Invariant(text).Replace('\u00a0', ' '));
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 

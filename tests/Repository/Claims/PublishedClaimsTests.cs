@@ -1,4 +1,5 @@
 using UglyToad.PdfPig;
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Steps;
 
 namespace WalSweep.Tests.Repository.Claims;
@@ -21,7 +22,7 @@ public sealed class PublishedClaimsTests
         new("V2 catches up more often than V1.5", mix => mix.Run(_v2)[Measure.CaughtUp] < mix.Run(_v15)[Measure.CaughtUp]),
         new("V2 strands at most a tenth as many replicas as V1.5", mix => StrandsShareOfV15(mix, _v2) is { } share ? share <= 0.1 : null),
         new("V1.5 patched strands at most half as many as V1.5",
-            mix => StrandsShareOfV15(mix, ProtocolVersion.Find("patched", _sweep.Protocols)!) is { } share ? share <= 0.5 : null),
+            mix => StrandsShareOfV15(mix, PatchedV15.In(_sweep)!) is { } share ? share <= 0.5 : null),
         new("V2 recommended recovers sooner than V2", mix => mix.Run(_ours)[Measure.FirstMean] < mix.Run(_v2)[Measure.FirstMean]),
         new(_notInReadme, mix => KeepingSavesMost(mix)),
         new("Copying beyond the break-even gap needs less WAL than always replaying",
@@ -47,6 +48,7 @@ public sealed class PublishedClaimsTests
         using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
         Assert.Equal(9, deck.NumberOfPages);
         MessageAssert.Names(deck.GetPage(1).Text, "250 million");
+        MessageAssert.Names(deck.GetPage(3).Text, "too few durable copies");
         MessageAssert.Names(deck.GetPage(9).Text, "Build V2 with three changes");
     }
 

@@ -13,65 +13,32 @@ public sealed class ResultTablesTests
 
     private static readonly Measure _time = Measure.CompletedRecovery;
 
-    private static readonly string _streaming = ProtocolsOf(command: 2), _bitmaps = ProtocolsOf(command: 3);
+    private static readonly string _streaming = ProtocolsOf(command: 1), _bitmaps = ProtocolsOf(command: 2);
 
     /// <summary>The sweep of the page's first command.</summary>
-    internal static SweepConfig Sweep { get; } = SweepOf(ProtocolsOf(command: 1));
+    internal static SweepConfig Sweep { get; } = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"));
+
+    /// <summary>How many scenarios the scorecard has.</summary>
+    internal static int Sample => ScenarioSet.FirstOf(Sweep, default).Count;
 
     [Fact]
-    public void The_table_on_failovers_has_the_simulated_numbers_and_the_README_quotes_them()
+    public void With_a_lag_limit_V15_loses_writes_and_stops_as_often_as_the_page_says()
     {
-        var sweep = SafetyTest.ConfigOf(Sweep);
-        string[] RowOf(string name)
-        {
-            var version = ProtocolVersion.Find(name, sweep.Protocols)!;
-            var trials = new VersionTrials(sweep, version, default).FinishRange(0, WorkBudget.Scenarios)
-                .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd == 1)).ToList();
-            return [version.Label, Percent(trials.Select(trial => trial.Loses)), Percent(trials.Select(trial => trial.Stops))];
-        }
+        var sweep = SafetyTest.ConfigOf(SweepOf("['v1_5_built']"));
+        var trials = new VersionTrials(sweep, sweep.Protocols[0], default).FinishRange(0, Sample)
+            .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd == 1)).ToList();
 
-        var rows = Array.ConvertAll(["v1", "v1_5", "v1_5_built", "patched", "v2", "v2_recommended"], RowOf);
-
-        CheckTable("### Its failover is safe", ["loses acknowledged writes", "writes never resume"], rows);
-        AssertSays($"V1.5 loses some in {rows[1][1]} of", "README.md");
-        AssertSays($"A lag limit cuts that to {rows[2][1]}, but then writes never resume in {rows[2][2]}", "README.md");
+        var (loses, stops) = (Percent(trials.Select(trial => trial.Loses)), Percent(trials.Select(trial => trial.Stops)));
+        AssertSays($"{loses}, and in {stops} writes never resume");
     }
 
     [Fact]
-    public void The_table_on_recoveries_has_the_simulated_numbers_and_the_README_quotes_them()
+    public void Without_streaming_V2_strands_as_many_as_the_page_says()
     {
-        const int Scenarios = 100_000;
-        static string[] RowOf(string name)
-        {
-            var version = ProtocolVersion.Find(name, Sweep.Protocols)!;
-            var source = new VersionTrials(Sweep, version, default);
-            var trials = Enumerable.Range(0, Scenarios).Select(scenario => (
-                source.Run(scenario).Result, IsOutrun: source.Parameters.WriteRatePerS >= source.Parameters.CatchupRatePerS)).ToList();
-            static OutcomeKind KindOf(Outcome trial) => OutcomeKinds.Of(trial.Ended, trial.Path, trial.Explicit);
-            var recovered = trials.Where(trial => KindOf(trial.Result) != OutcomeKind.NotRecovered);
-            var meanS = recovered.Average(trial => double.MaxNumber(0, trial.Result.WorstRecoveryS));
-            return
-            [
-                version.Label, Percent(trials.Select(trial => trial.Result is { Ended: Ending.Completed, Rebuilds: 0 })),
-                Percent(trials.Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
-                Percent(trials.Where(trial => trial.IsOutrun).Select(trial => KindOf(trial.Result) == OutcomeKind.NotRecovered)),
-                NumberText.Duration(meanS), NumberText.Bytes(trials.Max(trial => trial.Result.WalPeakBytes)),
-            ];
-        }
+        var sweep = SweepOf("['v2']", new ConfigChange("--set", "parameters.rebuild_tail", "held"));
+        var trials = new VersionTrials(sweep, ProtocolVersion.V2, default).FinishRange(0, Sample);
 
-        string[] names = ["v1", "v1_5", "patched", "v2", "shared", "held", "advised", "v2_recommended"];
-        var rows = names.ToDictionary(name => name, RowOf);
-
-        string[] headings =
-            ["no rebuild", "never recovers", "the same if writes outrun the catch-up", "mean completed recovery", "peak WAL"];
-        CheckTable("### Every replica recovers", headings, rows.Values);
-        Assert.Equal("none", rows["v2"][2]);
-        AssertSays($"V1.5 strands {rows["v1_5"][2]}", "README.md");
-        AssertSays($"V2 strands {rows["shared"][2]} on a shared link", "README.md");
-        AssertSays($"V1.5 only {rows["patched"][2]}", "README.md");
-        AssertSays($"needs no rebuild in {rows["v2"][1]} of scenarios, against V1.5's {rows["v1_5"][1]}", "README.md");
-        AssertSays($"a mean of {rows["v2_recommended"][4]}, and V2 as advised in {rows["advised"][4]}", "README.md");
-        AssertSays($"up to {rows["v2_recommended"][5]} of WAL, against {rows["advised"][5]}", "README.md");
+        AssertSays($"and V2 strands {Percent(trials.Select(trial => trial.Outcome.Ended != Ending.Completed))}.");
     }
 
     [Fact]
@@ -90,7 +57,9 @@ public sealed class ResultTablesTests
         }
 
         string[] headings = ["never recovers", _time.Heading, Measure.WalKept.Heading, "p99 of peak WAL"];
-        CheckTable("### On equal terms", headings, Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf));
+        var rows = Array.ConvertAll(["v1_5", "v2", "advised", "kept", "v2_recommended"], RowOf);
+        CheckTable("### On equal terms", headings, rows);
+        AssertSays($"a mean of {rows[^1][2]}, and V2 with the advised retention in {rows[2][2]}", "README.md");
         var single = Run("['v2_recommended']", new ConfigChange("--set", "weather.outages", "1"));
         AssertSays($"V2 recommended takes {single["V2 recommended"][_time]:0} s");
     }
@@ -157,8 +126,7 @@ public sealed class ResultTablesTests
 
     private static string Seconds(double timeS) => FormattableString.Invariant($"{timeS:0} s");
 
-    private static string Percent(IEnumerable<bool> cases) =>
-        cases.Contains(true) ? NumberText.RarePercent(cases.Average(happens => happens ? 1 : 0)) : "none";
+    private static string Percent(IEnumerable<bool> cases) => NumberText.RarePercent(cases.Average(happens => happens ? 1 : 0));
 
     private static void CheckTable(string heading, string[] columns, IEnumerable<string[]> rows)
     {

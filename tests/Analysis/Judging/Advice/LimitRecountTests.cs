@@ -60,7 +60,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         using var folder = new TemporaryFolder();
         string[] sweep = ["run", "boundaries", "--count", "3000", "--set", "seed=77"];
         TestCli.Expect(ExitCode.Done, [.. sweep, "--protocols", "v2", "--no-slides", "--out", folder["v2"]]);
-        AssertRecounts(folder, folder["v2/report/limits.csv"], toleranceOfPeak: _tolerance, sweep);
+        AssertRecounts(folder, folder["v2/report/limits.csv"], sweep);
     }
 
     [NodeFact]
@@ -69,12 +69,10 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
     {
         using var folder = new TemporaryFolder();
         var published = Golden.PathOf("results/published/config.lock.json");
-
-        // The published peaks lack the few writes in flight that correction 8 of docs/model.md adds to today's rows.
-        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), toleranceOfPeak: 1e-4, "run", published, "--count", "2M");
+        AssertRecounts(folder, Golden.PathOf("results/published/limits.csv"), "run", published, "--count", "262144");
     }
 
-    private void AssertRecounts(TemporaryFolder folder, string table, double toleranceOfPeak, params string[] sweep)
+    private void AssertRecounts(TemporaryFolder folder, string table, params string[] sweep)
     {
         string[] inTime = [.. sweep, "--set", _variants, "--set", "rows=all", "--no-report"];
         string[] longer = ["--set", "parameters.horizon=3000d", "--set", "parameters.event_budget=1M"];
@@ -94,9 +92,8 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         Assert.Equal(recounted.Select(cell => cell.Name), stored.Select(cell => cell.Name));
         Assert.All(recounted.Zip(stored).Where(cells => cells.First != cells.Second), cells =>
         {
-            var tolerance = cells.First.Name.StartsWith("wal_peak", StringComparison.Ordinal) ? toleranceOfPeak : _tolerance;
             var expected = double.Parse(cells.First.Text, CultureInfo.InvariantCulture);
-            Assert.Equal(expected, double.Parse(cells.Second.Text, CultureInfo.InvariantCulture), tolerance * expected);
+            Assert.Equal(expected, double.Parse(cells.Second.Text, CultureInfo.InvariantCulture), _tolerance * expected);
         });
     }
 }
