@@ -1,6 +1,4 @@
 using BenchmarkDotNet.Configs;
-using BenchmarkDotNet.Exporters;
-using BenchmarkDotNet.Loggers;
 using BenchmarkDotNet.Reports;
 using BenchmarkDotNet.Running;
 
@@ -49,9 +47,10 @@ internal static class Tables
     {
         var folder = Path.Combine(Repository.Root, "benchmarks", "baselines", Processor.OfThisMachine().Folder);
         Directory.CreateDirectory(folder);
-        var path = Path.Combine(folder, summary.BenchmarksCases[0].Descriptor.Type.Name + ".md");
-        using var writer = new StreamWriter(path) { NewLine = "\n" };
-        MarkdownExporter.GitHub.ExportToLog(summary, new StreamLogger(writer));
+        var type = summary.BenchmarksCases[0].Descriptor.Type;
+        var table = File.ReadAllText(Path.Combine(summary.ResultsDirectoryPath, $"{type.FullName}-report-github.md"));
+        var path = Path.Combine(folder, type.Name + ".md");
+        File.WriteAllText(path, table.ReplaceLineEndings("\n"));
         Console.WriteLine($"// wrote {path}");
     }
 }
