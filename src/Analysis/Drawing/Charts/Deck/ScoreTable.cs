@@ -72,13 +72,16 @@ internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) 
         var (plain, strong) = room.IsNarrow ? (TextStyle.Detail, TextStyle.Strong) : (DeckStyles.Plain, DeckStyles.Strong);
         BoxPx CellAt(int column, double topPx) => first with { X = first.X + ((column - columns[0]) * first.Width), Y = topPx };
         var y = DrawLegend(canvas, room with { Y = first.Y }, plain);
-        foreach (var column in columns)
+        var freeUpToPx = double.PositiveInfinity;
+        foreach (var column in columns.Reverse())
         {
-            // A single word such as "recommended" may take a little of its neighbours' room.
+            // A single word such as "recommended" may take a little of its neighbours' room, and push the left one aside.
             var style = room.IsNarrow ? TextStyle.Note : plain;
             var wordPx = Versions[column].Split(' ').Max(style.WidthPx) + 1;
             var name = style.Wrap(Versions[column], Math.Clamp(wordPx, first.Width - _gapPx, first.Width + (2 * _indentPx)), _headingLines);
-            name.Draw(canvas, CellAt(column, y).Middle.X, y - name.HeightPx, Anchor.Middle);
+            var middlePx = Math.Min(CellAt(column, y).Middle.X, freeUpToPx - (name.WidthPx / 2));
+            name.Draw(canvas, middlePx, y - name.HeightPx, Anchor.Middle);
+            freeUpToPx = middlePx - (name.WidthPx / 2) - (2 * _signPx);
         }
 
         foreach (var line in Lines)
