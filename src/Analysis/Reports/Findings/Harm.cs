@@ -70,6 +70,7 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
     /// <summary>The larger share comes first, as in "V2 needs no rebuild in 60 % of outages, and V1.5 in 40 %."</summary>
     internal string SayShares(ProtocolVersion one, ProtocolVersion other, bool namesScenarios = true)
     {
+        string ShareText(ProtocolVersion version) => namesScenarios ? $"{TextOf(version)} of {Findings.Noun}s" : TextOf(version);
         var (first, second) = Measure.Shown(ShareOf(other)) > Measure.Shown(ShareOf(one)) ? (other, one) : (one, other);
         if (Measure.IsMoreBetter && Measure.Shown(ShareOf(first)) == 0)
         {
@@ -77,11 +78,17 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
             return $"{neither} {(Measure == Measure.NoRebuild ? "recovers without a rebuild" : Verb)}.";
         }
 
-        var share = namesScenarios ? $"{TextOf(first)} of {Findings.Noun}s" : TextOf(first);
+        // Two numbers would suggest a difference. But stalls can begin after the horizon, so one as small as this means nothing.
+        var isClose = ShareOf(one) != ShareOf(other) && !Margins.IsMoreOften(ShareOf(first), ShareOf(second));
+        if (Measure == Measure.WriteStall && isClose && !Separates(one, other))
+        {
+            return $"{one.Label} {Verb} in {ShareText(one)}, about as often as {other.Label}.";
+        }
+
         var both = namesScenarios ? $"{first.Label} and {second.Label} both" : "Both";
         return TextOf(first) == TextOf(second)
-            ? $"{both} {Plural} in {share}."
-            : $"{first.Label} {Verb} in {share}, and {second.Label} in {TextOf(second)}.";
+            ? $"{both} {Plural} in {ShareText(first)}."
+            : $"{first.Label} {Verb} in {ShareText(first)}, and {second.Label} in {TextOf(second)}.";
     }
 
     /// <summary>Whether the second version's excess over the first is more than chance, and large enough to report.</summary>

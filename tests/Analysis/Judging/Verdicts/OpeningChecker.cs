@@ -17,6 +17,9 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     /// <summary>A gap of this size is clear in any sweep that is large enough for an answer.</summary>
     private const double _wideGap = 0.3;
 
+    /// <summary>"About as often" allows this factor between two shares.</summary>
+    private const double _mostInTie = 1.1;
+
     private static readonly (Promise Promise, string Row, string Words)[] _promises =
     [
         (Promise.Lost, "safe", "lose acknowledged writes"), (Promise.CameBack, "stays_out", "bring discarded writes back"),
@@ -95,11 +98,12 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
         var differing = $"^(?<label>.+?) {_verb} in {_share}, and (?<label>.+?) in {_share}$";
         var alike = $"^(?:(?<label>.+?) and (?<label>.+?) both|Both) {_verb} in {_share}$";
+        var tied = $"^(?<label>.+?) {_verb} in {_share}, about as often as (?<label>.+?)(?<tie>)$";
         var withShares = Regex.Replace(Answer, "Neither (.+?) nor (.+?) recovers", "$1 and $2 both recover")
             .Replace("Neither recovers", "Both recover", StringComparison.Ordinal)
             .Replace("recover without a rebuild", "need no rebuild in 0 %", StringComparison.Ordinal);
         var sentences = withShares.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)
-            .Select(sentence => Regex.Match(sentence, $"{differing}|{alike}")).Where(sentence => sentence.Success).ToList();
+            .Select(sentence => Regex.Match(sentence, $"{differing}|{alike}|{tied}")).Where(sentence => sentence.Success).ToList();
         var ofCopies = Regex.Match(Answer, _cheapCopies);
         var labels = sentences.Append(ofCopies).SelectMany(sentence => sentence.Groups["label"].Captures).Select(label => label.Value)
             .Distinct().ToList();
@@ -131,7 +135,10 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             var texts = sentence.Groups["share"].Captures;
             var counted = named.ConvertAll(label => ShareOf(Named(label)!, verb));
             yield return (VerdictChecker.Reads("", texts[0].Value, counted[0]), $"the headline is wrong about {named[0]}: {counted[0]}");
-            yield return (VerdictChecker.Reads("", texts[^1].Value, counted[1]), $"the headline is wrong about {named[1]}: {counted[1]}");
+            var holdsForSecond = sentence.Groups["tie"].Success
+                ? counted.Max() <= _mostInTie * counted.Min()
+                : VerdictChecker.Reads("", texts[^1].Value, counted[1]);
+            yield return (holdsForSecond, $"the headline is wrong about {named[1]}: {counted[1]}");
             yield return (texts.Count == 1 || counted[0] > counted[1], $"the larger share does not come first: {sentence}");
         }
     }
