@@ -19,7 +19,8 @@ public sealed class ReviewTests
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
                 + "V2 caps its WAL in … of scenarios. That cuts their mean peak WAL (…), but means slower recovery\n"
                 + "With … of retention, V2 needs no rebuild in …\n"
-                + "When writes outrun catch-up, V1.5 never recovers; V2…\n… beats every fixed retention\n"
+                + "When writes outrun catch-up, V1.5 never recovers; V2…\n"
+                + "… recovers in a mean of …, and the best fixed retention in …\n"
                 + "Build V2 with three changes…",
             string.Join('\n', deck.Select(slide => slide.Title)));
         Assert.Equal(9, pages.Count);

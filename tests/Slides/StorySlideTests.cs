@@ -42,6 +42,8 @@ public sealed class StorySlideTests
         }
         """));
 
+    private static readonly Lazy<SweepFindings> _failover = new(() => ReportOf("failover", 4096).Findings());
+
     private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
     [Fact]
@@ -68,7 +70,7 @@ public sealed class StorySlideTests
         string[] all =
         [
             "no_rebuild", "not_recovered", "not_recovered_shared", "write_stall", "peak_wal", "no_rebuild_restart", "lost_writes",
-            "unavailable_s_mean", "safe",
+            "unavailable_s_mean", "without_writes_s_mean", "safe",
         ];
         Assert.All([_rounds, _nvme, _wan], swept => Assert.Equal(all, RowsOf(swept.Value.Report.Findings())));
         Assert.Equal(all.Except(["not_recovered_shared"]), RowsOf(ReportOf("regions", 300, ConfigChange.OfVersions("v1,v1_5")).Findings()));
@@ -103,13 +105,58 @@ public sealed class StorySlideTests
         Assert.Equal("Worst Between Best Best Best", Ranks("loses writes"));
         Assert.Equal(["no", "no", "yes", "no", "yes"], table.Lines[^1].Cells.Select(cell => cell.Text));
         MessageAssert.Fits(
-            "Against V1.5, V2 cuts lost writes from 3.… % to none, but raises the time without a primary from … s to … min",
+            "Against V1.5, V2 cuts lost writes from 3.… % to none unless a disk dies, "
+                + "but raises the time without a primary from … s to … min",
             section.Heading);
-        MessageAssert.Has("With … GiB of retention, V2 needs no rebuild in …. V1.5 reaches … with its best settings.", section.Slide.Line);
+        MessageAssert.Has(
+            "With … GiB of retention, V2 needs no rebuild in …. V1.5 reaches … with its best settings, and stalls less often: … against …",
+            section.Slide.Line);
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
-        MessageAssert.Has($"In all scenarios, V2 strands {shared[3].Text} …. V1.5 strands {shared[1].Text}.", chase);
+        MessageAssert.Has($"{shared[3].Text} never recover under V2 on a shared link, and {shared[1].Text} under V1.5.", chase);
         MessageAssert.Has("With 1 GiB for both, V1.5 patched needs no rebuild in …", string.Join(' ', section.Remarks));
+    }
+
+    [Fact]
+    public void The_scorecard_says_that_it_omits_best_effort_and_gives_advice_that_needs_hardware() => MessageAssert.Has(
+        "V2 with the advised hardware: write stall … → …. The last four rows omit best effort, which can lose writes.",
+        OutcomeSection.Of(_failover.Value)!.Slide!.Line);
+
+    /// <summary>A copy at 20 MiB/s never ends on a link that also carries 30 MiB/s of writes.</summary>
+    [Fact]
+    public void A_shared_link_can_be_the_main_cost_and_a_tie_is_no_gain()
+    {
+        var findings = Sweep("""
+            "weather": { "outage": { "log_uniform": ["5s", "1h"] } },
+            "parameters": {
+              "write_rate": "30MiB/s", "catchup_rate": "200MiB/s", "volume_bytes": "400GiB", "wal_capacity_bytes": "128GiB",
+              "retention_bytes": "4GiB", "rebuild_rate": { "log_uniform": ["20MiB/s", "500MiB/s"] }
+            }
+            """).Report.Findings();
+        MessageAssert.Has("but raises stranded replicas on a shared link from none to", OutcomeSection.Of(findings)!.Heading);
+        var row = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[^1];
+        MessageAssert.Fits("Rebuild only if faster, not at … GiB|no retention to tune|…", string.Join('|', row));
+    }
+
+    /// <summary>Here a few failovers wait very long for a second replica, so the median would hide most of the cost.</summary>
+    [Fact]
+    public void The_cost_of_confirming_a_new_primary_is_the_mean_as_in_the_scorecard()
+    {
+        var findings = _failover.Value;
+        var noPrimary = new Scorecard(findings).Rows.Single(row => row.Measure == Measure.WithoutPrimary);
+        var extraS = noPrimary.Of(ProtocolVersion.V2Recommended).Value - noPrimary.Of(_v2).Value;
+        var cost = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[1][2];
+        MessageAssert.Fits("no primary: … min longer (mean)", cost);
+        Assert.Equal(extraS / 60, double.Parse(cost.Split(' ', '\u00a0')[2], CultureInfo.InvariantCulture), tolerance: 0.5);
+    }
+
+    [Fact]
+    public void A_limit_that_delays_only_some_recoveries_is_not_said_to_slow_them_all()
+    {
+        var summary = LimitOverview.Of(_failover.Value)!.Summary;
+        var recovery = summary.Rows[0][Measure.CompletedRecovery];
+        Assert.True(recovery.With.Mean < recovery.Without.Mean);
+        MessageAssert.Fits("V2 caps its WAL in …, but … % recover more slowly", summary.Slide()!.Title);
     }
 
     [Fact]
@@ -139,10 +186,10 @@ public sealed class StorySlideTests
         var slide = LossSection.Of(findings)!.Slide!;
 
         Assert.Equal(
-            [("V1.5", Lost(ProtocolVersion.V15)), ("V1.5 with a lag limit", Lost(Variant.V15WithLagLimit)), ("V2", 0)],
+            [("V1.5", Lost(_v15)), ("V1.5 with a lag limit", Lost(Variant.V15WithLagLimit)), ("V1.5 patched", 0), ("V2", 0)],
             ((HarmBars)slide.Picture).Bars.Skip(1).Select(bar => (bar.Label, bar.Share)));
         MessageAssert.Names(slide.Line, "2 April 2026", $"writes never resume in {neverResume}");
-        MessageAssert.Fits($"V1.5 loses writes in {NumberText.RarePercent(Lost(ProtocolVersion.V15))} of failovers; …", slide.Title);
+        MessageAssert.Fits($"V1.5 loses writes in {NumberText.RarePercent(Lost(_v15))} of failovers during an outage; …", slide.Title);
         Assert.EndsWith("V2 loses none, unless a disk dies", slide.Title, StringComparison.Ordinal);
     }
 
@@ -201,7 +248,7 @@ public sealed class StorySlideTests
         var ofV2 = strandedOnSharedLink > 0 ? "recovers if its rebuild has its own link" : "aborts and rebuilds";
         Assert.Equal($"When writes outrun catch-up, V1.5 never recovers; V2 {ofV2}", slide.Title);
         var bars = ((HarmBars)slide.Picture).Bars.ToDictionary(bar => bar.Label, bar => bar.Share);
-        MessageAssert.Has("That is 28 % of the outages.", slide.Line);
+        MessageAssert.Has("Writes outrun it in 28 % of outages.", slide.Line);
         Assert.Equal(["V1.5", "V1.5 patched, own link", "V2, own link", "V2, shared link"], bars.Keys);
         Assert.Equal(strandedOnSharedLink, bars["V2, shared link"]);
     }
@@ -223,7 +270,7 @@ public sealed class StorySlideTests
     [Fact]
     public void The_map_of_a_sweep_with_several_durability_modes_draws_one_and_names_it()
     {
-        var findings = ReportOf("failover", 4096).Findings();
+        var findings = _failover.Value;
         var drawn = new ScenarioBuffer(findings.Config.CreateSource());
         var panel = FirstMap.Of(findings)!.Panel;
         Assert.Equal(panel.Sampled.Count, panel.Cells.All.Total);

@@ -56,7 +56,7 @@ public sealed class FailingPrimaryTests
         var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithChoices();
         var rows = ChangeSection.Of(findings)!.Tables[0].Rows;
         var (readsS, writesS) = (findings.Choices!.Results[Measure.ReadPause], findings.Choices.Results[Measure.WritePause]);
-        Assert.EndsWith($"→ {Measure.ReadPause.Text(readsS)}.", rows[1].Cells[2].Text, StringComparison.Ordinal);
+        MessageAssert.Has($"→ {Measure.ReadPause.Text(readsS)}. The mean time without a primary grows by", rows[1].Cells[2].Text);
         Assert.InRange(readsS, 0, writesS);
         MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");
         MessageAssert.Names(rows[2].Cells[1].Text, "untuned");

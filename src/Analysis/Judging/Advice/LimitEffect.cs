@@ -61,15 +61,18 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>The most important saving or cost; null if none is clear.</summary>
     internal PairedCost? Main(Impact impact) => _byImportance.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact);
 
-    /// <summary>The same among those that are steady enough to draw.</summary>
-    internal PairedCost? Drawn(Impact impact)
+    /// <summary>The clear savings or costs that a slide may name, the most important first.</summary>
+    internal List<PairedCost> OnSlide(Impact impact)
     {
         // A longer horizon can undo a saving in recovery, so none is drawn. Among costs, stranded replicas are the worst.
         Measure[] kinds = impact == Impact.Better
             ? [Measure.MeanStall, Measure.WalKept, Measure.MeanSent]
             : [Measure.NotRecovered, .. _byImportance];
-        return kinds.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact && !cost.IsUnsteady);
+        return [.. kinds.Distinct().Select(kind => this[kind]).Where(cost => cost.Impact == impact)];
     }
+
+    /// <summary>The first of those that is steady enough to draw.</summary>
+    internal PairedCost? Drawn(Impact impact) => OnSlide(impact).Find(cost => !cost.IsUnsteady);
 }
 
 /// <summary>What a limit does to a cost.</summary>

@@ -111,7 +111,8 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
         var longestS = study.Retentions.Append(_own).Max(point => point.SlowestS.Value);
         var heading = Measure.CommonRecovery.Heading;
         var time = new ChartAxis(new Axis("time", heading, AxisUnit.Seconds, AxisScale.Linear, 0, _roomAbove * longestS, 1));
-        var best = new CurveDot(Best.At, Best.SlowestS.Value, $"best fixed retention: {TimeOf(Best)}") { LabelStyle = DeckStyles.BlueText };
+        var label = $"best, at {NumberText.Bytes(Best.At)}: {TimeOf(Best)}";
+        var best = new CurveDot(Best.At, Best.SlowestS.Value, label) { LabelStyle = DeckStyles.BlueText };
         var across = RetentionSection.AxisOver(study.Retentions[0].At, study.Retentions[^1].At);
         var level = new Guide(_own.SlowestS.Value, DeckStyles.GoodCurve, $"rebuild only if faster: {TimeOf(_own)}");
         var curve = study.Retentions.Select(point => new ChartPoint(point.At, point.SlowestS.Value));
@@ -122,7 +123,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
         };
         var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
         var effect = cost > 0 ? $"slows recovery by {NumberText.Percent(cost)}" : "costs nothing";
-        var line = $"The rule estimates replay and copy times. A twofold error {effect}.";
+        var line = $"Both lines are V2 recommended. A twofold error in the rule's estimate {effect}.";
         return new(Id, Title(), picture, line);
     }
 
@@ -136,12 +137,12 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
 
         if (IsSlower(Best))
         {
-            return $"The rule {_rule} beats every fixed retention";
+            return $"The rule {_rule} recovers in a mean of {TimeOf(_own)}, and the best fixed retention in {TimeOf(Best)}";
         }
 
         return IsFaster(Best)
             ? $"{retention} recovers {NumberText.Percent(-Excess(Best))} sooner than {_rule}"
-            : $"Without tuning, {_rule} recovers as fast as the best fixed retention";
+            : $"Without tuning, {_rule} recovers as fast as the best fixed retention, {NumberText.Bytes(Best.At)}";
     }
 
     /// <summary>How much longer recovery takes than at the break-even gap, as a share.</summary>

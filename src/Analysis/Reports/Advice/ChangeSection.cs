@@ -67,7 +67,7 @@ internal static class ChangeSection
 
     private static DeckSlide SlideOf(SweepFindings findings, OpenChoices choices, Row[] rows)
     {
-        var table = new WordTable(["change", "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
+        var table = new WordTable([choices.Recommended.Label, "gain", "cost"], [.. rows.Select(row => row.OnSlide)]);
         if (!findings.RecommendsChoices)
         {
             return new(Id, $"{DisplayText.Capital(choices.Changes)} to V2, not advised here", table, SayObjection(findings, choices));
@@ -76,15 +76,16 @@ internal static class ChangeSection
         var isFaster = Tuned(findings).Result.IsWorseThan(choices.OfBreakEven.After, Measure.CompletedRecovery);
         var survivesDisk = choices.Needed.Contains(RecommendedChanges.Beside) && choices.Needed.Contains(RecommendedChanges.Establish);
         var purpose = survivesDisk && isFaster && choices.WithStreaming is null ? ": two for dead disks, one for speed" : "";
-        return new(Id, choices.Advice + purpose, table, choices.IsSound ? SayAdvice(findings, choices) : SayObjection(findings, choices));
+        return new(Id, choices.Advice + purpose, table, choices.IsSound ? SayAdvice(findings) : SayObjection(findings, choices));
     }
 
     /// <summary>A setting is cheaper than a new rule, so the gain in time is that against V2 with its best settings.</summary>
-    private static (ExperimentResult Result, string Name) Tuned(SweepFindings findings)
+    private static (ExperimentResult Result, string Limit) Tuned(SweepFindings findings)
     {
         var choices = findings.Choices!;
-        var tuned = findings.Deciding?.Tuned(choices.Version);
-        return tuned is { Changes: [_, ..] } ? (tuned.Result, "tuned V2") : (choices.OfBreakEven.Before, "V2");
+        return findings.Deciding?.Tuned(choices.Version) is { Changes: [_, ..] } tuned
+            ? (tuned.Result, $", not at {DecidingFindings.RetentionIn(tuned) ?? "tuned limits"}")
+            : (choices.OfBreakEven.Before, "");
     }
 
     private static string SayObjection(SweepFindings findings, OpenChoices choices) => Promises.In(choices.Search.Broken).ToList() switch
@@ -95,19 +96,17 @@ internal static class ChangeSection
         _ => "They gain nothing here, or do harm.",
     };
 
-    /// <summary>A fourth change leaves room for only one sentence.</summary>
-    private static string SayAdvice(SweepFindings findings, OpenChoices choices)
+    private static string SayAdvice(SweepFindings findings)
     {
-        var name = choices.WithStreaming is null ? $"We call this {choices.Recommended.Label}. " : "";
         var needsHardware = findings.Deciding?.Advice is { Kind: RowRole.Hardware };
         if (needsHardware || findings.LimitStudy!.ChangesOf(V2Limit.Retention) is not [var retention])
         {
-            return $"{name}Its link must exceed the write rate.";
+            return "A rebuild's link must be faster than the writes.";
         }
 
         var otherLimits = findings.LimitStudy.SettingChanges.Count > 1 ? ", and raise limits" : "";
-        var first = findings.NeedsOwnLink ? "Give rebuilds their own link. " : name;
-        return $"{first}Until the last change ships, retain {LimitText.ValueOf(retention)}{otherLimits}.";
+        var first = findings.NeedsOwnLink ? "Give rebuilds their own link. " : "";
+        return $"{first}Until these ship, retain {LimitText.ValueOf(retention)}{otherLimits}.";
     }
 
     private static Row[] RowsOf(SweepFindings findings)
@@ -147,8 +146,8 @@ internal static class ChangeSection
             OnPage: [Choice, gain, "Disk space for a second copy of the volume."],
             OnSlide:
             [
-                "Keep old data during a rebuild", Briefly(choices, RecommendedChanges.Beside, "dead disk: no lost writes"),
-                "room for a second copy",
+                "Keep old data during rebuilds", Briefly(choices, RecommendedChanges.Beside, "dead disk: no lost writes"),
+                "room for two copies",
             ]);
     }
 
@@ -158,25 +157,27 @@ internal static class ChangeSection
         var beforeS = choices.OfEstablishing.Before[pause];
         var afterS = choices.OfEstablishing.After[pause];
         var when = findings.SafetyTest is null ? "in a failover" : $"if {SafetyTest.Fault}";
-        var change = $"{pause.Text(beforeS)} → {pause.Text(afterS)}";
         var price = afterS > beforeS
-            ? $"Reads wait longer {when}: median {change}."
+            ? $"Reads wait longer {when}: median {pause.Text(beforeS)} → {pause.Text(afterS)}."
             : $"Reads wait for the replicas. The median wait stays {pause.Text(afterS)} {when}.";
+
+        // A few very long waits make most of the cost, so the slide has the mean, as the scorecard does.
+        var extraS = choices.OfEstablishing.After[Measure.WithoutPrimary] - choices.OfEstablishing.Before[Measure.WithoutPrimary];
+        var extra = extraS > 0 ? NumberText.RoughDuration(extraS) : null;
+        var inMean = extra is null ? "" : $" The mean time without a primary grows by {extra}.";
         return new(
             OnPage:
             [
                 "Let a new primary serve only once replicas have recorded its takeover",
                 IfNeeded(
                     choices, RecommendedChanges.Establish, "If the new primary's disk dies at once, another node can still take over."),
-                double.IsNaN(afterS) ? "Not measured." : price,
+                double.IsNaN(afterS) ? "Not measured." : price + inMean,
             ],
             OnSlide:
             [
                 "Replicas confirm a new primary",
                 Briefly(choices, RecommendedChanges.Establish, "dead disk: no endless failover"),
-                afterS > beforeS && double.IsFinite(afterS)
-                    ? $"reads pause {NumberText.RoughDuration(afterS - beforeS)} longer (median)"
-                    : "reads wait for the replicas",
+                extra is null ? "reads wait for the replicas" : $"no primary: {extra} longer (mean)",
             ]);
     }
 
@@ -191,11 +192,7 @@ internal static class ChangeSection
         string Say(List<Measure> changed) => $"{DisplayText.Capital(ifBothStream + LimitText.Changes(before, after, changed))}.";
 
         var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
-        var walBytes = after[Measure.PeakWal];
-        var slower = prices.Contains(Measure.CompletedRecovery) ? "slower recovery, and " : "";
         var gain = measures.Find(measure => before.IsWorseThan(after, measure));
-        var (tuned, nameOfTuned) = Tuned(findings);
-        var times = $"mean recovery {CheapCopies.MeanIn(after)}; {nameOfTuned} {CheapCopies.MeanIn(tuned)}";
         return new(
             OnPage:
             [
@@ -206,12 +203,30 @@ internal static class ChangeSection
                         + $"Keeping the WAL alone gives {gain.Text(choices.WithWalKept[gain])}.",
                 $"Disk space for that WAL.{(prices.Count == 0 ? "" : $" {Say(prices)}")}",
             ],
-            OnSlide:
-            [
-                "Rebuild only if faster",
-                times,
-                $"{slower}peak WAL {NumberText.Bytes(walBytes)}; {nameOfTuned} {tuned.TextOf(Measure.PeakWal)}",
-            ]);
+            OnSlide: AgainstTuned(findings, after));
+    }
+
+    /// <summary>The time and the WAL are each a gain or a cost. A gain must be clear, but any visible cost is named.</summary>
+    private static string[] AgainstTuned(SweepFindings findings, ExperimentResult recommended)
+    {
+        var (tuned, limit) = Tuned(findings);
+        List<string> gains = [], costs = [];
+        foreach (var (measure, name) in new[] { (Measure.CompletedRecovery, "mean recovery"), (Measure.PeakWal, "peak WAL") })
+        {
+            var (before, after) = (tuned.TextOf(measure), recommended.TextOf(measure));
+            var change = $"{name} {before}\u00a0→\u00a0{after}";
+            if (tuned.IsWorseThan(recommended, measure))
+            {
+                gains.Add(change);
+            }
+            else if (recommended[measure] > tuned[measure] && before != after)
+            {
+                costs.Add(change);
+            }
+        }
+
+        var gain = gains.FirstOrDefault("no retention to tune");
+        return [$"Rebuild only if faster{limit}", gain, costs.Count > 0 ? string.Join("; ", costs) : "none found here"];
     }
 
     private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>

@@ -26,7 +26,7 @@ internal static class ChaseSection
         var chase = findings.LimitEvidence!.Chase!;
         var bars = DrawnOf(chase).ConvertAll(one => BarOf(chase, one));
         var title = $"When writes outrun catch-up, {SayOutcomes(chase)}";
-        var line = $"That is {NumberText.RarePercent(chase.Share)} of the {findings.Noun}s. {LineOf(findings, chase)}";
+        var line = $"Writes outrun it in {NumberText.RarePercent(chase.Share)} of {findings.Noun}s. {LineOf(findings, chase)}";
         var slide = new DeckSlide(Id, title, new HarmBars(Measure.NotRecovered.Heading, bars), line);
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -108,8 +108,8 @@ internal static class ChaseSection
         var hasScores = findings.Scores?.ByVersion is { } scores && scores.ContainsKey(own) && scores.ContainsKey(chase.Old.Version);
         if (chase.OnSharedLink is not null && row is not null && hasScores && row.Of(own).Value > 0)
         {
-            return $"In all {findings.Noun}s, {own.Label} strands {row.TextOf(own)} if writes share its copy's link. "
-                + $"{chase.Old.Version.Label} strands {row.TextOf(chase.Old.Version)}.";
+            return $"Of all {findings.Noun}s, {row.TextOf(own)} never recover under {own.Label} on a shared link, "
+                + $"and {row.TextOf(chase.Old.Version)} under {chase.Old.Version.Label}.";
         }
 
         var isShared = chase.OnSharedLink is null || chase.OnSharedLink.Stranded > chase.Own.Stranded;

@@ -11,18 +11,19 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Name">Its name in the file.</param>
 /// <param name="Noun">Its name on the slide, which says once that these are means.</param>
 /// <param name="More">The slide's words if a limit raises it.</param>
-internal sealed record CostWords(Measure Measure, string Name, string Noun, string More)
+/// <param name="Less">The same if a limit lowers it.</param>
+internal sealed record CostWords(Measure Measure, string Name, string Noun, string More, string Less)
 {
     /// <summary>From this share on, a cost simply has "no end".</summary>
     private const double _mostlyEndless = 0.5;
 
     public static CostWords[] All { get; } =
     [
-        new(Measure.MeanStall, "without_writes_s_mean", "write stall", "longer write stalls"),
-        new(Measure.WalKept, "wal_peak_bytes_mean", "peak WAL", "more peak WAL"),
-        new(Measure.MeanSent, "transferred_bytes_mean", "data sent", "more traffic"),
-        new(Measure.CompletedRecovery, Measure.CompletedRecovery.Name, "recovery", "slower recovery"),
-        new(Measure.NotRecovered, "not_recovered_share", "never recovers", "stranded replicas"),
+        new(Measure.MeanStall, "without_writes_s_mean", "write stall", "longer write stalls", "shorter write stalls"),
+        new(Measure.WalKept, "wal_peak_bytes_mean", "peak WAL", "more peak WAL", "less peak WAL"),
+        new(Measure.MeanSent, "transferred_bytes_mean", "traffic", "more traffic", "less traffic"),
+        new(Measure.CompletedRecovery, Measure.CompletedRecovery.Name, "recovery", "slower recovery", "faster recovery"),
+        new(Measure.NotRecovered, "not_recovered_share", "never recovers", "stranded replicas", "fewer stranded replicas"),
     ];
 
     public static CostWords Of(Measure measure) => Array.Find(All, words => words.Measure == measure)!;
@@ -39,6 +40,14 @@ internal sealed record CostWords(Measure Measure, string Name, string Noun, stri
             ? new(side.EndlessShare, $"no end in {NumberText.Percent(side.EndlessShare)}")
             : new(side.Mean, Of(cost).RoughFormat(side.Mean));
         return new(Of(cost).Noun, BarOf(cost.Without), BarOf(cost.With));
+    }
+
+    /// <summary>A further cost in the fewest words, such as "2.1 × traffic".</summary>
+    public static string SayBriefly(PairedCost cost)
+    {
+        var hasFactor = cost is { IsUnsteady: false, Measure.IsShare: false, With.IsEndless: false, Without.Mean: > 0 };
+        var factor = cost.With.Mean / cost.Without.Mean;
+        return hasFactor ? $"{NumberText.Plain(NumberText.TwoDigits(factor))} × {Of(cost).Noun}" : Of(cost).More;
     }
 
     /// <summary>Null if few recover later, or if the mean already says so.</summary>

@@ -72,12 +72,11 @@ internal sealed class LimitSummary
         }
 
         LimitRow RowOf(V2Limit limit) => reached.Find(effect => effect.Limit == limit) is { } effect
-            ? new(ActionOf(limit).Order, $"hit in {NumberText.RarePercent(effect.AffectedShare)}", [SavingOf(effect), CostOf(effect)])
-            : new(ActionOf(limit).Order.TrimEnd('*'), "rarely or never hit", Pairs: []);
-        var footnote = reached.Exists(effect => effect.Limit == V2Limit.FullDevice) ? " *\u00a0With no WAL cap." : "";
+            ? new(ActionOf(limit).Order, $"hit in {ShareOf(effect)}", [SavingOf(effect), CostOf(effect)])
+            : new(ActionOf(limit).Order, "rarely or never hit", Pairs: []);
         var title = TitleOf(reached.OrderBy(effect => effect.Drawn(Impact.Better) is null).First());
         var picture = new LimitBars([.. V2Limit.Groups.Select(RowOf)]);
-        return new(LimitOverview.Name, title, picture, $"Means, where a limit is hit.{footnote}") { FigureName = "limit-savings" };
+        return new(LimitOverview.Name, title, picture, "Means, where a limit is hit.") { FigureName = "limit-savings" };
     }
 
     /// <summary>A limit, with its value if the config has only one.</summary>
@@ -111,28 +110,52 @@ internal sealed class LimitSummary
     private static (string Order, string Statement) ActionOf(V2Limit limit) => limit switch
     {
         _ when limit == V2Limit.Retention => ("Cap the WAL", "caps its WAL"),
-        _ when limit == V2Limit.FullDevice => ("Drop the replica*", "would drop the replica"),
+        _ when limit == V2Limit.FullDevice => ("Drop on a full device", "would drop the replica"),
         _ => ("Abort a slow replay", "aborts a slow replay"),
     };
 
-    private static LimitPair SavingOf(LimitEffect effect) =>
-        effect.Drawn(Impact.Better) is { } saving ? CostWords.PairOf(saving) : new("nothing clear");
+    /// <summary>V2's cap rarely lets the device fill, so that limit is judged without the cap.</summary>
+    private static string ShareOf(LimitEffect effect) =>
+        NumberText.RarePercent(effect.AffectedShare) + (effect.Limit == V2Limit.FullDevice ? " if uncapped" : "");
 
-    /// <summary>A limit that helps on average can still delay many recoveries. A cost that a few scenarios decide gets no bars.</summary>
-    private static LimitPair CostOf(LimitEffect effect) => effect switch
+    /// <summary>A mean that a few scenarios decide gets no bars.</summary>
+    private static LimitPair SavingOf(LimitEffect effect) => effect.Drawn(Impact.Better) is { } saving
+        ? CostWords.PairOf(saving)
+        : new(effect.OnSlide(Impact.Better) is [var unsteady, ..] ? CostWords.Of(unsteady).Less : "nothing clear");
+
+    /// <summary>The main cost, with the next one in words. A limit that helps on average can still delay many recoveries.</summary>
+    private static LimitPair CostOf(LimitEffect effect)
     {
-        _ when effect.Drawn(Impact.Worse) is { } cost => CostWords.PairOf(cost),
-        { DelaysMany: true } => new($"{NumberText.Percent(effect.LaterShare)} recover more slowly"),
-        _ => new(effect.Main(Impact.Worse) is { } unsteady ? CostWords.Of(unsteady).More : "nothing clear"),
-    };
+        var costs = effect.OnSlide(Impact.Worse);
+        if (effect.Drawn(Impact.Worse) is not { } main)
+        {
+            var unsteady = costs.Count > 0 ? CostWords.Of(costs[0]).More : "nothing clear";
+            return new(effect.DelaysMany ? SayDelays(effect) : unsteady);
+        }
+
+        var next = costs.Find(cost => cost != main);
+        return CostWords.PairOf(main) with { Also = next is null ? "" : $"and {CostWords.SayBriefly(next)}" };
+    }
+
+    private static string SayDelays(LimitEffect effect) => $"{NumberText.Percent(effect.LaterShare)} recover more slowly";
 
     private string TitleOf(LimitEffect effect)
     {
         var share = NumberText.RarePercent(effect.AffectedShare);
         var hit = $"{_study.Version.Label} {ActionOf(effect.Limit).Statement} in {share} of {SweepFindings.NounOf(_study.Config)}s.";
-        var saving = effect.Drawn(Impact.Better) is { } cut ? $"cuts their {CostWords.SayCut(cut)}" : "saves nothing clear";
-        var worse = effect.Drawn(Impact.Worse)?.Measure ?? (effect.DelaysMany ? Measure.CompletedRecovery : null);
-        return $"{hit} That {saving}{(worse is null ? "" : $", but means {CostWords.Of(worse).More}")}";
+        var saving = effect.OnSlide(Impact.Better) switch
+        {
+            _ when effect.Drawn(Impact.Better) is { } cut => $"cuts their {CostWords.SayCut(cut)}",
+            [var unsteady, ..] => $"means {CostWords.Of(unsteady).Less}",
+            _ => "saves nothing clear",
+        };
+        var cost = effect switch
+        {
+            _ when effect.Drawn(Impact.Worse) is { } worse => $", but means {CostWords.Of(worse).More}",
+            { DelaysMany: true } => $", but {SayDelays(effect)}",
+            _ => "",
+        };
+        return $"{hit} That {saving}{cost}";
     }
 
     private bool Matters(LimitEffect effect)

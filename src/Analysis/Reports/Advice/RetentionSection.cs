@@ -103,7 +103,7 @@ internal static class RetentionSection
         var most = study.Retention!.Points.Where(point => point.At >= chosen.At).Max(NoRebuild);
         var more = (most - NoRebuild(chosen)) switch
         {
-            _ when isCutOff => "much more needs a larger WAL device",
+            _ when isCutOff => "twice as much needs a larger WAL device",
             <= 0 => "more buys nothing",
             < _littleGain => "more buys little",
             _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(NoRebuild(best))}",
@@ -124,6 +124,8 @@ internal static class RetentionSection
                 " More of it recovers more slowly here.",
             _ => "",
         };
-        return $"{study.Version.Label} keeps its retention on disk at all times.{remark}";
+        var deviceBytes = study.Config.Specs.For(study.Version).Support(VolumeParameters.WalCapacityBytes).Min;
+        var clipped = best.At > deviceBytes ? $", as far as it fits: the smallest WAL device has {NumberText.Bytes(deviceBytes)}" : "";
+        return $"{study.Version.Label} keeps its retention on disk at all times{clipped}.{remark}";
     }
 }

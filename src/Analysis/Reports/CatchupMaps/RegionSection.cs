@@ -14,7 +14,7 @@ internal static class RegionSection
 {
     internal const string Id = "regions";
 
-    private const string _colours = "Each place has the colour of its commonest outcome.";
+    private const string _colours = "Colours show the commonest outcome.";
     private const int _curveSegments = 96, _clusterColumns = 192, _clusterRows = 96;
 
     /// <summary>The title is about the replicas that never recover from this share on.</summary>
@@ -46,8 +46,8 @@ internal static class RegionSection
         var retention = SayRetention(panel);
         var colours = hasThirdRegion ? "Red: over one in five never recover." : "";
         var empty = picture.HasEmptyCells ? "Blank: no scenario." : "";
-        var line = Joined(SayMode(findings, map.IsSampled), retention, SayTimer(timed), colours, empty);
-        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, line.Length > 0 ? line : _colours);
+        var line = Joined(SayMode(findings, map.IsSampled), retention, SayTimer(timed), _colours, colours, empty);
+        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, line);
         return ReportSection.Of(Id, slide) with
         {
             Hint = MapHoverTexts.HasExamples(panel)
@@ -208,7 +208,7 @@ internal static class RegionSection
         var (panel, sample) = (map.Panel, findings.RegionSample);
         var source = map.IsSampled ? "a sample" : "the whole sweep";
         yield return $"The map has {NumberText.Counted(panel.Cells.Inside.Total, "scenario")} of {source}. "
-            + $"Whatever else varies is mixed in each cell. {_colours} Scenarios without an outage are not drawn.";
+            + $"Whatever else varies is mixed in each cell. Scenarios without an outage are not drawn.";
         if (panel.Edge is not null)
         {
             var score = FormulaScore.Of(panel.Sampled);

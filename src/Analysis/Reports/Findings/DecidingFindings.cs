@@ -1,6 +1,8 @@
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -55,6 +57,10 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
         _ when tuned == Advice => $"{tuned.Version.Label} as advised",
         _ => $"{tuned.Version.Label} with its best settings",
     };
+
+    /// <summary>The retention that a row sets, such as "17 GiB". Null unless that is its only change.</summary>
+    internal static string? RetentionIn(DecidingRow row) =>
+        row.Changes is [{ Spec: ConstantSpec } only] && only.Parameter == VolumeParameters.RetentionBytes ? SpecText.Spaced(only) : null;
 
     /// <summary>The numbers that are worse than those of the row's version as configured.</summary>
     internal IEnumerable<Measure> WorseIn(DecidingRow row) => Measure.OfAnswer

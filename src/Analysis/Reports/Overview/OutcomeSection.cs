@@ -1,4 +1,6 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
@@ -16,8 +18,8 @@ internal static class OutcomeSection
     /// <summary>The rows from which a title picks, the most important first.</summary>
     private static readonly Measure[] _byImportance =
     [
-        Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.WithoutPrimary, Measure.NoRebuild, Measure.CaughtUp,
-        Measure.PeakWal,
+        Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.WithoutPrimary, Measure.WithoutWrites, Measure.NoRebuild,
+        Measure.CaughtUp, Measure.PeakWal,
     ];
 
     /// <summary>Null if no replica ever falls behind.</summary>
@@ -50,11 +52,16 @@ internal static class OutcomeSection
             return $"{main.Label} {card.Rows[0].Label} in {card.Rows[0].TextOf(main)} of {findings.Noun}s";
         }
 
-        var rows = card.Rows.Where(row => row.Noun.Length > 0).OrderBy(row => Array.IndexOf(_byImportance, row.Measure)).ToList();
+        var rows = card.Rows.Where(row => row.Noun.Length > 0)
+            .OrderBy(row => Array.IndexOf(_byImportance, row.Measure))
+            .ThenByDescending(row => Math.Abs(row.Of(main).Value - row.Of(rival).Value))
+            .ToList();
         string? Say(ScoreRow? row, string ofHarm, string ofGoodShare) => row is null ? null
             : $"{(row.Measure!.IsMoreBetter ? ofGoodShare : ofHarm)} {row.Noun} from {row.TextOf(rival)} to {row.TextOf(main)}";
 
-        var gain = Say(rows.Find(row => card.IsWorse(row, rival, main)), "cuts", "lifts");
+        var gaining = rows.Find(row => card.IsWorse(row, rival, main));
+        var endsLosses = gaining?.Measure == Measure.Lost && gaining.Of(main).Value == 0;
+        var gain = endsLosses ? $"{Say(gaining, "cuts", "lifts")}{SayExceptions(findings)}" : Say(gaining, "cuts", "lifts");
         var cost = Say(rows.Find(row => card.IsWorse(row, main, rival)), "raises", "lowers");
         return (gain, cost) switch
         {
@@ -65,24 +72,65 @@ internal static class OutcomeSection
         };
     }
 
-    /// <summary>The picture has the config's settings, so the line gives the main version and V1.5 with better ones.</summary>
+    /// <summary>"None" must not read as "safe" if the search for faults found a loss.</summary>
+    private static string SayExceptions(SweepFindings findings) => findings.Keeps(findings.MainVersion, Promise.Lost) switch
+    {
+        Kept.Yes => "",
+        Kept.UnlessDiskDies => " unless a disk dies",
+        _ => " in these failovers",
+    };
+
     private static string LineOf(SweepFindings findings)
     {
-        List<string> sentences = findings.Patched is null ? [] : ["Patched: safe failover, streaming, no timer."];
-        if (findings.Deciding is { } deciding && deciding.Tuned(findings.MainVersion) is { Changes: [_, ..] changes } tuned)
+        string?[] sentences =
+        [
+            findings.Patched is null ? null : "Patched: safe failover, streaming, no timer.",
+            findings.Deciding is { } deciding ? SayHardware(deciding) ?? SayTuning(findings, deciding) : null,
+            VersionMeasure.LeavesOutBestEffort(findings) ? "The last four rows omit best effort, which can lose writes." : null,
+            findings.Deciding?.BeyondSample.Count > 0 ? "†\u00a0Too rare for the sample." : null,
+        ];
+        var line = string.Join(' ', sentences.OfType<string>());
+        return line.Length > 0 ? line : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+    }
+
+    /// <summary>The main gain and cost of advice that needs hardware. Null for any other advice.</summary>
+    private static string? SayHardware(DecidingFindings deciding)
+    {
+        if (deciding.Advice is not { Kind: RowRole.Hardware } advice)
         {
-            var isRetention = changes is [{ Spec: ConstantSpec } only] && only.Parameter == VolumeParameters.RetentionBytes;
-            var subject = isRetention ? $"With {SpecText.Spaced(changes[0])} of retention, {tuned.Version.Label}" : deciding.NameOf(tuned);
-            sentences.Add($"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.");
-            var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
-            if (hasOlder && deciding.Tuned(ProtocolVersion.V15) is { Changes: [_, ..] } older)
-            {
-                sentences.Add($"V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)} with its best settings.");
-            }
+            return null;
         }
 
-        sentences.AddRange(findings.Deciding?.BeyondSample.Count > 0 ? ["†\u00a0Too rare for the sample."] : []);
-        return sentences.Count > 0 ? string.Join(' ', sentences) : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+        var today = deciding.ResultOf(advice.Version)!;
+        string Change(Measure measure) => $"{measure.Heading} {today.TextOf(measure)}\u00a0→\u00a0{advice.Result.TextOf(measure)}";
+        var gain = Array.Find(RowRules.Harms, harm => RowRules.IsClear(advice.Result, today, harm)) ?? RowRules.Time;
+        var cost = deciding.WorseIn(advice).FirstOrDefault();
+        return $"{advice.Version.Label} with the advised hardware: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
+    }
+
+    /// <summary>The picture has the config's settings, so this gives the main version and V1.5 with better ones, if any.</summary>
+    private static string? SayTuning(SweepFindings findings, DecidingFindings deciding)
+    {
+        var tuned = deciding.Tuned(findings.MainVersion);
+        if (tuned.Changes.Count == 0)
+        {
+            return null;
+        }
+
+        var retention = DecidingFindings.RetentionIn(tuned);
+        var subject = retention is null ? deciding.NameOf(tuned) : $"With {retention} of retention, {tuned.Version.Label}";
+        var ofMain = $"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.";
+        var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
+        if (!hasOlder || deciding.Tuned(ProtocolVersion.V15) is not { Changes: [_, ..] } older)
+        {
+            return ofMain;
+        }
+
+        var stall = Measure.WriteStall;
+        var stallsLess = RowRules.IsWorse(tuned.Result, than: older.Result, stall)
+            ? $", and stalls less often: {older.Result.TextOf(stall)} against {tuned.Result.TextOf(stall)}"
+            : "";
+        return $"{ofMain} V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)} with its best settings{stallsLess}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings)
@@ -114,7 +162,7 @@ internal static class OutcomeSection
                     where share > 0
                     select $"{NumberText.RarePercent(share)} under {column.Key.Label}";
         var forGood = stuck.Any() ? $" A volume stays without a primary for good in {DisplayText.Listed(stuck)}." : "";
-        yield return $"Failovers are under {VersionMeasure.ModesText(findings)}. Their mean leaves out endless trials.{forGood}";
+        yield return $"Failovers are under {VersionMeasure.ModesText(findings)}. Their means leave out endless trials.{forGood}";
         yield return "\"Safe\" means that neither these failovers nor the search of \"Is it safe?\" lost an acknowledged write.";
     }
 

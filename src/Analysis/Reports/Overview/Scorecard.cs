@@ -72,11 +72,15 @@ internal sealed class Scorecard(SweepFindings findings)
         }
 
         List<ScoreLine> lines = [];
-        foreach (var group in Rows.GroupBy(row => row.Group))
+        foreach (var row in Rows)
         {
-            var hasHeading = group.Key.Length > 0;
-            lines.AddRange(hasHeading ? [new(group.Key, IsHeading: true, Cells: [])] : []);
-            lines.AddRange(group.Select(row => new ScoreLine(row.Label, !hasHeading, versions.ConvertAll(one => CellOf(row, one)))));
+            var isInGroup = row.Group.Length > 0;
+            if (isInGroup && !lines.Exists(line => line.Label == row.Group))
+            {
+                lines.Add(new(row.Group, IsHeading: true, Cells: []));
+            }
+
+            lines.Add(new(row.Label, IsHeading: !isInGroup, versions.ConvertAll(one => CellOf(row, one))));
         }
 
         return new(versions.ConvertAll(version => version.Label), lines);
@@ -96,16 +100,18 @@ internal sealed class Scorecard(SweepFindings findings)
         yield return Swept(Measure.NotRecovered, "never recovers", "stranded replicas");
         if (findings.Compared.Exists(specs.Streams))
         {
-            yield return new(SharedLinkRow, swept, "the same on a shared link", Noun: "", Measure.NotRecovered, OnSharedLink);
+            yield return new(
+                SharedLinkRow, swept, "the same on a shared link", "stranded replicas on a shared link", Measure.NotRecovered,
+                OnSharedLink);
         }
 
         yield return Swept(Measure.WriteStall, "stalls writes over a minute", "write stalls");
         yield return Swept(Measure.PeakWal, $"{Measure.PeakWal.Heading}, at worst", Measure.PeakWal.Heading);
         yield return new(
-            "no_rebuild_restart", "The primary restarts", "needs no rebuild", "restarts without a rebuild", Measure.NoRebuild,
+            "no_rebuild_restart", Group: "", "The primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,
             version => In(version, scores => scores.AfterRestart, Measure.NoRebuild));
 
-        var failing = hasFailovers ? "It fails as in this sweep" : "It fails while a replica is away";
+        var failing = hasFailovers ? "In this sweep's failovers" : "It fails while a replica is away";
         Score InFailovers(ProtocolVersion version, Measure measure) => In(version, scores => scores.InFailovers, measure);
         yield return new(
             Measure.Lost.Key, failing, "loses writes", "lost writes", Measure.Lost,
@@ -113,6 +119,11 @@ internal sealed class Scorecard(SweepFindings findings)
         yield return new(
             Measure.WithoutPrimary.Key, failing, "no primary, on average", "the time without a primary", Measure.WithoutPrimary,
             version => InFailovers(version, Measure.WithoutPrimary));
+
+        // A primary that is promoted early may be unable to commit, so the row above is not the downtime.
+        yield return new(
+            Measure.WithoutWrites.Key, failing, "no writes, on average", "write downtime in a failover", Measure.WithoutWrites,
+            version => InFailovers(version, Measure.WithoutWrites));
         yield return new("safe", Group: "", "Safe in our search, if a disk dies", Noun: "", Measure: null, Unsafe);
     }
 

@@ -32,10 +32,11 @@ internal static class SetupSection
         List<string[]> rows =
         [
             .. shown.Select(one => new[] { one.Version.Label, one.Words }),
-            ["Outage", $"{Range(WeatherParameters.Outage)}; {SayFailovers(specs)}"],
+            ["Outage", $"{Range(WeatherParameters.Outage)}{SayCorrelation(specs)}"],
+            ["Failovers", SayFailovers(specs, isTested: findings.SafetyTest is { Obstacle: null })],
             ["Writes", $"{Range(VolumeParameters.WriteRate)}; replay {Range(VolumeParameters.CatchupRate)}"],
             ["Volume", $"{Range(RecoveryParameters.VolumeBytes)}; copy {Range(RecoveryParameters.RebuildRate)}"],
-            ["Retention", Range(VolumeParameters.RetentionBytes)],
+            ["Retention", $"{Range(VolumeParameters.RetentionBytes)}; WAL device {Range(VolumeParameters.WalCapacityBytes)}"],
             ["Durability", $"{string.Join(", ", config.Durability.Modes.Select(mode => Spelling.Of(mode)))}; {SayReplicas(specs)}"],
         ];
         var noun = findings.Scenarios == 1 ? findings.Noun : $"{findings.Noun}s";
@@ -49,12 +50,20 @@ internal static class SetupSection
         };
     }
 
-    private static string SayFailovers(SpaceSpecs specs) => specs.Support(WeatherParameters.PrimaryLosses) switch
+    private static string SayFailovers(SpaceSpecs specs, bool isTested) => specs.Support(WeatherParameters.PrimaryLosses) switch
     {
-        (_, 0) => "no failovers",
-        (0, _) => "some failovers",
-        _ => "always with failovers",
+        (_, 0) => isTested ? "only in separate tests" : "none",
+        (0, _) => "in some scenarios",
+        _ => "in every scenario",
     };
+
+    /// <summary>Outages of all replicas cause most lost writes and stalls, so their share is a main assumption.</summary>
+    private static string SayCorrelation(SpaceSpecs specs)
+    {
+        var (least, most) = specs.Support(WeatherParameters.CorrelatedProbability);
+        var canHitSeveral = specs.Support(VolumeParameters.Replicas).Max > 1 && specs.Support(WeatherParameters.Outages).Max > 0;
+        return canHitSeveral && most > 0 ? $"; {(least < most ? "up to " : "")}{NumberText.Percent(most)} hit all replicas" : "";
+    }
 
     private static string Spoken(long count)
     {

@@ -10,7 +10,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The slide on lost writes: a bar for each version, and one for V1.5 with a lag limit.</summary>
+/// <summary>The slide on lost writes: a bar for each version, and for V1.5 with a lag limit and patched.</summary>
 internal static class LossSection
 {
     internal const string Id = "losses";
@@ -31,8 +31,7 @@ internal static class LossSection
             return null;
         }
 
-        var harm = findings.SafetyTest is null ? "loses acknowledged writes" : "loses writes, if a replica is away";
-        var picture = new HarmBars(harm, BarsOf(findings, versions));
+        var picture = new HarmBars("loses acknowledged writes", BarsOf(findings, versions));
         var slide = new DeckSlide("lost-writes", TitleOf(findings, versions), picture, LineOf(findings)) { FigureName = Id };
         var commands = findings.Commands;
         return ReportSection.Of(Id, slide) with
@@ -60,9 +59,16 @@ internal static class LossSection
 
         var bars = versions.ConvertAll(version => BarOf(version, ShareOf(findings, version)));
         var hasOwnBar = versions.Exists(version => version.IsBuiltIn && Design.Of(version) == Design.Of(Variant.V15WithLagLimit));
+        var next = versions.IndexOf(ProtocolVersion.V15) + 1;
         if (findings.WithLagLimit is { } result && !hasOwnBar)
         {
-            bars.Insert(versions.IndexOf(ProtocolVersion.V15) + 1, BarOf(Variant.V15WithLagLimit, result[Measure.Lost]));
+            bars.Insert(next++, BarOf(Variant.V15WithLagLimit, result[Measure.Lost]));
+        }
+
+        // Without this bar, only V2 would seem to cure the losses.
+        if (findings is { WithLagLimit: not null, Patched: { } patched, Scores: { } scores })
+        {
+            bars.Insert(next, BarOf(patched, scores.ByVersion[patched].InFailovers[Measure.Lost]));
         }
 
         return bars;
@@ -70,7 +76,7 @@ internal static class LossSection
 
     private static string TitleOf(SweepFindings findings, List<ProtocolVersion> versions)
     {
-        var (main, all) = (findings.MainVersion, findings.SafetyTest is null ? $"of {findings.Noun}s" : "of failovers");
+        var (main, all) = (findings.MainVersion, findings.SafetyTest is null ? $"of {findings.Noun}s" : "of failovers during an outage");
         string Share(ProtocolVersion version) => ShareText(ShareOf(findings, version));
         var losers = versions.FindAll(version => version != main && ShareOf(findings, version) > 0);
         var rival = losers.Find(version => version == ProtocolVersion.V15) ?? losers.MaxBy(version => ShareOf(findings, version));
@@ -103,7 +109,7 @@ internal static class LossSection
         var remark = VersionMeasure.ModesOf(findings) switch
         {
             [Durability.BestEffort] => " Under best effort, every version can lose writes.",
-            _ when VersionMeasure.LeavesOutBestEffort(findings) => " Best effort, which promises nothing, is left out.",
+            _ when VersionMeasure.LeavesOutBestEffort(findings) => " Best effort is left out.",
             _ when findings.WithLagLimit is not null => "",
             _ when main == ProtocolVersion.V2 && ShareOf(findings, main) == 0 => " V2 waits for a replica that has the writes.",
             _ => "",
@@ -114,11 +120,17 @@ internal static class LossSection
     /// <summary>It comes close to a loss, and can be too rare for the sample of the other slides.</summary>
     private static string SayTooFewCopies(SweepFindings findings)
     {
-        var main = findings.MainVersion;
-        var line = new RareFailures(findings).Lines.Find(one => one.Version == main && one.Failure == RareFailure.TooFewCopies);
-        return line is { Cases.Count: > 0 }
-            ? $" {main.Label} had too few durable copies in {NumberText.Counted(line.Cases.Count, "scenario")}."
-            : "";
+        var (main, older) = (findings.MainVersion, ProtocolVersion.V15);
+        var lines = new RareFailures(findings).Lines.FindAll(one => one.Failure == RareFailure.TooFewCopies);
+        if (lines.Find(one => one.Version == main) is not { Cases.Count: > 0 } ofMain)
+        {
+            return "";
+        }
+
+        var ofOlder = lines.Find(one => one.Version == older)?.Cases.Count ?? 0;
+        var count = ofOlder > 0 ? NumberText.Count(ofOlder) : "none";
+        var beside = main != older && findings.Versions.Contains(older) ? $", {older.Label} in {count}" : "";
+        return $" {main.Label} had too few durable copies in {NumberText.Counted(ofMain.Cases.Count, "scenario")}{beside}.";
     }
 
     /// <summary>A version that promotes nobody loses nothing, so the bar comes with its cost, on the same scenarios.</summary>

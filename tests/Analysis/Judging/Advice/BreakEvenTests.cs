@@ -13,7 +13,7 @@ public sealed class BreakEvenTests
     {
         var study = StudyOf("\"10000MiB\"");
         var slide = new BreakEvenSection(study).Slide();
-        MessageAssert.Fits("…recovers as fast as the best fixed retention", slide.Title);
+        MessageAssert.Fits("…recovers as fast as the best fixed retention, 10 GiB", slide.Title);
         Assert.Equal(10, ((CurvePicture)slide.Picture).Dots[0].X / _gib, precision: 6);
         Assert.Equal(10, study.GapBytes / _gib, precision: 6);
     }
@@ -56,16 +56,16 @@ public sealed class BreakEvenTests
     }
 
     [Theory]
-    [InlineData(20, 5, 0, "The rule “rebuild only if that is faster” beats every fixed retention")]
+    [InlineData(20, 5, 0, "The rule “rebuild only if that is faster” recovers in a mean of 100 s, and the best fixed retention in 2 min")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than…")]
-    [InlineData(1, 0.5, 0, "…recovers as fast as the best fixed retention")]
-    [InlineData(20, 30, 0, "…recovers as fast as the best fixed retention")]
+    [InlineData(1, 0.5, 0, "…recovers as fast as the best fixed retention, 4 GiB")]
+    [InlineData(20, 30, 0, "…recovers as fast as the best fixed retention, 4 GiB")]
     [InlineData(20, 5, 50, "A retention of 4 GiB strands 0 replicas here, and … strands 50")]
     public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
     {
         var slide = SlideWith(excessS, errorS, stranded);
         MessageAssert.Fits(title, slide.Title);
-        MessageAssert.Names(slide.Line, "A twofold error slows recovery by 50 %");
+        MessageAssert.Names(slide.Line, "A twofold error in the rule's estimate slows recovery by 50 %");
     }
 
     /// <summary>A burst outruns the replay, so the progress check ends it. A copy takes hours.</summary>

@@ -30,10 +30,14 @@ public sealed class LimitOverviewTests
     [Fact]
     public void A_limit_that_the_sweep_does_not_reach_keeps_its_row_and_says_so()
     {
-        var slide = OverviewOf("regions").Summary.Slide()!;
+        var summary = OverviewOf("regions").Summary;
+        var slide = summary.Slide()!;
         var rows = ((LimitBars)slide.Picture).Rows;
         Assert.Equal(
             [("peak WAL", true), ("recovery", false)], rows[0].Pairs.Select(one => (one.Words, one.With!.Size < one.Without!.Size)));
+        var traffic = summary.Rows[0][Measure.MeanSent];
+        Assert.InRange(traffic.With.Mean / traffic.Without.Mean, 7, 10);
+        MessageAssert.Fits($"and {traffic.With.Mean / traffic.Without.Mean:0.#} × traffic", rows[0].Pairs[1].Also);
         Assert.Equal(["rarely or never hit", "rarely or never hit"], rows[1..].Select(row => row.Share));
         MessageAssert.Fits("V2 caps its WAL in … of outages. That cuts their mean peak WAL (…), but means slower recovery", slide.Title);
     }

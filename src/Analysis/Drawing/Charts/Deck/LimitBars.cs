@@ -4,7 +4,11 @@ namespace WalSweep.Analysis.Charts;
 internal sealed record LimitBar(double Size, string Text);
 
 /// <summary>A cost without a limit and with it. If it has no bars, <paramref name="Words"/> stand alone.</summary>
-internal sealed record LimitPair(string Words, LimitBar? Without = null, LimitBar? With = null);
+internal sealed record LimitPair(string Words, LimitBar? Without = null, LimitBar? With = null)
+{
+    /// <summary>A further cost in words, below the bars. It may be empty.</summary>
+    internal string Also { get; init; } = "";
+}
 
 /// <summary>A limit, how often it is hit, and what it mainly saves and costs. It has no pairs if it is not reached.</summary>
 internal sealed record LimitRow(string Limit, string Share, List<LimitPair> Pairs);
@@ -12,7 +16,7 @@ internal sealed record LimitRow(string Limit, string Share, List<LimitPair> Pair
 /// <summary>A row for each limit. Each pair has its own unit, so its longer bar has the full length.</summary>
 internal sealed record LimitBars(List<LimitRow> Rows) : IPicture
 {
-    private const double _linePx = DeckStyles.LinePx, _paddingPx = 8, _barPx = 14, _shortestPx = 2, _labelShare = 0.28, _barShare = 0.35;
+    private const double _linePx = DeckStyles.LinePx, _paddingPx = 8, _barPx = 14, _shortestPx = 2, _labelShare = 0.31, _barShare = 0.35;
 
     private static readonly string[] _headings = ["saves", "costs"];
 
@@ -24,7 +28,8 @@ internal sealed record LimitBars(List<LimitRow> Rows) : IPicture
         // On a phone, each limit stands above its pairs.
         var labelPx = room.IsNarrow ? 0 : _labelShare * room.Width;
         var pairPx = (room.Width - labelPx) / _headings.Length;
-        var rowPx = Math.Max((3 * _linePx) + _paddingPx, ((room.Height - _linePx) / Rows.Count) ?? 0);
+        static double AlsoPx(LimitRow row) => row.Pairs.Exists(pair => pair.Also.Length > 0) ? _linePx : 0;
+        var rowPx = Math.Max((3 * _linePx) + _paddingPx, ((room.Height - _linePx - Rows.Sum(AlsoPx)) / Rows.Count) ?? 0);
         foreach (var (column, heading) in _headings.Index())
         {
             DeckStyles.Muted.Draw(canvas, new(room.X + labelPx + (column * pairPx), room.Y + (_linePx / 2)), heading);
@@ -43,14 +48,14 @@ internal sealed record LimitBars(List<LimitRow> Rows) : IPicture
                 DrawPair(canvas, pair, new(room.X + labelPx + (column * pairPx), y, pairPx, rowPx));
             }
 
-            y += room.IsNarrow && row.Pairs.Count == 0 ? 0 : rowPx;
+            y += room.IsNarrow && row.Pairs.Count == 0 ? 0 : rowPx + AlsoPx(row);
         }
 
         return y;
     }
 
     private static string Describe(LimitPair pair) =>
-        pair.With is null ? pair.Words : $"{pair.Words} {pair.Without!.Text} → {pair.With.Text}";
+        pair.With is null ? pair.Words : $"{pair.Words} {pair.Without!.Text} → {pair.With.Text} {pair.Also}".TrimEnd();
 
     private static void DrawPair(ICanvas canvas, LimitPair pair, BoxPx box)
     {
@@ -74,5 +79,9 @@ internal sealed record LimitBars(List<LimitRow> Rows) : IPicture
         DrawBar(without, "without", box.Middle.Y, Theme.Plain, DeckStyles.Plain);
         var (fill, style) = isWorse ? (DeckStyles.Harm, DeckStyles.HarmText) : (DeckStyles.Good, DeckStyles.GoodText);
         DrawBar(with, "with", box.Middle.Y + _linePx, fill, style);
+        if (pair.Also.Length > 0)
+        {
+            DeckStyles.Plain.Draw(canvas, new(box.X, box.Middle.Y + (2 * _linePx)), pair.Also);
+        }
     }
 }
