@@ -29,7 +29,9 @@ internal static partial class TimeText
     private static readonly SearchValues<char> _number = SearchValues.Create("0123456789.,");
     private static readonly SearchValues<char> _withoutWords = SearchValues.Create("0123456789.,:/+- TZ");
     private static readonly DateTimeFormatInfo _monthFirst = DateTimeFormatInfo.InvariantInfo;
-    private static readonly DateTimeFormatInfo _dayFirst = DayFirst();
+
+    /// <summary>.NET takes the order from this pattern, and nothing else.</summary>
+    private static readonly DateTimeFormatInfo _dayFirst = new() { ShortDatePattern = "dd/MM/yyyy" };
 
     /// <summary>Month name prefixes in English, German, French and Spanish.</summary>
     private static readonly string[][] _months =
@@ -237,13 +239,6 @@ internal static partial class TimeText
 
         time = DateTime.UnixEpoch.AddTicks((long)(number * TimeSpan.TicksPerSecond));
         return true;
-    }
-
-    private static DateTimeFormatInfo DayFirst()
-    {
-        var format = (DateTimeFormatInfo)CultureInfo.InvariantCulture.DateTimeFormat.Clone();
-        format.ShortDatePattern = "dd/MM/yyyy"; // .NET takes the order from it, and nothing else.
-        return format;
     }
 
     [GeneratedRegex(@"^([0-9]{1,2}[-/]([0-9]{1,2}|\p{L}{3})|\p{L}{3}-[0-9]{1,2}) [0-9]{1,2}:[0-9]{2}(:[0-9.]+)?$")]

@@ -19,12 +19,9 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
 
     public static IEnumerable<string> Names => _table.Select(row => row.Unit.Name);
 
-    private static readonly Dictionary<string, UnitWord> _words =
-        _table.SelectMany(row => row.Words.Split(' ').Select(word => (word, row.Unit))).ToDictionary(
-            pair => pair.word, pair => pair.Unit, StringComparer.OrdinalIgnoreCase);
-
-    private static readonly Dictionary<string, UnitWord>.AlternateLookup<ReadOnlySpan<char>> _spans =
-        _words.GetAlternateLookup<ReadOnlySpan<char>>();
+    private static readonly Dictionary<string, UnitWord>.AlternateLookup<ReadOnlySpan<char>> _words = _table
+        .SelectMany(row => row.Words.Split(' ').Select(word => (word, row.Unit)))
+        .ToDictionary(StringComparer.OrdinalIgnoreCase).GetAlternateLookup<ReadOnlySpan<char>>();
 
     /// <summary>The unit's short name, such as min.</summary>
     public string Name => Array.Find(_table, Equals).Words.Split(' ')[0];
@@ -40,7 +37,7 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
     };
 
     public static bool TryParse(ReadOnlySpan<char> word, out UnitWord unit) =>
-        _spans.TryGetValue(word.EndsWith("(s)") ? word[..^"(s)".Length] : word.TrimEnd('.'), out unit);
+        _words.TryGetValue(word.EndsWith("(s)") ? word[..^"(s)".Length] : word.TrimEnd('.'), out unit);
 
     /// <summary>The unit that an option names; null if the option is not given.</summary>
     public static UnitWord? OfOption(string? given) => given is null ? null
@@ -87,7 +84,7 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
     private static UnitWord? InWords(List<string> words, bool isLastOnly)
     {
         var counted = words.Where((word, index) => !isLastOnly || word.Length > _longestShortWord || index == words.Count - 1);
-        var units = counted.Where(_words.ContainsKey).Select(word => _words[word]).Distinct().ToList();
+        var units = counted.Where(_words.Dictionary.ContainsKey).Select(word => _words[word]).Distinct().ToList();
         return units is [var only] && !(isLastOnly && words is [{ Length: 1 }]) ? only : null;
     }
 }

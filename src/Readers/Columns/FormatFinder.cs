@@ -35,7 +35,12 @@ internal sealed class FormatFinder(string name)
         }
         else if (colons == 0 && cell.IndexOfAny('.', ',') >= 0)
         {
-            LookAtMarks(cell, lineNumber);
+            for (var rest = cell; !rest.IsEmpty;)
+            {
+                var length = PlainNumber.LengthOf(rest);
+                LookAtNumber(rest[..length], cell, lineNumber);
+                rest = rest[Math.Min(length + 1, rest.Length)..];
+            }
         }
     }
 
@@ -94,17 +99,7 @@ internal sealed class FormatFinder(string name)
             [With(ColumnChoice.Point, lone.Text[at] == '.'), With(ColumnChoice.Comma, lone.Text[at] == ',')]);
     }
 
-    /// <summary>Classifies each number in the cell by its last separator.</summary>
-    private void LookAtMarks(ReadOnlySpan<char> cell, int lineNumber)
-    {
-        for (var rest = cell; !rest.IsEmpty;)
-        {
-            var length = PlainNumber.LengthOf(rest);
-            LookAtNumber(rest[..length], cell, lineNumber);
-            rest = rest[Math.Min(length + 1, rest.Length)..];
-        }
-    }
-
+    /// <summary>Classifies a number of the cell by its last separator.</summary>
     private void LookAtNumber(ReadOnlySpan<char> number, ReadOnlySpan<char> cell, int lineNumber)
     {
         var last = number.LastIndexOfAny('.', ',');

@@ -12,7 +12,7 @@ internal static class NestedListCheck
     public static void CheckPeriods(LogTable table, LogRequest request)
     {
         var hasStart = HasStart(table);
-        var areRecordsMeant = table.Choice.NamesPeriods || hasStart || new TimeFinder(table).Pairs().Count > 0;
+        var areRecordsMeant = table.Choice.NamesPeriods || hasStart || new TimeFinder(table).Pairs.Count > 0;
         foreach (var list in table.NestedLists.Where(list => HasOutages(list, table, request)))
         {
             RefuseUnlessDetails(table, list, areRecordsMeant);
@@ -33,7 +33,7 @@ internal static class NestedListCheck
         foreach (var list in table.NestedLists)
         {
             var inner = new TimeFinder(list.Table);
-            if (inner.Pairs().Count > 0 || (inner.Dated.Count > 0 && Recordings.AreRelated(list.Table.Header, table.Header)))
+            if (inner.Pairs.Count > 0 || (inner.Dated.Count > 0 && Recordings.AreRelated(list.Table.Header, table.Header)))
             {
                 Refuse(table, list.Name, list.LineNumber);
             }
@@ -71,10 +71,9 @@ internal static class NestedListCheck
     private static bool HasOutages(NestedList list, LogTable outer, LogRequest request)
     {
         var (times, cells) = (new TimeFinder(list.Table), list.Table.Head.Rows[0]);
-        var hasStart = HasStart(outer);
-        var hasEvents = !hasStart && times.Dated.Count > 0 && cells.Any(cell => StateWords.IsState(cell));
+        var hasEvents = !HasStart(outer) && times.Dated.Count > 0 && cells.Any(cell => StateWords.IsState(cell));
         var isNamed = _outageWords.Contains(list.Name, StringComparer.OrdinalIgnoreCase) && cells.Any(TableHead.IsValue);
-        if (isNamed || hasEvents || times.Pairs().Count > 0)
+        if (isNamed || hasEvents || times.Pairs.Count > 0)
         {
             return true;
         }

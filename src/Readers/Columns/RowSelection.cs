@@ -1,39 +1,26 @@
 namespace WalSweep.Readers;
 
 /// <summary>Selects the rows that pass the user's filters, excluding totals.</summary>
-internal sealed class RowSelection
+internal sealed class RowSelection(LogTable table)
 {
     private const int _mostNamed = 5;
 
-    private readonly LogTable _table;
-    private readonly Filter[] _filters;
-
-    /// <summary>Sample values that each filter rejected.</summary>
-    private readonly HashSet<string>[] _refused;
-
-    private readonly string[] _reasons;
+    private readonly List<Filter> _filters = [];
     private int _lastOrdinaryLine;
     private bool _hasTaken;
-
-    private RowSelection(LogTable table, List<Filter> filters)
-    {
-        (_table, _filters) = (table, [.. filters]);
-        _reasons = [.. filters.Select(filter => $"the filter wants {table.Quote(filter.Column)} {filter.Text}")];
-        _refused = [.. filters.Select(_ => new HashSet<string>())];
-    }
 
     public IEnumerable<int> Columns => _filters.Select(filter => filter.Column);
 
     public static OrDoubt<RowSelection> Of(LogTable table, IEnumerable<RowFilter> conditions, UnitWord? unit = null)
     {
-        var filters = new List<Filter>();
+        var selection = new RowSelection(table);
         foreach (var same in conditions.GroupBy(one => (Column: table.Require(one.Column, "where"), one.Operator), one => one.Text.Trim()))
         {
             var (column, sign) = same.Key;
             if (sign is RowFilter.Equal or RowFilter.NotEqual)
             {
                 var texts = string.Join(" or ", same.Select(QuotedText.Of));
-                filters.Add(new(column, $"{sign} {texts}", Matcher(column, [.. same], isWanted: sign == RowFilter.Equal)));
+                selection.Add(column, $"{sign} {texts}", Matcher(column, [.. same], isWanted: sign == RowFilter.Equal));
                 continue;
             }
 
@@ -44,11 +31,11 @@ internal sealed class RowSelection
                     return doubt;
                 }
 
-                filters.Add(new(column, $"{sign} {QuotedText.Of(limit)}", passes));
+                selection.Add(column, $"{sign} {QuotedText.Of(limit)}", passes);
             }
         }
 
-        return new RowSelection(table, filters);
+        return selection;
     }
 
     /// <summary>Compares ignoring case, or numerically: 1.0 equals 1. An ID such as 007 is text.</summary>
@@ -62,7 +49,7 @@ internal sealed class RowSelection
     /// <summary>Call for every row before classifying any.</summary>
     public void LookAt(LogRows row)
     {
-        if (!_table.HasTotals)
+        if (!table.HasTotals)
         {
             return;
         }
@@ -77,7 +64,7 @@ internal sealed class RowSelection
     /// <summary>Whether a row is labelled as a total and otherwise has only numbers.</summary>
     public bool IsTotal(LogRows row)
     {
-        var first = _table.HasTotals && _table.Choice.Totals != ColumnChoice.Keep ? row.FindFilled() : -1;
+        var first = table.HasTotals && table.Choice.Totals != ColumnChoice.Keep ? row.FindFilled() : -1;
         if (first < 0 || !(CellText.IsTotal(row[first]) || (CellText.IsAverage(row[first]) && row.LineNumber > _lastOrdinaryLine)))
         {
             return false;
@@ -95,8 +82,8 @@ internal sealed class RowSelection
     }
 
     /// <summary>Whether a row repeats the header, as in concatenated exports.</summary>
-    public bool IsHeader(LogRows row) => _table.HasTotals && _table.Header.Length > 1 && _table.Header[0].Length > 0
-        && row[0].TrimStart('\uFEFF').SequenceEqual(_table.Header[0]) && row[1].SequenceEqual(_table.Header[1]);
+    public bool IsHeader(LogRows row) => table.HasTotals && table.Header.Length > 1 && table.Header[0].Length > 0
+        && row[0].TrimStart('\uFEFF').SequenceEqual(table.Header[0]) && row[1].SequenceEqual(table.Header[1]);
 
     public string? WhyNoData(LogRows row) => row switch
     {
@@ -108,16 +95,16 @@ internal sealed class RowSelection
     /// <summary>Names the filter that a row fails; null if it passes all.</summary>
     public string? WhyFiltered(LogRows row)
     {
-        for (var index = 0; index < _filters.Length; index++)
+        foreach (var filter in _filters)
         {
-            if (!_filters[index].Passes(row))
+            if (!filter.Passes(row))
             {
-                if (!_hasTaken && _refused[index].Count < _mostNamed)
+                if (!_hasTaken && filter.Refused.Count < _mostNamed)
                 {
-                    _refused[index].Add(row[_filters[index].Column].ToString());
+                    filter.Refused.Add(row[filter.Column].ToString());
                 }
 
-                return _reasons[index];
+                return filter.Reason;
             }
         }
 
@@ -127,20 +114,15 @@ internal sealed class RowSelection
 
     public void RequireSome()
     {
-        if (_hasTaken)
+        if (!_hasTaken && _filters.FindAll(filter => filter.Refused.Count > 0) is [.., var last] refusing)
         {
-            return;
-        }
-
-        var index = Array.FindLastIndex(_refused, values => values.Count > 0);
-        if (index >= 0)
-        {
-            var (column, text, _) = _filters[index];
-            var others = _refused.Take(index).Any(values => values.Count > 0) ? " that passes the other filters" : "";
-            var message = $"no row{others} has {_table.Quote(column)} {text}; found {QuotedText.OfAll(_refused[index])}";
-            throw new LogException(0, message, option: "where");
+            var others = refusing.Count > 1 ? " that passes the other filters" : "";
+            throw new LogException(0, $"no row{others} has {last.Condition}; found {QuotedText.OfAll(last.Refused)}", option: "where");
         }
     }
+
+    private void Add(int column, string test, Predicate<LogRows> passes) =>
+        _filters.Add(new(column, $"{table.Quote(column)} {test}", passes));
 
     private static Predicate<LogRows> Matcher(int column, string[] texts, bool isWanted) => row =>
     {
@@ -155,5 +137,11 @@ internal sealed class RowSelection
         return !isWanted;
     };
 
-    private readonly record struct Filter(int Column, string Text, Predicate<LogRows> Passes);
+    private sealed record Filter(int Column, string Condition, Predicate<LogRows> Passes)
+    {
+        public string Reason { get; } = $"the filter wants {Condition}";
+
+        /// <summary>Sample values that it rejected.</summary>
+        public HashSet<string> Refused { get; } = [];
+    }
 }

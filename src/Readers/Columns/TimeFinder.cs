@@ -24,8 +24,6 @@ internal sealed class TimeFinder(LogTable table)
     private static readonly string[] _momentWords = ["time", "timestamp", "ts", "t", "when", "offset", "zeit", "uhrzeit", "clock", "at"];
     private static readonly string[] _singularUnits = ["day", "hour", "minute", "second", "week", "tag", "stunde"];
 
-    private List<TimePair>? _pairs;
-
     public List<int> Dated => field ??= [.. table.Columns.Where(HasDates)];
 
     /// <summary>A reader that has scanned the sample; null if the times remain ambiguous.</summary>
@@ -54,7 +52,7 @@ internal sealed class TimeFinder(LogTable table)
     }
 
     /// <summary>The columns that may be start and end, the likeliest first.</summary>
-    public List<TimePair> Pairs() => _pairs ??= FindPairs();
+    public List<TimePair> Pairs => field ??= FindPairs();
 
     private List<TimePair> FindPairs()
     {

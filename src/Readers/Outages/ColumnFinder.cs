@@ -66,7 +66,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
             && (table.Header[column].Contains('%', StringComparison.Ordinal) || table.IsNamed(column, ["percent", "availability"]))
             && !table.IsNamed(column, ["zone"]) && table.Choice.Time is null;
         if (table.Columns.Any(IsShareOfUptime) && table.Choice.Start is null
-            && !_times.Pairs().Exists(pair => !_times.IsDate(pair.Start.Column)))
+            && !_times.Pairs.Exists(pair => !_times.IsDate(pair.Start.Column)))
         {
             var message = "this is a report of availability: its rows are totals of a host or a day, not single outages; "
                 + "export the single events or alerts instead";
@@ -86,7 +86,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
             throw new LogException(table.HeaderLine, "there are no rows below the names of the columns");
         }
 
-        var (named, unnamed, pairs) = (NamedLengths(), UnnamedLengths().ToList(), _times.Pairs());
+        var (named, unnamed, pairs) = (NamedLengths(), UnnamedLengths().ToList(), _times.Pairs);
         if (named.Count > 0)
         {
             return OnlyOf(named.FindAll(column => table.IsNamed(column, OutageWords)) is [_, ..] best ? best : named);
@@ -171,7 +171,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
         }
 
         // If the column's name does not say that it is the duration, any two times may contradict it.
-        var (chosen, pairs) = (WithUnit(column), _times.Pairs().FindAll(pair => !IsUnreadable(pair)));
+        var (chosen, pairs) = (WithUnit(column), _times.Pairs.FindAll(pair => !IsUnreadable(pair)));
         if (pairs.Count == 0 && !table.IsNamed(column, [.. DurationWords, .. OutageWords])
             && _times.Dated.FindAll(other => other != column) is [var first, var second])
         {
@@ -267,7 +267,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
 
     private bool IsUnreadable(TimePair pair) => _times.IsUnreadable(pair.Start.Column) || _times.IsUnreadable(pair.End.Column);
 
-    private bool IsStartOrEnd(int column) => _times.Pairs().Exists(pair => pair.Start.Column == column || pair.End.Column == column);
+    private bool IsStartOrEnd(int column) => _times.Pairs.Exists(pair => pair.Start.Column == column || pair.End.Column == column);
 
     private bool IsOtherTime(int column) => table.IsNamed(column, OtherTimeWords) && !table.IsNamed(column, OutageWords);
 

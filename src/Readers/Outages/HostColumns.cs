@@ -249,15 +249,14 @@ internal sealed class HostColumns
                 return _last;
             }
 
-            if (!_numbers.TryGetValue(key, out var number))
+            if (!_numbers.TryGetValue(key, out _last))
             {
                 LogReader.RequireRoom(Count + 1);
-                number = Count;
-                _numbers[key] = number;
+                _last = Count;
+                _numbers[key] = _last;
             }
 
-            _last = number;
-            return number;
+            return _last;
         }
     }
 }

@@ -21,7 +21,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
                 : throw new LogException(0, "time is for checks and events, and does not go with column, start or end", option: "time");
         }
 
-        if (choice.NamesPeriods || choice.State == ColumnChoice.None || _times.Pairs().Count > 0)
+        if (choice.NamesPeriods || choice.State == ColumnChoice.None || _times.Pairs.Count > 0)
         {
             return _periods;
         }

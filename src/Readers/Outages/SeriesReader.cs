@@ -4,20 +4,13 @@ namespace WalSweep.Readers;
 /// Reads a log in which each row has a time and a state: checks, or events. An outage lasts from the first row that says down
 /// to the next that says up. Rows may be in any order.
 /// </summary>
-internal sealed class SeriesReader
+/// <remarks><paramref name="states"/> is the column with the state, or one for each host.</remarks>
+internal sealed class SeriesReader(
+    LogTable table, LogRequest request, TimeColumn time, StateColumn[] states, List<string> down, RowSelection selection)
 {
-    private readonly LogTable _table;
-    private readonly LogRequest _request;
-    private readonly TimeColumn _time;
-    private readonly TimeReader _times;
-
-    /// <summary>The column with the state, or one for each host.</summary>
-    private readonly StateColumn[] _states;
-    private readonly List<string> _down;
-    private readonly RowSelection _selection;
-    private readonly HostColumns _hosts;
-    private readonly int[] _needed;
-    private readonly RowRemarks _remarks;
+    private readonly TimeReader _times = new(table, [time], UnitWord.OfOption(table.Choice.Unit));
+    private readonly HostColumns _hosts = new(table, [.. time.Columns, .. states.Select(state => state.Column)]);
+    private readonly RowRemarks _remarks = new(table);
     private readonly List<Doubt> _doubts = [];
 
     /// <summary>One for each source and state column; null if it has no rows.</summary>
@@ -25,19 +18,11 @@ internal sealed class SeriesReader
     private long _rowCount;
     private bool _areChecks;
 
-    private SeriesReader(
-        LogTable table, LogRequest request, TimeColumn time, StateColumn[] states, List<string> down, RowSelection selection)
-    {
-        (_table, _request, _time, _states, _down, _selection) = (table, request, time, states, down, selection);
-        _times = new(table, [time], UnitWord.OfOption(table.Choice.Unit));
-        int[] used = [.. time.Columns, .. states.Select(state => state.Column)];
-        (_hosts, _remarks) = (new(table, used), new(table));
-        _needed = [.. used.Union(selection.Columns).Union(_hosts.Columns)];
-    }
+    private int[] Needed => [.. time.Columns.Union(states.Select(state => state.Column)).Union(selection.Columns).Union(_hosts.Columns)];
 
-    private bool HasOnlyFailures => !Array.Exists(_states, state => state.HasBothStates) && _states[0].DownValues.Length > 0;
+    private bool HasOnlyFailures => !Array.Exists(states, state => state.HasBothStates) && states[0].DownValues.Length > 0;
 
-    private string Name => _table.NameOf(_time.Column);
+    private string Name => table.NameOf(time.Column);
 
     /// <summary>Reads all rows. <paramref name="candidates"/> are the columns that may have the state.</summary>
     public static OrDoubt<SeriesReader> Read(LogTable table, LogRequest request, TimeColumn time, List<StateColumn> candidates)
@@ -75,7 +60,7 @@ internal sealed class SeriesReader
     public OrDoubt<ObservedValues> Outages(string? gaps, string? checkEvery)
     {
         var tracks = _tracks.OfType<StateTrack>().ToList();
-        var found = new TrackFindings(tracks.Max(track => (long?)track.LastTicks) ?? 0, _table.Choice, HasOnlyFailures);
+        var found = new TrackFindings(tracks.Max(track => (long?)track.LastTicks) ?? 0, table.Choice, HasOnlyFailures);
         var given = ColumnChoice.ParseInterval(checkEvery);
         var log = given > 0 ? new LogStep(given, given, IsGiven: true) : StateTrack.StepOfLog(tracks, HasOnlyFailures);
 
@@ -99,19 +84,19 @@ internal sealed class SeriesReader
         var outages = Period.Join(found.Outages, outage => outage.Host).OrderBy(outage => outage.StartTicks).ToList();
         string[] notes =
         [
-            Rule(), .. DescribeStep(log), .. _remarks.AccountFor(_request, _rowCount - _remarks.LeftOut),
+            Rule(), .. DescribeStep(log), .. _remarks.AccountFor(request, _rowCount - _remarks.LeftOut),
             .. Period.DescribeJoined(outages, "outages", _hosts.Names), .. found.Notes(_times, gaps), .. _remarks.Notes,
         ];
         var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(_times.Spell(outage.StartTicks), outage.LengthS));
-        var choice = _table.Choice with { Time = _table.KeyOf(_time.Column), Gaps = gaps, CheckEvery = checkEvery };
+        var choice = table.Choice with { Time = table.KeyOf(time.Column), Gaps = gaps, CheckEvery = checkEvery };
         var changes = choice.Zone is null && _times.AreLocal ? Period.ClockChanges(outages) : [];
         var sources = outages.Exists(outage => outage.Pieces > 1) ? _hosts.DoubtsOnServices() : [];
         return new ObservedValues(outages.ConvertAll(outage => outage.LengthS), Name, choice, notes, [.. first])
         {
             Doubts = [.. changes, .. found.Doubts(_times, choice), .. _doubts, .. sources],
-            Source = _table.Naming([.. _states.Take(1).Select(state => state.Column).Prepend(_time.Column)]),
+            Source = table.Naming([.. states.Take(1).Select(state => state.Column).Prepend(time.Column)]),
             Periods = outages,
-            ReplicaOf = host => (_hosts.ReplicaOf(host / _states.Length) * _states.Length) + (host % _states.Length),
+            ReplicaOf = host => (_hosts.ReplicaOf(host / states.Length) * states.Length) + (host % states.Length),
             LinesOf = index => outages[index].LinesText,
         };
     }
@@ -146,26 +131,26 @@ internal sealed class SeriesReader
 
     private string Rule()
     {
-        var state = _states is [var only] ? only.Rule : $"one of {_states.Length} columns says down";
+        var state = states is [var only] ? only.Rule : $"one of {states.Length} columns says down";
         var hosts = _hosts.Names.Length > 0 ? $", for each {_hosts.Names}" : "";
-        var rule = $"The rows are checks or events, timed by {_table.Quote(_time.Column)}. "
+        var rule = $"The rows are checks or events, timed by {table.Quote(time.Column)}. "
             + $"An outage lasts from the first row in which {state} to the next that is up{hosts}.";
         if (_times.RelativeUnit is { } unit)
         {
             return $"{rule} The times count from the start of the trace, in {unit.Name}.";
         }
 
-        return _table.Choice.Zone is not null && _times.AreLocal ? $"{rule} The times below are in UTC." : rule;
+        return table.Choice.Zone is not null && _times.AreLocal ? $"{rule} The times below are in UTC." : rule;
     }
 
     private void Survey()
     {
-        if (_states is [var only] && _down.Count == 0 && StateFinder.HasErrors(_table, only.Column))
+        if (states is [var only] && down.Count == 0 && StateFinder.HasErrors(table, only.Column))
         {
-            only.IsEmptyUp = _table.Choice.State is not null || SampleSteps.Of(_table, only, _time, null).AreRegular;
+            only.IsEmptyUp = table.Choice.State is not null || SampleSteps.Of(table, only, time, null).AreRegular;
         }
 
-        foreach (var row in _table.Open(_needed))
+        foreach (var row in table.Open(Needed))
         {
             if (WhyLeftOut(row) is not null)
             {
@@ -173,38 +158,38 @@ internal sealed class SeriesReader
             }
 
             _times.LookAt(row);
-            foreach (var state in _states)
+            foreach (var state in states)
             {
                 state.LookAt(row);
             }
         }
 
-        _selection.RequireSome();
+        selection.RequireSome();
     }
 
     private Doubt? DecideOnStates()
     {
-        _areChecks = _table.SampleColumn is not null || SampleSteps.Of(_table, _states[0], _time, null).AreRegular;
-        var doubt = StateColumn.DecideForSeries(_states, _down, _areChecks);
-        if (doubt is null && _table.Choice.Down.Count == 0 && _down.Count > 0)
+        _areChecks = table.SampleColumn is not null || SampleSteps.Of(table, states[0], time, null).AreRegular;
+        var doubt = StateColumn.DecideForSeries(states, down, _areChecks);
+        if (doubt is null && table.Choice.Down.Count == 0 && down.Count > 0)
         {
-            doubt = _states[0].CheckFilter();
+            doubt = states[0].CheckFilter();
         }
 
-        if (doubt is not null || Array.Exists(_states, state => state.HasBothStates) || HasOnlyFailures || _table.Choice.Gaps is not null)
+        if (doubt is not null || Array.Exists(states, state => state.HasBothStates) || HasOnlyFailures || table.Choice.Gaps is not null)
         {
             return doubt;
         }
 
-        var found = $"no row is down, so there are no outages in it; column {_table.Quote(_states[0].Column)} has {_states[0].Values}";
+        var found = $"no row is down, so there are no outages in it; column {table.Quote(states[0].Column)} has {states[0].Values}";
         return Doubt.Refuse(0, $"the rows are checks or events, and {found}", "");
     }
 
     /// <summary>A log of failed checks never has a row that is up. Its outages end where the checks pause.</summary>
     private Doubt AskForEnds(LogStep log)
     {
-        var message = $"the rows are checks or events, and every row is down ({_states[0].DownValues}), so no outage has an end";
-        var hint = $"Give the interval with {_table.Choice.Spell("check-every", "TIME")}, or export the rows that are up too.";
+        var message = $"the rows are checks or events, and every row is down ({states[0].DownValues}), so no outage has an end";
+        var hint = $"Give the interval with {table.Choice.Spell("check-every", "TIME")}, or export the rows that are up too.";
         return log.Step > 0
             ? Doubt.Confirm(0, message, [Alternative.Gaps(ColumnChoice.AsUp, "as a list of only the failed checks")])
             : Doubt.Refuse(0, $"{message}. Their times do not show how often the checks run. {hint}", "");
@@ -229,18 +214,18 @@ internal sealed class SeriesReader
     /// <summary>An unused column may name the host if its values take turns, or have orderly series, or explain a flapping state.</summary>
     private Doubt? CheckUnusedColumns()
     {
-        SampleSteps StepsBy(int? column) => SampleSteps.Of(_table, _states[0], _time, null, column);
+        SampleSteps StepsBy(int? column) => SampleSteps.Of(table, states[0], time, null, column);
         var merged = StepsBy(null);
         bool MayNameHost(int column)
         {
             // A column that only mirrors the state leaves no changes.
-            var (apart, hasFewValues) = (StepsBy(column), 3 * _table.CountValues(column) <= _table.SampleCount);
+            var (apart, hasFewValues) = (StepsBy(column), 3 * table.CountValues(column) <= table.SampleCount);
             var keepsChanges = apart.Changes > 0 || merged.Changes == 0;
-            return apart.AreOrderly || (keepsChanges && (_table.TakesTurns(column) || (hasFewValues && apart.Changes < merged.Changes)));
+            return apart.AreOrderly || (keepsChanges && (table.TakesTurns(column) || (hasFewValues && apart.Changes < merged.Changes)));
         }
 
-        var splitting = _hosts.Unused().Except(_selection.Columns).Where(MayNameHost).ToList();
-        if (splitting.Count > 0 && _table.Choice.Host.Count == 0)
+        var splitting = _hosts.Unused().Except(selection.Columns).Where(MayNameHost).ToList();
+        if (splitting.Count > 0 && table.Choice.Host.Count == 0)
         {
             return _hosts.Question(splitting);
         }
@@ -252,8 +237,8 @@ internal sealed class SeriesReader
 
     /// <summary>Fast path: a row whose time starts with a digit is neither a header nor a total.</summary>
     private string? WhyLeftOut(LogRows row) =>
-        (row[_time.Column] is [>= '0' and <= '9', ..] ? null : _selection.WhyNoData(row)) ?? _selection.WhyFiltered(row)
-        ?? (_hosts.LacksHost(row) && StateWords.MayBeMarker(row[_states[0].Column].ToString()) ? "a marker without a host" : null);
+        (row[time.Column] is [>= '0' and <= '9', ..] ? null : selection.WhyNoData(row)) ?? selection.WhyFiltered(row)
+        ?? (_hosts.LacksHost(row) && StateWords.MayBeMarker(row[states[0].Column].ToString()) ? "a marker without a host" : null);
 
     private Doubt? ReadRows()
     {
@@ -262,8 +247,8 @@ internal sealed class SeriesReader
             return TimeReader.AskForOrder(0);
         }
 
-        var last = _needed.Max();
-        foreach (var row in _table.Open(_needed))
+        var last = Needed.Max();
+        foreach (var row in table.Open(Needed))
         {
             _rowCount++;
             if (WhyLeftOut(row) is { } reason)
@@ -281,33 +266,33 @@ internal sealed class SeriesReader
     }
 
     private Doubt? PutInOrder() =>
-        StateTrack.PutInOrder([.. _tracks.OfType<StateTrack>()], _times.AreLocal, LocalTimes.Find(_table.Choice.Zone));
+        StateTrack.PutInOrder([.. _tracks.OfType<StateTrack>()], _times.AreLocal, LocalTimes.Find(table.Choice.Zone));
 
     private Doubt AskForHosts(long mixedTicks)
     {
         var message =
             $"many rows say both up and down at the same time, such as {_times.Spell(mixedTicks)}, so they are about several hosts";
-        var others = _table.AllColumns.Except(_needed).Where(column => _table.Repeats(column) && !_table.HasMeasurements(column));
-        return _table.Choice.Host.Count > 0
+        var others = table.AllColumns.Except(Needed).Where(column => table.Repeats(column) && !table.HasMeasurements(column));
+        return table.Choice.Host.Count > 0
             ? Doubt.RuleOut(message)
-            : Doubt.Confirm(0, message, others.Select(column => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column])));
+            : Doubt.Confirm(0, message, others.Select(column => ColumnOffers.Hosts(table, [.. _hosts.Columns, column])));
     }
 
     private long? ReadTime(LogRows row, bool isDayFirst)
     {
-        if (_times.TryRead(row, _time, isDayFirst, out var ticks))
+        if (_times.TryRead(row, time, isDayFirst, out var ticks))
         {
             return ticks;
         }
 
-        var hasNoState = Array.TrueForAll(_states, state => state.IsDown(row) is null);
-        if (hasNoState || _time.IsMissingIn(row))
+        var hasNoState = Array.TrueForAll(states, state => state.IsDown(row) is null);
+        if (hasNoState || time.IsMissingIn(row))
         {
-            _remarks.LeaveOutIncomplete(row, "no time", isHarmless: hasNoState && _areChecks && !_table.HasTotals);
+            _remarks.LeaveOutIncomplete(row, "no time", isHarmless: hasNoState && _areChecks && !table.HasTotals);
         }
         else
         {
-            _remarks.Refuse(row, Name, $"expected a time such as {_times.Example}", QuotedText.Of(_time.TextIn(row)));
+            _remarks.Refuse(row, Name, $"expected a time such as {_times.Example}", QuotedText.Of(time.TextIn(row)));
         }
 
         return null;
@@ -315,26 +300,26 @@ internal sealed class SeriesReader
 
     private Doubt? Add(LogRows row, long ticks)
     {
-        var first = _hosts.SourceOf(row) * _states.Length;
-        while (_tracks.Count < first + _states.Length)
+        var first = _hosts.SourceOf(row) * states.Length;
+        while (_tracks.Count < first + states.Length)
         {
             _tracks.Add(null);
         }
 
-        for (var index = 0; index < _states.Length; index++)
+        for (var index = 0; index < states.Length; index++)
         {
-            if (_states[index].IsDown(row) is not { } isDown)
+            if (states[index].IsDown(row) is not { } isDown)
             {
-                if (_states.Length == 1)
+                if (states.Length == 1)
                 {
                     _remarks.LeaveOut(row.LineNumber, "no state");
                 }
 
                 // A check without a result is a gap in the checks. An event without its state may have begun an outage.
-                var isCutOff = _table.HasTotals && row.Count <= _states[index].Column;
-                if (isCutOff || (!_areChecks && _states is [var only] && CellText.IsMissing(row[only.Column])))
+                var isCutOff = table.HasTotals && row.Count <= states[index].Column;
+                if (isCutOff || (!_areChecks && states is [var only] && CellText.IsMissing(row[only.Column])))
                 {
-                    _table.Choice.RefuseUnread(row.LineNumber, "this row has no state, and may be the start of an outage");
+                    table.Choice.RefuseUnread(row.LineNumber, "this row has no state, and may be the start of an outage");
                 }
 
                 continue;
@@ -342,8 +327,8 @@ internal sealed class SeriesReader
 
             if (_tracks[first + index] is null)
             {
-                var countsFaults = _states[index].HasNestedFaults && _table.Choice.Repeats != ColumnChoice.Skip;
-                _tracks[first + index] = new((_hosts.HostOf(row) * _states.Length) + index, countsFaults);
+                var countsFaults = states[index].HasNestedFaults && table.Choice.Repeats != ColumnChoice.Skip;
+                _tracks[first + index] = new((_hosts.HostOf(row) * states.Length) + index, countsFaults);
                 if (_hosts.IsUnclear)
                 {
                     return _hosts.Question();

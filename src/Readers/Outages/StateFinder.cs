@@ -39,7 +39,7 @@ internal static class StateFinder
     public static List<int> ColumnsOfHosts(LogTable table)
     {
         var times = new TimeFinder(table);
-        if (table.Choice.State is not null || (table.Choice.Column ?? table.Choice.Start) is not null || times.Pairs().Count > 0)
+        if (table.Choice.State is not null || (table.Choice.Column ?? table.Choice.Start) is not null || times.Pairs.Count > 0)
         {
             return [];
         }

@@ -76,13 +76,8 @@ internal sealed class CsvTable(string path, char delimiter, TableHead head) : Lo
         }
         while (!isWhole && head.Length < _mostHead && Math.Max(head.AsSpan().Count('\n'), head.AsSpan().Count('\r')) < _leastHeadLines);
 
-        if (isWhole)
-        {
-            return head;
-        }
-
         var lastLineEnd = head.LastIndexOfAny(['\n', '\r']);
-        return lastLineEnd > 0 ? head[..(lastLineEnd + 1)] : head;
+        return !isWhole && lastLineEnd > 0 ? head[..(lastLineEnd + 1)] : head;
     }
 
     private static List<(int LineNumber, string[] Cells)> ReadSample(string head, char delimiter, bool isWhole)

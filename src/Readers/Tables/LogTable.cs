@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace WalSweep.Readers;
 
 /// <summary>A table of texts that can be read several times.</summary>
@@ -10,10 +12,10 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
         ["cpu", "processor", "mem", "memory", "rate", "percent", "pct", "util", "usage", "load", "latency", "ping", "rtt", "lag", "queue",
          "count", "iops", "ops", "tps", "reads", "writes", "connections", "sessions", "threads", "temp", "temperature", "hz", "mhz"];
 
-    private readonly Dictionary<int, IReadOnlyList<string>> _samples = [];
-    private readonly Dictionary<int, List<string>> _words = [];
+    private readonly ConcurrentDictionary<int, IReadOnlyList<string>> _samples = [];
+    private readonly ConcurrentDictionary<int, List<string>> _words = [];
     private readonly Dictionary<int, CellKind[]> _kinds = [];
-    private readonly Dictionary<string, int[]> _named = [];
+    private readonly ConcurrentDictionary<string, int[]> _named = [];
 
     /// <summary>The names of the columns; empty if the first row has data.</summary>
     public string[] Header => Head.Header;
@@ -61,16 +63,7 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     public IEnumerable<LogRows> OpenSample() => Enumerable.Range(0, SampleCount).Select(row => new SampleRow(this, row));
 
-    public IReadOnlyList<string> SampleOf(int column)
-    {
-        if (!_samples.TryGetValue(column, out var cells))
-        {
-            cells = ReadSample(column);
-            _samples[column] = cells;
-        }
-
-        return cells;
-    }
+    public IReadOnlyList<string> SampleOf(int column) => _samples.GetOrAdd(column, static (at, table) => table.ReadSample(at), this);
 
     /// <summary>How many different values a column has in the sample.</summary>
     public int CountValues(int column) => SampleOf(column).Distinct().Count();
@@ -119,31 +112,14 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public virtual bool MayHaveWords(int column) => true;
 
     /// <summary>The words of a column's name, without the labels in <c>up{job="db"}</c> or Windows' <c>Process(w3wp)\</c>.</summary>
-    public List<string> WordsOf(int column)
-    {
-        if (!_words.TryGetValue(column, out var words))
-        {
-            words = column < Header.Length ? Words(Labels().Replace(Header[column], " ")) : [];
-            _words[column] = words;
-        }
-
-        return words;
-    }
+    public List<string> WordsOf(int column) =>
+        _words.GetOrAdd(column, static (at, header) => at < header.Length ? Words(Labels().Replace(header[at], " ")) : [], Header);
 
     public bool IsNamed(int column, IEnumerable<string> words) => WordsOf(column).Intersect(words).Any();
 
     /// <summary>The columns with one of these words in their name.</summary>
-    public int[] Named(params string[] words)
-    {
-        var key = string.Join(' ', words);
-        if (!_named.TryGetValue(key, out var columns))
-        {
-            columns = [.. Columns.Where(column => IsNamed(column, words))];
-            _named[key] = columns;
-        }
-
-        return columns;
-    }
+    public int[] Named(params string[] words) =>
+        _named.GetOrAdd(string.Join(' ', words), _ => [.. Columns.Where(column => IsNamed(column, words))]);
 
     public UnitWord? TimeUnitOf(int column) => UnitWord.InName(NameOf(column));
 

@@ -16,8 +16,6 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
     /// <summary>The text of a column's cell, which is valid until the next call.</summary>
     private delegate ReadOnlySpan<char> Cells(int row);
 
-    private delegate ReadOnlySpan<char> Speller<T>(T value);
-
     public override int SampleCount => sampleGroup < 0 ? 0 : (int)Math.Min(TableHead.SampleRows, RowCountOf(sampleGroup));
 
     private int GroupCount => file.Reader.RowGroupCount;
@@ -85,7 +83,7 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
         return Decode<T>(group, field, Spell);
     }
 
-    private static Cells Decode<T>(ParquetRowGroupReader group, DataField field, Speller<T> spell)
+    private static Cells Decode<T>(ParquetRowGroupReader group, DataField field, Func<T, ReadOnlySpan<char>> spell)
         where T : struct
     {
         if (!field.IsNullable)

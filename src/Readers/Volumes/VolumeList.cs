@@ -52,13 +52,10 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
                 return doubt;
             }
 
-            if (row.Filter is null)
+            taken += row.Filter is null ? 1 : 0;
+            if (taken > mostRows)
             {
-                taken++;
-                if (taken > mostRows)
-                {
-                    throw TooMany();
-                }
+                throw TooMany();
             }
         }
 

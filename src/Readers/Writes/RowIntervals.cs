@@ -1,25 +1,22 @@
 namespace WalSweep.Readers;
 
 /// <summary>A column that says how much time each row of a write history covers, like the <c>interval</c> of sysstat.</summary>
-internal sealed class RowIntervals
+internal sealed class RowIntervals(LogTable table, int column)
 {
     private static readonly string[] _names = ["interval", "period", "window", "elapsed", "duration", "step", "dt", "intervall"];
     private static readonly string[] _fillers = ["sample", "sampling", "length", "time", "in"];
 
-    private readonly UnitWord _unit;
+    private readonly UnitWord _unit = table.TimeUnitOf(column) ?? new("s");
 
     /// <summary>Only the lines at which the interval changes, because most files have a single one.</summary>
     private readonly List<int> _lines = [];
     private readonly List<long> _ticks = [];
     private string _lastCell = "";
 
-    private RowIntervals(LogTable table, int column) =>
-        (Column, Key, _unit) = (column, table.KeyOf(column), table.TimeUnitOf(column) ?? new("s"));
-
-    public int Column { get; }
+    public int Column { get; } = column;
 
     /// <summary>How an option refers to the column.</summary>
-    public string Key { get; }
+    public string Key { get; } = table.KeyOf(column);
 
     /// <summary>Whether all words of a name speak of a length of time, as in "interval_s" or "seconds".</summary>
     public static bool IsNamed(LogTable table, int column)

@@ -92,20 +92,13 @@ internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
     {
         static double Hex(ReadOnlySpan<char> digits) =>
             uint.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var number) ? number : double.NaN;
-        var high = double.NaN;
-        var low = 0.0;
-        var slash = cell.IndexOf('/');
-        if (slash > 0)
+        var (high, low) = cell.IndexOf('/') switch
         {
-            high = Hex(cell[..slash]);
-            low = Hex(cell[(slash + 1)..]);
-        }
-        else if (cell is ['0', ..] && (cell.Length == 24 || cell.IndexOf('.') == 24))
-        {
-            high = Hex(cell[8..16]);
-            low = Hex(cell[16..24]) * segmentBytes;
-        }
-
+            > 0 and var slash => (Hex(cell[..slash]), Hex(cell[(slash + 1)..])),
+            _ when cell is ['0', ..] && (cell.Length == 24 || cell.IndexOf('.') == 24) =>
+                (Hex(cell[8..16]), Hex(cell[16..24]) * segmentBytes),
+            _ => (double.NaN, 0),
+        };
         value = (high * (1L << 32)) + low;
         return value >= 0 && low <= uint.MaxValue;
     }

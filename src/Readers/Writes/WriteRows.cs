@@ -1,26 +1,17 @@
 namespace WalSweep.Readers;
 
 /// <summary>One series of a write history in the order of time, before the meaning of its values is known.</summary>
-internal sealed class WriteRows
+internal sealed class WriteRows(LogTable table, WriteSource source, RowSelection selection)
 {
     public const int MaxSamples = 20_000_000;
 
-    private readonly LogTable _table;
-    private readonly RowSelection _selection;
-    private readonly TimeReader _times;
+    private readonly TimeReader _times = new(table, [source.Time], UnitWord.OfOption(table.Choice.TimeUnit));
     private TimeZoneInfo? _zone;
-    private WriteScan _scan;
-
-    private WriteRows(LogTable table, WriteSource source, RowSelection selection)
-    {
-        (_table, Source, _selection) = (table, source, selection);
-        _times = new(table, [source.Time], UnitWord.OfOption(table.Choice.TimeUnit));
-        _scan = new(table, source, '.');
-    }
+    private WriteScan _scan = new(table, source, '.');
 
     public static Alternative AddedUp => Alternative.Repeats(ColumnChoice.Keep, "with the rows of each time added up");
 
-    public WriteSource Source { get; }
+    public WriteSource Source => source;
 
     public WriteSamples Samples => _scan.Samples;
 
@@ -34,9 +25,9 @@ internal sealed class WriteRows
     public List<Doubt> Doubts { get; } = [];
 
     /// <summary>Names the columns in an offer and its command. A server log has none that an option could name.</summary>
-    public Alternative Columns => _table is ListedTable { HeaderLine: 0 } || _table.Choice.Column is not null || Source.Values.Length > 1
-        ? _table.Naming(Source.Values)
-        : _table.Naming(Source.Values) with { Apply = new WriteColumns(_table).From(Source.Values[0]).Apply };
+    public Alternative Columns => table is ListedTable { HeaderLine: 0 } || table.Choice.Column is not null || Source.Values.Length > 1
+        ? table.Naming(Source.Values)
+        : table.Naming(Source.Values) with { Apply = new WriteColumns(table).From(Source.Values[0]).Apply };
 
     /// <summary>Hosts that follow each other, as in a failover. Their counters are unrelated.</summary>
     public IReadOnlyList<Alternative> SuccessiveHosts { get; private set; } = [];
@@ -61,49 +52,49 @@ internal sealed class WriteRows
     /// <summary>One pass reads the rows in the formats of the sample, and checks these formats. Only wrong ones need a second.</summary>
     private Doubt? ReadSamples()
     {
-        var unit = UnitWord.OfOption(_table.Choice.TimeUnit);
-        var early = TimeFinder.ReaderOfSample(_table, [Source.Time], unit) ?? new(_table, [Source.Time], unit);
+        var unit = UnitWord.OfOption(table.Choice.TimeUnit);
+        var early = TimeFinder.ReaderOfSample(table, [Source.Time], unit) ?? new(table, [Source.Time], unit);
         var numbers = new FormatFinder(Source.Name);
-        _scan.Read(_selection, early, row =>
+        _scan.Read(selection, early, row =>
         {
             _times.LookAt(row);
             LookAtValues(numbers, row);
         });
         if (Source.Renamed.Changes.FirstOrDefault() is { } change)
         {
-            if (_table.Choice.Column is null)
+            if (table.Choice.Column is null)
             {
-                return Doubt.Confirm(0, $"{change}, which may be another measurement", [new WriteColumns(_table).From(Source.Values[0])]);
+                return Doubt.Confirm(0, $"{change}, which may be another measurement", [new WriteColumns(table).From(Source.Values[0])]);
             }
 
-            _scan = new(_table, Source, '.');
-            _scan.Read(_selection, early, row => LookAtValues(numbers, row));
+            _scan = new(table, Source, '.');
+            _scan.Read(selection, early, row => LookAtValues(numbers, row));
         }
 
-        _selection.RequireSome();
+        selection.RequireSome();
         if (FinishTimes() is { } unclear)
         {
             return unclear;
         }
 
         // The rows of another series may show the decimal mark.
-        if (_table.Choice.Where.Count > 0 && numbers.FindDecimalMark(_table).Doubt is not null)
+        if (table.Choice.Where.Count > 0 && numbers.FindDecimalMark(table).Doubt is not null)
         {
-            foreach (var row in _table.OpenSample())
+            foreach (var row in table.OpenSample())
             {
                 LookAtValues(numbers, row);
             }
         }
 
-        if (!numbers.FindDecimalMark(_table).TryGet(out var mark, out var doubt))
+        if (!numbers.FindDecimalMark(table).TryGet(out var mark, out var doubt))
         {
             return doubt;
         }
 
         if (mark != '.' || _times.IsDayFirst != early.IsDayFirst || _times.RelativeUnit is not null || _times.AreMixed)
         {
-            _scan = new(_table, Source, mark);
-            _scan.Read(_selection, _times, look: null);
+            _scan = new(table, Source, mark);
+            _scan.Read(selection, _times, look: null);
         }
 
         _scan.Remarks.ThrowIfRefused();
@@ -137,9 +128,9 @@ internal sealed class WriteRows
     /// <summary>Sorts the samples, once it is clear that they are one series on one clock.</summary>
     private Doubt? Order()
     {
-        if (Samples.Count == 0 && _table.SampleCount > 0 && !_table.Has(Source.Values[0], 0.5, WriteColumns.IsValue))
+        if (Samples.Count == 0 && table.SampleCount > 0 && !table.Has(Source.Values[0], 0.5, WriteColumns.IsValue))
         {
-            throw new LogException(0, WriteColumns.LackOfNumbers(_table, Source.Values[0]));
+            throw new LogException(0, WriteColumns.LackOfNumbers(table, Source.Values[0]));
         }
 
         if (Samples.Count < 2)
@@ -153,7 +144,7 @@ internal sealed class WriteRows
         }
 
         Samples.PutInOrder();
-        _zone = _times.AreLocal ? LocalTimes.Find(_table.Choice.Zone) : null;
+        _zone = _times.AreLocal ? LocalTimes.Find(table.Choice.Zone) : null;
         var (zone, repeats) = _times.AreLocal && _zone is null && !Source.ListsFiles ? Samples.FindClockChange() : default;
         Samples.Sort(_zone);
 
@@ -172,21 +163,21 @@ internal sealed class WriteRows
         return zone is null ? null : Doubt.Ask(0, "an hour repeats or is missing, as when the clocks change", [LocalTimes.In(zone)]);
     }
 
-    private string DoubtAbout(SeriesLabel label) => $"column {_table.Quote(label.Column)} may tell several series apart";
+    private string DoubtAbout(SeriesLabel label) => $"column {table.Quote(label.Column)} may tell several series apart";
 
     private Doubt? AskForSeries(bool isMixed, bool shareTimes)
     {
-        if (_scan.Labels.Take(_table.Choice.Host.Count).FirstOrDefault(label => label.Count > 1) is { } named)
+        if (_scan.Labels.Take(table.Choice.Host.Count).FirstOrDefault(label => label.Count > 1) is { } named)
         {
-            return Doubt.Ask(0, $"column {_table.Quote(named.Column)} has several series", named.Each);
+            return Doubt.Ask(0, $"column {table.Quote(named.Column)} has several series", named.Each);
         }
 
         var labels = _scan.Labels.Where(label => label.Varies && label.MayNameSeries && (shareTimes || label.Column != Source.Units))
             .OrderBy(label => !label.HasNames).ThenBy(label => !label.IsNamed)
-            .ThenBy(label => _table.IsNamed(label.Column, ["id"])).ToList();
+            .ThenBy(label => table.IsNamed(label.Column, ["id"])).ToList();
         SuccessiveHosts = [.. labels.Find(label => label.IsNamed && !label.Overlaps)?.Each ?? []];
         labels.RemoveAll(label => !label.Overlaps);
-        var likely = labels.Find(label => shareTimes || label.IsNamed || _table.TakesTurns(label.Column)
+        var likely = labels.Find(label => shareTimes || label.IsNamed || table.TakesTurns(label.Column)
             || (label.HasNames && (label.Alternates || isMixed)));
         if (likely is not null)
         {

@@ -11,7 +11,6 @@ internal sealed partial class WriteSource
         Renamed = new(table, FactorForNewName);
         Others = [.. table.AllColumns.Except([.. time.Columns, .. values])];
         Name = string.Join('+', values.Select(table.NameOf));
-        (TimeName, IsOfPrometheus) = (table.Quote(time.Column), table.SampleColumn is not null);
         HasBlockIo = WriteColumns.HasBlockIo(table, values[0]);
         MayNotBeWrites = new WriteColumns(table).LacksEvidence(values[0]);
         (MayBeNegative, HasSegmentValues) = (WriteColumns.HasNoPositives(table, values[0]), table.Has(values[0], 0.5, IsSegment));
@@ -50,7 +49,7 @@ internal sealed partial class WriteSource
 
     public string Name { get; }
 
-    public string TimeName { get; }
+    public string TimeName => _table.Quote(Time.Column);
 
     /// <summary>The text that may name the unit of bare numbers: the column's name, or an unknown unit in a column of units.</summary>
     public string UnitName { get; }
@@ -58,7 +57,7 @@ internal sealed partial class WriteSource
     /// <summary>A length of time in the name or in an unused column. The values may be amounts in that time.</summary>
     public NamedPeriod? Period { get; }
 
-    public bool IsOfPrometheus { get; }
+    public bool IsOfPrometheus => _table.SampleColumn is not null;
 
     public bool IsOfCloudWatch => Name.EndsWith("WriteBytes", StringComparison.Ordinal) || Name == "Sum";
 
