@@ -7,7 +7,7 @@ using WalSweep.Analysis.Plotting;
 namespace WalSweep.Slides;
 
 /// <summary>A plot over two axes: a heat map for each version and panel, with one colour bar.</summary>
-internal sealed class HeatPanels
+internal sealed class HeatPanels(PlotCounts counts, float textPx)
 {
     /// <summary>A corner is named after an outcome if that has at least this share of its trials.</summary>
     private const double _clearShare = 0.8;
@@ -15,23 +15,25 @@ internal sealed class HeatPanels
     /// <summary>Where a larger share is not recovered, another outcome's name would cover the squares.</summary>
     private const double _mostCoveredShare = 0.005;
 
-    private readonly PlotCounts _counts;
-    private readonly PlotPlan _plan;
-    private readonly IColormap _colours;
-    private readonly PlotPanels _panels;
+    private readonly PlotPlan _plan = counts.Plan;
+    private readonly IColormap _colours = PlotColours.ScaleOf(counts.Plan);
+    private readonly PlotPanels _panels = new(counts.Plan.Across, counts.Plan.Up!.ChartAxis with { LabelSpacing = 1.5 }, textPx);
 
     /// <summary>Null for the blend of all outcomes, which has no colour bar.</summary>
-    private readonly ChartAxis? _scale;
+    private readonly ChartAxis? _scale = counts.Plan.Measure == PlotMeasure.Outcome ? null : ValueScale.Of(counts);
 
-    private HeatPanels(PlotCounts counts, float textPx)
+    private bool NamesRegions => _plan is { Measure.IsOfRegions: true, Baseline: null };
+
+    private Swatch Square => new(
+        PlotColours.NotRecovered,
+        StrandedSquare.LabelOf(hasSpecks: false) + (_plan.Baseline is null ? "" : ", under the plotted version"), Size: 0.6f);
+
+    internal PlotPanels Build()
     {
-        (_counts, _plan, _colours) = (counts, counts.Plan, PlotColours.ScaleOf(counts.Plan));
-        _scale = _plan.Measure == PlotMeasure.Outcome ? null : ValueScale.Of(counts);
-        _panels = new(_plan.Across, _plan.Up!.ChartAxis with { LabelSpacing = 1.5 }, textPx);
         if (_scale is null)
         {
-            Array.ForEach(PlotColours.Outcomes[..^1], one => _panels.Explain(one.Swatch));
-            _panels.Explain(Square);
+            Array.ForEach(PlotColours.Outcomes[..^1], one => _panels.Swatches.Add(one.Swatch));
+            _panels.Swatches.Add(Square);
         }
 
         foreach (var (version, panel) in counts.Maps)
@@ -43,15 +45,9 @@ internal sealed class HeatPanels
         {
             AddColourBar(_scale);
         }
+
+        return _panels;
     }
-
-    private bool NamesRegions => _plan is { Measure.IsOfRegions: true, Baseline: null };
-
-    private Swatch Square => new(
-        PlotColours.NotRecovered,
-        StrandedSquare.LabelOf(hasSpecks: false) + (_plan.Baseline is null ? "" : ", under the plotted version"), Size: 0.6f);
-
-    internal static PlotPanels Of(PlotCounts counts, float textPx) => new HeatPanels(counts, textPx)._panels;
 
     private void AddMap(int version, int panel)
     {
@@ -74,13 +70,13 @@ internal sealed class HeatPanels
 
     private void AddCells(Plot plot, int version, int panel)
     {
-        var shades = new double[_counts.Height, _counts.Width];
+        var shades = new double[counts.Height, counts.Width];
         var ownColours = new Color?[shades.Length];
-        foreach (var (place, cell) in _counts.CellsOf(version, panel).Index())
+        foreach (var (place, cell) in counts.CellsOf(version, panel).Index())
         {
-            var (y, x) = Math.DivRem(place, _counts.Width);
+            var (y, x) = Math.DivRem(place, counts.Width);
             ownColours[place] = OwnColourOf(cell);
-            shades[y, x] = ownColours[place] is null ? Math.Clamp(_scale!.Axis.FractionOf(_counts.Values.ValueOf(cell)), 0, 1) : 0;
+            shades[y, x] = ownColours[place] is null ? Math.Clamp(_scale!.Axis.FractionOf(counts.Values.ValueOf(cell)), 0, 1) : 0;
         }
 
         var cells = new OverlappingCells(ownColours);
@@ -90,21 +86,21 @@ internal sealed class HeatPanels
     /// <summary>Chooses and explains a colour that the colour bar lacks; null if the bar has the cell's colour.</summary>
     private Color? OwnColourOf(int cell)
     {
-        if (_counts.Values.TrialsIn(cell) == 0)
+        if (counts.Values.TrialsIn(cell) == 0)
         {
-            _panels.Note("White: no rows.");
+            _panels.Notes.Add("White: no rows.");
             return Colors.White;
         }
 
         // The bar runs from one outcome to the other, so it would count the third as one of them.
-        var hasThirdOutcome = NamesRegions && _counts.Values.CountOf(PlotMeasure.NotRecovered, cell) > 0;
+        var hasThirdOutcome = NamesRegions && counts.Values.CountOf(PlotMeasure.NotRecovered, cell) > 0;
         if (_scale is null || hasThirdOutcome)
         {
-            return PlotColours.Blend(_counts, cell);
+            return PlotColours.Blend(counts, cell);
         }
 
-        var (word, isNever) = (_plan.Measure.WordForInfinity, _counts.Values.IsNever(cell));
-        Swatch? swatch = _counts.Values.ValueOf(cell) switch
+        var (word, isNever) = (_plan.Measure.WordForInfinity, counts.Values.IsNever(cell));
+        Swatch? swatch = counts.Values.ValueOf(cell) switch
         {
             _ when isNever && _plan.Measure.CauseOfInfinity is { } cause => new(PlotColours.NotRecovered, cause),
             _ when isNever => new(PlotStyles.Muted, word),
@@ -114,7 +110,7 @@ internal sealed class HeatPanels
         };
         if (swatch is not null)
         {
-            _panels.Explain(swatch);
+            _panels.Swatches.Add(swatch);
         }
 
         return swatch?.Colour;
@@ -123,21 +119,21 @@ internal sealed class HeatPanels
     /// <summary>All squares are one shape, so that no seams show between them.</summary>
     private void AddSquares(Plot plot, int version, int panel)
     {
-        var shares = _counts.CellsOf(version, panel).Select(cell => _counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
+        var shares = counts.CellsOf(version, panel).Select(cell => counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
         var marked = shares.Index().Where(one => StrandedSquare.IsDrawn(one.Item)).ToList();
         if (marked.Count == 0)
         {
             return;
         }
 
-        _panels.Explain(Square);
-        var (width, height) = ((double)_counts.Width, (double)_counts.Height);
+        _panels.Swatches.Add(Square);
+        var (width, height) = ((double)counts.Width, (double)counts.Height);
         Painter.Add(plot, (pack, axes) =>
         {
             using var squares = new SKPathBuilder();
             foreach (var (place, share) in marked)
             {
-                var (y, x) = Math.DivRem(place, _counts.Width);
+                var (y, x) = Math.DivRem(place, counts.Width);
                 SKRect cell = SKRectI.Round(axes.GetPixelRect(new(x / width, (x + 1) / width, y / height, (y + 1) / height)).ToSKRect());
                 var corners = StrandedSquare.Outline(new(cell.Left, cell.Top, cell.Width, cell.Height), share);
                 squares.AddPoly([.. corners.Select(corner => new SKPoint((float)corner.X, (float)corner.Y))]);
@@ -152,15 +148,15 @@ internal sealed class HeatPanels
     /// <summary>Writes the name into the first place where the outcome clearly prevails.</summary>
     private void NameRegion(Plot plot, int version, int panel, PlotMeasure outcome, string name, (int Right, double Top)[] places)
     {
-        var (width, height, textPx) = ((_counts.Width + 2) / 3, (_counts.Height + 5) / 6, _panels.TextPx);
+        var (width, height) = ((counts.Width + 2) / 3, (counts.Height + 5) / 6);
         foreach (var (right, top) in places)
         {
-            var cells = from x in Enumerable.Range(right * (_counts.Width - width), width)
-                        from y in Enumerable.Range((int)(top * (_counts.Height - height)), height)
-                        select _counts.CellAt(version, panel, x, y);
-            double[] shares = [.. cells.Select(cell => _counts.ShareOf(outcome, [cell])).Where(double.IsFinite)];
+            var cells = from x in Enumerable.Range(right * (counts.Width - width), width)
+                        from y in Enumerable.Range((int)(top * (counts.Height - height)), height)
+                        select counts.CellAt(version, panel, x, y);
+            double[] shares = [.. cells.Select(cell => counts.ShareOf(outcome, [cell])).Where(double.IsFinite)];
             var isMostlyFilled = 2 * shares.Length > width * height;
-            var coversSquares = outcome != PlotMeasure.NotRecovered && _counts.ShareOf(PlotMeasure.NotRecovered, cells) > _mostCoveredShare;
+            var coversSquares = outcome != PlotMeasure.NotRecovered && counts.ShareOf(PlotMeasure.NotRecovered, cells) > _mostCoveredShare;
             if (isMostlyFilled && !coversSquares && shares.Average() >= _clearShare)
             {
                 var hasWhiteCells = shares.Length < width * height;
@@ -178,7 +174,6 @@ internal sealed class HeatPanels
 
     private void AddColourBar(ChartAxis scale)
     {
-        var textPx = _panels.TextPx;
         var bar = _panels.Frame.Add.ColorBar(_panels.Plots[0].GetPlottables<Heatmap>().Single());
         (bar.Width, bar.Label, bar.Axis.TickGenerator) = (textPx, scale.Title, new PlotTicks(scale, hasLabels: true));
         PlotFonts.Apply(bar.LabelStyle, textPx, PlotStyles.Ink);

@@ -7,7 +7,7 @@ using WalSweep.Analysis.Plotting;
 namespace WalSweep.Slides;
 
 /// <summary>A plot over one axis: a line for each version, with its 95 % band. Categories have no order, so they get dots.</summary>
-internal sealed class LinePanels
+internal sealed class LinePanels(PlotCounts counts, float textPx)
 {
     /// <summary>Room above and below the scale, so that a line at 0 % or 100 % is not hidden by the frame.</summary>
     private const double _margin = 0.025;
@@ -27,31 +27,29 @@ internal sealed class LinePanels
     private static readonly MarkerShape[] _dotShapes =
         [MarkerShape.FilledCircle, MarkerShape.FilledDiamond, MarkerShape.FilledTriangleUp, MarkerShape.OpenCircle, MarkerShape.Eks];
 
-    private readonly PlotCounts _counts;
-    private readonly PlotPlan _plan;
-    private readonly PlotPanels _panels;
-    private readonly float _textPx;
-    private readonly bool _hasUpperStrip, _hasLowerStrip;
+    private readonly PlotPlan _plan = counts.Plan;
+    private readonly PlotPanels _panels = new(counts.Plan.Across, ValueScale.Of(counts), textPx);
+    private bool _hasUpperStrip, _hasLowerStrip;
 
-    private LinePanels(PlotCounts counts, float textPx)
+    private bool IsOfCategories => _plan.Across.Field.Names is not null;
+
+    internal PlotPanels Build()
     {
-        (_counts, _plan, _textPx) = (counts, counts.Plan, textPx);
-        _panels = new(_plan.Across, ValueScale.Of(counts), textPx);
         double[] strips = [.. counts.Versions.SelectMany(counts.AllCellsOf).Select(StripOf)];
         (_hasUpperStrip, _hasLowerStrip) = (strips.Any(y => y > 1), strips.Any(y => y < 0));
         if (counts.Values.HasIntervals)
         {
-            _panels.Note("Shaded: 95 % interval.");
+            _panels.Notes.Add("Shaded: 95 % interval.");
         }
 
         if (_hasUpperStrip && _plan.Baseline is not null)
         {
-            _panels.Note("Upper strip: never under the plotted version.");
+            _panels.Notes.Add("Upper strip: never under the plotted version.");
         }
 
         if (_hasLowerStrip)
         {
-            _panels.Note($"Lower strip: only under {_plan.Baseline!.Version.Label}.");
+            _panels.Notes.Add($"Lower strip: only under {_plan.Baseline!.Version.Label}.");
         }
 
         foreach (var panel in counts.Panels)
@@ -60,17 +58,14 @@ internal sealed class LinePanels
         }
 
         AddLegend();
+        return _panels;
     }
-
-    private bool IsOfCategories => _plan.Across.Field.Names is not null;
-
-    internal static PlotPanels Of(PlotCounts counts, float textPx) => new LinePanels(counts, textPx)._panels;
 
     private void AddPanel(int panel)
     {
-        Series[] lines = [.. _counts.Versions.Select(version => LineOf(version, panel))];
+        Series[] lines = [.. counts.Versions.Select(version => LineOf(version, panel))];
         var plot = _panels.AddPanel(PlotText.Heading(_plan, panel) ?? "");
-        var shapes = new PlotLine(plot, _panels.X, _panels.Y, new(_textPx));
+        var shapes = new PlotLine(plot, _panels.X, _panels.Y, new(textPx));
         Array.ForEach(lines, shapes.AddBand);
         Array.ForEach(lines, line => shapes.AddLine(line, _plan.Across.Axis.HasListedValues));
         plot.Grid.IsVisible = true;
@@ -84,9 +79,9 @@ internal sealed class LinePanels
             AddStrips(plot);
         }
 
-        foreach (var (version, line) in _counts.Versions.Zip(drawn))
+        foreach (var (version, line) in counts.Versions.Zip(drawn))
         {
-            var never = _counts.CellsOf(version, panel).Select((cell, bin) => new Coordinates(SpreadX(version, bin), StripOf(cell)));
+            var never = counts.CellsOf(version, panel).Select((cell, bin) => new Coordinates(SpreadX(version, bin), StripOf(cell)));
             AddDots(plot, never, line.LineColor);
             AddNotRecovered(plot, version, panel, line.LineColor);
             Painter.ClearDashesAfter(plot, line);
@@ -94,13 +89,13 @@ internal sealed class LinePanels
 
         if (_plan.Baseline is not null)
         {
-            plot.MoveToBack(plot.Add.HorizontalLine(_panels.Y.Axis.FractionOf(0), _textPx / 10, PlotColours.Grey));
+            plot.MoveToBack(plot.Add.HorizontalLine(_panels.Y.Axis.FractionOf(0), textPx / 10, PlotColours.Grey));
         }
 
         _panels.SetInfinityApart(plot, _plan);
 
         // Variants with different retentions would each need their own mark.
-        var marks = _counts.Versions.Where(version => RetentionLine.AppliesTo(_plan.Versions[version]))
+        var marks = counts.Versions.Where(version => RetentionLine.AppliesTo(_plan.Versions[version]))
             .Select(version => RetentionLine.Of(_plan, version, panel)).DefaultIfEmpty([]).ToList();
         _panels.MarkRetention(plot, _plan, marks.TrueForAll(marks[0].SequenceEqual) ? marks[0] : [], "Vertical line");
     }
@@ -108,13 +103,13 @@ internal sealed class LinePanels
     private void AddLegend()
     {
         var legend = _panels.Frame.ShowLegend(_panels.Plots[0].Legend.GetItems(), Alignment.UpperLeft);
-        (legend.Margin, legend.Padding, legend.InterItemPadding) = (new(0), new(0), new(_textPx / 4));
-        if (_counts.Versions.Count > _mostLargeNames)
+        (legend.Margin, legend.Padding, legend.InterItemPadding) = (new(0), new(0), new(textPx / 4));
+        if (counts.Versions.Count > _mostLargeNames)
         {
-            (legend.FontSize, legend.InterItemPadding) = (_textPx * _mostLargeNames / _counts.Versions.Count, new(0));
+            (legend.FontSize, legend.InterItemPadding) = (textPx * _mostLargeNames / counts.Versions.Count, new(0));
         }
 
-        var font = SlideTheme.Text with { SizePx = legend.FontSize ?? _textPx };
+        var font = SlideTheme.Text with { SizePx = legend.FontSize ?? textPx };
         _panels.KeyPx = legend.SymbolWidth + legend.SymbolPadding + legend.ManualItems.Max(item => font.WidthPx(item.LabelText));
     }
 
@@ -124,14 +119,14 @@ internal sealed class LinePanels
         foreach (var (index, line) in drawn.Index())
         {
             var repeats = lines[..index].Count(earlier => earlier.Style == lines[index].Style);
-            (line.MarkerShape, line.MarkerSize) = (_repeatShapes[repeats % _repeatShapes.Length], 0.6f * _textPx);
+            (line.MarkerShape, line.MarkerSize) = (_repeatShapes[repeats % _repeatShapes.Length], 0.6f * textPx);
             if (IsOfCategories)
             {
-                (line.MarkerShape, line.MarkerSize) = (_dotShapes[index % _dotShapes.Length], 0.8f * _textPx);
+                (line.MarkerShape, line.MarkerSize) = (_dotShapes[index % _dotShapes.Length], 0.8f * textPx);
                 (line.LineWidth, line.LinePattern) = (0, LinePattern.Solid);
             }
 
-            (line.MarkerColor, line.MarkerLineWidth) = (line.LineColor, _textPx / 10);
+            (line.MarkerColor, line.MarkerLineWidth) = (line.LineColor, textPx / 10);
         }
 
         if (IsOfCategories)
@@ -145,7 +140,7 @@ internal sealed class LinePanels
         using var paint = new SKPaint { Color = colour.ToSKColor(), IsAntialias = true };
         foreach (var point in points.Where(point => !double.IsNaN(point.Y)))
         {
-            pack.Canvas.DrawCircle(axes.GetPixel(point).ToSKPoint(), _textPx / 4, paint);
+            pack.Canvas.DrawCircle(axes.GetPixel(point).ToSKPoint(), textPx / 4, paint);
         }
     });
 
@@ -157,21 +152,21 @@ internal sealed class LinePanels
             return;
         }
 
-        var squares = _counts.CellsOf(version, panel)
-            .Select((cell, bin) => new Coordinates(SpreadX(version, bin), _counts.ShareOf(PlotMeasure.NotRecovered, [cell])))
+        var squares = counts.CellsOf(version, panel)
+            .Select((cell, bin) => new Coordinates(SpreadX(version, bin), counts.ShareOf(PlotMeasure.NotRecovered, [cell])))
             .Where(point => point.Y > 0).ToList();
         if (squares.Count == 0)
         {
             return;
         }
 
-        _panels.Explain(new(PlotColours.NotRecovered, "share that never recovers, framed in its version's colour", Size: 0.4f));
+        _panels.Swatches.Add(new(PlotColours.NotRecovered, "share that never recovers, framed in its version's colour", Size: 0.4f));
         Painter.Add(plot, (pack, axes) =>
         {
             foreach (var middle in squares.Select(axes.GetPixel))
             {
-                Painter.Fill(pack.Canvas, Painter.Around(middle, _textPx / 2, _textPx / 2), colour);
-                Painter.Fill(pack.Canvas, Painter.Around(middle, _textPx / 4, _textPx / 4), PlotColours.NotRecovered);
+                Painter.Fill(pack.Canvas, Painter.Around(middle, textPx / 2, textPx / 2), colour);
+                Painter.Fill(pack.Canvas, Painter.Around(middle, textPx / 4, textPx / 4), PlotColours.NotRecovered);
             }
         });
     }
@@ -189,7 +184,7 @@ internal sealed class LinePanels
         {
             AddBox(end + (outward * _margin), end + (outward * _stripFrom), Colors.White);
             AddBox(end + (outward * _stripFrom), end + (outward * _stripTo), PlotColours.Zero);
-            var font = new SlideText(_textPx, IsBold: true, SlideTheme.Ink);
+            var font = new SlideText(textPx, IsBold: true, SlideTheme.Ink);
             var word = _plan.Measure.WordForInfinity;
             Painter.Add(plot, (pack, axes) =>
             {
@@ -198,7 +193,7 @@ internal sealed class LinePanels
                 {
                     var at = axes.GetPixel(new(0, end + (outward * _stripMiddle)));
                     pack.CanvasState.DisableClipping();
-                    font.Draw(pack.Canvas, word, at.X - font.WidthPx(word) - (_textPx / 2), at.Y + (0.3f * _textPx));
+                    font.Draw(pack.Canvas, word, at.X - font.WidthPx(word) - (textPx / 2), at.Y + (0.3f * textPx));
                 }
             });
         }
@@ -218,23 +213,23 @@ internal sealed class LinePanels
     }
 
     /// <summary>The middle of the strip that a cell belongs in; NaN if its value is on the scale.</summary>
-    private double StripOf(int cell) => _counts.Values.ValueOf(cell) switch
+    private double StripOf(int cell) => counts.Values.ValueOf(cell) switch
     {
-        _ when _counts.Values.IsNever(cell) => 1 + _stripMiddle,
+        _ when counts.Values.IsNever(cell) => 1 + _stripMiddle,
         double.NegativeInfinity => -_stripMiddle,
         _ => double.NaN,
     };
 
     private double SpreadX(int version, int bin) =>
-        (bin + 0.5 + (_spread * (((version + 0.5) / _plan.Versions.Length) - 0.5))) / _counts.Width;
+        (bin + 0.5 + (_spread * (((version + 0.5) / _plan.Versions.Length) - 0.5))) / counts.Width;
 
     private Series LineOf(int version, int panel)
     {
         List<ChartPoint> points = [];
-        foreach (var (bin, cell) in _counts.CellsOf(version, panel).Index())
+        foreach (var (bin, cell) in counts.CellsOf(version, panel).Index())
         {
             var x = IsOfCategories ? _panels.X.Axis.ValueAt(SpreadX(version, bin)) : _plan.Across.MiddleOf(bin);
-            var isApart = IsOfCategories ? bin > 0 : _plan.Across.EndsInInfinity && bin == _counts.Width - 1;
+            var isApart = IsOfCategories ? bin > 0 : _plan.Across.EndsInInfinity && bin == counts.Width - 1;
             if (isApart)
             {
                 points.Add(new(x, double.NaN));
@@ -248,19 +243,19 @@ internal sealed class LinePanels
 
     private ChartPoint PointOf(int cell, double x)
     {
-        var value = _counts.Values.ValueOf(cell);
+        var value = counts.Values.ValueOf(cell);
         if (!double.IsFinite(value))
         {
             return new(x, double.NaN);
         }
 
-        if (!_counts.Values.HasIntervals)
+        if (!counts.Values.HasIntervals)
         {
             return new(x, value);
         }
 
         // With too few trials, an interval has an open end.
-        var (low, high) = _counts.Values.IntervalOf(cell);
+        var (low, high) = counts.Values.IntervalOf(cell);
         return new(x, value, new(double.MaxNumber(low, _panels.Y.Axis.Min), double.MinNumber(high, _panels.Y.Axis.Max)));
     }
 }

@@ -24,7 +24,7 @@ internal static class OtherScripts
         label.IsVisible = false;
         Painter.Add(plot, (pack, _) =>
         {
-            var font = new SlideText(label.FontSize, label.Bold, label.ForeColor.ToSKColor());
+            var font = PlotGrid.FontOf(label);
             var left = pack.DataRect.HorizontalCenter - (font.WidthPx(label.Text) / 2);
             pack.CanvasState.DisableClipping();
             font.Draw(pack.Canvas, label.Text, left, pack.DataRect.Top - (0.75f * font.SizePx));

@@ -19,9 +19,9 @@ internal sealed record PlotFigure(Multiplot Multiplot, PlotSize Size, string Tit
         var textPx = Math.Min(size.Width / Math.Max(72f, 18 * columns), size.Height / Math.Max(40f, 12 * (rows + 1)));
         var panels = counts.Plan switch
         {
-            { IsOfLines: true } => LinePanels.Of(counts, textPx),
+            { IsOfLines: true } => new LinePanels(counts, textPx).Build(),
             { Up: null } => StackPanels.Of(counts, textPx),
-            _ => HeatPanels.Of(counts, textPx),
+            _ => new HeatPanels(counts, textPx).Build(),
         };
         OtherScripts.TakeOver(panels);
         var title = PlotText.Title(counts.Plan);

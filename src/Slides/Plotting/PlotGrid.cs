@@ -105,7 +105,7 @@ internal sealed class PlotGrid : IMultiplotLayout
         Array.ForEach(labels, label => label.FontSize *= Math.Min(1, mostPx / longestPx));
     }
 
-    private static SlideText FontOf(LabelStyle label) => new(label.FontSize, label.Bold, label.ForeColor.ToSKColor());
+    internal static SlideText FontOf(LabelStyle label) => new(label.FontSize, label.Bold, label.ForeColor.ToSKColor());
 
     /// <summary>A text that wraps to the width of the figure.</summary>
     private sealed class Caption : ScottPlot.Plottables.Text

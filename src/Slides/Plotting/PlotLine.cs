@@ -47,20 +47,12 @@ internal sealed class PlotLine(Plot plot, ChartAxis x, ChartAxis y, PlotStyles s
         (line.LineStyle, line.LegendText) = (styles.Line(series.LineStyle), DisplayText.Clean(series.Label));
         bool Has(int at) => at >= 0 && at < points.Length && !double.IsNaN(points[at].Y);
         bool IsAlone(int at) => !Has(at - 1) && !Has(at + 1);
-        List<Coordinates> dots = [];
-        for (var at = 0; at < points.Length; at++)
-        {
-            if (Has(at) && (hasListedValues || IsAlone(at)))
-            {
-                dots.Add(points[at]);
-            }
-        }
-
-        if (dots.Count > 0)
+        Coordinates[] dots = [.. points.Where((_, at) => Has(at) && (hasListedValues || IsAlone(at)))];
+        if (dots.Length > 0)
         {
             Painter.ClearDashesAfter(plot, line);
             var sizePx = Math.Max(_dotPx * styles.Scale, 2 * line.LineWidth);
-            plot.Add.Markers(dots.ToArray(), MarkerShape.FilledCircle, sizePx, line.LineColor);
+            plot.Add.Markers(dots, MarkerShape.FilledCircle, sizePx, line.LineColor);
         }
     }
 

@@ -7,9 +7,6 @@ namespace WalSweep.Slides;
 /// <summary>The panels of a plot before they are laid out. All have the same axes.</summary>
 internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
 {
-    private readonly List<string> _notes = [];
-    private readonly List<Swatch> _swatches = [];
-
     internal ChartAxis X { get; } = across.ChartAxis;
 
     /// <summary>The words along the horizontal axis; empty if it has numbers.</summary>
@@ -28,19 +25,9 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
     internal float KeyPx { get; set; }
 
     /// <summary>Sentences for the footer, which explain marks and colours.</summary>
-    internal IEnumerable<string> Notes => _notes.Distinct();
+    internal HashSet<string> Notes { get; } = [];
 
-    internal void Note(string sentence) => _notes.Add(sentence);
-
-    internal IReadOnlyList<Swatch> Swatches => _swatches;
-
-    internal void Explain(Swatch swatch)
-    {
-        if (!_swatches.Contains(swatch))
-        {
-            _swatches.Add(swatch);
-        }
-    }
+    internal HashSet<Swatch> Swatches { get; } = [];
 
     /// <summary>Adds an empty panel for one version.</summary>
     internal Plot AddPanel(PlotPlan plan, int version, int panel) =>
@@ -87,6 +74,6 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
         Coordinates[] line = [.. points.Select(point => new Coordinates(point.X, point.Y))];
         plot.Add.ScatterLine(line).LineStyle = new(textPx / 10, Colors.White.WithAlpha(0.7));
         plot.Add.ScatterLine(line).LineStyle = new(textPx / 10, PlotStyles.Ink) { Pattern = new([textPx / 2, textPx / 3], 0, name) };
-        Note($"{name}: {RetentionLine.Label(plan)}.");
+        Notes.Add($"{name}: {RetentionLine.Label(plan)}.");
     }
 }

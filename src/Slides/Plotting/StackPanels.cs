@@ -20,7 +20,7 @@ internal static class StackPanels
         var plan = counts.Plan;
         var shares = new Axis(plan.Measure.Name, plan.Measure.Label, AxisUnit.None, AxisScale.Linear, 0, 1, 1);
         var panels = new PlotPanels(plan.Across, ChartAxis.InQuarters(shares), textPx);
-        Array.ForEach(PlotColours.Outcomes, one => panels.Explain(one.Swatch));
+        Array.ForEach(PlotColours.Outcomes, one => panels.Swatches.Add(one.Swatch));
         foreach (var (version, panel) in counts.Maps)
         {
             var plot = panels.AddPanel(plan, version, panel);

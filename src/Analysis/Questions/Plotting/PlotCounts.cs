@@ -84,7 +84,7 @@ internal sealed class PlotCounts
     internal static PlotCounts Of(
         ResultsLayout layout, SweepConfig config, FolderAudit audit, PlotRequest request, IProgressSink? progress, CancellationToken stop)
     {
-        var rows = new PlotScan(layout, audit) { Progress = progress, Stop = stop };
+        var rows = new PlotScan(layout, audit, progress, stop);
         var plan = new PlotPlan(config, rows, request, mayLeaveOut: request.Protocols.Count == 0);
         var counts = new PlotCounts(plan, rows, audit);
         if (counts.UsedRows == 0 && plan.LeftOut.Length > 0)

@@ -109,10 +109,10 @@ internal sealed record PlotPlan
     internal bool HasDefaultAxes =>
         Request.Across is null && (Request.Up is null || Fields.Find("--up", Request.Up).Derived == DerivedValue.WriteBytes);
 
-    /// <summary>Whether the versions share their panels, with a line each.</summary>
     /// <summary>The fields on the axes, and the one that is shown.</summary>
     internal IEnumerable<RowField> DrawnFields => Splits.Select(bins => bins.Field).Append(Measure.Field).OfType<RowField>();
 
+    /// <summary>Whether the versions share their panels, with a line each.</summary>
     internal bool IsOfLines => Up is null && Measure != PlotMeasure.Outcome;
 
     private int MostCells =>

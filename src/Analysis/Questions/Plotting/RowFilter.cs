@@ -6,39 +6,29 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Plotting;
 
 /// <summary>One condition of <c>--where</c>. As in SQL, a NULL meets no condition.</summary>
-internal sealed class RowFilter
+internal sealed class RowFilter(RowField tested, string text, string sign, double[] values)
 {
     private const string _option = "--where";
 
     /// <summary>The longer signs come first, because they begin like the shorter ones.</summary>
     private static readonly string[] _signs = ["<=", ">=", "!=", "<>", "==", "<", ">", "="];
 
-    private readonly double[] _listed;
-    private readonly bool _keepsListed;
-    private readonly double _least, _most;
+    /// <summary>For &lt; and &gt;, the bound itself is listed, which excludes it.</summary>
+    private readonly double[] _listed = sign is "<=" or ">=" ? [] : values;
+    private readonly bool _keepsListed = sign is "=" or "==";
 
-    private RowFilter(RowField field, string text, string sign, double[] values)
-    {
-        (Field, Text, _keepsListed) = (field, text, sign is "=" or "==");
-        Bounds = sign switch
-        {
-            "<" or "<=" => (0, values[0]),
-            ">" or ">=" => (values[0], double.PositiveInfinity),
-            "=" or "==" => (values.Min(), values.Max()),
-            _ => (0, double.PositiveInfinity),
-        };
-        (_least, _most) = Bounds;
+    internal RowField Field => tested;
 
-        // For < and >, the bound itself is excluded.
-        _listed = sign is "<=" or ">=" ? [] : values;
-    }
-
-    internal RowField Field { get; }
-
-    internal string Text { get; }
+    internal string Text => text;
 
     /// <summary>No value outside these passes.</summary>
-    internal (double Min, double Max) Bounds { get; }
+    internal (double Min, double Max) Bounds { get; } = sign switch
+    {
+        "<" or "<=" => (0, values[0]),
+        ">" or ">=" => (values[0], double.PositiveInfinity),
+        "=" or "==" => (values.Min(), values.Max()),
+        _ => (0, double.PositiveInfinity),
+    };
 
     /// <exception cref="ConfigException">The condition cannot be read.</exception>
     internal static RowFilter Parse(string text, SweepFields fields)
@@ -84,7 +74,7 @@ internal sealed class RowFilter
             isListed |= value == listed;
         }
 
-        return (value >= _least) & (value <= _most) & (isListed == _keepsListed);
+        return (value >= Bounds.Min) & (value <= Bounds.Max) & (isListed == _keepsListed);
     }
 
     private static double ValueOf(string word, string name, RowField field, SweepFields fields)

@@ -9,10 +9,8 @@ namespace WalSweep.Analysis.Server;
 /// <summary>All scenarios of a server under one version, link and schedule.</summary>
 internal sealed record ServerResult(ProtocolVersion Version, double BandwidthBytesPerS, Schedule Schedule, ServerOutcome[] Outcomes)
 {
-    private double[]? _sortedS;
-
     /// <summary>The schedule in words: "all at once" if no volume has to wait.</summary>
-    public string Name { get; init; } = Schedule.ToString();
+    public string Name { get; init; } = Schedule.InWords(isServerEmpty: false);
 
     public double MedianS => WholeS(500);
 
@@ -30,7 +28,7 @@ internal sealed record ServerResult(ProtocolVersion Version, double BandwidthByt
     public Interval MedianIntervalS =>
         new AllRecoveries(Outcomes.Length, 0, Outcomes.Length).QuantileInterval(500, rank => new(SortedS[rank - 1], SortedS[rank - 1]));
 
-    private double[] SortedS => _sortedS ??= [.. Outcomes.Select(outcome => outcome.WholeS).Order()];
+    private double[] SortedS => field ??= [.. Outcomes.Select(outcome => outcome.WholeS).Order()];
 
     /// <summary>A quantile of the time until all volumes are in sync. A server that never gets there ranks last.</summary>
     public double WholeS(int perMille) => SortedS[QuantileRanks.Nearest(Outcomes.Length, perMille) - 1];

@@ -10,10 +10,7 @@ internal readonly record struct Schedule(VolumeOrder Order, double AtOnce)
 {
     public string AtOnceText => double.IsInfinity(AtOnce) ? Units.None : AtOnce.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>In words: "5 at a time, catch-ups first".</summary>
-    public override string ToString() => InWords(isServerEmpty: false);
-
-    /// <summary>An empty server has no catch-ups to put first, which leaves the order of the copies.</summary>
+    /// <summary>Such as "5 at a time, catch-ups first". An empty server has none, which leaves the order of the copies.</summary>
     public string InWords(bool isServerEmpty) => double.IsInfinity(AtOnce) ? "all at once"
         : Order == VolumeOrder.Arrival ? $"{AtOnceText} at a time, as they come"
         : $"{AtOnceText} at a time, {(isServerEmpty ? "smallest" : "catch-ups")} first";
@@ -24,11 +21,8 @@ internal readonly record struct Schedule(VolumeOrder Order, double AtOnce)
 /// <param name="DegradedS">How long a volume is out of sync on average, from the start of the outage up to the horizon.</param>
 /// <param name="Copied">Volumes that were copied.</param>
 /// <param name="CopiedForWaiting">Copied volumes that would have caught up with the link to themselves.</param>
-internal readonly record struct ServerOutcome(double WholeS, double DegradedS, int Copied, int CopiedForWaiting)
-{
-    /// <summary>For how long the writes of a volume that got its turn were blocked, averaged over all volumes.</summary>
-    public double BlockedS { get; init; }
-}
+/// <param name="BlockedS">For how long the writes of a volume that got its turn were blocked, averaged over all volumes.</param>
+internal readonly record struct ServerOutcome(double WholeS, double DegradedS, int Copied, int CopiedForWaiting, double BlockedS);
 
 /// <summary>
 /// Simulates a server's volumes on one clock. It only schedules turns and divides the link; the engine does the rest. Reusable on one
@@ -97,10 +91,8 @@ internal sealed class ServerTrial(int volumeCount)
             Volumes.Max(volume => volume.WholeS) - scenario.Back.TimeS,
             Volumes.Average(volume => Math.Min(volume.WholeS, horizonS)) - scenario.Down.TimeS,
             Volumes.Count(volume => volume.WasCopied),
-            numbers.Count(at => Volumes[at].WasCopied && scenario.Alone(version, at, scenario.Back.TimeS, ref _forecast).Rebuilds == 0))
-        {
-            BlockedS = Volumes.Average(volume => volume.BlockedS),
-        };
+            numbers.Count(at => Volumes[at].WasCopied && scenario.Alone(version, at, scenario.Back.TimeS, ref _forecast).Rebuilds == 0),
+            Volumes.Average(volume => volume.BlockedS));
     }
 
     private double NextEventS()
