@@ -20,7 +20,7 @@ internal sealed class CarriedBacklog
     public CarriedBacklog(OutageTrials trials, ObservedValues log)
     {
         (_trials, _log) = (trials, log);
-        _links = Array.ConvertAll([.. Enumerable.Range(0, log.Values.Count)], Alone);
+        _links = [.. log.Values.Select((_, index) => new Link(Place: _none, Earlier: 0, index, StartS: 0, ReplayedBytes: 0))];
         if (trials.ReplayBytesPerS <= trials.WriteBytesPerS)
         {
             // Not even one outage ends by replay alone.
@@ -77,8 +77,6 @@ internal sealed class CarriedBacklog
 
         return mostBytes;
     }
-
-    private static Link Alone(int index) => new(Place: _none, Earlier: 0, index, StartS: 0, ReplayedBytes: 0);
 
     /// <summary>Links the outages of one replica, which are in the order of their starts.</summary>
     private void Chain(IEnumerable<int> outages)

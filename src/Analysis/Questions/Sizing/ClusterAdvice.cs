@@ -13,6 +13,14 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
 
     public RetentionUnit Unit => unit;
 
+    public bool IsDecimal => isDecimal;
+
+    /// <summary>Today's size, if the user gave it.</summary>
+    public KeptToday? Today => keptToday;
+
+    /// <summary>What today's size keeps; 0 if it is unknown.</summary>
+    public double TodayBytes => keptToday is null ? 0 : Kept(keptToday);
+
     public ObstacleAdvice Obstacles => new(this);
 
     public SystemProfile? System => trials.Cluster.System;

@@ -6,30 +6,29 @@ internal sealed class ClusterAnswer
     private const int _shortLines = 8;
     private const int _mostLines = 10;
 
-    private readonly KeptToday? _today;
     private readonly IReadOnlyList<string> _sentences;
 
     /// <summary>What the size is for, such as "to add a new standby".</summary>
     private readonly string _purpose;
 
     /// <summary>Without <paramref name="outages"/>, the question is about today's size, a copy or the disk alone.</summary>
-    public ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, KeptToday? today, SizeAnswer? outages = null)
+    public ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, SizeAnswer? outages = null)
     {
-        (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? "to add a new standby");
+        (Advice, _purpose) = (advice, outages?.Purpose ?? "to add a new standby");
         var (settings, free) = (advice.Trials.Cluster.Settings, advice.Trials.Cluster.DiskBytes);
         DiskAdvice? DiskWith(KeptToday? kept) => free is null ? null : new(advice, free.Value, kept);
-        Disk = DiskWith(settings.ReliesOnSlots ? null : today);
+        Disk = DiskWith(settings.ReliesOnSlots ? null : advice.Today);
 
         var needed = outages is null ? advice.NewStandbyBytes : outages.Deciding?.Bytes ?? double.PositiveInfinity;
         Slots = settings.SlotLimit is null ? null : new(advice, needed, settings.IsAmbiguous ? DiskWith(null) : Disk);
         if (needed is { } bytes)
         {
-            Decision = settings.ReliesOnSlots ? Slots!.Decision : SizeDecision.Of(advice, bytes, today, RoomBytes);
+            Decision = settings.ReliesOnSlots ? Slots!.Decision : SizeDecision.Of(advice, bytes, RoomBytes);
         }
 
         if (advice is { System: null, Copy: { } copy })
         {
-            Copy = new(advice, copy, today, Disk);
+            Copy = new(advice, copy, Disk);
             Decision = Decision?.LoweredNoFurtherThan(advice.Unit.RoundUp(Copy.RetentionBytes ?? 0), RoomBytes);
             Faster = outages is null ? null : FasterCopy.Find(advice, Copy, outages, RoomBytes);
         }
@@ -38,9 +37,7 @@ internal sealed class ClusterAnswer
             Faster = FasterCopy.FindForSystem(advice, deciding);
         }
 
-        ForSystem = advice.System is { } system
-            ? new(advice, system, Decision, outages, today) { RoomBytes = Disk?.RoomBytes, Slots = Slots }
-            : null;
+        ForSystem = advice.System is { } system ? new(advice, system, Decision, outages, Disk?.RoomBytes, Slots) : null;
 
         Finding = Enum.GetValues<SizeFinding>().Where(Applies).Cast<SizeFinding?>().FirstOrDefault();
         OpeningHasDetails = outages?.Deciding is not null && (AdvisesCopy || Finding == SizeFinding.CopyNeedsMore);
@@ -88,7 +85,7 @@ internal sealed class ClusterAnswer
     /// <summary>For a real server, a faster copy is only pointed out, and the lines to paste still avoid it.</summary>
     private bool AdvisesCopy => Finding == SizeFinding.CopyIsFaster && ForSystem is null;
 
-    private string Today => ForSystem?.Today ?? $"today's {_today?.Text}";
+    private string Today => ForSystem?.Today ?? $"today's {Advice.Today?.Text}";
 
     /// <summary>Where a server's size is raised, the line to paste must stay second, and a later line covers a new standby.</summary>
     private bool KeepsTooLittleForStandby =>
@@ -120,7 +117,7 @@ internal sealed class ClusterAnswer
 
         actions.AddRange(otherLines);
         prose.InsertRange(0, Understood is null ? [] : [Understood]);
-        prose.AddRange(HasTwoCases ? [$"To get one answer, say which it is, as in --retention {Setting}={_today!.Text}."] : []);
+        prose.AddRange(HasTwoCases ? [$"To get one answer, say which it is, as in --retention {Setting}={Advice.Today!.Text}."] : []);
 
         var assumed = Advice.Assumptions();
         assumed[0] += Disk?.Assumption;
@@ -187,7 +184,7 @@ internal sealed class ClusterAnswer
         switch (Finding)
         {
             case SizeFinding.CopyIsFaster when AdvisesCopy:
-                var forCopy = Faster!.Lines(Advice, Copy!, _today);
+                var forCopy = Faster!.Lines(Advice, Copy!);
                 return OpeningHasDetails ? [.. forCopy, ActionToAvoidCopy(Decision!) + details] : forCopy;
             case SizeFinding.CopyNeedsMore:
                 var need = Copy?.NeedsMoreLine(Decision) ?? ForSystem!.StandbyNeedsMoreLine();
@@ -214,7 +211,7 @@ internal sealed class ClusterAnswer
     private string Action(SizeDecision decision)
     {
         var (size, needed) = (Advice.Unit.Text(decision.Bytes), Advice.Unit.Text(decision.NeededBytes));
-        var subject = new SettingSubject(Setting, HasTwoCases ? _today!.Text : null);
+        var subject = new SettingSubject(Setting, HasTwoCases ? Advice.Today!.Text : null);
         var floor = decision.Bytes > decision.NeededBytes && Advice.System is { } system
             ? $" Only {needed} is needed, but do not go below {system.HighestDefault.Name}."
             : "";
@@ -225,7 +222,7 @@ internal sealed class ClusterAnswer
             SizeAction.Keep when HasTwoCases => $"{subject.Do("keep")}. Only {needed} is needed {_purpose}.",
             SizeAction.Keep => $"Keep {Setting} as it is: {Today} is enough. Only {needed} is needed {_purpose}.",
             _ when HasTwoCases => $"{subject.Do("raise")} to {size} {_purpose}.",
-            _ when _today is not null => $"Raise {Setting} from {_today.Text} to {size} {_purpose}.{floor}",
+            _ when Advice.Today is not null => $"Raise {Setting} from {Advice.Today.Text} to {size} {_purpose}.{floor}",
             _ when Advice.System is not null => $"Raise {Setting} to {size} {_purpose}.{floor} If yours is already higher, leave it.",
             _ when Advice.Trials.SizesDevice => $"The WAL device must hold {size} {_purpose}.",
             _ => $"Keep {size} of WAL {_purpose}.",

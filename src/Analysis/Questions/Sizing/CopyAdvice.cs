@@ -5,9 +5,8 @@ namespace WalSweep.Analysis.Sizing;
 /// <summary>What a rebuild needs, under one of WalSweep's versions. Real servers have their own advice.</summary>
 /// <param name="advice">The cluster.</param>
 /// <param name="copy">The WAL written during the copy of the volume, and its duration.</param>
-/// <param name="today">Today's size, if the user gave it.</param>
 /// <param name="disk">Null if the free space is unknown.</param>
-internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double TimeS) copy, KeptToday? today, DiskAdvice? disk)
+internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double TimeS) copy, DiskAdvice? disk)
 {
     /// <summary>The device holds a tenth more than the WAL written during a copy.</summary>
     public const double DeviceMargin = 1.1;
@@ -32,9 +31,6 @@ internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double Tim
     /// <summary>Whether only the free space prevents a copy.</summary>
     public bool ExceedsDisk => CanSucceed && DeviceBytes > disk?.RoomBytes;
 
-    /// <summary>0 if today's size is unknown.</summary>
-    public double TodayBytes => today is null ? 0 : advice.Kept(today);
-
     /// <summary>It is rounded, or 1.1 × 400 GB would not fit in 440 GB.</summary>
     private double HeldBytes => Math.Round(DeviceMargin * copy.Bytes);
 
@@ -43,14 +39,15 @@ internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double Tim
         : $" {advice.Name} reserves that beyond its retention.";
 
     /// <summary>Without --disk, the device is taken to be a config's default, or to hold today's size.</summary>
-    public bool ExceedsDevice(double bytes) => disk is null && bytes > Math.Max(new ScenarioParameters().WalCapacityBytes, TodayBytes);
+    public bool ExceedsDevice(double bytes) =>
+        disk is null && bytes > Math.Max(new ScenarioParameters().WalCapacityBytes, advice.TodayBytes);
 
     /// <summary>Whether a rebuild can fail although the advice on the outage is followed.</summary>
     public bool NeedsMoreThan(SizeDecision? decision)
     {
         var isSizeForCopy = advice.Trials.SizesDevice || RetentionBytes is not null;
         var isMore = DeviceBytes > KeptBytes(decision);
-        var hasSize = decision is { SetsSize: true } || today is not null;
+        var hasSize = decision is { SetsSize: true } || advice.Today is not null;
         return CanSucceed && hasSize && (isSizeForCopy ? isMore : ExceedsDisk || (isMore && ExceedsDevice(DeviceBytes)));
     }
 
@@ -67,7 +64,7 @@ internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double Tim
         {
             SizeAction.Raise => "the outage needs",
             SizeAction.Lower => "the advised size",
-            _ => $"today's {today?.Text}",
+            _ => $"today's {advice.Today?.Text}",
         };
         var device = ExceedsDevice(DeviceBytes) ? " The WAL device must be larger still." : "";
         return $"A rebuild needs {needed} of WAL, which is more than {than}.{fit}{device} "
@@ -105,7 +102,7 @@ internal sealed class CopyAdvice(ClusterAdvice advice, (double Bytes, double Tim
     }
 
     /// <summary>What is kept once the advice is followed.</summary>
-    private double KeptBytes(SizeDecision? decision) => decision is { SetsSize: true } ? decision.Bytes : TodayBytes;
+    private double KeptBytes(SizeDecision? decision) => decision is { SetsSize: true } ? decision.Bytes : advice.TodayBytes;
 
     private string IfHeld()
     {

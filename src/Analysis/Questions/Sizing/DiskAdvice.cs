@@ -10,14 +10,12 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
     public MaxWalSize MaxWal { get; } = new(advice.Trials.Cluster);
 
     /// <summary>A sentence on max_wal_size, with a leading space; empty for other systems.</summary>
-    public string Assumption
+    public string Assumption => MaxWal.Bytes switch
     {
-        get
-        {
-            var inUse = MaxWal.Bytes > _gibibyte ? " If pg_wal holds part of that today, add it to --disk." : "";
-            return MaxWal.Bytes > 0 ? $" The disk must also hold {MaxWal.Text}.{inUse}" : "";
-        }
-    }
+        > _gibibyte => $" The disk must also hold {MaxWal.Text}. If pg_wal holds part of that today, add it to --disk.",
+        > 0 => $" The disk must also hold {MaxWal.Text}.",
+        _ => "",
+    };
 
     public double FreeBytes => freeBytes;
 

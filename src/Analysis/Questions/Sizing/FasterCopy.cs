@@ -35,8 +35,8 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         var forBothBytes = Math.Max(forCopyBytes, forReplayBytes);
         var recoveryForBothS = RecoveryIfMuchFaster(trials, caughtUp, advice.Unit.RoundUp(forBothBytes));
         var bestBytes = recoveryForBothS is null ? forCopyBytes : forBothBytes;
-        var isTodayInRange = copy.TodayBytes >= bestBytes && copy.TodayBytes <= roomBytes;
-        var recoveryTodayS = isTodayInRange ? RecoveryIfMuchFaster(trials, caughtUp, copy.TodayBytes) : null;
+        var isTodayInRange = advice.TodayBytes >= bestBytes && advice.TodayBytes <= roomBytes;
+        var recoveryTodayS = isTodayInRange ? RecoveryIfMuchFaster(trials, caughtUp, advice.TodayBytes) : null;
         return new(caughtUp, recoveryS, bestBytes, KeepsToday: recoveryTodayS is not null);
     }
 
@@ -59,14 +59,14 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         + $"the replica is back in {SizeText.Duration(RecoveryS)} instead of {SizeText.Duration(Outage.CatchUpS)}.";
 
     /// <summary>The two times, and then what to keep.</summary>
-    public string[] Lines(ClusterAdvice advice, CopyAdvice copy, KeptToday? today)
+    public string[] Lines(ClusterAdvice advice, CopyAdvice copy)
     {
         var best = advice.Unit.Text(BestBytes);
-        var keep = today switch
+        var keep = advice.Today switch
         {
             null => $"So keep only {best} of WAL.",
             _ when KeepsToday => "So keep the retention as it is.",
-            _ when copy.TodayBytes < BestBytes => $"So raise the retention only to {best}.",
+            _ when advice.TodayBytes < BestBytes => $"So raise the retention only to {best}.",
             _ => $"To get the rebuild, lower the retention to {best}.",
         };
         var deviceBytes = Math.Max(copy.DeviceBytes, KeepsToday ? 0 : CopyAdvice.DeviceMargin * BestBytes);

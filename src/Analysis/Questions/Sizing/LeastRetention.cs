@@ -126,16 +126,14 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         CaughtUp(in Simulation.Run(version.Base, new Scenario(in parameters, timeline), ref _state));
 
     /// <summary>Removes the limits that could end a catch-up before the retention does, such as the timers.</summary>
-    internal static ScenarioParameters Unlimited(in ScenarioParameters parameters)
+    internal static ScenarioParameters Unlimited(in ScenarioParameters parameters) => parameters with
     {
-        var unlimited = parameters;
-        unlimited.RetentionTimeS = double.PositiveInfinity;
-        unlimited.ReservationTtlS = double.PositiveInfinity;
-        unlimited.ReservationBytes = 0;
-        unlimited.RebuildReservationBytes = double.PositiveInfinity;
-        unlimited.WalCapacityBytes = 2 * MostBytes;
-        return unlimited;
-    }
+        RetentionTimeS = double.PositiveInfinity,
+        ReservationTtlS = double.PositiveInfinity,
+        ReservationBytes = 0,
+        RebuildReservationBytes = double.PositiveInfinity,
+        WalCapacityBytes = 2 * MostBytes,
+    };
 
     private static bool CaughtUp(in Outcome outcome) => outcome.Ended == Ending.Completed && outcome.Rebuilds == 0;
 

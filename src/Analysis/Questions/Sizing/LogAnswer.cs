@@ -27,7 +27,7 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
     public double SizeFor(double target) => _curve.SizeFor(IsForAll(target) ? 1 : target);
 
     /// <summary>Where no size reaches the target, the answer is for all outages that WAL can help.</summary>
-    public SizeAnswer For(double target, KeptToday? today, double? perMonth)
+    public SizeAnswer For(double target, double? perMonth)
     {
         var isReached = SizeFor(target) < double.PositiveInfinity;
         var needed = isReached ? SizeFor(target) : _curve.SizeFor(_curve.MostShare);
@@ -55,7 +55,7 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
 
         var percent = share == target ? NumberText.ExactPercent(share) : NumberText.Percent(share);
         var purpose = $"to avoid a rebuild after {(History is null ? Counted(needed) : $"{percent} of the outages")} in {file}";
-        return new(lines, deciding, share, purpose) { Today = today is null ? null : Today(today, perMonth) };
+        return new(lines, deciding, share, purpose) { Today = advice.Today is { } today ? Today(today, perMonth) : null };
     }
 
     private static string TooFew(double target) =>

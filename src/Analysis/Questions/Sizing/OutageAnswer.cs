@@ -20,9 +20,9 @@ internal sealed record SizeAnswer(IReadOnlyList<string> Lines, SizedOutage? Deci
 internal static class OutageAnswer
 {
     /// <summary>For one outage, at steady writes or at a share of the starts in a history.</summary>
-    public static SizeAnswer For(ClusterAdvice advice, SizedOutages outages, double outageS, double share, KeptToday? today)
+    public static SizeAnswer For(ClusterAdvice advice, SizedOutages outages, double outageS, double share)
     {
-        var (bytes, length) = (outages.Curve.SizeFor(share), SizeText.Duration(outageS));
+        var (today, bytes, length) = (advice.Today, outages.Curve.SizeFor(share), SizeText.Duration(outageS));
         var kept = today is null ? null : share == 1 ? advice.Lasts(today, bytes) : Covers(advice, outages, today, "start times");
         if (double.IsPositiveInfinity(bytes))
         {

@@ -31,9 +31,8 @@ internal sealed record SizeDecision(SizeAction Action, double NeededBytes, doubl
 
     /// <param name="advice">The cluster.</param>
     /// <param name="neededBytes">What the outages need, before rounding.</param>
-    /// <param name="today">Today's size, if the user gave it.</param>
     /// <param name="roomBytes">The largest size that fits on the disk.</param>
-    public static SizeDecision Of(ClusterAdvice advice, double neededBytes, KeptToday? today, double roomBytes)
+    public static SizeDecision Of(ClusterAdvice advice, double neededBytes, double roomBytes)
     {
         if (double.IsPositiveInfinity(neededBytes))
         {
@@ -41,7 +40,7 @@ internal sealed record SizeDecision(SizeAction Action, double NeededBytes, doubl
         }
 
         var (system, needed) = (advice.System, advice.Unit.RoundUp(neededBytes));
-        var kept = today is null ? system?.DefaultBytes ?? 0 : advice.Kept(today);
+        var kept = advice.Today is null ? system?.DefaultBytes ?? 0 : advice.TodayBytes;
 
         // A real server has today's size on its disk already.
         var fillsDisk = system is null && kept > roomBytes;
@@ -52,7 +51,7 @@ internal sealed record SizeDecision(SizeAction Action, double NeededBytes, doubl
 
         // If today's size is unknown, a line below a default could lower it. If it is known, the disk matters more than a default.
         var size = system is null ? needed
-            : today is null ? system.RoundUp(Math.Max(needed, system.HighestDefault.Bytes))
+            : advice.Today is null ? system.RoundUp(Math.Max(needed, system.HighestDefault.Bytes))
             : system.SizeToPaste(needed) <= roomBytes ? system.SizeToPaste(needed)
             : needed;
         if (size > roomBytes || !fillsDisk)

@@ -47,10 +47,7 @@ internal static class SizingJson
                 json[key] = Math.Ceiling(bytes / bytesEach);
             }
 
-            if (history is not null)
-            {
-                json["deciding_start"] = history.TimeAt(outage.StartS);
-            }
+            json.SetIfKnown("deciding_start", history?.TimeAt(outage.StartS));
         }
     }
 
@@ -72,16 +69,8 @@ internal static class SizingJson
             json["copy"] = Copy(answer, copy.Bytes, copy.TimeS);
         }
 
-        if (answer.Finding is { } finding)
-        {
-            json["finding"] = Spelling.Of(finding);
-        }
-
-        if ((answer.ForSystem?.SafeAction ?? answer.Decision?.Action) is { } action)
-        {
-            json["action"] = Spelling.Of(action);
-        }
-
+        json.SetIfKnown("finding", answer.Finding is { } finding ? Spelling.Of(finding) : null);
+        json.SetIfKnown("action", (answer.ForSystem?.SafeAction ?? answer.Decision?.Action) is { } action ? Spelling.Of(action) : null);
         if (answer.ForSystem is { } forSystem)
         {
             AddSystem(json, forSystem, advice.NewStandbyBytes);
@@ -125,21 +114,9 @@ internal static class SizingJson
             json["wal_entries"] = Math.Ceiling(bytes / answer.Advice.Trials.Parameters.EntryBytes);
         }
 
-        if (answer.Copy?.RetentionBytes is { } needed)
-        {
-            json["retention_bytes"] = Bytes(needed);
-        }
-
-        if (answer.Copy?.LinkBytesPerS is { } linkPerS)
-        {
-            json["link_bytes_per_s"] = linkPerS;
-        }
-
-        if (answer.Faster is { } faster)
-        {
-            json["recovery_s"] = faster.RecoveryS;
-        }
-
+        json.SetIfKnown("retention_bytes", answer.Copy?.RetentionBytes is { } needed ? Bytes(needed) : null);
+        json.SetIfKnown("link_bytes_per_s", answer.Copy?.LinkBytesPerS);
+        json.SetIfKnown("recovery_s", answer.Faster?.RecoveryS);
         return json;
     }
 
@@ -147,24 +124,21 @@ internal static class SizingJson
     {
         json["lines"] = Lines(advice.SafeLines);
         json["already_enough"] = advice.IsAlreadyEnough;
-        if (advice.SlotSetting is var (slot, limit))
-        {
-            json["slot_setting"] = Setting(slot, limit);
-        }
-
-        if (advice.MemberSlotsTtl is { } ttl)
-        {
-            json["patroni_setting"] = Setting(ttl.Name, ttl.Value);
-        }
-
-        if (advice.MoreMemoryBytes is { } more)
-        {
-            json["raise_maxmemory_bytes"] = more;
-        }
-
+        json.SetIfKnown("slot_setting", advice.SlotSetting is var (slot, limit) ? Setting(slot, limit) : null);
+        json.SetIfKnown("patroni_setting", advice.MemberSlotsTtl is { } ttl ? Setting(ttl.Name, ttl.Value) : null);
+        json.SetIfKnown("raise_maxmemory_bytes", advice.MoreMemoryBytes);
         if (newStandbyBytes is { } needed)
         {
             json["copy"]!["retention_bytes"] = Bytes(needed);
+        }
+    }
+
+    /// <summary>Without a value, the key is left out instead of being null.</summary>
+    private static void SetIfKnown(this JsonObject json, string key, JsonNode? value)
+    {
+        if (value is not null)
+        {
+            json[key] = value;
         }
     }
 

@@ -5,30 +5,25 @@ namespace WalSweep.Analysis.Sizing;
 /// <param name="system">Its server.</param>
 /// <param name="decision">Null if the question needs no size.</param>
 /// <param name="outages">Null if no outage was asked about.</param>
-/// <param name="today">Today's size, if the user gave it.</param>
+/// <param name="roomBytes">The largest size that fits on the disk; null if that is unknown.</param>
+/// <param name="slots">Null unless the user gave a value that is, or may be, the slots' limit.</param>
 internal sealed class SystemAdvice(
-    ClusterAdvice advice, SystemProfile system, SizeDecision? decision, SizeAnswer? outages, KeptToday? today)
+    ClusterAdvice advice, SystemProfile system, SizeDecision? decision, SizeAnswer? outages, double? roomBytes, SlotAdvice? slots)
 {
     private const double _memberSlotsTtlS = 1800;
 
     /// <summary>Redis also counts the headers of the backlog's blocks, about 0.5 %.</summary>
     private const double _memoryOverhead = 1.01;
 
-    /// <summary>The largest size that fits on the disk; null if that is unknown.</summary>
-    public double? RoomBytes { get; init; }
-
-    /// <summary>Null unless the user gave a value that is, or may be, the slots' limit.</summary>
-    public SlotAdvice? Slots { get; init; }
-
     /// <summary>Whether today's size, or else the default, already covers the outage.</summary>
     public bool IsAlreadyEnough => !SlotTimesOut
-        && outages?.Deciding?.Bytes <= ((today ?? Settings.SlotLimit) is { } kept ? advice.Kept(kept) : system.DefaultBytes);
+        && outages?.Deciding?.Bytes <= ((advice.Today ?? Settings.SlotLimit) is { } kept ? advice.Kept(kept) : system.DefaultBytes);
 
     /// <summary>Whether only a slot keeps the WAL, and the server invalidates it before the standby is back.</summary>
     public bool SlotTimesOut => Settings.ReliesOnSlots && outages?.Deciding?.LengthS + system.ReconnectS > system.SlotTimeoutS;
 
     /// <summary>Today's size within a sentence.</summary>
-    public string Today => today is not null ? $"today's {today.Text}"
+    public string Today => advice.Today is { } today ? $"today's {today.Text}"
         : $"the default of {system.ValueFor(system.DefaultBytes)}{(system.DefaultSince is { } version ? $" (since {version})" : "")}";
 
     /// <summary>What a new standby needs, if that is more than the advised size.</summary>
@@ -46,7 +41,7 @@ internal sealed class SystemAdvice(
 
     /// <summary>How much more memory the log takes than today's; null if none.</summary>
     public double? MoreMemoryBytes => system.Store == LogStore.Memory && decision?.Action == SizeAction.Raise
-        ? system.RoundUp(_memoryOverhead * (decision.Bytes - (today is null ? 0 : advice.Kept(today))))
+        ? system.RoundUp(_memoryOverhead * (decision.Bytes - advice.TodayBytes))
         : null;
 
     /// <summary>The new size of the log that is always kept; null if it stays.</summary>
@@ -54,22 +49,16 @@ internal sealed class SystemAdvice(
         decision is { SetsSize: true } && !Settings.ReliesOnSlots ? (system.Setting, system.ValueFor(decision.Bytes)) : null;
 
     /// <summary>The changes that do no harm, whichever setting an ambiguous value is.</summary>
-    private List<(string Name, string Value)> SafeChanges
-    {
-        get
-        {
-            (string, string)?[] changes = [MayNotFit ? null : Change, Settings.IsAmbiguous ? null : Slots?.Change];
-            return [.. changes.OfType<(string, string)>()];
-        }
-    }
+    private List<(string Name, string Value)> SafeChanges =>
+        [.. new[] { MayNotFit ? null : Change, Settings.IsAmbiguous ? null : slots?.Change }.OfType<(string, string)>()];
 
     /// <summary>Whether the advised size fits only if the ambiguous value is wal_keep_size, and so is on the disk already.</summary>
-    public bool MayNotFit => Settings.IsAmbiguous && Change is not null && Slots!.Decision.Action != SizeAction.Raise;
+    public bool MayNotFit => Settings.IsAmbiguous && Change is not null && slots!.Decision.Action != SizeAction.Raise;
 
     private ServerSettings Settings => advice.Trials.Cluster.Settings;
 
     /// <summary>What is kept once the advice is followed; 0 if that is unknown.</summary>
-    private double KeptBytes => decision is { SetsSize: true } ? decision.Bytes : today?.Bytes ?? 0;
+    private double KeptBytes => decision is { SetsSize: true } ? decision.Bytes : advice.Today?.Bytes ?? 0;
 
     private List<NeededSetting> OtherSettings => field ??= outages switch
     {
@@ -84,18 +73,12 @@ internal sealed class SystemAdvice(
     public IEnumerable<string> SafeLines => SafeChanges.SelectMany(change => LinesOf(change)).Concat(OtherLines);
 
     /// <summary>What <see cref="SafeLines"/> do. If both settings change, it is the action on the first.</summary>
-    public SizeAction? SafeAction
+    public SizeAction? SafeAction => Change switch
     {
-        get
-        {
-            if (MayNotFit)
-            {
-                return SizeAction.NoSize;
-            }
-
-            return Change is null && SafeChanges.Count > 0 ? Slots!.Decision.Action : decision?.Action;
-        }
-    }
+        _ when MayNotFit => SizeAction.NoSize,
+        null when SafeChanges.Count > 0 => slots!.Decision.Action,
+        _ => decision?.Action,
+    };
 
     public string[] LinesOf((string Name, string Value)? change) => change is var (name, value) ? [system.Line(name, value)] : [];
 
@@ -106,16 +89,16 @@ internal sealed class SystemAdvice(
         {
             yield return "Put that inside the quotes of wsrep_provider_options in my.cnf, with a semicolon between options. "
                 + "Galera reads only the last such line, so do not add a second one. Then restart the nodes one at a time."
-                + (RoomBytes is null ? $" Each needs {SizeText.RoundedUp(decision.Bytes, isDecimal: false)} of disk for its cache." : "");
+                + (roomBytes is null ? $" Each needs {SizeText.RoundedUp(decision.Bytes, isDecimal: false)} of disk for its cache." : "");
         }
 
-        if (Change is not null && !system.CountsSegments && today?.IsInSegments == true)
+        if (Change is not null && !system.CountsSegments && advice.Today?.IsInSegments == true)
         {
             yield return "PostgreSQL 12 and older do not know that setting. "
                 + FormattableString.Invariant($"There, set {SystemProfile.SegmentsSetting} to {decision!.Bytes / system.SegmentBytes:0}.");
         }
 
-        foreach (var caveat in Slots?.Caveats() ?? [])
+        foreach (var caveat in slots?.Caveats() ?? [])
         {
             yield return caveat;
         }
@@ -123,7 +106,7 @@ internal sealed class SystemAdvice(
         if (system.Store == LogStore.Segments && !Settings.IsAmbiguous && SafeChanges is [_, ..] changes)
         {
             // Patroni drops an absent member's slot. wal_keep_size works in every version, and needs no member names.
-            var floorBytes = Change is null ? Slots?.FloorWithoutSlot : decision!.Bytes;
+            var floorBytes = Change is null ? slots?.FloorWithoutSlot : decision!.Bytes;
             var condition = "";
             if (Change is null && floorBytes is not null)
             {
@@ -132,7 +115,7 @@ internal sealed class SystemAdvice(
             }
 
             var maxWal = new MaxWalSize(advice.Trials.Cluster);
-            var cost = floorBytes is { } bytes && RoomBytes is null
+            var cost = floorBytes is { } bytes && roomBytes is null
                 ? $"Check that pg_wal has room for {SizeText.RoundedUp(bytes + maxWal.Bytes, isDecimal: false)}: "
                     + $"{system.Setting} plus {maxWal.Text}. "
                 : "";
@@ -181,7 +164,7 @@ internal sealed class SystemAdvice(
     public string StandbyNeedsMoreLine()
     {
         var neededBytes = LargerStandbyBytes!.Value;
-        var disk = neededBytes > RoomBytes ? " That much does not fit on the disk." : "";
+        var disk = neededBytes > roomBytes ? " That much does not fit on the disk." : "";
         return $"A new standby needs a {system.Setting} of {system.TextFor(neededBytes)}, which is more than {Today}.{disk}";
     }
 
@@ -200,7 +183,7 @@ internal sealed class SystemAdvice(
     private List<NeededSetting> SettingsForCopy()
     {
         var forCopy = OtherLimits.OfBuffer(system, 0, 0, advice.Copy, KeptBytes).ToList();
-        if (forCopy.Count == 0 || today is null || advice.Covered(advice.LongestWith(advice.Kept(today))) is not { } longest)
+        if (forCopy.Count == 0 || advice.Today is null || advice.Covered(advice.LongestWith(advice.TodayBytes)) is not { } longest)
         {
             return forCopy;
         }
@@ -233,10 +216,10 @@ internal sealed class SystemAdvice(
 
         var verdict = decision?.Action switch
         {
-            _ when needed > RoomBytes => "",
+            _ when needed > roomBytes => "",
             SizeAction.NoSize => "",
             _ when LargerStandbyBytes is not null => $" Raise {system.Setting} to that before you start the copy.",
-            SizeAction.Keep when today is not null => $" For that, {Today} is enough.",
+            SizeAction.Keep when advice.Today is not null => $" For that, {Today} is enough.",
             _ => "",
         };
         return $"The new standby replays it for {SizeText.Duration(replayS)} before it connects. "

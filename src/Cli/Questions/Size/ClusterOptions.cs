@@ -103,30 +103,31 @@ internal sealed partial class ClusterOptions
 
     /// <summary>Parses <c>--retention</c> into the current retention and the unit to answer in.</summary>
     /// <exception cref="UsageException">The value is invalid.</exception>
-    public static (KeptToday? Today, RetentionUnit Unit, bool IsDecimal) ReadRetention(string? text, OutageTrials trials)
+    public static ClusterAdvice ReadRetention(string? text, OutageTrials trials)
     {
         if (trials.Cluster.System is { } system)
         {
-            return (trials.Cluster.Settings.Today, RetentionUnit.Of(system), false);
+            return new(trials, RetentionUnit.Of(system), isDecimal: false, trials.Cluster.Settings.Today);
         }
 
         if (text is null)
         {
             var isDiskDecimal = trials.Cluster.DiskBytes is { } free && SizeText.IsDecimal(free);
-            return (null, RetentionUnit.OfBytes(isDiskDecimal), isDiskDecimal);
+            return new(trials, RetentionUnit.OfBytes(isDiskDecimal), isDiskDecimal, keptToday: null);
         }
 
         var entries = Entries().Match(text);
         if (entries.Success && (entries.Groups["word"].Success || (IsInEntries(trials.Cluster.WriteRate) && char.IsAsciiDigit(text[^1])))
             && Units.TryParse(entries.Groups["count"].Value.Replace(",", "", StringComparison.Ordinal), UnitKind.Count, out var count))
         {
-            var unit = RetentionUnit.OfEntries(trials.Parameters.EntryBytes);
-            return (new(count * trials.Parameters.EntryBytes, unit.Text(count * trials.Parameters.EntryBytes)), unit, false);
+            var (unit, bytes) = (RetentionUnit.OfEntries(trials.Parameters.EntryBytes), count * trials.Parameters.EntryBytes);
+            return new(trials, unit, isDecimal: false, new(bytes, unit.Text(bytes)));
         }
 
         if (SizeValues.Parse(text, UnitKind.Size) is var (size, sizeBytes))
         {
-            return (new(sizeBytes, SizeText.Exact(sizeBytes)), RetentionUnit.OfBytes(SizeText.IsDecimal(size)), SizeText.IsDecimal(size));
+            var isDecimal = SizeText.IsDecimal(size);
+            return new(trials, RetentionUnit.OfBytes(isDecimal), isDecimal, new(sizeBytes, SizeText.Exact(sizeBytes)));
         }
 
         if (!Quantity.TryParse(text.Trim(), UnitKind.Duration, out var seconds))
@@ -138,7 +139,7 @@ internal sealed partial class ClusterOptions
 
         var today = new KeptToday(seconds * trials.WriteBytesPerS, SizeText.Duration(seconds), TimeS: seconds);
         return trials.Cluster.History is null
-            ? (today, RetentionUnit.OfTime(trials.WriteBytesPerS), false)
+            ? new(trials, RetentionUnit.OfTime(trials.WriteBytesPerS), isDecimal: false, today)
             : throw new UsageException(
                 "--retention: a time does not depend on the writes. Give a size, or --write-rate in place of --writes.");
     }

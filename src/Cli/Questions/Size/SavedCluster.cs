@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
@@ -12,8 +11,6 @@ namespace WalSweep.Cli;
 /// <summary><c>size --save</c>: saves the cluster and its advised size as a config.</summary>
 internal static class SavedCluster
 {
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true, NewLine = "\n" };
-
     /// <summary>
     /// <paramref name="deciding"/> is the outage that determines the size; null if no size is enough. <paramref name="outageFor"/>
     /// builds the outage spec for a config in the given folder.
@@ -55,7 +52,7 @@ internal static class SavedCluster
             json["parameters"]![setting.Name] = setting.Value;
         }
 
-        OutputFile.Write(path, JsonSerializer.SerializeToUtf8Bytes(json, _indented), streams);
+        OutputFile.Write(path, Encoding.UTF8.GetBytes(SizingJson.Text(json)), streams);
         if (!SkippedFiles.Contains(path))
         {
             streams.Say($"To sweep it: {CommandText.Of("run", path)}");

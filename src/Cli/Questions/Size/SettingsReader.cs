@@ -171,12 +171,8 @@ internal static partial class SettingsReader
             return new(count * segmentBytes, NumberText.Counted(count, "segment"), IsInSegments: true);
         }
 
-        if (system.BytesOf(value) is not { } bytes)
-        {
-            throw new UsageException(
-                $"--retention: expected a value of {name} such as {system.ValueFor(512 << 20)}, found {QuotedText.Of(value)}");
-        }
-
+        var bytes = system.BytesOf(value) ?? throw new UsageException(
+            $"--retention: expected a value of {name} such as {system.ValueFor(512 << 20)}, found {QuotedText.Of(value)}");
         return new(bytes, value);
     }
 

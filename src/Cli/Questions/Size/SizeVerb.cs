@@ -32,7 +32,14 @@ internal sealed class SizeVerb : Verb
 
     private int Answer(SizeRequest request, Streams streams)
     {
-        SizeFiles.Require(request);
+        OutputFile.Require(request.SavePath);
+        if (File.Exists(request.SavePath))
+        {
+            // The user may have edited that config.
+            throw new UsageException($"--save: {request.SavePath} exists already. Choose another name, or delete it first.");
+        }
+
+        AnswerFolder.Reserve(request.OutPath, SizePicture.Name);
         if (request.ConfigPath is { } path)
         {
             ForConfig(path, request, streams);
@@ -85,33 +92,32 @@ internal sealed class SizeVerb : Verb
         (var log, request) = (inputs.Log, request with { Cluster = request.Cluster with { History = inputs.History } });
         Explain(inputs, request, streams);
         var trials = new OutageTrials(request.Cluster);
-        var (today, unit, isDecimal) = ClusterOptions.ReadRetention(request.Retention, trials);
-        var advice = new ClusterAdvice(trials, unit, isDecimal, today);
+        var advice = ClusterOptions.ReadRetention(request.Retention, trials);
         if (log is null && request.OutageText is null)
         {
-            WithoutOutage(request, inputs, advice, today, streams);
+            WithoutOutage(request, inputs, advice, streams);
             return;
         }
 
-        var (outagesS, outages, forLog, answer) = Solve(request, log, advice, today);
+        var (outagesS, outages, forLog, answer) = Solve(request, log, advice);
         var json = new JsonObject();
         if (request.AsJson)
         {
             json = SizingJson.Of(
-                [outages.Curve], [answer.Share], today?.Bytes, curve => curve.ShareWithin(advice.Kept(today!)), areDrawn: false);
+                [outages.Curve], [answer.Share], advice.Today?.Bytes, curve => curve.ShareWithin(advice.TodayBytes), areDrawn: false);
             json["outages"] = outagesS.Count;
             SizingJson.AddAdvice(json, advice, answer.Deciding);
         }
 
         NameDecidingLines(inputs, outagesS, answer.Deciding, trials, streams);
-        var clusterAnswer = new ClusterAnswer(advice, answer.Lines, today, answer) { Understood = inputs.Understood };
+        var clusterAnswer = new ClusterAnswer(advice, answer.Lines, answer) { Understood = inputs.Understood };
         Give(request, clusterAnswer, json, streams);
         if (request.SavePath is not null && answer.Deciding is not null && clusterAnswer.Finding == SizeFinding.CopyIsFaster)
         {
             streams.Say("The saved config has the size that avoids the rebuild.");
         }
 
-        var picture = new SizePicture(request, unit, isDecimal, streams);
+        var picture = new SizePicture(request, advice.Unit, advice.IsDecimal, streams);
         if (forLog is null || trials.Cluster.History is not null)
         {
             picture.WriteHistory(advice, answer);
@@ -120,7 +126,7 @@ internal sealed class SizeVerb : Verb
         {
             var origin = $"{NumberText.Counted(outagesS.Count, "outage")} of {Path.GetFileName(request.Log)}, "
                 + $"{advice.LogRate(trials.WriteBytesPerS)} written";
-            picture.Write([outages.Curve], _ => forLog.SizeFor(request.Target), today, origin);
+            picture.Write([outages.Curve], _ => forLog.SizeFor(request.Target), advice.Today, origin);
         }
 
         JsonNode OutageSpec(string folder) => log is null ? request.OutageText! : SavedCluster.SpecOf(log, request.Log!, folder);
@@ -128,14 +134,14 @@ internal sealed class SizeVerb : Verb
     }
 
     private static (List<double> LengthsS, SizedOutages Outages, LogAnswer? ForLog, SizeAnswer Answer) Solve(
-        SizeRequest request, ObservedValues? log, ClusterAdvice advice, KeptToday? today)
+        SizeRequest request, ObservedValues? log, ClusterAdvice advice)
     {
         var carried = log is null ? null : new CarriedBacklog(advice.Trials, log);
         var outagesS = carried?.LengthsS() ?? [request.OutageS];
         var outages = Interruption.Run(stop => SizedOutages.Of(advice.Trials, outagesS, request.Threads, carried, stop));
         var forLog = log is null ? null : new LogAnswer(advice, outages, outagesS, Path.GetFileName(request.Log!));
-        var answer = forLog?.For(request.Target, today, request.PerMonth)
-            ?? OutageAnswer.For(advice, outages, request.OutageS, request.HasTarget ? request.Target : 1, today);
+        var answer = forLog?.For(request.Target, request.PerMonth)
+            ?? OutageAnswer.For(advice, outages, request.OutageS, request.HasTarget ? request.Target : 1);
         return (outagesS, outages, forLog, answer);
     }
 
@@ -157,26 +163,25 @@ internal sealed class SizeVerb : Verb
     {
         var inputs = SizeInputs.Read(offer.Request);
         var trials = new OutageTrials(offer.Request.Cluster with { History = inputs.History });
-        var (today, unit, isDecimal) = ClusterOptions.ReadRetention(offer.Request.Retention, trials);
-        var advice = new ClusterAdvice(trials, unit, isDecimal, today);
-        var (_, outages, _, answer) = Solve(offer.Request, inputs.Log, advice, today);
+        var advice = ClusterOptions.ReadRetention(offer.Request.Retention, trials);
+        var (_, outages, _, answer) = Solve(offer.Request, inputs.Log, advice);
         if (answer.Deciding is not { Bytes: var bytes })
         {
             return offer with { Answer = new(offer.Answer.Text, double.NaN) };
         }
 
-        var decision = new ClusterAnswer(advice, answer.Lines, today, answer).Decision;
+        var decision = new ClusterAnswer(advice, answer.Lines, answer).Decision;
         bytes = decision?.Action == SizeAction.Raise ? decision.Bytes : bytes;
         var uncovered = outages.Curve.MostShare < 1 ? ", but no size covers them all" : "";
-        var text = unit.Text(bytes) + (inputs.Log is { } log ? $" for {SizeInputs.CountOf(log)}{uncovered}" : "");
-        return offer with { Answer = new(text, unit.RoundUp(bytes)) };
+        var text = advice.Unit.Text(bytes) + (inputs.Log is { } log ? $" for {SizeInputs.CountOf(log)}{uncovered}" : "");
+        return offer with { Answer = new(text, advice.Unit.RoundUp(bytes)) };
     }
 
     /// <summary>Reports how long a retention or a disk lasts, or how much WAL a rebuild needs.</summary>
-    private static void WithoutOutage(SizeRequest request, SizeInputs inputs, ClusterAdvice advice, KeptToday? today, Streams streams)
+    private static void WithoutOutage(SizeRequest request, SizeInputs inputs, ClusterAdvice advice, Streams streams)
     {
         var (json, lines) = (new JsonObject(), new List<string>());
-        if (today is not null)
+        if (advice.Today is { } today)
         {
             var lastsS = advice.LongestWith(advice.Kept(today));
             json["today"] = new JsonObject { ["retention_bytes"] = today.Bytes, ["lasts_s"] = lastsS };
@@ -188,10 +193,10 @@ internal sealed class SizeVerb : Verb
             lines.AddRange(beyond is { Bytes: double.PositiveInfinity, IsTooLong: false } ? advice.Obstacles.WhyNot(beyond).Take(1) : []);
         }
 
-        Give(request, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);
+        Give(request, new(advice, lines) { Understood = inputs.Understood }, json, streams);
         var usual = (ConstantSpec)WeatherParameters.Outage.Default;
         var kept = advice.Worst(usual.Value) is { Bytes: < double.PositiveInfinity } brief
-            ? brief with { Bytes = Math.Max(brief.Bytes, today?.Bytes ?? 0) }
+            ? brief with { Bytes = Math.Max(brief.Bytes, advice.Today?.Bytes ?? 0) }
             : default(SizedOutage?);
         SavedCluster.Write(request, advice, kept, _ => Units.Format(usual.Value, UnitKind.Duration), streams);
     }

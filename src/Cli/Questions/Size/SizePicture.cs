@@ -1,30 +1,8 @@
 using WalSweep.Analysis.Sizing;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
-using WalSweep.Sweep.Results;
 
 namespace WalSweep.Cli;
-
-/// <summary>The files that <c>size</c> writes.</summary>
-internal static class SizeFiles
-{
-    /// <summary>Checks up front that the files can be written.</summary>
-    /// <exception cref="UsageException">The config exists, and may have been edited.</exception>
-    /// <exception cref="StorageException">A path is not a regular file.</exception>
-    public static void Require(SizeRequest request)
-    {
-        if (request.SavePath is { } config)
-        {
-            OutputFile.Require(config);
-            if (File.Exists(config))
-            {
-                throw new UsageException($"--save: {config} exists already. Choose another name, or delete it first.");
-            }
-        }
-
-        AnswerFolder.Reserve(request.OutPath, SizePicture.Name);
-    }
-}
 
 /// <summary>The slide of <c>size</c>. <paramref name="isDecimal"/> selects decimal units for its axis.</summary>
 internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool isDecimal, Streams streams)
