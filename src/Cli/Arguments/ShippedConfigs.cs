@@ -69,8 +69,7 @@ internal static class ShippedConfigs
         IReadOnlyList<NamedScenario> scenarios = [];
         try
         {
-            // An empty list would load all shipped scenarios.
-            scenarios = known.Length == 0 ? [] : ScenarioFolder.Load(known);
+            scenarios = ScenarioFolder.Load(known);
         }
         catch (ConfigException refusal)
         {
@@ -135,9 +134,5 @@ internal static class ShippedConfigs
 /// <summary>A shipped config or scripted scenario. <paramref name="Name"/> is what users type.</summary>
 internal sealed record ShippedConfig(string Group, string Name, string Path)
 {
-    public string Title() => TextOf(Path, ConfigKeys.Title) ?? "";
-
-    /// <summary>The text under a top-level key of a config file, or null.</summary>
-    /// <exception cref="ConfigException">The file is unreadable, or not JSON.</exception>
-    public static string? TextOf(string path, string key) => LocatedJson.Read(LocatedJson.ReadFile(path), path).Find(key)?.Text;
+    public string Title() => LocatedJson.Read(LocatedJson.ReadFile(Path), Path).Find(ConfigKeys.Title)?.Text ?? "";
 }

@@ -81,11 +81,8 @@ internal sealed class RulesVerb : Verb
     }
 
     private static RulesAnswer Answer(RulesQuestion question, int threads, Streams streams) => Interruption.Run(stop =>
-    {
-        using var awake = new Awake();
-        return ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
-            new RulesStudy(question, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }) { Progress = progress }.Run());
-    });
+        ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
+            new RulesStudy(question, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }) { Progress = progress }.Run()));
 
     private static IEnumerable<string> Lines(RulesAnswer answer, string? folder, Streams streams) =>
     [

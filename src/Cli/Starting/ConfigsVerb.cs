@@ -100,7 +100,6 @@ internal sealed class ConfigsVerb : Verb
             throw new UsageException($"{copy} exists already. Choose another folder with --out, or delete it first.");
         }
 
-        string? schema = ShippedConfig.TextOf(path, ConfigKeys.Schema);
         var json = LocatedJson.Read(LocatedJson.ReadFile(path), path);
         if (Array.TrueForAll(_tellingKeys, key => json.Find(key) is null))
         {
@@ -108,7 +107,7 @@ internal sealed class ConfigsVerb : Verb
                 + $"To list the shipped ones: {CommandText.Of("configs")}");
         }
 
-        if (schema is not null)
+        if (json.Find(ConfigKeys.Schema)?.Text is { } schema)
         {
             string source = Path.Combine(Path.GetDirectoryName(path)!, schema);
             if (File.Exists(source))

@@ -37,13 +37,6 @@ public sealed class ColumnBuffer
     /// <summary>Whether the row has a value.</summary>
     public bool IsValid(int row) => Validity.Length == 0 || (Validity[row >> 6] >> (row & 63) & 1) != 0;
 
-    /// <summary>Sets whether a row has a value. For optional columns, except those of doubles.</summary>
-    public void SetValid(int row, bool valid)
-    {
-        ref ulong word = ref Validity[row >> 6];
-        word = (word & ~(1UL << (row & 63))) | (valid ? 1UL : 0) << (row & 63);
-    }
-
     internal void Poison()
     {
         Int32s.AsSpan().Fill(unchecked((int)0xA5A5A5A5));
@@ -62,8 +55,6 @@ internal sealed class RowGroupBuffer
 
     // Odd padding keeps the arrays from starting at the same page offset and competing for cache lines.
     private const int _stagger = 9;
-
-    private int _rowCount;
 
     /// <summary>Allocates room for 1 to 131,072 rows.</summary>
     public RowGroupBuffer(TableSchema schema, int rowCapacity)
@@ -87,12 +78,12 @@ internal sealed class RowGroupBuffer
     /// <summary>The row count, set by whoever fills the columns.</summary>
     public int RowCount
     {
-        get => _rowCount;
+        get;
         set
         {
             ArgumentOutOfRangeException.ThrowIfNegative(value);
             ArgumentOutOfRangeException.ThrowIfGreaterThan(value, RowCapacity);
-            _rowCount = value;
+            field = value;
         }
     }
 

@@ -173,23 +173,6 @@ public sealed class SweepFolder : IDisposable
         }
     }
 
-    /// <summary>Closes the folder, and removes it if opening created it and nothing was added since.</summary>
-    public void RemoveIfNew()
-    {
-        if (_isNew)
-        {
-            TryUndo(() =>
-            {
-                BusyFile.Delete(Layout.ConfigLockPath);
-                string[] folders =
-                    [.. Layout.Folders.Skip(1), Path.GetDirectoryName(Layout.RowsFolder)!, Path.GetDirectoryName(Layout.ReceiptsFolder)!];
-                Array.ForEach(folders, Directory.Delete);
-                _isReady = false;
-                Dispose();
-            });
-        }
-    }
-
     /// <summary>Closes the folder. If it is unchanged, removes whatever opening it created.</summary>
     public void Dispose()
     {
@@ -199,21 +182,13 @@ public sealed class SweepFolder : IDisposable
             return;
         }
 
-        TryUndo(() =>
+        try
         {
             _lock.Undo();
             if (_isNew && Directory.Exists(Layout.Root))
             {
                 Directory.Delete(Layout.Root);
             }
-        });
-    }
-
-    private static void TryUndo(Action undo)
-    {
-        try
-        {
-            undo();
         }
         catch (Exception refusal) when (refusal is IOException or UnauthorizedAccessException)
         {

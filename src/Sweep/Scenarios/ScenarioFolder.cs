@@ -12,16 +12,13 @@ internal static class ScenarioFolder
     private const string _schemaEnding = ".schema" + ScenarioReader.Ending;
 
     /// <summary>Reads scenarios, and reports the errors of all of them together.</summary>
-    /// <param name="asked">Names of shipped scenarios, files, and folders of files; all shipped scenarios if empty.</param>
+    /// <param name="paths">Files, and folders of files.</param>
     /// <exception cref="ConfigException">A scenario is missing, unreadable or invalid, or two share a name.</exception>
-    public static IReadOnlyList<NamedScenario> Load(IReadOnlyList<string> asked) => Load(asked, Shipped);
-
-    /// <summary>Lets tests locate the shipped scenarios from another folder.</summary>
-    internal static IReadOnlyList<NamedScenario> Load(IReadOnlyList<string> asked, string shippedFolder)
+    public static IReadOnlyList<NamedScenario> Load(IReadOnlyList<string> paths)
     {
         var errors = new List<ConfigError>();
         var scenarios = new Dictionary<string, NamedScenario>();
-        foreach (var path in (asked.Count == 0 ? [shippedFolder] : asked).SelectMany(word => Find(word, shippedFolder, errors)))
+        foreach (var path in paths.SelectMany(word => Find(word, errors)))
         {
             try
             {
@@ -41,7 +38,7 @@ internal static class ScenarioFolder
         return errors.Count == 0 ? [.. scenarios.Values] : throw new ConfigException(errors);
     }
 
-    private static List<string> Find(string word, string shippedFolder, List<ConfigError> errors)
+    private static List<string> Find(string word, List<ConfigError> errors)
     {
         if (File.Exists(Path.Combine(word, ConfigLock.FileName)))
         {
@@ -50,55 +47,36 @@ internal static class ScenarioFolder
             return [];
         }
 
-        if (Directory.Exists(word) || word == shippedFolder)
+        if (!Directory.Exists(word))
         {
-            List<string> files;
-            try
+            if (word != Shipped)
             {
-                files = FilesOf(word);
-            }
-            catch (Exception refusal) when (refusal is IOException or UnauthorizedAccessException)
-            {
-                errors.Add(new(new(word), "", $"cannot be read: {refusal.Message}"));
-                return [];
+                return [word];
             }
 
+            errors.Add(new(new(word), "", "no such folder; run this in the root of the repository, or name a scenario file"));
+            return [];
+        }
+
+        try
+        {
+            var files = FilesOf(word);
             if (files.Count == 0)
             {
-                errors.Add(new(new(word), "", Directory.Exists(word)
-                    ? "contains no scenario files (*.json)"
-                    : "no such folder; run this in the root of the repository, or name a scenario file"));
+                errors.Add(new(new(word), "", "contains no scenario files (*.json)"));
             }
 
             return files;
         }
-
-        if (File.Exists(word) || !FieldRules.IsName(word))
+        catch (Exception refusal) when (refusal is IOException or UnauthorizedAccessException)
         {
-            return [word];
+            errors.Add(new(new(word), "", $"cannot be read: {refusal.Message}"));
+            return [];
         }
-
-        var shipped = ShippedPath(shippedFolder, word);
-        if (File.Exists(shipped))
-        {
-            return [shipped];
-        }
-
-        var names = FilesOf(shippedFolder).Select(path => Path.GetFileNameWithoutExtension(path)).ToList();
-        var hint = names.Count > 0 ? NearestKey.Hint(word, names) : "; run this in the root of the repository to use its scenarios";
-        errors.Add(new(new(word), "", $"is neither a file nor a scenario of {shippedFolder}{hint}"));
-        return [];
     }
-
-    private static string ShippedPath(string shippedFolder, string name) => $"{shippedFolder}/{name}{ScenarioReader.Ending}";
 
     private static List<string> FilesOf(string folder)
     {
-        if (!Directory.Exists(folder))
-        {
-            return [];
-        }
-
         var names = PathText.FilesIn(folder).Select(path => Path.GetFileName(path))
             .Where(name => name.EndsWith(ScenarioReader.Ending, StringComparison.OrdinalIgnoreCase)
                 && !name.EndsWith(_schemaEnding, StringComparison.OrdinalIgnoreCase));

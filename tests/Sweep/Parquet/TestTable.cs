@@ -136,7 +136,8 @@ internal sealed class TestTable
     {
         if (column.Column.IsOptional && column.Column.Type != ColumnType.Double)
         {
-            column.SetValid(row, value is not null);
+            ref ulong word = ref column.Validity[row >> 6];
+            word = (word & ~(1UL << (row & 63))) | (value is null ? 0 : 1UL) << (row & 63);
         }
 
         switch (value)

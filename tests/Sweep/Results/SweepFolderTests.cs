@@ -197,26 +197,6 @@ public sealed class SweepFolderTests
     }
 
     [Fact]
-    public void A_new_folder_is_removed_again_if_nothing_was_written_to_it()
-    {
-        using var folder = new TemporaryFolder();
-        var config = SmallSweep.Config(Count);
-        using (var opened = SweepFolder.Open(folder["new"], config))
-        {
-            opened.RemoveIfNew();
-        }
-
-        Assert.False(Path.Exists(folder["new"]));
-        using (var opened = SweepFolder.Open(folder["kept"], config))
-        {
-            File.WriteAllText(Path.Combine(opened.Layout.RunsFolder, "note"), "");
-            opened.RemoveIfNew();
-        }
-
-        Assert.True(File.Exists(Path.Combine(folder["kept"], "runs", "note")));
-    }
-
-    [Fact]
     public void Changing_the_name_or_title_keeps_the_sweep_the_same()
     {
         using var folder = new TemporaryFolder();

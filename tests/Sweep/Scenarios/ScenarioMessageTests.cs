@@ -258,15 +258,14 @@ public class ScenarioMessageTests
     public void Every_scenario_that_cannot_be_loaded_gets_its_own_error()
     {
         using var folder = new TemporaryFolder();
-        string shipped = Golden.PathOf(Scripts.Folder);
-        var refusal = Assert.Throws<ConfigException>(() => ScenarioFolder.Load(
-            ["flaping", folder.Path, folder["x.json"], "flapping", Golden.PathOf(Scripts.PathOf("flapping"))], shipped));
+        var refusal = Assert.Throws<ConfigException>(() => ShippedConfigs.Scenarios(
+            ["flaping", folder.Path, folder["x.json"], "flapping", Golden.PathOf(Scripts.PathOf("flapping"))]));
         string[] errors = [.. refusal.Errors.Select(error => error.ToString())];
         Assert.Equal(4, errors.Length);
-        MessageAssert.Fits($"flaping: …{shipped}…\"flapping\"…", errors[0]);
-        MessageAssert.Fits($"{folder.Path}: …*.json…", errors[1]);
-        Assert.StartsWith($"{folder["x.json"]}: cannot be read: ", errors[2], StringComparison.Ordinal);
-        MessageAssert.Names(errors[3], "two scenarios", "flapping");
+        MessageAssert.Fits($"{folder.Path}: …*.json…", errors[0]);
+        Assert.StartsWith($"{folder["x.json"]}: cannot be read: ", errors[1], StringComparison.Ordinal);
+        MessageAssert.Names(errors[2], "two scenarios", "flapping");
+        MessageAssert.Fits("flaping: …shipped…\"flapping\"…", errors[3]);
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public class ShippedScenariosTests
     [Fact]
     public void Loading_a_folder_loads_every_file_except_the_schema()
     {
-        var all = ScenarioFolder.Load([], Golden.PathOf(Scripts.Folder));
+        var all = ShippedConfigs.Scenarios([]);
         Assert.Equal(Scripts.Shipped, all.Select(scenario => scenario.Name));
         Assert.Equal(
             all.Select(scenario => scenario.Name), ScenarioFolder.Load([Golden.PathOf(Scripts.Folder)]).Select(scenario => scenario.Name));
@@ -46,7 +46,7 @@ public class ShippedScenariosTests
     [Fact]
     public void A_shipped_scenario_can_be_loaded_by_name()
     {
-        var asked = ScenarioFolder.Load(["flapping", "brief_disconnect"], Golden.PathOf(Scripts.Folder));
+        var asked = ShippedConfigs.Scenarios(["flapping", "brief_disconnect"]);
         Assert.Equal(["flapping", "brief_disconnect"], asked.Select(scenario => scenario.Name));
     }
 
