@@ -123,7 +123,7 @@ public sealed class ConcurrentReportTests : IDisposable
         }
     }
 
-    private ReportLock Hold() =>
+    private FolderLock Hold() =>
         ReportLock.Take(Layout, () => throw new InvalidOperationException("nobody else should have it"), CancellationToken.None);
 
     private static void WaitUntilItWaits(Walsweep report) =>

@@ -14,14 +14,8 @@ internal sealed class Awake : IDisposable
     /// <summary>ES_CONTINUOUS and ES_SYSTEM_REQUIRED.</summary>
     private const uint _untilFurtherNotice = 0x80000001;
 
-    private readonly uint _stateBefore;
-    private readonly Process? _caffeinate;
-
-    public Awake()
-    {
-        _stateBefore = OperatingSystem.IsWindows() ? SetThreadExecutionState(_untilFurtherNotice) : 0;
-        _caffeinate = OperatingSystem.IsMacOS() ? StartCaffeinate() : null;
-    }
+    private readonly uint _stateBefore = OperatingSystem.IsWindows() ? SetThreadExecutionState(_untilFurtherNotice) : 0;
+    private readonly Process? _caffeinate = OperatingSystem.IsMacOS() ? StartCaffeinate() : null;
 
     /// <summary>What to say before a run, or null.</summary>
     public string? NoteFor(long trials) => NoteFor(

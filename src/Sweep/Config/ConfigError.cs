@@ -31,15 +31,11 @@ public readonly record struct TextPlace(string File, int LineNumber = 0, int Col
 }
 
 /// <summary>A config is invalid.</summary>
-public sealed class ConfigException : Exception
+/// <param name="errors">At least one. The message has them all.</param>
+public sealed class ConfigException(IReadOnlyList<ConfigError> errors) : Exception(string.Join('\n', errors))
 {
-    /// <summary>Combines the errors into one message.</summary>
-    /// <param name="errors">At least one.</param>
-    public ConfigException(IReadOnlyList<ConfigError> errors)
-        : base(string.Join('\n', errors)) => Errors = errors;
-
     /// <summary>All errors, sorted by position.</summary>
-    public IReadOnlyList<ConfigError> Errors { get; }
+    public IReadOnlyList<ConfigError> Errors { get; } = errors;
 }
 
 /// <summary>Collects errors. Beyond the first hundred, it only counts them.</summary>

@@ -29,12 +29,7 @@ public sealed class ConfigReader
     /// <summary>Whether a sweep wrote the file. Then a key that it lacks has the default of the releases that lacked it.</summary>
     private bool IsLock { get; }
 
-    /// <summary>Reads a file.</summary>
-    /// <param name="path">The file, quoted as given in messages.</param>
-    /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
-    public static SweepConfig Load(string path) => Load(path, [], [], isRecord: false);
-
-    /// <summary>Reads a file that can name protocols of the calling program.</summary>
+    /// <summary>Reads a file. It can name protocols of the calling program.</summary>
     /// <param name="path">The file, quoted as given in messages.</param>
     /// <param name="own">Those protocols, from <see cref="ProtocolVersion.Create"/>.</param>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>

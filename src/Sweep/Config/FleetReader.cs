@@ -7,22 +7,14 @@ namespace WalSweep.Sweep.Config;
 /// Reads a config with a "fleet" block. Each pair of a class and an incident is laid over the config's top level, and read as a sweep. So
 /// it gets every check and warning of a sweep.
 /// </summary>
-internal sealed class FleetReader
+internal sealed class FleetReader(string path, IReadOnlyList<ConfigChange> changes)
 {
     private static readonly Kind _classes = new(FleetSpec.ClassesKey, ConfigKeys.Parameters, [FleetSpec.VolumesKey, ConfigKeys.Durability]);
     private static readonly Kind _incidents = new(FleetSpec.IncidentsKey, ConfigKeys.Weather, [FleetSpec.PerYearKey]);
 
-    private readonly LocatedValue _root;
-    private readonly string _folder;
+    private readonly LocatedValue _root = LocatedJson.Read(LocatedJson.ReadFile(path), path);
+    private readonly string _folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
     private readonly ErrorList _errors = new();
-    private readonly IReadOnlyList<ConfigChange> _changes;
-
-    private FleetReader(string path, IReadOnlyList<ConfigChange> changes)
-    {
-        _changes = changes;
-        _root = LocatedJson.Read(LocatedJson.ReadFile(path), path);
-        _folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-    }
 
     public static IReadOnlyList<Kind> Kinds { get; } = [_classes, _incidents];
 
@@ -161,7 +153,7 @@ internal sealed class FleetReader
 
         try
         {
-            var config = ConfigReader.Read(sweep, _folder, _changes);
+            var config = ConfigReader.Read(sweep, _folder, changes);
             return new(volumes.Key, incident.Key, config, [.. WhatFleetsRefuse(sweep, config, incident)]);
         }
         catch (ConfigException refusal)

@@ -8,7 +8,7 @@ namespace WalSweep.Sweep.Config;
 /// Parses JSON with comments and trailing commas into <see cref="LocatedValue"/>s. Limits on depth, size and value count keep hostile
 /// input cheap.
 /// </summary>
-internal ref struct LocatedJson
+internal ref struct LocatedJson(ReadOnlySpan<byte> text, string file, ErrorList errors, bool hasLines)
 {
     // Ample even for a config lock with embedded measured values.
     private const int _maxBytes = 128 << 20;
@@ -20,29 +20,17 @@ internal ref struct LocatedJson
     // In addition to _maxValues: numbers are cheap, and a config lock lists every measured value.
     private const int _maxListedNumbers = EmpiricalReader.MaxObservations;
 
-    private readonly string _file;
-    private readonly ReadOnlySpan<byte> _text;
-    private readonly ErrorList _errors;
-    private readonly bool _hasLines;
-    private Utf8JsonReader _reader;
+    private readonly ReadOnlySpan<byte> _text = text;
+
+    private Utf8JsonReader _reader = new(
+        text, new JsonReaderOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, MaxDepth = MaxDepth });
+
     private bool _isUtf8;
     private int _valueCount;
     private int _listedNumbers;
     private int _placedTo;
-    private int _lineNumber;
-    private int _columnNumber;
-
-    private LocatedJson(ReadOnlySpan<byte> text, string file, ErrorList errors, bool hasLines)
-    {
-        _text = text;
-        _file = file;
-        _errors = errors;
-        _hasLines = hasLines;
-        _lineNumber = 1;
-        _columnNumber = 1;
-        var options = new JsonReaderOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, MaxDepth = MaxDepth };
-        _reader = new Utf8JsonReader(text, options);
-    }
+    private int _lineNumber = 1;
+    private int _columnNumber = 1;
 
     /// <summary>Reads a config or scenario file.</summary>
     /// <exception cref="ConfigException">It cannot be read.</exception>
@@ -172,10 +160,10 @@ internal ref struct LocatedJson
             {
                 value.Add(key, place, member);
             }
-            else if (!_errors.IsFull)
+            else if (!errors.IsFull)
             {
                 var first = lineByKey[key].ToString(CultureInfo.InvariantCulture);
-                _errors.Add(place, path, $"the key {QuotedText.Of(key)} is given twice, first in line {first}");
+                errors.Add(place, path, $"the key {QuotedText.Of(key)} is given twice, first in line {first}");
             }
         }
     }
@@ -184,18 +172,18 @@ internal ref struct LocatedJson
     {
         try
         {
-            var text = _reader.GetString()!;
-            if (!_isUtf8 && text.Contains('\uFFFD'))
+            var read = _reader.GetString()!;
+            if (!_isUtf8 && read.Contains('\uFFFD'))
             {
-                _errors.Add(place, path, "this text is not UTF-8; save the file as UTF-8");
+                errors.Add(place, path, "this text is not UTF-8; save the file as UTF-8");
             }
 
-            return text;
+            return read;
         }
         catch (InvalidOperationException)
         {
             // The bytes are valid UTF-8, so the cause is an unpaired escape such as \ud800.
-            _errors.Add(place, path, "the text contains half of a surrogate pair, which is not a character");
+            errors.Add(place, path, "the text contains half of a surrogate pair, which is not a character");
             return "";
         }
     }
@@ -205,9 +193,9 @@ internal ref struct LocatedJson
     /// <summary>Converts an offset to a line and character column. Offsets must ascend, so that the text is scanned once.</summary>
     private TextPlace PlaceAt(int offset)
     {
-        if (!_hasLines)
+        if (!hasLines)
         {
-            return new(_file);
+            return new(file);
         }
 
         for (; _placedTo < offset; _placedTo++)
@@ -221,7 +209,7 @@ internal ref struct LocatedJson
             }
         }
 
-        return new(_file, _lineNumber, _columnNumber);
+        return new(file, _lineNumber, _columnNumber);
     }
 
     private readonly int OffsetOf(JsonException refusal)

@@ -24,14 +24,6 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
     private static readonly string[] _flags =
         [ConfigKeys.CopiesLive, ConfigKeys.ReplaysToBreakEven, ConfigKeys.ReservesToBreakEven, ConfigKeys.StreamsByDefault];
 
-    private static readonly (string Word, RetentionRule Rule)[] _retentionRules =
-        [
-            ("checkpoint_only", RetentionRule.CheckpointOnly),
-            ("holds", RetentionRule.Holds),
-            ("window_and_reservations", RetentionRule.WindowAndReservations),
-            ("reservations_from_break", RetentionRule.ReservationsFromBreak),
-        ];
-
     private IEnumerable<ProtocolVersion> Known => [.. own, .. Variant.Named];
 
     /// <summary>Reads the list, in its own order.</summary>
@@ -130,7 +122,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         (ConfigKeys.Outcomes, record.Outcomes),
         (ConfigKeys.ReplaysToBreakEven, record.ReplaysToBreakEven ? true : null),
         (ConfigKeys.ReservesToBreakEven, record.ReservesToBreakEven ? true : null),
-        (ConfigKeys.Retention, _retentionRules.First(pair => pair.Rule == record.Retention).Word),
+        (ConfigKeys.Retention, Spelling.Of(record.Retention)),
         (ConfigKeys.Rounds, record.CatchesUpInRounds),
         (ConfigKeys.StreamsByDefault, record.StreamsByDefault ? true : null));
 
@@ -186,9 +178,9 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
 
         string label = errors.ReadText(item, ConfigKeys.Label);
         string retention = errors.ReadText(item, ConfigKeys.Retention);
-        var rule = Array.Find(_retentionRules, pair => pair.Word == retention);
+        var rules = Array.FindAll(Enum.GetValues<RetentionRule>(), rule => Spelling.Of(rule) == retention);
         var switches = _flags.Append(ConfigKeys.Rounds).Select(item.Find).OfType<LocatedValue>();
-        if (!ProtocolVersion.IsName(name) || !ProtocolVersion.IsLabel(label) || ProtocolVersion.IsReserved(name) || rule.Word is null
+        if (!ProtocolVersion.IsName(name) || !ProtocolVersion.IsLabel(label) || ProtocolVersion.IsReserved(name) || rules.Length == 0
             || switches.Any(value => value.Kind is not (JsonKind.True or JsonKind.False)))
         {
             errors.Add(item, "expected a name, or a protocol as walsweep describes it in config.lock.json");
@@ -201,7 +193,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         }
 
         bool IsTrue(string key) => item.Find(key)?.Kind == JsonKind.True;
-        var record = new RecordedProtocol(name, label, rule.Rule, IsTrue(ConfigKeys.Rounds), errors.ReadText(item, ConfigKeys.Outcomes))
+        var record = new RecordedProtocol(name, label, rules[0], IsTrue(ConfigKeys.Rounds), errors.ReadText(item, ConfigKeys.Outcomes))
         {
             ReservesToBreakEven = IsTrue(ConfigKeys.ReservesToBreakEven),
             ReplaysToBreakEven = IsTrue(ConfigKeys.ReplaysToBreakEven),

@@ -152,12 +152,7 @@ public sealed class SweepConfig
     internal bool SharesLink => Protocols.Any(version => Specs.RebuildTailOf(version) == RebuildTail.Shared);
 
     /// <summary>The same sweep with only some of the corrections of docs/model.md §24.</summary>
-    internal SweepConfig WithOnly(Corrections corrections)
-    {
-        var copy = (SweepConfig)MemberwiseClone();
-        copy._corrections = corrections;
-        return copy;
-    }
+    internal SweepConfig WithOnly(Corrections corrections) => Changed(copy => copy._corrections = corrections);
 
     /// <summary>The same sweep without the protocols that only another program can simulate.</summary>
     /// <exception cref="ConfigException">No protocol is left.</exception>
@@ -226,26 +221,18 @@ public sealed class SweepConfig
     }
 
     /// <summary>A copy with another count.</summary>
-    internal SweepConfig EndingAt(long count)
-    {
-        var copy = (SweepConfig)MemberwiseClone();
-        copy._count = count;
-        return copy;
-    }
+    internal SweepConfig EndingAt(long count) => Changed(copy => copy._count = count);
 
     /// <summary>A copy with another model version.</summary>
-    internal SweepConfig SimulatedBy(int modelVersion)
-    {
-        var copy = (SweepConfig)MemberwiseClone();
-        copy.ModelVersion = modelVersion;
-        return copy;
-    }
+    internal SweepConfig SimulatedBy(int modelVersion) => Changed(copy => copy.ModelVersion = modelVersion);
 
     /// <summary>A copy with another tally format.</summary>
-    internal SweepConfig CountedAs(string? storedTally)
+    internal SweepConfig CountedAs(string? storedTally) => Changed(copy => copy.StoredTally = storedTally);
+
+    private SweepConfig Changed(Action<SweepConfig> change)
     {
         var copy = (SweepConfig)MemberwiseClone();
-        copy.StoredTally = storedTally;
+        change(copy);
         return copy;
     }
 

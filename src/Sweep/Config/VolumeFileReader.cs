@@ -165,9 +165,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
     private SpaceSpecs SpecsOf(ListedVolume volume)
     {
         var (size, rate) = (RecoveryParameters.VolumeBytes, VolumeParameters.WriteRate);
-        var own = ParameterSpace.All.ToDictionary(definition => definition, definition => specs[definition]);
-        own[size] = new ConstantSpec(volume.Bytes);
-        own[rate] = volume.WritesPerS is { } perS ? new ConstantSpec(Math.Max(rate.Min, perS)) : own[rate];
-        return new(own);
+        var sized = specs.With(size, new ConstantSpec(volume.Bytes));
+        return volume.WritesPerS is { } perS ? sized.With(rate, new ConstantSpec(Math.Max(rate.Min, perS))) : sized;
     }
 }

@@ -2,24 +2,14 @@ namespace WalSweep.Sweep.Replay;
 
 /// <summary>A named number, flag or word that a hook saw or a trace reports.</summary>
 /// <remarks>Names are the JSON keys: snake_case, ending with the unit.</remarks>
-internal readonly record struct Fact
+/// <param name="Name">Its name.</param>
+/// <param name="Number">The number, if any. NaN means unknown; infinity means never or unlimited.</param>
+/// <param name="Word">The word otherwise.</param>
+/// <param name="Flag">The flag, if any; the word is then true or false.</param>
+internal readonly record struct Fact(string Name, double? Number, string Word, bool? Flag = null)
 {
     /// <summary>The entry count when logs have nothing in common: the whole log.</summary>
     public const string All = "all";
-
-    private Fact(string name, double? number, string word, bool? flag = null) => (Name, Number, Word, Flag) = (name, number, word, flag);
-
-    /// <summary>Its name.</summary>
-    public string Name { get; }
-
-    /// <summary>The number, if any. NaN means unknown; infinity means never or unlimited.</summary>
-    public double? Number { get; }
-
-    /// <summary>The word otherwise.</summary>
-    public string Word { get; }
-
-    /// <summary>The flag, if any; the word is then true or false.</summary>
-    public bool? Flag { get; }
 
     /// <summary>A number.</summary>
     public static Fact Of(string name, double number) => new(name, number, "");

@@ -95,27 +95,22 @@ public abstract class ReplaySource
 public sealed record TrialTrace(ProtocolVersion Protocol, IReadOnlyList<TraceEvent> Events, TraceState End);
 
 /// <summary>A scripted scenario.</summary>
-internal sealed class ScriptReplay : ReplaySource
+internal sealed class ScriptReplay(NamedScenario scenario) : ReplaySource(scenario.Parameters, [.. scenario.Timeline])
 {
-    private readonly NamedScenario _scenario;
-
-    private ScriptReplay(NamedScenario scenario)
-        : base(scenario.Parameters, [.. scenario.Timeline]) => _scenario = scenario;
+    /// <inheritdoc/>
+    public override string Name => scenario.Name;
 
     /// <inheritdoc/>
-    public override string Name => _scenario.Name;
-
-    /// <inheritdoc/>
-    public override string Title => _scenario.Title;
+    public override string Title => scenario.Title;
 
     /// <inheritdoc/>
     public override string Heading => Name;
 
     /// <summary>All built-in versions, regardless of the script's expectations, and its variants.</summary>
-    public override IReadOnlyList<ProtocolVersion> Protocols => _scenario.KnownVersions;
+    public override IReadOnlyList<ProtocolVersion> Protocols => scenario.KnownVersions;
 
     /// <summary>The versions it is compared under.</summary>
-    public override IReadOnlyList<ProtocolVersion> DefaultVersions => _scenario.Versions;
+    public override IReadOnlyList<ProtocolVersion> DefaultVersions => scenario.Versions;
 
     /// <summary>Wraps a scripted scenario.</summary>
     public static ScriptReplay Of(NamedScenario scenario) => new(scenario);
@@ -127,12 +122,12 @@ internal sealed class ScriptReplay : ReplaySource
     public override IReadOnlyList<RowColumn> ColumnsOf(TrialRow row) => [row.Schema.Protocol, .. RowColumns.Outcome];
 
     /// <inheritdoc/>
-    public override TrialRow Row(ProtocolVersion protocol) => ScenarioComparison.RowsOf(_scenario, [protocol])[0];
+    public override TrialRow Row(ProtocolVersion protocol) => ScenarioComparison.RowsOf(scenario, [protocol])[0];
 
-    internal override ScenarioParameters ParametersOf(ProtocolVersion protocol) => _scenario.ParametersOf(protocol);
+    internal override ScenarioParameters ParametersOf(ProtocolVersion protocol) => scenario.ParametersOf(protocol);
 
     internal override (string Key, JsonNode Name) Identity => ("script", Name);
 
     private protected override Exception Failure(ProtocolVersion protocol, ModelViolationException violation) =>
-        new ScenarioFailedException(_scenario, protocol, violation);
+        new ScenarioFailedException(scenario, protocol, violation);
 }

@@ -1,3 +1,5 @@
+using static System.FormattableString;
+
 namespace WalSweep.Sweep.Replay;
 
 /// <summary>
@@ -15,14 +17,8 @@ public static class TextTrace
     /// <summary>The names of the columns.</summary>
     public static string Heading(int replicas)
     {
-        var heading = new StringBuilder(
-            $"{"time (s)",14}  {"event",-_eventWidth} {"primary",-_primaryWidth} {"head",14} {"tail",14} {"committed",14}");
-        for (var node = 0; node <= replicas; node++)
-        {
-            heading.Append("  ").Append(string.Create(CultureInfo.InvariantCulture, $"node {node}").PadRight(_nodeWidth));
-        }
-
-        return heading.ToString().TrimEnd();
+        var nodes = Enumerable.Range(0, replicas + 1).Select(node => Invariant($"node {node}"));
+        return Line(new("time (s)", "event", "primary", "head", "tail", "committed", [.. nodes], HeldBack: ""));
     }
 
     /// <summary>The width of the table, with its last column full.</summary>
@@ -139,8 +135,6 @@ public static class TextTrace
         var stale = node.Stale is null ? "" : ", stale primary";
         return isAtHead ? $"{node.State}" : $"{node.State}{stale} {Position(node.PositionEntries)}{(node.IsPinned ? " pinned" : "")}";
     }
-
-    private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }
 
 /// <summary>The cells of an event's line. <paramref name="HeldBack"/> says in brackets what holds back writes, if anything.</summary>

@@ -110,10 +110,7 @@ internal sealed class AtomicFile : IDisposable
 
     /// <summary>Flushes the content to the disk. Nothing may be written afterwards.</summary>
     /// <exception cref="StorageException">The disk is full or broken.</exception>
-    public void Flush() => Flush(isReadSoon: true);
-
-    /// <inheritdoc cref="Flush()"/>
-    internal void Flush(bool isReadSoon) => StorageException.Guard(_path, () =>
+    public void Flush(bool isReadSoon = true) => StorageException.Guard(_path, () =>
     {
         _file.Flush(flushToDisk: true);
         if (!isReadSoon)
@@ -124,7 +121,7 @@ internal sealed class AtomicFile : IDisposable
         _file.Dispose();
     });
 
-    /// <summary>Renames the file into place. Call <see cref="Flush()"/> first.</summary>
+    /// <summary>Renames the file into place. Call <see cref="Flush"/> first.</summary>
     /// <exception cref="StorageException">The folder is not writable, or the path is open or no longer a regular file.</exception>
     public void Publish()
     {

@@ -6,43 +6,24 @@ namespace WalSweep.Sweep.Results;
 /// Lists a results folder's parts and checksums. It is rebuilt from the receipts after each run, and is not needed to resume. Equal
 /// sweeps have equal manifests.
 /// </summary>
-internal sealed record Manifest
+/// <param name="Sweep">What the rows depend on. Its counts format is the newest of any part.</param>
+/// <param name="Complete">Whether all parts are finished.</param>
+/// <param name="Count">Scenarios of the whole sweep.</param>
+/// <param name="Scenarios">Scenarios in the finished parts.</param>
+/// <param name="Rows">Rows stored.</param>
+/// <param name="Bytes">Bytes of all parts.</param>
+/// <param name="Parts">The finished parts, in order.</param>
+internal sealed record Manifest(
+    SweepIdentity Sweep, bool Complete, long Count, long Scenarios, long Rows, long Bytes, IReadOnlyList<ManifestPart> Parts)
 {
-    /// <summary>What the rows depend on. Its counts format is the newest of any part.</summary>
-    public required SweepIdentity Sweep { get; init; }
-
-    /// <summary>Whether all parts are finished.</summary>
-    public required bool Complete { get; init; }
-
-    /// <summary>Scenarios of the whole sweep.</summary>
-    public required long Count { get; init; }
-
-    /// <summary>Scenarios in the finished parts.</summary>
-    public required long Scenarios { get; init; }
-
-    /// <summary>Rows stored.</summary>
-    public required long Rows { get; init; }
-
-    /// <summary>Bytes of all parts.</summary>
-    public required long Bytes { get; init; }
-
-    /// <summary>The finished parts, in order.</summary>
-    public required IReadOnlyList<ManifestPart> Parts { get; init; }
-
     /// <summary>Makes the manifest from the receipts of the finished parts, in any order.</summary>
     public static Manifest Of(SweepIdentity sweep, PartPlan plan, IReadOnlyList<PartReceipt> receipts)
     {
         List<ManifestPart> parts = [.. receipts.OrderBy(receipt => receipt.Part).Select(ManifestPart.Of)];
-        return new Manifest
-        {
-            Sweep = receipts.Select(receipt => receipt.Sweep).Distinct().MaxBy(one => CountsFormat.VersionOf(one.TallyFormat)) ?? sweep,
-            Complete = parts.Count == plan.PartCount && parts.Sum(part => part.Scenarios) >= plan.Count,
-            Count = plan.Count,
-            Scenarios = parts.Sum(part => part.Scenarios),
-            Rows = parts.Sum(part => part.Rows),
-            Bytes = parts.Sum(part => part.Bytes),
-            Parts = parts,
-        };
+        var newest = receipts.Select(receipt => receipt.Sweep).Distinct().MaxBy(one => CountsFormat.VersionOf(one.TallyFormat));
+        long scenarios = parts.Sum(part => part.Scenarios);
+        bool isComplete = parts.Count == plan.PartCount && scenarios >= plan.Count;
+        return new(newest ?? sweep, isComplete, plan.Count, scenarios, parts.Sum(part => part.Rows), parts.Sum(part => part.Bytes), parts);
     }
 }
 

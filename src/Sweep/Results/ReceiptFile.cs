@@ -8,17 +8,10 @@ namespace WalSweep.Sweep.Results;
 /// The receipts of consecutive parts, with their tallies summed. Only sweeps of billions of scenarios use bundles; their single
 /// receipts would take hundreds of gigabytes, and hours to add up.
 /// </summary>
-internal sealed record ReceiptBundle
+internal sealed record ReceiptBundle(SweepIdentity Sweep, IReadOnlyList<ManifestPart> Parts, byte[] Tally)
 {
     /// <summary>A sweep's last parts stay unbundled, because a larger count can change them.</summary>
     public const int PartCount = 64;
-
-    public required SweepIdentity Sweep { get; init; }
-
-    public required IReadOnlyList<ManifestPart> Parts { get; init; }
-
-    /// <summary>The sum of their counts.</summary>
-    public required byte[] Tally { get; init; }
 
     public static int Of(int part) => part / PartCount;
 

@@ -5,13 +5,9 @@ namespace WalSweep.Sweep.Results;
 /// spoil the end of a long run.
 /// </summary>
 /// <remarks>Separate from the folder lock, so that a running sweep can be reported.</remarks>
-internal sealed class ReportLock : IDisposable
+internal static class ReportLock
 {
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(50);
-
-    private readonly FolderLock _lock;
-
-    private ReportLock(FolderLock taken) => _lock = taken;
 
     /// <summary>
     /// Locks an existing folder and removes leftover temporary files. Calls <paramref name="wait"/> once if it must wait.
@@ -19,7 +15,7 @@ internal sealed class ReportLock : IDisposable
     /// <exception cref="ResultsFolderException">A file is in place of a subfolder.</exception>
     /// <exception cref="StorageException">The folder is not writable, or the lock path is a directory.</exception>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
-    public static ReportLock Take(ResultsLayout layout, Action wait, CancellationToken stop)
+    public static FolderLock Take(ResultsLayout layout, Action wait, CancellationToken stop)
     {
         if (Directory.Exists(layout.ReportLockPath))
         {
@@ -42,9 +38,6 @@ internal sealed class ReportLock : IDisposable
             throw;
         }
 
-        return new ReportLock(taken);
+        return taken;
     }
-
-    /// <inheritdoc/>
-    public void Dispose() => _lock.Dispose();
 }

@@ -1,14 +1,10 @@
 namespace WalSweep.Sweep.Results;
 
 /// <summary>A file or folder could not be read or written: the disk is full, or access is denied.</summary>
-public sealed class StorageException : Exception
+public sealed class StorageException(string path, Exception cause) : Exception($"{path}: {cause.Message}", cause)
 {
-    /// <summary>Names the path and the system's reason.</summary>
-    public StorageException(string path, Exception cause)
-        : base($"{path}: {cause.Message}", cause) => Path = path;
-
     /// <summary>The file or folder concerned.</summary>
-    public string Path { get; }
+    public string Path { get; } = path;
 
     /// <summary>ENOSPC, the EDQUOT of macOS and Linux, Windows' two errors for a full disk, or a <see cref="FileSizeLimit"/>.</summary>
     internal bool IsOutOfSpace => InnerException

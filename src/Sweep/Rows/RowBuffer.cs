@@ -46,7 +46,7 @@ internal sealed class RowBuffer
     /// <summary>Whether it has no room for another scenario.</summary>
     public bool IsFull => ScenarioCount == ScenarioCapacity;
 
-    /// <summary>The rows, for <see cref="ITableWriter.WriteRowGroup"/>.</summary>
+    /// <summary>The rows, for <see cref="ParquetTableWriter.WriteRowGroup"/>.</summary>
     /// <exception cref="InvalidOperationException">Rows of the last scenario are missing.</exception>
     public RowGroupBuffer Rows
     {

@@ -91,15 +91,9 @@ internal static class RowColumns
         "base_newer", ColumnType.Boolean, "", "For a time, the base of a rebuild is newer than the LSN that it claims.");
 
     /// <summary>The backlog.</summary>
-    public static readonly RowColumn BacklogEntries = new()
-    {
-        Name = "backlog_entries",
-        Type = ColumnType.Int64,
-        Unit = "entries",
-        Max = _exactlyWhole,
-        Meaning = "Backlog of the first replica that fell behind, when it was reachable again.",
-        NullMeans = "no replica fell behind, or it was never reachable again",
-    };
+    public static readonly RowColumn BacklogEntries = Entries(
+        "backlog_entries", "Backlog of the first replica that fell behind, when it was reachable again.",
+        "no replica fell behind, or it was never reachable again");
 
     /// <summary>Whether no acknowledged entry is lost.</summary>
     public static readonly RowColumn CommittedSafe = Flag("committed_safe", "No acknowledged entry is lost: lost_entries is 0.");
@@ -234,41 +228,25 @@ internal static class RowColumns
         Max = type == ColumnType.Int32 ? int.MaxValue : double.MaxValue,
     };
 
-    private static RowColumn Time(string name, string meaning, string? nullMeans = null) => new()
+    private static RowColumn Number(string name, ColumnType type, string unit, string meaning, string? nullMeans = null) => new()
     {
         Name = name,
-        Type = ColumnType.Double,
-        Unit = "s",
-        Max = _beyondTrials,
+        Type = type,
+        Unit = unit,
+        Max = type switch { ColumnType.Int32 => int.MaxValue, ColumnType.Int64 => _exactlyWhole, _ => _beyondTrials },
         Meaning = meaning,
         NullMeans = nullMeans,
     };
 
-    private static RowColumn Entries(string name, string meaning) => new()
-    {
-        Name = name,
-        Type = ColumnType.Int64,
-        Unit = "entries",
-        Max = _exactlyWhole,
-        Meaning = meaning,
-    };
+    private static RowColumn Time(string name, string meaning, string? nullMeans = null) =>
+        Number(name, ColumnType.Double, "s", meaning, nullMeans);
 
-    private static RowColumn Count(string name, ColumnType type, string meaning) => new()
-    {
-        Name = name,
-        Type = type,
-        Max = type == ColumnType.Int32 ? int.MaxValue : _exactlyWhole,
-        Meaning = meaning,
-    };
+    private static RowColumn Entries(string name, string meaning, string? nullMeans = null) =>
+        Number(name, ColumnType.Int64, "entries", meaning, nullMeans);
 
-    private static RowColumn Amount(string name, string unit, string meaning) => new()
-    {
-        Name = name,
-        Type = ColumnType.Double,
-        Unit = unit,
-        Max = _beyondTrials,
-        Meaning = meaning,
-    };
+    private static RowColumn Count(string name, ColumnType type, string meaning) => Number(name, type, "", meaning);
+
+    private static RowColumn Amount(string name, string unit, string meaning) => Number(name, ColumnType.Double, unit, meaning);
 
     private static RowColumn Flag(string name, string meaning) => new() { Name = name, Type = ColumnType.Boolean, Meaning = meaning };
 

@@ -53,7 +53,7 @@ public sealed class RowReader : IDisposable
     }
 
     /// <summary>Reuses the cursor and buffers of another file with the same columns.</summary>
-    internal void Continue(RowCursor cursor) => _table.Continue(cursor.Table);
+    internal void Continue(RowCursor cursor) => cursor.Table.Begin(_table);
 
     /// <inheritdoc cref="TableReader.Check"/>
     internal void CheckAllExcept(RowColumn[] skipped) => _table.Check(column => !Array.Exists(skipped, one => one.Name == column.Name));

@@ -41,7 +41,7 @@ public sealed class TrialRow
 
     /// <summary>Formats a column's value at full precision.</summary>
     /// <exception cref="ArgumentException">The row has no such column.</exception>
-    public string Text(RowColumn column) => Text(Schema.IndexOf(column));
+    public string Text(RowColumn column) => Schema.Columns[Schema.IndexOf(column)].Text(this[column]);
 
     /// <summary>A line for each column: name, value and unit.</summary>
     public IEnumerable<string> Lines(IReadOnlyList<RowColumn> columns)
@@ -63,6 +63,4 @@ public sealed class TrialRow
 
         return [.. shared.Where((_, index) => !_values[index].Equals(other._values[index])).Select(column => column.First)];
     }
-
-    private string Text(int index) => Schema.Columns[index].Text(_values[index]);
 }

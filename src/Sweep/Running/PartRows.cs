@@ -15,7 +15,7 @@ internal sealed class PartRows
 
     private readonly SweepJob _job;
     private readonly RowBuffer _rows;
-    private readonly ITableWriter _writer;
+    private readonly ParquetTableWriter _writer;
     private long _firstScenario;
     private long _rowCount;
 
@@ -27,7 +27,7 @@ internal sealed class PartRows
         var stored = Math.Min(job.Config.Count, PartPlan.ScenariosPerFullPart * PartPlan.LargestStretch) / job.RowsEvery;
         var capacity = Math.Min(_mostScenariosPerRowGroup, RowGroupBuffer.MaxRowCapacity / job.Protocols.Length);
         _rows = new RowBuffer(job.Schema, (int)Math.Min(capacity, stored + 1 + _scenariosPerStep), job.Options.Poison);
-        _writer = ITableWriter.For(job.Schema.Table);
+        _writer = new ParquetTableWriter(job.Schema.Table);
     }
 
     /// <summary>Begins a file, and drops any unfinished one.</summary>

@@ -105,7 +105,7 @@ internal sealed class ReceiptBundler
             parts.Add(ManifestPart.Of(receipt.Parts[0]));
         }
 
-        return new ReceiptBundle { Sweep = _sweep, Parts = parts, Tally = _sum.Value.Save() };
+        return new ReceiptBundle(_sweep, parts, _sum.Value.Save());
     }
 
     private bool TryAdd(byte[] tally)

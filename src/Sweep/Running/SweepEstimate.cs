@@ -22,10 +22,6 @@ internal sealed record SweepEstimate
     /// <summary>A part's tally reaches several megabytes with many maps and versions.</summary>
     private const double _ampleBytesPerPart = 64 * Units.MiB;
 
-    private SweepEstimate()
-    {
-    }
-
     /// <summary>Scenarios to simulate.</summary>
     public required long Scenarios { get; init; }
 

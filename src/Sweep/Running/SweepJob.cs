@@ -39,20 +39,15 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
 }
 
 /// <summary>The simulator failed, which is always a bug. Identifies the trial for replay.</summary>
-public sealed class TrialFailedException : Exception
+public sealed class TrialFailedException(string origin, ulong seed, long scenario, string protocol, Exception cause) : Exception(
+    FormattableString.Invariant($"the simulator failed on scenario {scenario} under {protocol} (seed {seed}): {cause.Message}"), cause)
 {
-    /// <summary>Names the trial.</summary>
-    public TrialFailedException(string origin, ulong seed, long scenario, string protocol, Exception cause)
-        : base(string.Create(CultureInfo.InvariantCulture,
-            $"the simulator failed on scenario {scenario} under {protocol} (seed {seed}): {cause.Message}"), cause) =>
-        (Origin, Scenario, Protocol) = (origin, scenario, protocol);
-
     /// <summary>The results folder or config from which the trial can be replayed.</summary>
-    public string Origin { get; }
+    public string Origin { get; } = origin;
 
     /// <summary>Number of the scenario.</summary>
-    public long Scenario { get; }
+    public long Scenario { get; } = scenario;
 
     /// <summary>Name of the protocol.</summary>
-    public string Protocol { get; }
+    public string Protocol { get; } = protocol;
 }

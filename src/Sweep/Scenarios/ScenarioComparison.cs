@@ -3,17 +3,9 @@ using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Sweep.Scenarios;
 
-/// <summary>A scenario under each version, with its rows checked against the expectations.</summary>
-internal sealed class ScenarioComparison
+/// <summary>A scenario with a result for each version, in the requested order. Its rows are checked against the expectations.</summary>
+internal sealed record ScenarioComparison(NamedScenario Scenario, IReadOnlyList<ScenarioResult> Results)
 {
-    private ScenarioComparison(NamedScenario scenario, IReadOnlyList<ScenarioResult> results) => (Scenario, Results) = (scenario, results);
-
-    /// <summary>The scenario.</summary>
-    public NamedScenario Scenario { get; }
-
-    /// <summary>One result per version, in the requested order.</summary>
-    public IReadOnlyList<ScenarioResult> Results { get; }
-
     /// <summary>Runs a scenario under each of its <see cref="NamedScenario.Versions"/>, checking invariants after every event.</summary>
     /// <exception cref="ScenarioFailedException">The simulator broke an invariant or returned an impossible outcome.</exception>
     public static ScenarioComparison Run(NamedScenario scenario) => Run(scenario, scenario.Versions);
@@ -63,7 +55,7 @@ internal sealed class ScenarioComparison
 
         // A round trip through Parquet gives the same values as a sweep's rows, without a second mapping from fields to columns.
         using var file = new MemoryStream();
-        var writer = ITableWriter.For(schema.Table);
+        var writer = new ParquetTableWriter(schema.Table);
         writer.Begin(file, schema.Metadata);
         writer.WriteRowGroup(rows.Rows);
         writer.End();

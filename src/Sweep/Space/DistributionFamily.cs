@@ -3,14 +3,15 @@ using WalSweep.Sweep.Sampling;
 namespace WalSweep.Sweep.Space;
 
 /// <summary>A parametric family of distributions. To add one, extend <see cref="All"/>.</summary>
-internal sealed class DistributionFamily
+/// <param name="Name">Its key in a config.</param>
+/// <param name="IsPair">Whether it is written as [min, max] rather than with named arguments.</param>
+/// <param name="Arguments">In the order in which <paramref name="Create"/> takes them.</param>
+/// <param name="Create">Takes the arguments in base units. Throws <see cref="ArgumentException"/> if they are invalid.</param>
+/// <param name="Meaning">One sentence on its shape.</param>
+internal sealed record DistributionFamily(
+    string Name, bool IsPair, IReadOnlyList<FamilyArgument> Arguments, Func<double[], Distribution> Create, string Meaning)
 {
     private static readonly FamilyArgument[] _bounds = [new("min", Otherwise: RangeEnd.Least), new("max", Otherwise: RangeEnd.Greatest)];
-
-    private readonly Func<double[], Distribution> _create;
-
-    private DistributionFamily(string name, bool isPair, FamilyArgument[] arguments, Func<double[], Distribution> create, string meaning) =>
-        (Name, IsPair, Arguments, _create, Meaning) = (name, isPair, arguments, create, meaning);
 
     /// <summary>Every family, in documentation order.</summary>
     public static IReadOnlyList<DistributionFamily> All { get; } =
@@ -27,22 +28,6 @@ internal sealed class DistributionFamily
             Distribution.LogNormal(a[0], a[1], a[2], a[3]),
             "Half of the values lie below the median. sigma is the standard deviation of their natural logarithm."),
     ];
-
-    /// <summary>Its key in a config.</summary>
-    public string Name { get; }
-
-    /// <summary>Whether it is written as [min, max] rather than with named arguments.</summary>
-    public bool IsPair { get; }
-
-    /// <summary>Its arguments, in the order of <see cref="Create"/>.</summary>
-    public IReadOnlyList<FamilyArgument> Arguments { get; }
-
-    /// <summary>One sentence on its shape.</summary>
-    public string Meaning { get; }
-
-    /// <summary>Creates the distribution from its <see cref="Arguments"/>, in base units.</summary>
-    /// <exception cref="ArgumentException">The arguments are invalid.</exception>
-    public Distribution Create(double[] arguments) => _create(arguments);
 }
 
 /// <summary>

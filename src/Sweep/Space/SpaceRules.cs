@@ -8,17 +8,10 @@ namespace WalSweep.Sweep.Space;
 /// Checks that every scenario drawn from the specs passes <see cref="Scenario.Validate"/>. It checks the distributions' bounds, so no sweep
 /// fails on a bad scenario after hours.
 /// </summary>
-internal sealed class SpaceRules
+internal sealed class SpaceRules(SpaceSpecs specs, IEnumerable<ParameterDefinition> unknown)
 {
-    private readonly SpaceSpecs _specs;
-    private readonly HashSet<ParameterDefinition> _unsound;
+    private readonly HashSet<ParameterDefinition> _unsound = [.. unknown];
     private readonly List<RuleBreach> _breaches = [];
-
-    private SpaceRules(SpaceSpecs specs, IEnumerable<ParameterDefinition> unknown)
-    {
-        _specs = specs;
-        _unsound = [.. unknown];
-    }
 
     /// <summary>Finds every breach, skipping rules about <paramref name="unknown"/> parameters, whose specs could not be read.</summary>
     public static IReadOnlyList<RuleBreach> Check(SpaceSpecs specs, params IEnumerable<ParameterDefinition> unknown)
@@ -82,16 +75,16 @@ internal sealed class SpaceRules
     {
         foreach (var definition in ParameterSpace.All)
         {
-            if (_specs[definition] is RelativeSpec relative && ReferenceError(definition, relative.BaseParameter) is { } error)
+            if (specs[definition] is RelativeSpec relative && ReferenceError(definition, relative.BaseParameter) is { } error)
             {
                 Breach(error, definition);
             }
         }
 
-        _specs.EvaluationOrder(out var circular);
+        specs.EvaluationOrder(out var circular);
         foreach (var definition in circular)
         {
-            var target = ((RelativeSpec)_specs[definition]).BaseParameter;
+            var target = ((RelativeSpec)specs[definition]).BaseParameter;
             Breach($"is a multiple of {target.Key}, which depends on itself; give one of them a value", definition);
         }
     }
@@ -104,7 +97,7 @@ internal sealed class SpaceRules
                 + $"{Units.Name(target.Unit)}";
         }
 
-        return _specs[target] switch
+        return specs[target] switch
         {
             AutoSpec => $"cannot be a multiple of {target.Key}, which is \"auto\" and computed last; give {target.Key} a value",
             ConstantSpec { Value: double.PositiveInfinity } =>
@@ -128,13 +121,13 @@ internal sealed class SpaceRules
 
     private string? RangeError(ParameterDefinition definition)
     {
-        var spec = _specs[definition];
+        var spec = specs[definition];
         if (spec is AutoSpec)
         {
             return definition.AutoMeaning is null ? $"cannot be \"auto\"; expected {Units.Describe(definition.Unit)}" : null;
         }
 
-        var (min, max) = _specs.Support(definition);
+        var (min, max) = specs.Support(definition);
         if (spec is ConstantSpec or ChoiceSpec && double.IsPositiveInfinity(max))
         {
             // "none" is outside every range, so only a choice's other values are checked.
@@ -168,7 +161,7 @@ internal sealed class SpaceRules
                 : $"barrier_timeout must exceed a round trip (2 × latency + fsync); barrier_timeout can be {Duration(timeoutS)} and a "
                     + $"round trip {Duration(roundTripS)}";
         });
-        if (_specs[InflightEntries] is not AutoSpec)
+        if (specs[InflightEntries] is not AutoSpec)
         {
             Check([InflightEntries, WriteRate, BurstFactor, BurstProbability, Latency, Fsync], () =>
             {
@@ -181,11 +174,11 @@ internal sealed class SpaceRules
             });
         }
 
-        if (_specs[Horizon] is not AutoSpec)
+        if (specs[Horizon] is not AutoSpec)
         {
             Check([Horizon, .. WeatherParameters.All, VolumeParameters.Replicas], () =>
             {
-                var (lastFaultS, horizonS) = (WeatherTimeline.LatestEndS(_specs), Min(Horizon));
+                var (lastFaultS, horizonS) = (WeatherTimeline.LatestEndS(specs), Min(Horizon));
                 return horizonS > lastFaultS ? null
                     : $"horizon must lie beyond the last fault, which can come at {Duration(lastFaultS)}, found {Duration(horizonS)}; "
                         + "leave it out to have it computed";
@@ -205,16 +198,16 @@ internal sealed class SpaceRules
     /// <summary>Whether low can exceed high in some scenario.</summary>
     private bool CanExceed(ParameterDefinition low, ParameterDefinition high)
     {
-        var tied = (_specs[low] is RelativeSpec lowSpec && lowSpec.BaseParameter == high && SpaceSpecs.RatioSupport(lowSpec).Max <= 1)
-            || (_specs[high] is RelativeSpec highSpec && highSpec.BaseParameter == low && SpaceSpecs.RatioSupport(highSpec).Min >= 1);
+        var tied = (specs[low] is RelativeSpec lowSpec && lowSpec.BaseParameter == high && SpaceSpecs.RatioSupport(lowSpec).Max <= 1)
+            || (specs[high] is RelativeSpec highSpec && highSpec.BaseParameter == low && SpaceSpecs.RatioSupport(highSpec).Min >= 1);
         return !tied && Max(low) > Min(high);
     }
 
     private double LongestRoundTripS() => ScenarioParameters.RoundTripS(Max(Latency), Max(Fsync));
 
-    private double Min(ParameterDefinition definition) => _specs.Support(definition).Min;
+    private double Min(ParameterDefinition definition) => specs.Support(definition).Min;
 
-    private double Max(ParameterDefinition definition) => _specs.Support(definition).Max;
+    private double Max(ParameterDefinition definition) => specs.Support(definition).Max;
 
     /// <summary>Hides the rounding errors of sums.</summary>
     private static string Duration(double seconds) =>

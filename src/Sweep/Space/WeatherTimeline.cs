@@ -7,7 +7,7 @@ namespace WalSweep.Sweep.Space;
 /// Lays out a scenario's faults in time order. Ties go in this order: outages (by outage, starts before ends, then by node), control plane,
 /// burst, spike, primary losses (by loss, starts before ends, isolation before link), payload loss, newer base.
 /// </summary>
-internal ref struct WeatherTimeline
+internal ref struct WeatherTimeline(SamplePlan plan, long scenario, ref readonly ScenarioDraws draws, Span<Fault> faults)
 {
     /// <summary>
     /// Two faults per outage and replica, four per primary loss, and nine more: two each for control plane, burst, spike and newer base,
@@ -15,19 +15,11 @@ internal ref struct WeatherTimeline
     /// </summary>
     public const int Capacity = (2 * MaxOutages * ScenarioParameters.MaxReplicas) + (4 * MaxPrimaryLosses) + 9;
 
-    private readonly SamplePlan _plan;
-    private readonly long _scenario;
-    private readonly Span<Fault> _faults;
-    private readonly ref readonly ScenarioDraws _draws;
+    private readonly SamplePlan _plan = plan;
+    private readonly long _scenario = scenario;
+    private readonly Span<Fault> _faults = faults;
+    private readonly ref readonly ScenarioDraws _draws = ref draws;
     private double _outagesEndS;
-
-    public WeatherTimeline(SamplePlan plan, long scenario, ref readonly ScenarioDraws draws, Span<Fault> faults)
-    {
-        _plan = plan;
-        _scenario = scenario;
-        _draws = ref draws;
-        _faults = faults;
-    }
 
     public int Count { get; private set; }
 

@@ -42,29 +42,34 @@ internal sealed class TestTable
     public override string ToString() => Name;
 
     /// <summary>The file of this table, from buffers that held other values before.</summary>
-    public byte[] Write() => Write(new ParquetTableWriter(Schema));
+    public byte[] Write()
+    {
+        var writer = new ParquetTableWriter(Schema);
+        return Write(writer.Begin, writer.WriteRowGroup, writer.End);
+    }
 
     public byte[] WriteCompressed()
     {
         using var writer = new CompressedTableWriter(Schema);
-        return Write(writer);
+        return Write(writer.Begin, writer.WriteRowGroup, writer.End);
     }
 
-    private byte[] Write(ITableWriter writer)
+    private byte[] Write(
+        Action<Stream, IReadOnlyList<KeyValuePair<string, string>>> begin, Action<RowGroupBuffer> writeRowGroup, Func<long> end)
     {
         using var stream = new MemoryStream();
-        writer.Begin(stream, Metadata);
+        begin(stream, Metadata);
         var buffer = new RowGroupBuffer(Schema, Math.Max(1, GroupRows.DefaultIfEmpty().Max()));
         int row = 0;
         foreach (int rows in GroupRows)
         {
             buffer.Poison();
             Fill(buffer, row, rows);
-            writer.WriteRowGroup(buffer);
+            writeRowGroup(buffer);
             row += rows;
         }
 
-        Assert.Equal(writer.End(), stream.Length);
+        Assert.Equal(end(), stream.Length);
         return stream.ToArray();
     }
 

@@ -139,7 +139,7 @@ public sealed class ReplayVerbTests
         }
 
         using var file = new MemoryStream();
-        var writer = ITableWriter.For(job.Schema.Table);
+        var writer = new ParquetTableWriter(job.Schema.Table);
         writer.Begin(file, job.Metadata);
         writer.WriteRowGroup(rows.Rows);
         writer.End();

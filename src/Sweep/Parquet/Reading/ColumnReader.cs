@@ -26,9 +26,9 @@ internal sealed class ColumnReader(Column column, int index)
     public IReadOnlyList<string> Names => _names.Names;
 
     /// <summary>Checks a column's chunk without decoding it.</summary>
-    public static void Check(TableDecoder table, Column column, int index, int group)
+    public static void Check(TableReader table, Column column, int index, int group)
     {
-        var place = new Place(table.Source.Name, $"column '{column.Name}'") { RowGroup = group };
+        var place = new Place(table.Name, $"column '{column.Name}'") { RowGroup = group };
         var chunk = table.File.RowGroups[group].Columns[index];
         using IMemoryOwner<byte> rented = MemoryPool<byte>.Shared.Rent((int)chunk.StoredBytes);
         Span<byte> bytes = rented.Memory.Span[..(int)chunk.StoredBytes];
@@ -37,15 +37,15 @@ internal sealed class ColumnReader(Column column, int index)
         {
             new ChunkCheck(column, chunk, place).Check(bytes, (int)table.File.RowGroups[group].RowCount);
         }
-        catch (Exception error) when (TableDecoder.IsDamage(error))
+        catch (Exception error) when (TableReader.IsDamage(error))
         {
             throw place.Error(chunk.Offset, $"it is damaged: {error.Message}");
         }
     }
 
-    public void Begin(TableDecoder table, int group)
+    public void Begin(TableReader table, int group)
     {
-        var place = new Place(table.Source.Name, $"column '{column.Name}'") { RowGroup = group };
+        var place = new Place(table.Name, $"column '{column.Name}'") { RowGroup = group };
         var (chunk, rows) = (table.File.RowGroups[group].Columns[index], (int)table.File.RowGroups[group].RowCount);
         (_nextRow, _nextValue, _isAllNull) = (0, 0, column.IsOptional && chunk.Statistics.NullCount == rows);
         using IMemoryOwner<byte> rented = MemoryPool<byte>.Shared.Rent((int)chunk.StoredBytes);
@@ -64,7 +64,7 @@ internal sealed class ColumnReader(Column column, int index)
                 Decode(table, group, bytes, rows, chunk.IsCompressed);
             }
         }
-        catch (Exception error) when (TableDecoder.IsDamage(error))
+        catch (Exception error) when (TableReader.IsDamage(error))
         {
             throw place.Error(chunk.Offset, error is InvalidDataException ? error.Message : $"it cannot be decoded: {error.Message}");
         }
@@ -93,7 +93,7 @@ internal sealed class ColumnReader(Column column, int index)
         _nextRow += rows;
     }
 
-    private void Decode(TableDecoder table, int group, Memory<byte> bytes, int rows, bool isCompressed)
+    private void Decode(TableReader table, int group, Memory<byte> bytes, int rows, bool isCompressed)
     {
         switch (column.Type)
         {

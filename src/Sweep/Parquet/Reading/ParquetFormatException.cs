@@ -3,14 +3,9 @@ namespace WalSweep.Sweep.Parquet;
 /// <summary>
 /// A file is truncated, damaged, not Parquet, or not written by walsweep. The message gives file, position and expectation.
 /// </summary>
-public sealed class ParquetFormatException : Exception
+/// <param name="message">Its unprintable characters are replaced.</param>
+public sealed class ParquetFormatException(string message) : Exception(Printable(message))
 {
-    /// <summary>Replaces unprintable characters in the message.</summary>
-    public ParquetFormatException(string message)
-        : base(Printable(message))
-    {
-    }
-
     /// <summary>Text from a damaged file may contain line breaks, terminal escapes or bidirectional marks.</summary>
     private static string Printable(string message) => string.Create(message.Length, message, static (target, source) =>
     {
@@ -26,8 +21,6 @@ public sealed class ParquetFormatException : Exception
 /// <summary>A location for errors, such as "footer". The text is built only on failure, so valid files allocate nothing for it.</summary>
 internal sealed class Place(string file, string part)
 {
-    public string File => file;
-
     /// <summary>Negative outside row groups.</summary>
     public int RowGroup { get; set; } = -1;
 

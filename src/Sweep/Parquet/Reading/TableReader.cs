@@ -1,3 +1,6 @@
+using Parquet;
+using Parquet.Schema;
+
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
@@ -6,15 +9,16 @@ namespace WalSweep.Sweep.Parquet;
 /// </summary>
 internal sealed class TableReader : IDisposable
 {
-    private readonly ByteSource _source;
-    private readonly TableDecoder _decoder;
+    private readonly WindowStream _window = new();
+    private readonly Lock _gate = new();
+    private ParquetReader _reader = null!;
 
     private TableReader(ByteSource source)
     {
-        _source = source;
+        Source = source;
         try
         {
-            _decoder = new TableDecoder(source);
+            File = ReadFooter();
         }
         catch
         {
@@ -24,10 +28,12 @@ internal sealed class TableReader : IDisposable
     }
 
     /// <summary>The footer.</summary>
-    public FileMetadata File => _decoder.File;
+    public FileMetadata File { get; }
+
+    public ByteSource Source { get; }
 
     /// <summary>The file's name in errors.</summary>
-    public string Name => _source.Name;
+    public string Name => Source.Name;
 
     /// <summary>Opens a file.</summary>
     /// <exception cref="ParquetFormatException">Its footer is damaged, or it was not written by walsweep.</exception>
@@ -38,7 +44,7 @@ internal sealed class TableReader : IDisposable
     /// <exception cref="ParquetFormatException">Its footer is damaged, or it was not written by walsweep.</exception>
     public static TableReader Open(ReadOnlyMemory<byte> bytes, string name) => new(new ByteSource(bytes, name));
 
-    /// <summary>Creates a cursor before the first row. Several may be open at once.</summary>
+    /// <summary>Creates a cursor before the first row. Several may be open at once, on any threads.</summary>
     /// <param name="columns">Distinct column indices, at least one.</param>
     /// <param name="rowGroups">Selects row groups, for example by statistics; null for all.</param>
     public TableCursor Read(ReadOnlySpan<int> columns, Func<RowGroupInfo, bool>? rowGroups = null) =>
@@ -51,12 +57,9 @@ internal sealed class TableReader : IDisposable
     internal TableCursor Read(TableSchema schema, ReadOnlySpan<int> columns, int batchRows, Func<RowGroupInfo, bool>? rowGroups = null)
     {
         var cursor = new TableCursor(schema, columns, batchRows, rowGroups);
-        Continue(cursor);
+        cursor.Begin(this);
         return cursor;
     }
-
-    /// <summary>Reuses the cursor and buffers of another file with the same columns.</summary>
-    internal void Continue(TableCursor cursor) => cursor.Begin(_decoder);
 
     /// <summary>Verifies the checksums of some columns, which is much faster than decoding them.</summary>
     /// <exception cref="ParquetFormatException">One of them is damaged.</exception>
@@ -66,16 +69,47 @@ internal sealed class TableReader : IDisposable
         {
             for (int group = 0; group < File.RowGroups.Count; group++)
             {
-                ColumnReader.Check(_decoder, column, index, group);
+                ColumnReader.Check(this, column, index, group);
             }
         }
     }
 
-    /// <inheritdoc/>
+    /// <summary>Malformed bytes can make Parquet.Net throw almost anything.</summary>
+    public static bool IsDamage(Exception error) =>
+        error is not (ParquetFormatException or OutOfMemoryException or FileNotFoundException or FileLoadException);
+
+    /// <summary>Decodes a checked chunk into its non-NULL values. An optional column also gets a level per row: 1 for a value.</summary>
+    public void Decode<T>(int group, int index, ReadOnlyMemory<byte> chunk, Memory<T> values, Memory<int>? levels)
+        where T : struct
+    {
+        // Parquet.Net accepts a field only as part of a schema.
+        DataField field = new ParquetSchema(new DataField(File.Schema.Columns[index].Name, typeof(T), levels.HasValue)).DataFields[0];
+        lock (_gate)
+        {
+            _window.Show(chunk, File.RowGroups[group].Columns[index].Offset);
+            CallingThread.Run(() => _reader.RowGroups[group].ReadRawAsync(field, values, levels, null).AsTask());
+        }
+    }
+
     public void Dispose()
     {
-        _decoder.Dispose();
-        _source.Dispose();
+        _window.Dispose();
+        Source.Dispose();
+    }
+
+    private FileMetadata ReadFooter()
+    {
+        var place = new Place(Name, "footer");
+        _window.Show(FooterCheck.Read(Source, place, out long start), 0);
+        try
+        {
+            CallingThread.Run(async () => _reader = await ParquetReader.CreateAsync(_window));
+            return new FooterReader(_reader.Metadata!, start, place).Read();
+        }
+        catch (Exception error) when (IsDamage(error))
+        {
+            throw place.Error(start, $"it cannot be decoded: {error.Message}");
+        }
     }
 }
 
@@ -88,8 +122,7 @@ internal sealed class TableCursor
     private readonly ColumnReader[] _columns;
     private readonly int _batchRows;
     private readonly Func<RowGroupInfo, bool>? _rowGroups;
-    private TableDecoder _decoder = null!;
-    private FileMetadata _file = null!;
+    private TableReader _table = null!;
     private long _groupRowsLeft;
 
     internal TableCursor(TableSchema schema, ReadOnlySpan<int> columns, int batchRows, Func<RowGroupInfo, bool>? rowGroups)
@@ -114,7 +147,7 @@ internal sealed class TableCursor
     /// <summary>The row group of the batch.</summary>
     public int RowGroup { get; private set; } = -1;
 
-    internal string File => _decoder.Source.Name;
+    internal string File => _table.Name;
 
     /// <summary>A column's values, by its position in the request.</summary>
     public ColumnBuffer this[int index] => _columns[index].Target;
@@ -131,14 +164,14 @@ internal sealed class TableCursor
         RowCount = 0;
         while (_groupRowsLeft == 0)
         {
-            if (RowGroup + 1 >= _file.RowGroups.Count)
+            if (RowGroup + 1 >= _table.File.RowGroups.Count)
             {
-                RowGroup = _file.RowGroups.Count;
+                RowGroup = _table.File.RowGroups.Count;
                 return false;
             }
 
             RowGroup++;
-            RowGroupInfo group = _file.RowGroups[RowGroup];
+            RowGroupInfo group = _table.File.RowGroups[RowGroup];
             if (_rowGroups is not null && !_rowGroups(group))
             {
                 FirstRow += group.RowCount;
@@ -147,7 +180,7 @@ internal sealed class TableCursor
 
             foreach (ColumnReader column in _columns)
             {
-                column.Begin(_decoder, RowGroup);
+                column.Begin(_table, RowGroup);
             }
 
             _groupRowsLeft = group.RowCount;
@@ -164,9 +197,10 @@ internal sealed class TableCursor
         return true;
     }
 
-    internal void Begin(TableDecoder decoder)
+    /// <summary>Moves before the first row of a file. All files with the same columns can reuse the buffers.</summary>
+    internal void Begin(TableReader table)
     {
-        (_decoder, _file) = (decoder, decoder.File);
+        _table = table;
         (RowCount, FirstRow, RowGroup, _groupRowsLeft) = (0, 0, -1, 0);
     }
 }

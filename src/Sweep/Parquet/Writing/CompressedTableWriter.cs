@@ -9,7 +9,7 @@ namespace WalSweep.Sweep.Parquet;
 /// Writes tables other than rows with Parquet.Net, and adds the checksums that <see cref="TableReader"/> needs. A file stays in memory
 /// until it ends. The codec is Zstd, because Snappy's bytes depend on the processor.
 /// </summary>
-internal sealed class CompressedTableWriter(TableSchema schema) : ITableWriter, IDisposable
+internal sealed class CompressedTableWriter(TableSchema schema) : IDisposable
 {
     private readonly DataField[] _fields = [.. schema.Columns.Select(FieldOf)];
     private readonly MemoryStream _file = new();

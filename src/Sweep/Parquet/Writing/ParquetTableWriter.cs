@@ -3,25 +3,24 @@ using System.IO.Hashing;
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
-/// A fast Parquet writer (see benchmarks/README.md) that produces the same bytes for the same rows on any machine.
+/// A fast Parquet writer (see benchmarks/README.md) that produces the same bytes for the same rows on any machine. One thread writes
+/// tables one at a time: <see cref="Begin"/>, any number of <see cref="WriteRowGroup"/>, <see cref="End"/>.
 /// </summary>
 /// <remarks>
 /// Each column chunk is one uncompressed version 1 data page, which all readers support, after a dictionary page if that saves
 /// space. Checksums on pages and footer, and size checks, catch any flipped bit that matters. Allocates nothing after warm-up.
 /// </remarks>
-internal sealed class ParquetTableWriter : ITableWriter
+internal sealed class ParquetTableWriter(TableSchema schema)
 {
-    private readonly TableSchema _schema;
-    private readonly ColumnEncoder _encoder;
+    private readonly ColumnEncoder _encoder = new(schema);
     private readonly DataPageWriter _pages = new();
-    private readonly FooterWriter _footer;
+    private readonly FooterWriter _footer = new(schema);
     private IReadOnlyList<KeyValuePair<string, string>> _metadata = [];
     private bool _isOpen;
 
-    /// <summary>Creates a single-threaded writer for one schema.</summary>
-    public ParquetTableWriter(TableSchema schema) => (_schema, _encoder, _footer) = (schema, new(schema), new(schema));
-
-    /// <inheritdoc/>
+    /// <summary>Begins a table, abandoning any unfinished one.</summary>
+    /// <param name="output">Written from its current position; neither flushed nor closed.</param>
+    /// <param name="metadata">Ordered pairs with distinct keys.</param>
     public void Begin(Stream output, IReadOnlyList<KeyValuePair<string, string>> metadata)
     {
         var keys = new HashSet<string>(StringComparer.Ordinal) { Format.FooterChecksumKey, Format.ChunkChecksumsKey };
@@ -40,10 +39,11 @@ internal sealed class ParquetTableWriter : ITableWriter
         _isOpen = true;
     }
 
-    /// <inheritdoc/>
+    /// <summary>Writes a buffer as one row group, unless it is empty. The buffer can then be reused.</summary>
+    /// <exception cref="ArgumentException">A value cannot be stored, so the table cannot be finished. Names the column and row.</exception>
     public void WriteRowGroup(RowGroupBuffer rows)
     {
-        if (!_isOpen || rows.Schema != _schema)
+        if (!_isOpen || rows.Schema != schema)
         {
             throw new InvalidOperationException(_isOpen ? "the rows do not have the writer's schema" : "no table was begun");
         }
@@ -75,7 +75,7 @@ internal sealed class ParquetTableWriter : ITableWriter
         _isOpen = true;
     }
 
-    /// <inheritdoc/>
+    /// <summary>Writes the footer, and returns the length of the file in bytes.</summary>
     public long End()
     {
         if (!_isOpen)
@@ -88,28 +88,6 @@ internal sealed class ParquetTableWriter : ITableWriter
         _pages.Flush();
         return _pages.Position;
     }
-}
-
-/// <summary>
-/// Writes tables one at a time: <see cref="Begin"/>, any number of <see cref="WriteRowGroup"/>, <see cref="End"/>.
-/// </summary>
-internal interface ITableWriter
-{
-    /// <summary>Creates a single-threaded writer for one schema.</summary>
-    static ITableWriter For(TableSchema schema) => new ParquetTableWriter(schema);
-
-    /// <summary>Begins a table, abandoning any unfinished one.</summary>
-    /// <param name="output">Written from its current position; neither flushed nor closed.</param>
-    /// <param name="metadata">Ordered pairs with distinct keys.</param>
-    void Begin(Stream output, IReadOnlyList<KeyValuePair<string, string>> metadata);
-
-    /// <summary>Writes a buffer as one row group, unless it is empty. The buffer can then be reused.</summary>
-    /// <exception cref="ArgumentException">A value cannot be stored, so the table cannot be finished. Names the column and row.</exception>
-    void WriteRowGroup(RowGroupBuffer rows);
-
-    /// <summary>Writes the footer.</summary>
-    /// <returns>The length of the file in bytes.</returns>
-    long End();
 }
 
 /// <summary>Writes pages with headers and checksums to a stream, and counts the bytes.</summary>
