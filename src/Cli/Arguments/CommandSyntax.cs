@@ -9,6 +9,8 @@ internal static class CommandSyntax
     public static Argument<string?> OptionalArgument(string name, string description) =>
         new(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
 
+    public static Option<bool> Flag(string name, string description) => new(name) { Description = description };
+
     public static Option<string?> TextOption(string name, string value, string description) =>
         new(name) { Description = description, HelpName = value };
 
@@ -56,18 +58,27 @@ internal static class CommandSyntax
     {
         string[] words = [.. known.Select(one => Spelling.Of(one))];
         var description = $"{what}, separated by commas: {string.Join(", ", words)}, or all. [default: {ifAbsent}]";
-        var option = new Option<T[]?>(name) { Description = description, HelpName = value, Arity = ArgumentArity.ExactlyOne };
+        T[]? Chosen(string[] given) => [.. known.Where(one => given.Contains(Spelling.Of(one)))];
+        return WordsOption(name, value, description, words, Chosen, all: "all");
+    }
+
+    /// <summary>Takes some of the words, with commas between. <paramref name="all"/> alone stands for every word.</summary>
+    public static Option<T> WordsOption<T>(
+        string name, string value, string description, string[] words, Func<string[], T> convert, string? all = null)
+    {
+        var option = new Option<T>(name) { Description = description, HelpName = value, Arity = ArgumentArity.ExactlyOne };
+        option.CompletionSources.Clear();
         option.CompletionSources.Add(words);
         option.CustomParser = result =>
         {
             var given = result.Tokens[0].Value.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries);
-            given = given is ["all"] ? words : given;
+            given = given is [var only] && only == all ? words : given;
             foreach (string unknown in given.Except(words))
             {
                 result.AddError(NotOneOf(name, words, unknown));
             }
 
-            return [.. known.Where(one => given.Contains(Spelling.Of(one)))];
+            return convert(given);
         };
         return option;
     }

@@ -189,10 +189,14 @@ internal sealed class ConfigArguments(Argument<string> path)
 
     private static Option<string?> CountOption() =>
         TextOption(_countOption, "n", "Number of scenarios, such as 200k. Overrides the config.").Expecting(
-            FormattableString.Invariant($"a whole number from 1 to {SweepConfig.MaxCount:#,0}, such as 1000000, 1e6, 1M or 200k"), IsCount);
+            FormattableString.Invariant($"a whole number from 1 to {SweepConfig.MaxCount:#,0}, such as 1000000, 1e6, 1M or 200k"),
+            text => ParseCount(text) >= 1);
 
-    private static bool IsCount(string text) =>
-        Units.TryParse(text, UnitKind.Count, out double count) && count is >= 1 and <= SweepConfig.MaxCount && double.IsInteger(count);
+    /// <summary>A whole number from 0 to <see cref="SweepConfig.MaxCount"/>, or null.</summary>
+    public static long? ParseCount(string text) =>
+        Units.TryParse(text, UnitKind.Count, out double count) && count <= SweepConfig.MaxCount && double.IsInteger(count)
+            ? (long)count
+            : null;
 
     /// <summary>An option that takes KEY=VALUE, any number of times.</summary>
     public static Option<string[]> AssignmentOption(string name, string purpose, string example)

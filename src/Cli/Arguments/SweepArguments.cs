@@ -49,16 +49,13 @@ internal static class SweepArguments
 
     public static Option<string?> Out(string description) => PathOption("--out", "DIR", description, "a folder for the results");
 
-    public static Option<bool> Png() => new("--png")
-    {
-        Description = "Writes each figure of the page as PNG too.",
-    };
+    public static Option<bool> Png() => Flag("--png", "Writes each figure of the page as PNG too.");
 
-    public static Option<bool> Open() => new("--open") { Description = "Opens the report in the browser." };
+    public static Option<bool> Open() => Flag("--open", "Opens the report in the browser.");
 
-    public static Option<bool> NoSlides() => new("--no-slides") { Description = "Draws no slides, and removes outdated ones." };
+    public static Option<bool> NoSlides() => Flag("--no-slides", "Draws no slides, and removes outdated ones.");
 
-    public static Option<bool> Verbose() => new("--verbose") { Description = "Lists every report and cell file." };
+    public static Option<bool> Verbose() => Flag("--verbose", "Lists every report and cell file.");
 
     public static Option<int?> Threads() =>
         Number("--threads", "n", $"Worker threads, up to {_mostThreads}. [default: one per processor, if memory allows]",

@@ -17,27 +17,13 @@ internal sealed record DiffGate(bool IsStrict, Marks FailOn)
     public static Option<Marks> FailOnOption()
     {
         string[] words = [.. TrialMarks.WordsOf(Marks.All), _any];
-        var option = new Option<Marks>(FailOnName)
+        var description = $"Exits with 4 if a scenario gets worse in one of these ways: {string.Join(", ", words)}. "
+            + "Separate several with commas.";
+        return CommandSyntax.WordsOption(FailOnName, "KINDS", description, words, given =>
         {
-            Description = $"Exits with 4 if a scenario gets worse in one of these ways: {string.Join(", ", words)}. "
-                + "Separate several with commas.",
-            HelpName = "KINDS",
-            Arity = ArgumentArity.ExactlyOne,
-        };
-        option.CompletionSources.Clear();
-        option.CompletionSources.Add(words);
-        option.CustomParser = result =>
-        {
-            var given = result.Tokens[0].Value.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries);
-            foreach (var unknown in given.Except(words))
-            {
-                result.AddError(CommandSyntax.NotOneOf(FailOnName, words, unknown));
-            }
-
             var kinds = TrialMarks.Worsenings(Marks.All).Where(kind => given.Contains(kind.Word) || given.Contains(_any));
             return kinds.Aggregate(Marks.None, (marks, kind) => marks | kind.Mark);
-        };
-        return option;
+        });
     }
 
     /// <summary>The options, for a command that repeats them.</summary>

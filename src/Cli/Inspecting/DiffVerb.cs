@@ -38,13 +38,12 @@ internal sealed class DiffVerb : Verb
         });
         SweepArguments.RequireWords(versions, "a version of the protocol");
         var csv = CommandSyntax.OutputOption("--csv", "Also lists the changed scenarios in this file.");
-        var strict = new Option<bool>(DiffGate.StrictName)
-        {
-            Description = "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover. "
-                + "With sampled rows, it also checks their totals.",
-        };
+        var strict = CommandSyntax.Flag(
+            DiffGate.StrictName,
+            "Exits with 4 if a scenario newly loses writes, lets discarded writes return, or fails to recover. "
+            + "With sampled rows, it also checks their totals.");
         var failOn = DiffGate.FailOnOption();
-        var full = new Option<bool>(_fullName) { Description = "With --scenario, prints every event and every column that differs." };
+        var full = CommandSyntax.Flag(_fullName, "With --scenario, prints every event and every column that differs.");
         const string Purpose = "Shows which scenarios a change made worse. \"diff DIR OLD NEW\" compares two versions of one sweep, and "
             + "\"diff BEFORE AFTER\" two sweeps. For one scenario, it shows where the two trials diverge.";
         var threads = SweepArguments.Threads();

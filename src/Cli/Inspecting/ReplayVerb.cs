@@ -28,7 +28,7 @@ internal sealed class ReplayVerb : Verb
         var protocol = TextOption(
             "--protocol", "v", "The version to replay. [default: every version of the sweep, or every version that compare runs]");
         protocol.CompletionSources.Add(Suggestions.Versions);
-        var json = new Option<bool>("--json") { Description = "Prints one JSON object per line (see docs/trace.md)." };
+        var json = Flag("--json", "Prints one JSON object per line (see docs/trace.md).");
         var svg = OutputOption("--svg", "Also draws the timeline of one version into this file.");
         var png = OutputOption("--png", "Draws the timeline as a slide, without the list of events.");
         var map = new MapOptions("Replays a point of a sweep's map of one cluster");
@@ -116,13 +116,7 @@ internal sealed class ReplayVerb : Verb
     {
         var source = subject.Source;
         streams.Output.WriteLine(JsonTrace.Trial(source, version));
-        var end = source.Trace(version, one =>
-        {
-            foreach (string line in JsonTrace.Lines(one))
-            {
-                streams.Output.WriteLine(line);
-            }
-        });
+        var end = source.Trace(version, one => JsonTrace.Lines(one).ForEach(streams.Output.WriteLine));
         streams.Output.WriteLine(JsonTrace.End(end));
         var row = source.Row(version);
         streams.Output.WriteLine(JsonTrace.Row(row, source.ColumnsOf(row)));

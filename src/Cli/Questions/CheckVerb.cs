@@ -6,7 +6,6 @@ using WalSweep.Analysis.Timeline;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
@@ -27,12 +26,9 @@ internal sealed class CheckVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var path = new Argument<string>("CONFIG")
-        {
-            Description = "A config with the versions, clusters and scenarios to try. [default: V1, V1.5, V2 and V2.3]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        SweepArguments.RequireWords(path, "a config");
+        var path = SweepArguments.Required(
+            "CONFIG", "A config with the versions, clusters and scenarios to try. [default: V1, V1.5, V2 and V2.3]", "a config");
+        path.Arity = ArgumentArity.ZeroOrOne;
         path.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         var config = new ConfigArguments(path) { HasCount = false };
         var faults = SweepArguments.Number("--faults", "n",
@@ -45,13 +41,10 @@ internal sealed class CheckVerb : Verb
         var modes = ListOption("--durability", "m,m", "The modes", "the config's, or sync_quorum", Enum.GetValues<Durability>());
         var random = ParsedOption<long>(
             "--random", "n", "Random sequences to try for each version, such as 10M. [default: a fifth of the search's time]",
-            "a whole number from 0 to 1e12, such as 200k or 10M", ParseCount);
+            "a whole number from 0 to 1e12, such as 200k or 10M", ConfigArguments.ParseCount);
         var folder = SweepArguments.Out("Writes each example into this folder, as a scenario file and a picture.");
-        var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
-        var strict = new Option<bool>("--strict")
-        {
-            Description = "Exits with 4 unless all five promises hold. [default: only if a safety promise is broken]",
-        };
+        var json = Flag("--json", "Prints the result as JSON.");
+        var strict = Flag("--strict", "Exits with 4 unless all five promises hold. [default: only if a safety promise is broken]");
         var threads = SweepArguments.Threads();
         const string Purpose = "Tries every short sequence of faults and random long ones, and shows what breaks.";
         var command = new Command(Name, Purpose) { faults, random, disks, kinds, modes, folder, json, strict, threads };
@@ -82,11 +75,6 @@ internal sealed class CheckVerb : Verb
     }
 
     public override string? Hint(Exception failure) => failure is ConfigException refusal ? PathSuggestion.ForConfig(refusal) : null;
-
-    private static long? ParseCount(string text) =>
-        Units.TryParse(text, UnitKind.Count, out double count) && count is >= 0 and <= SweepConfig.MaxCount && double.IsInteger(count)
-            ? (long)count
-            : null;
 
     private static bool IsOfScenarios(ConfigChange change) => change.Path.Split('.')[0] is ConfigKeys.Parameters or ConfigKeys.Weather;
 

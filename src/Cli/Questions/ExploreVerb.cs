@@ -18,7 +18,7 @@ internal sealed class ExploreVerb : Verb
         var config = new ConfigArguments(path) { HasCount = false };
         var port = SweepArguments.Number(
             "--port", "n", "The port on 127.0.0.1. [default: a free one]", "a port from 1 to 65535", 1, ushort.MaxValue);
-        var noOpen = new Option<bool>("--no-open") { Description = "Only prints the address, and does not open the browser." };
+        var noOpen = CommandSyntax.Flag("--no-open", "Only prints the address, and does not open the browser.");
         var command = new Command(Name, "Opens a page where you drag a setting and watch the maps change. Runs until Ctrl-C.")
         {
             port, noOpen,

@@ -38,7 +38,7 @@ internal sealed class RulesVerb : Verb
             $"The most faults and repairs in a sequence that a safe design must survive. [default: {CheckPlan.DefaultFaults}]",
             $"a whole number from {_fewestFaults} to {_mostFaults}", _fewestFaults, _mostFaults);
         var folder = SweepArguments.Out("Also writes the details, a picture, the table and a config of the designs into this folder.");
-        var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
+        var json = Flag("--json", "Prints the result as JSON.");
         var threads = SweepArguments.Threads();
         var command = new Command(Name, "Says which rules to build, in what order, and which to leave out.")
         {

@@ -19,12 +19,8 @@ internal sealed class ServerVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var path = new Argument<string>("CONFIG")
-        {
-            Description = "A config with a \"server\" block: a file, or the shipped one.",
-            DefaultValueFactory = _ => ShippedConfigs.Server,
-        };
-        SweepArguments.RequireWords(path, "a config");
+        var path = SweepArguments.Required("CONFIG", "A config with a \"server\" block: a file, or the shipped one.", "a config");
+        path.DefaultValueFactory = _ => ShippedConfigs.Server;
         path.Suggest(() => [ShippedConfigs.Server]);
         var config = new ConfigArguments(path) { IsOfServer = true };
         var (table, threads) = (CommandSyntax.OutputOption("--csv", "Also writes all numbers into this file."), SweepArguments.Threads());

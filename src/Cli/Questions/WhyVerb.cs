@@ -50,13 +50,10 @@ internal sealed class WhyVerb : Verb
             }
 
             streams.Warn(sweep.Warnings);
+            var threadCount = SweepArguments.OrAllProcessors(result.GetValue(threads));
             var spots = Interruption.Run(stop =>
             {
-                var options = new ParallelOptions
-                {
-                    MaxDegreeOfParallelism = SweepArguments.OrAllProcessors(result.GetValue(threads)),
-                    CancellationToken = stop,
-                };
+                var options = new ParallelOptions { MaxDegreeOfParallelism = threadCount, CancellationToken = stop };
                 return result.GetValue(badEvent) is null
                     ? WeakSpot.List(sweep, question.Version, question.Than!, options, streams.Say)
                     : [WeakSpot.Find(sweep, question, options, streams.Say)];

@@ -33,28 +33,15 @@ internal sealed class AnalyzeVerb : Verb
     public override Command Build(Streams streams)
     {
         var folder = SweepArguments.Folder();
-        var format = new Option<string>("--format")
-        {
-            Description = "text, md, csv or json (JSON Lines).",
-            HelpName = "FORMAT",
-            DefaultValueFactory = _ => _formats[0].Name,
-        };
-        format.CompletionSources.Add([.. _formats.Select(known => known.Name)]);
-        format.Validators.Add(result =>
-        {
-            if (result.Tokens is [var given] && FormatNamed(given.Value) is null)
-            {
-                result.AddError(NotOneOf("--format", _formats.Select(known => known.Name), given.Value));
-            }
-        });
-        var rows = new Option<bool>("--rows") { Description = "Recounts the stored rows. Exits with 4 if the stored counts differ." };
+        string[] formats = Array.ConvertAll(_formats, known => known.Name);
+        var format = TextOption("--format", "FORMAT", "text, md, csv or json (JSON Lines).")
+            .Expecting($"one of {string.Join(", ", formats)}", formats.Contains);
+        format.DefaultValueFactory = _ => formats[0];
+        format.CompletionSources.Add(formats);
+        var rows = Flag("--rows", "Recounts the stored rows. Exits with 4 if the stored counts differ.");
         var map = TextOption("--map", "NAME", "Prints the cells of one map instead, such as outage-write-rate.");
-        var table = new Option<string?>("--table")
-        {
-            Description = "Prints one table, such as summary. Without NAME, lists the tables.",
-            HelpName = "NAME",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var table = TextOption("--table", "NAME", "Prints one table, such as summary. Without NAME, lists the tables.");
+        table.Arity = ArgumentArity.ZeroOrOne;
         table.Validators.Add(result =>
         {
             if (result.Tokens is [{ Value: var name }] && PathSuggestion.IsResults(name))
@@ -79,7 +66,7 @@ internal sealed class AnalyzeVerb : Verb
         });
         command.SetAction(result =>
         {
-            var call = new Call(new ResultsLayout(result.GetRequiredValue(folder)), FormatNamed(result.GetRequiredValue(format))!,
+            var call = new Call(new ResultsLayout(result.GetRequiredValue(folder)), FormatNamed(result.GetValue(format))!,
                 result.GetValue(rows), SweepArguments.OrAllProcessors(result.GetValue(threads)), streams);
             return result.GetValue(map) is { } name ? call.PrintMap(name)
                 : result.GetResult(table) is null
@@ -187,7 +174,7 @@ internal sealed class AnalyzeVerb : Verb
         return csv.ToString().TrimEnd('\n').Split('\n');
     }
 
-    private static Format? FormatNamed(string name) => Array.Find(_formats, known => known.Name == name);
+    private static Format? FormatNamed(string? name) => Array.Find(_formats, known => known.Name == name);
 
     /// <summary>Formats for programs also include the tables that are too long to read.</summary>
     private sealed record Format(string Name, bool IsForPrograms, bool IsSpaced, Func<ReportTable, Streams, IEnumerable<string>> Lines)

@@ -90,14 +90,7 @@ internal sealed class ReportVerb : Verb
     private static int Write(ResultsLayout layout, ReportRequest request, bool open, Streams streams)
     {
         using var interruption = new Interruption();
-        var written = WrittenReport.Write(layout, request, streams, interruption.Token);
-        int exitCode = written.Conclude(streams);
-        if (open)
-        {
-            Browser.Open(written.Page, streams);
-        }
-
-        return exitCode;
+        return WrittenReport.Write(layout, request, streams, interruption.Token).Conclude(streams, open);
     }
 
     private static int Draw(ResultsLayout layout, string name, ConfigChange[] map, Streams streams)

@@ -102,11 +102,7 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
         ResultsLayout layout, SweepConfig config, Action<PartReceipt>? visit, Streams streams, CancellationToken stop)
     {
         var found = Find(layout, config, visit, stop);
-        foreach (string damage in found.Audit.Damage)
-        {
-            streams.Say($"{damage}; this part is left out");
-        }
-
+        streams.Say(found.Audit.Damage.Select(damage => $"{damage}; this part is left out"));
         return found;
     }
 

@@ -65,10 +65,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
         Save(start.Saved, layout, streams);
         if (request.Verbose)
         {
-            foreach (string path in cells.Concat(files?.Paths ?? []).Where(path => !SkippedFiles.Contains(path)))
-            {
-                streams.Say($"wrote {path}");
-            }
+            streams.Say(cells.Concat(files?.Paths ?? []).Where(path => !SkippedFiles.Contains(path)).Select(path => $"wrote {path}"));
         }
 
         if (files is not null && request.Png)
@@ -109,7 +106,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
     }
 
     /// <summary>Prints the report's path, and returns the exit code. Only then does it throw if printing the answer failed.</summary>
-    public int Conclude(Streams streams)
+    public int Conclude(Streams streams, bool open = false)
     {
         if (Files is not null)
         {
@@ -123,6 +120,11 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
 
         var exitCode = Sweep.CheckFinished(Files is null ? "the cells cover" : "the report covers", streams);
         Answered.GetAwaiter().GetResult();
+        if (open)
+        {
+            Browser.Open(Page, streams);
+        }
+
         return exitCode;
     }
 }

@@ -25,7 +25,7 @@ internal sealed class MergeVerb : Verb
             Arity = ArgumentArity.ZeroOrMore,
         };
         SweepArguments.RequireWords(others, "a results folder");
-        var noReport = new Option<bool>("--no-report") { Description = "Writes the manifest and the cells only." };
+        var noReport = CommandSyntax.Flag("--no-report", "Writes the manifest and the cells only.");
         const string Purpose = "Merges the shards of a sweep and writes its report. Exits with 4 if two copies of a part differ.";
         var compare = new CompareOption();
         var noSlides = SweepArguments.NoSlides();

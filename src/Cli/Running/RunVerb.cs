@@ -29,8 +29,8 @@ internal sealed class RunVerb : Verb
         var config = new ConfigArguments(SweepArguments.Config()) { Compare = new() };
         var folder = SweepArguments.Out();
         var threads = SweepArguments.Threads();
-        var noReport = new Option<bool>("--no-report") { Description = "Writes only the rows and cells, without a summary or report." };
-        var check = new Option<bool>("--check") { Description = "Checks invariants after every event. Slower, same results." };
+        var noReport = CommandSyntax.Flag("--no-report", "Writes only the rows and cells, without a summary or report.");
+        var check = CommandSyntax.Flag("--check", "Checks invariants after every event. Slower, same results.");
         var noSlides = SweepArguments.NoSlides();
         var png = SweepArguments.Png();
         var open = SweepArguments.Open();
@@ -224,19 +224,8 @@ internal sealed class RunVerb : Verb
         }
 
         using var ended = request.Duration is null || audit.IsComplete ? null : EndWhereItIs(runner, streams);
-        if (request.Comparison is not null)
-        {
-            return request.Comparison.Write(request.Open, stop);
-        }
-
-        var written = WrittenReport.Write(runner.Folder.Layout, request.Report, streams, stop);
-        int exitCode = written.Conclude(streams);
-        if (request.Open)
-        {
-            Browser.Open(written.Page, streams);
-        }
-
-        return exitCode;
+        return request.Comparison?.Write(request.Open, stop)
+            ?? WrittenReport.Write(runner.Folder.Layout, request.Report, streams, stop).Conclude(streams, request.Open);
     }
 
     private static void SayWhatIsDone(SweepRunner runner, FolderAudit audit, Streams streams)
@@ -293,10 +282,7 @@ internal sealed class RunVerb : Verb
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     internal static void Simulate(SweepRunner runner, FolderAudit audit, Streams streams, CancellationToken stop, bool sharesCores = false)
     {
-        foreach (string damage in audit.Damage)
-        {
-            streams.Say($"{damage}; this part is simulated again");
-        }
+        streams.Say(audit.Damage.Select(damage => $"{damage}; this part is simulated again"));
 
         // Each part leaves a few megabytes of garbage, and .NET would let hundreds pile up.
         using var collector = new Timer(_ => GC.Collect(), null, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(20));

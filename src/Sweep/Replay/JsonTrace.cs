@@ -27,7 +27,7 @@ internal static class JsonTrace
     }
 
     /// <summary>An event's lines: the event with the resulting state, then its consequences in order.</summary>
-    public static IEnumerable<string> Lines(TraceEvent one)
+    public static List<string> Lines(TraceEvent one)
     {
         FaultKind? fault = one.Kind == EventKind.Fault ? one.Fault.Kind : null;
         var line = new JsonObject
