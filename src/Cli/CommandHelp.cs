@@ -22,7 +22,6 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
         (ExitCode.Interrupted, "Interrupted. Run the same command again to resume."),
     ];
 
-    /// <inheritdoc/>
     public override int Invoke(ParseResult parseResult)
     {
         var command = parseResult.CommandResult.Command;

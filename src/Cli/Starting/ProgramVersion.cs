@@ -10,10 +10,8 @@ internal sealed class ProgramVersion(Streams streams) : SynchronousCommandLineAc
     /// <summary>The last row of the releases in docs/releases.md.</summary>
     internal const int LastRelease = 14;
 
-    /// <inheritdoc/>
     public override bool ClearsParseErrors => true;
 
-    /// <inheritdoc/>
     public override int Invoke(ParseResult parseResult)
     {
         streams.Give(HostFacts.ProgramVersion);

@@ -10,7 +10,6 @@ internal sealed record ConfigDifference(IReadOnlyList<string> Changes, long Coun
 {
     private const int _longestShown = 120;
 
-    /// <summary>Compares two configurations.</summary>
     public static ConfigDifference Between(SweepConfig before, SweepConfig after)
     {
         var changes = new List<string>();

@@ -50,7 +50,6 @@ public sealed class ColumnBuffer
 /// <summary>One row group, column by column. A single thread fills, writes and reuses it.</summary>
 internal sealed class RowGroupBuffer
 {
-    /// <summary>The largest row capacity.</summary>
     public const int MaxRowCapacity = Format.MaxRowsWritten;
 
     // Odd padding keeps the arrays from starting at the same page offset and competing for cache lines.
@@ -66,10 +65,8 @@ internal sealed class RowGroupBuffer
         Columns = [.. schema.Columns.Select(c => new ColumnBuffer(c, schema.ValueCount(c, rowCapacity) + _stagger, rowCapacity))];
     }
 
-    /// <summary>The columns.</summary>
     public TableSchema Schema { get; }
 
-    /// <summary>The maximum row count.</summary>
     public int RowCapacity { get; }
 
     /// <summary>One buffer per column, in schema order.</summary>

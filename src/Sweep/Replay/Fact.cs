@@ -11,17 +11,14 @@ internal readonly record struct Fact(string Name, double? Number, string Word, b
     /// <summary>The entry count when logs have nothing in common: the whole log.</summary>
     public const string All = "all";
 
-    /// <summary>A number.</summary>
     public static Fact Of(string name, double number) => new(name, number, "");
 
     /// <summary>An entry count; infinity means the whole log.</summary>
     public static Fact OfEntries(string name, double entries) =>
         double.IsPositiveInfinity(entries) ? new(name, null, All) : Of(name, entries);
 
-    /// <summary>A yes or no.</summary>
     public static Fact Of(string name, bool flag) => new(name, null, flag ? "true" : "false", flag);
 
-    /// <summary>An engine enumeration's value.</summary>
     public static Fact Of<TEnum>(string name, TEnum value)
         where TEnum : struct, Enum => new(name, null, Spelling.Of(value));
 
@@ -33,6 +30,5 @@ internal readonly record struct Fact(string Name, double? Number, string Word, b
     /// <summary>Shows differing values as <c>a | b</c>.</summary>
     internal static Fact Merge(Fact one, Fact other) => one == other ? one : new(one.Name, null, $"{one.Text()} | {other.Text()}");
 
-    /// <inheritdoc/>
     public override string ToString() => $"{Name} {Text()}";
 }

@@ -97,13 +97,10 @@ public sealed record TrialTrace(ProtocolVersion Protocol, IReadOnlyList<TraceEve
 /// <summary>A scripted scenario.</summary>
 internal sealed class ScriptReplay(NamedScenario scenario) : ReplaySource(scenario.Parameters, [.. scenario.Timeline])
 {
-    /// <inheritdoc/>
     public override string Name => scenario.Name;
 
-    /// <inheritdoc/>
     public override string Title => scenario.Title;
 
-    /// <inheritdoc/>
     public override string Heading => Name;
 
     /// <summary>All built-in versions, regardless of the script's expectations, and its variants.</summary>
@@ -112,16 +109,13 @@ internal sealed class ScriptReplay(NamedScenario scenario) : ReplaySource(scenar
     /// <summary>The versions it is compared under.</summary>
     public override IReadOnlyList<ProtocolVersion> DefaultVersions => scenario.Versions;
 
-    /// <summary>Wraps a scripted scenario.</summary>
     public static ScriptReplay Of(NamedScenario scenario) => new(scenario);
 
-    /// <inheritdoc/>
     public override string Introduction(string versions) => $"scenario {Name} under {versions}: {Title}";
 
     /// <summary>The version and outcome columns; the others describe drawn weather.</summary>
     public override IReadOnlyList<RowColumn> ColumnsOf(TrialRow row) => [row.Schema.Protocol, .. RowColumns.Outcome];
 
-    /// <inheritdoc/>
     public override TrialRow Row(ProtocolVersion protocol) => ScenarioComparison.RowsOf(scenario, [protocol])[0];
 
     internal override ScenarioParameters ParametersOf(ProtocolVersion protocol) => scenario.ParametersOf(protocol);

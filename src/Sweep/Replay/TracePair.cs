@@ -7,7 +7,6 @@ namespace WalSweep.Sweep.Replay;
 /// </remarks>
 internal sealed class TracePair
 {
-    /// <summary>Compares two traces of one scenario.</summary>
     public TracePair(TrialTrace first, TrialTrace second)
     {
         (First, Second) = (first, second);
@@ -20,10 +19,8 @@ internal sealed class TracePair
         Parts = Common < first.Events.Count || Common < second.Events.Count || first.End.TimeS != second.End.TimeS;
     }
 
-    /// <summary>The trial under the first version.</summary>
     public TrialTrace First { get; }
 
-    /// <summary>The trial under the second version.</summary>
     public TrialTrace Second { get; }
 
     /// <summary>The number of leading events that match.</summary>

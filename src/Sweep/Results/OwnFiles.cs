@@ -26,7 +26,6 @@ internal sealed class OwnFiles
 
     private OwnFiles(string folder, SortedSet<string> listed) => (Folder, _listed) = (folder, listed);
 
-    /// <summary>The folder.</summary>
     public string Folder { get; }
 
     /// <summary>Creates the folder if needed, and lists these names in one write. More files can be added later.</summary>
@@ -49,7 +48,6 @@ internal sealed class OwnFiles
     public static bool Lacks(string folder, string name) =>
         ReadList(Path.Combine(folder, ListName)).Contains(name) && !File.Exists(Path.Combine(folder, name));
 
-    /// <summary>The path of a file.</summary>
     public string PathOf(string name) => Path.Combine(Folder, name);
 
     /// <summary>Whether the file exists with this content.</summary>

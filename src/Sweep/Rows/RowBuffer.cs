@@ -34,10 +34,8 @@ internal sealed class RowBuffer
         Clear();
     }
 
-    /// <summary>The columns.</summary>
     public RowSchema Schema { get; }
 
-    /// <summary>The maximum scenario count.</summary>
     public int ScenarioCapacity { get; }
 
     /// <summary>Includes the scenario being added.</summary>
@@ -62,7 +60,6 @@ internal sealed class RowBuffer
         }
     }
 
-    /// <summary>Removes all rows.</summary>
     public void Clear()
     {
         (ScenarioCount, _rowCount, _nextProtocol) = (0, 0, _protocolCount);

@@ -25,7 +25,6 @@ internal static class RowColumns
     /// </summary>
     private const double _beyondTrials = 1e30;
 
-    /// <summary>The scenario.</summary>
     public static readonly RowColumn Scenario = new()
     {
         Name = "scenario",
@@ -35,163 +34,121 @@ internal static class RowColumns
         Meaning = "Number of the scenario, from 0. The config and this number determine the whole scenario.",
     };
 
-    /// <summary>Outages of the scenario.</summary>
     public static readonly RowColumn Outages = OfWeather("outages", ColumnType.Int32, "", "Number of outages of replica 1.");
 
-    /// <summary>Length of the first outage.</summary>
     public static readonly RowColumn FirstOutageS =
         OfWeather("outage_s", ColumnType.Double, "s", "Length of the first outage of replica 1; 0 if there is none.");
 
-    /// <summary>Length of all outages.</summary>
     public static readonly RowColumn OutageTotalS = OfWeather(
         "outage_total_s", ColumnType.Double, "s", "Length of all outages of replica 1 together.");
 
-    /// <summary>Whether processes crash or links are lost.</summary>
     public static readonly RowColumn Restarted = OfWeather(
         "restarted", ColumnType.Boolean, "", "In the outages the process crashes and restarts. If false, only the link is lost.");
 
-    /// <summary>Whether an address changed.</summary>
     public static readonly RowColumn AddressChanged = OfWeather(
         "address_changed", ColumnType.Boolean, "", "At least one process restarts at a new address. Restarts of a lost primary count too.");
 
-    /// <summary>Whether all replicas have the outages.</summary>
     public static readonly RowColumn Correlated =
         OfWeather("correlated", ColumnType.Boolean, "", "All replicas have the outages, not only replica 1.");
 
-    /// <summary>Whether there is a burst of writes.</summary>
     public static readonly RowColumn Burst = OfWeather("burst", ColumnType.Boolean, "", "There is a burst of writes.");
 
-    /// <summary>Whether there is a latency spike.</summary>
     public static readonly RowColumn Spike = OfWeather("spike", ColumnType.Boolean, "", "There is a latency spike.");
 
-    /// <summary>Whether the control plane fails.</summary>
     public static readonly RowColumn ControlOutage =
         OfWeather("control_outage", ColumnType.Boolean, "", "The control plane is down for a time.");
 
-    /// <summary>Whether a primary is lost.</summary>
     public static readonly RowColumn PrimaryLost =
         OfWeather("primary_lost", ColumnType.Boolean, "", "The primary crashes or is cut off from the control plane.");
 
-    /// <summary>Primary losses.</summary>
     public static readonly RowColumn PrimaryLosses = OfWeather(
         "primary_losses", ColumnType.Int32, "",
         "Number of node losses, one after the other. The first hits the primary, each further one a random node.");
 
-    /// <summary>Whether a lost node keeps running.</summary>
     public static readonly RowColumn PrimaryIsolated = OfWeather(
         "primary_isolated", ColumnType.Boolean, "",
         "In at least one of these losses the node does not crash. It is cut off from the control plane and keeps running.");
 
-    /// <summary>Whether payloads are lost.</summary>
     public static readonly RowColumn PayloadLost = OfWeather(
         "payload_lost", ColumnType.Boolean, "", "Payloads are lost: data that WAL entries refer to and that is stored outside the WAL.");
 
-    /// <summary>Whether a base is newer than it claims.</summary>
     public static readonly RowColumn BaseNewer = OfWeather(
         "base_newer", ColumnType.Boolean, "", "For a time, the base of a rebuild is newer than the LSN that it claims.");
 
-    /// <summary>The backlog.</summary>
     public static readonly RowColumn BacklogEntries = Entries(
         "backlog_entries", "Backlog of the first replica that fell behind, when it was reachable again.",
         "no replica fell behind, or it was never reachable again");
 
-    /// <summary>Whether no acknowledged entry is lost.</summary>
     public static readonly RowColumn CommittedSafe = Flag("committed_safe", "No acknowledged entry is lost: lost_entries is 0.");
 
-    /// <summary>Acknowledged entries that are lost.</summary>
     public static readonly RowColumn LostEntries = Entries(
         "lost_entries", "Acknowledged entries that the serving primary does not have at the end. If no primary serves: that no disk has.");
 
-    /// <summary>Whether no dropped entry came back.</summary>
     public static readonly RowColumn LineageClean = Flag("lineage_clean", "No dropped entry came back: leaked_entries is 0.");
 
-    /// <summary>Dropped entries that came back.</summary>
     public static readonly RowColumn LeakedEntries = Entries(
         "leaked_entries", "Entries that were dropped when a new term began, but that the primary or an InSync replica has at the end.");
 
-    /// <summary>How the trial ended.</summary>
     public static readonly RowColumn Ended = Choice("ended", Enum.GetValues<Ending>(), "How the trial ended.");
 
-    /// <summary>Time of the first recovery.</summary>
     public static readonly RowColumn RecoveryS = Time(
         "recovery_s", "Time of the first recovery: that of the first replica that fell behind, from reachable again to InSync.",
         "no replica fell behind, or it never recovered");
 
-    /// <summary>Time in PromotionHold.</summary>
     public static readonly RowColumn HoldS =
         Time("hold_s", "The part of recovery_s that the replica spent in PromotionHold.", "recovery_s is NULL");
 
-    /// <summary>Time of the longest recovery.</summary>
     public static readonly RowColumn WorstRecoveryS =
         Time("worst_recovery_s", "Time of the longest recovery of any replica.", "no replica recovered");
 
-    /// <summary>The fastest recovery with the WAL that this version kept.</summary>
     public static readonly RowColumn BestRecoveryS = Time(
         "best_recovery_s", CorrectedMeanings.BestRecovery,
         "there was none, it ended with a promotion, or nothing could have ended it before the horizon");
 
-    /// <summary>How the first recovery went.</summary>
     public static readonly RowColumn Path =
         Choice("path", Enum.GetValues<RecoveryPath>(), "How the replica of the first recovery came back.");
 
-    /// <summary>What decided the first recovery.</summary>
     public static readonly RowColumn Reason = Choice("reason", Causes.Reasons, "What decided how the first recovery went.");
 
-    /// <summary>Whether every step was by a rule.</summary>
     public static readonly RowColumn Explicit = Flag(
         "explicit", "Every step by a rule: each rule was checked in time, and the trial did not end just because time or events ran out.");
 
-    /// <summary>Whether a rebuild took longer than catching up.</summary>
     public static readonly RowColumn NeedlessRebuild = Flag("needless_rebuild", CorrectedMeanings.NeedlessRebuild);
 
-    /// <summary>Catch-ups begun.</summary>
     public static readonly RowColumn Catchups = Count("catchups", ColumnType.Int32, "Attempts to catch up that began with a backlog.");
 
-    /// <summary>Rebuilds begun.</summary>
     public static readonly RowColumn Rebuilds = Count("rebuilds", ColumnType.Int32, "Rebuilds that began to copy the volume.");
 
-    /// <summary>Recoveries given up.</summary>
     public static readonly RowColumn Aborts =
         Count("aborts", ColumnType.Int32, "Catch-ups and rebuilds that the protocol gave up. Those cut off by a fault do not count.");
 
-    /// <summary>Handshakes.</summary>
     public static readonly RowColumn Reconnects = Count("reconnects", ColumnType.Int32, "Handshakes that reached a replica.");
 
-    /// <summary>Probes to an old address.</summary>
     public static readonly RowColumn StaleAddressRetries = Count(
         "stale_address_retries", ColumnType.Int64, "Probes sent to an address that the replica had left.");
 
-    /// <summary>Promotions.</summary>
     public static readonly RowColumn Promotions = Count("promotions", ColumnType.Int32, "Replicas that became the primary.");
 
-    /// <summary>Events.</summary>
     public static readonly RowColumn Events = Count("events", ColumnType.Int32, "Simulated events, faults included.");
 
-    /// <summary>Time catching up.</summary>
     public static readonly RowColumn CatchupTimeS = Time("catchup_s", "Time in CatchingUp, summed over all replicas.");
 
-    /// <summary>Time rebuilding.</summary>
     public static readonly RowColumn RebuildTimeS =
         Time("rebuild_s", "Time in Rebuilding and CatchUpAfterRebuild, summed over all replicas.");
 
-    /// <summary>Time without writes.</summary>
     public static readonly RowColumn BlockedS =
         Time("blocked_s", "Time in which writes were blocked. If half of them were, half of the time counts.");
 
-    /// <summary>Time without a primary.</summary>
     public static readonly RowColumn UnavailableS = Time("unavailable_s", "Time without a serving primary.");
 
-    /// <summary>Time with too few durable copies.</summary>
     public static readonly RowColumn ExposedS = Time(
         "exposed_s", "Time in which acknowledged data had fewer durable copies than the durability mode promises.");
 
-    /// <summary>Most WAL kept. It can exceed the WAL device by less than one entry, because WAL is kept in whole entries.</summary>
+    /// <summary>It can exceed the WAL device by less than one entry, because WAL is kept in whole entries.</summary>
     public static readonly RowColumn WalPeakBytes = Amount("wal_peak_bytes", "bytes", "The most WAL that was kept at any time.");
 
-    /// <summary>WAL kept over time.</summary>
     public static readonly RowColumn WalPinnedByteS = Amount("wal_pinned_byte_s", "byte·s", CorrectedMeanings.WalPinned);
 
-    /// <summary>Bytes sent.</summary>
     public static readonly RowColumn TransferredBytes =
         Amount("transferred_bytes", "bytes", "Bytes sent by catch-ups and rebuilds, including those that failed.");
 

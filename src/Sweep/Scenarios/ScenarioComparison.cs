@@ -87,7 +87,6 @@ internal sealed record ScenarioComparison(NamedScenario Scenario, IReadOnlyList<
 /// <param name="Expected">What is expected of it.</param>
 internal sealed record ScenarioResult(ProtocolVersion Version, TrialRow Row, IReadOnlyList<Expectation> Expected)
 {
-    /// <summary>The failed expectations.</summary>
     public IEnumerable<Expectation> Failed => Expected.Where(expectation => !Holds(expectation));
 
     /// <summary>The columns without an expectation.</summary>
@@ -96,7 +95,6 @@ internal sealed record ScenarioResult(ProtocolVersion Version, TrialRow Row, IRe
     /// <summary>What is expected of a column; null if nothing is.</summary>
     public Expectation? Of(RowColumn column) => Expected.FirstOrDefault(expectation => expectation.Column == column);
 
-    /// <summary>Whether an expectation is met.</summary>
     public bool Holds(Expectation expectation) => expectation.Holds(Row[expectation.Column]);
 }
 

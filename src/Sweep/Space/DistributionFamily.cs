@@ -35,16 +35,13 @@ internal sealed record DistributionFamily(
 /// </summary>
 internal sealed record FamilyArgument(string Name, bool IsPure = false, RangeEnd? Otherwise = null)
 {
-    /// <summary>May be left out.</summary>
     public bool IsOptional => Otherwise is not null;
 }
 
 /// <summary>An end of a parameter's own range.</summary>
 internal enum RangeEnd
 {
-    /// <summary>The minimum.</summary>
     Least,
 
-    /// <summary>The maximum.</summary>
     Greatest,
 }

@@ -11,14 +11,12 @@ public abstract class ParameterSpec
 /// <summary>The same value in every scenario. <see cref="double.PositiveInfinity"/> is "none", no limit.</summary>
 internal sealed class ConstantSpec(double value) : ParameterSpec
 {
-    /// <summary>The value.</summary>
     public double Value { get; } = value;
 }
 
 /// <summary>Computed from the rest of the scenario; see <see cref="ParameterDefinition.AutoMeaning"/>.</summary>
 internal sealed class AutoSpec : ParameterSpec
 {
-    /// <summary>The only one.</summary>
     public static AutoSpec Instance { get; } = new();
 }
 

@@ -7,10 +7,8 @@ namespace WalSweep.Sweep.Space;
 /// </summary>
 internal static class WeatherParameters
 {
-    /// <summary>Most outages a scenario can have.</summary>
     public const int MaxOutages = 16;
 
-    /// <summary>Most primary losses a scenario can have.</summary>
     public const int MaxPrimaryLosses = 4;
 
     // Must come first: the declarations below add to it.
