@@ -23,7 +23,7 @@ internal sealed class RowBuffer
     /// <summary>With <paramref name="poison"/>, <see cref="Clear"/> writes impossible values, so that tests expose stale reads.</summary>
     public RowBuffer(RowSchema schema, int scenarioCapacity, bool poison = false)
     {
-        (Schema, ScenarioCapacity, _poison, _protocolCount) = (schema, scenarioCapacity, poison, schema.Protocols.Count);
+        (ScenarioCapacity, _poison, _protocolCount) = (scenarioCapacity, poison, schema.Protocols.Count);
         _buffer = new RowGroupBuffer(schema.Table, checked(scenarioCapacity * _protocolCount));
         ColumnBuffer Of(RowColumn column) => _buffer.Columns[schema.IndexOf(column)];
 
@@ -33,8 +33,6 @@ internal sealed class RowBuffer
         (_weather, _outcome) = (new(Of), new(Of));
         Clear();
     }
-
-    public RowSchema Schema { get; }
 
     public int ScenarioCapacity { get; }
 

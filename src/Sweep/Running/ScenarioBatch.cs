@@ -151,8 +151,6 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         OwnValues = variants is null ? [] : variants.ValuesOf(place, count),
     };
 
-    public Scenario ScenarioAt(int place) => ScenarioOf(in _drawn[place]);
-
     public ref readonly WeatherSummary WeatherAt(int place) => ref _weather[place];
 
     public ref Outcome OutcomeAt(int place, int protocolIndex) => ref _outcomes[(place * protocolCount) + protocolIndex];

@@ -89,9 +89,6 @@ internal sealed record ScenarioResult(ProtocolVersion Version, TrialRow Row, IRe
 {
     public IEnumerable<Expectation> Failed => Expected.Where(expectation => !Holds(expectation));
 
-    /// <summary>The columns without an expectation.</summary>
-    public IEnumerable<RowColumn> Unexpected => RowColumns.Outcome.Where(column => Of(column) is null);
-
     /// <summary>What is expected of a column; null if nothing is.</summary>
     public Expectation? Of(RowColumn column) => Expected.FirstOrDefault(expectation => expectation.Column == column);
 

@@ -22,7 +22,7 @@ public sealed class ScenarioBatchTests
 
         (int Replicas, Durability Durability, bool LosesAgain, bool IsIsolated) KindOf(DrawnScenario scenario)
         {
-            var parameters = batch.ScenarioAt(scenario.Place).Parameters;
+            var parameters = batch.ScenarioOf(scenario).Parameters;
             var weather = batch.WeatherAt(scenario.Place);
             return (parameters.Replicas, parameters.Durability, weather.PrimaryLosses > 1, weather.PrimaryIsolated);
         }

@@ -67,7 +67,7 @@ public class NamedScenariosTests
     [Theory]
     [MemberData(nameof(All))]
     public void Every_shipped_scenario_has_an_expectation_for_every_column(string name) =>
-        Assert.All(Run(name).Results, result => Assert.Equal([], result.Unexpected.Select(column => column.Name)));
+        Assert.All(Run(name).Results, result => Assert.DoesNotContain(RowColumns.Outcome, column => result.Of(column) is null));
 
     [Fact]
     public void Under_V2_nobody_is_promoted_where_nobody_is_eligible()
