@@ -7,11 +7,8 @@ namespace WalSweep.Analysis.Pages;
 /// <summary>Tables of a report as text: for a terminal, as Markdown, as JSON lines. Does not escape control characters.</summary>
 internal static partial class TableText
 {
-    /// <summary>For people: aligned columns under their headings.</summary>
-    public static IEnumerable<string> Aligned(ReportTable table) => Aligned(table, int.MaxValue);
-
-    /// <summary>The same for a terminal of this width.</summary>
-    internal static IEnumerable<string> Aligned(ReportTable table, int width, bool isTerminal = false)
+    /// <summary>For people: aligned columns under their headings, in a terminal of this width.</summary>
+    internal static IEnumerable<string> Aligned(ReportTable table, int width = int.MaxValue, bool isTerminal = false)
     {
         var (headings, rows, shown) = Shown(table);
         List<string[]> brief = [.. rows.Select(row => row.Select(Brief).ToArray())];

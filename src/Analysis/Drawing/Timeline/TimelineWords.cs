@@ -14,7 +14,7 @@ internal static class TimelineWords
     private const int _named = -1;
 
     /// <summary>Words for the facts that explain most decisions; null for a value not worth mentioning. Replays have all facts.</summary>
-    private static readonly Dictionary<string, Func<Fact, string?>> _facts = new()
+    internal static readonly Dictionary<string, Func<Fact, string?>> FactWords = new()
     {
         ["answers"] = fact => fact.Flag == true ? "the node answers" : "the node does not answer",
         ["gap_entries"] = fact => $"backlog {Number(fact)} entries",
@@ -37,7 +37,7 @@ internal static class TimelineWords
         ["base_is_version_correct"] = fact => fact.Flag == true ? null : "the base is newer than its LSN",
     };
 
-    private static readonly string[] _reportFacts =
+    internal static readonly string[] ReportFacts =
         ["node", "state", "epoch", "durable_lsn", "recoverable_prefix_lsn", "possibly_committed_lsn"];
 
     private static readonly Cause[] _impliedCauses =
@@ -46,7 +46,7 @@ internal static class TimelineWords
             Cause.CopyComplete, Cause.Promoted,
         ];
 
-    private static readonly Dictionary<(string Hook, string Verdict), string> _verdicts = new()
+    internal static readonly Dictionary<(string Hook, string Verdict), string> VerdictWords = new()
     {
         [(PolicyHooks.Contact, "exclude")] = "exclude it",
         [(PolicyHooks.Contact, "wait")] = "wait",
@@ -66,15 +66,6 @@ internal static class TimelineWords
         [(PolicyHooks.Rejoin, "registration_or_probe")] = "it must register, or be found at its old address",
         [(PolicyHooks.Promotion, "nobody")] = "nobody is promoted",
     };
-
-    /// <summary>The facts that have words; a test checks them against the hooks' facts.</summary>
-    internal static IEnumerable<string> FactNames => _facts.Keys;
-
-    /// <inheritdoc cref="FactNames"/>
-    internal static IEnumerable<string> ReportFactNames => _reportFacts;
-
-    /// <summary>The verdicts that have words, by hook.</summary>
-    internal static IEnumerable<(string Hook, string Verdict)> Verdicts => _verdicts.Keys;
 
     /// <summary>Describes an event with its decisions and changes. Nodes are named only if there are several.</summary>
     internal static string Of(TraceEvent one)
@@ -98,20 +89,20 @@ internal static class TimelineWords
 
     private static string NamesOf(int[] nodes) => nodes.Length == 1 ? $"{NameOf(nodes[0])} " : $"nodes {string.Join(", ", nodes)} ";
 
-    /// <summary>The facts behind an event's decisions, as far as <see cref="_facts"/> has words for them.</summary>
+    /// <summary>The facts behind an event's decisions, as far as <see cref="FactWords"/> has words for them.</summary>
     internal static string Facts(TraceEvent one)
     {
         var isOfTerm = one.Kind is EventKind.Failover or EventKind.Resume;
         var decisions = StepsOf(one).OfType<PolicyDecision>().ToList();
         var facts = decisions.SelectMany(decision => decision.Facts).Where(fact => !(isOfTerm && fact.Name == "answers")).Distinct()
-            .Select(fact => _facts.GetValueOrDefault(fact.Name)?.Invoke(fact)).OfType<string>();
+            .Select(fact => FactWords.GetValueOrDefault(fact.Name)?.Invoke(fact)).OfType<string>();
         return string.Join(", ", facts.Concat(decisions.SelectMany(decision => decision.Reports).Select(Report)));
     }
 
     /// <summary>A candidate's report, such as "node 1 (in_sync, epoch 0, durable 11,999, …)".</summary>
     private static string Report(IReadOnlyList<Fact> report)
     {
-        string[] values = [.. _reportFacts.Select(name => report.Single(fact => fact.Name == name)).Select(Value)];
+        string[] values = [.. ReportFacts.Select(name => report.Single(fact => fact.Name == name)).Select(Value)];
         return $"node {values[0]} ({values[1]}, epoch {values[2]}, durable {values[3]}, recoverable {values[4]}, possibly "
             + $"committed {values[5]})";
 
@@ -174,7 +165,7 @@ internal static class TimelineWords
     {
         var verdict = decision is { Hook: PolicyHooks.Promotion, Cause: null }
             ? $"{NameOf(decision.Node)} is promoted"
-            : _verdicts.GetValueOrDefault((decision.Hook, decision.Verdict), $"{decision.Hook}: {decision.Verdict}".Replace('_', ' '));
+            : VerdictWords.GetValueOrDefault((decision.Hook, decision.Verdict), $"{decision.Hook}: {decision.Verdict}".Replace('_', ' '));
         return (decision.Cause is { } cause ? $"{verdict} ({Spelling.Of(cause)})" : verdict) + decision.Limit switch
         {
             { Name: PolicyFacts.WriteLimit, Number: { } perS } limit when !IsUnlimited(limit) =>

@@ -25,19 +25,18 @@ internal sealed class Verdict
 
     /// <param name="alternatives">The one to prefer among equals comes first.</param>
     /// <param name="compare">All measures of an alternative against a rival.</param>
-    /// <param name="cheapestFirst">Whether later ones cost more, as sizes do. Then the first that nothing beats is the answer.</param>
     /// <param name="eligible">Those that may be chosen; null for all. The others still count as rivals.</param>
     internal Verdict(
-        IReadOnlyList<Alternative> alternatives, Func<Alternative, Alternative, IEnumerable<Contrast>> compare, bool cheapestFirst = false,
+        IReadOnlyList<Alternative> alternatives, Func<Alternative, Alternative, IEnumerable<Contrast>> compare,
         IReadOnlyList<Alternative>? eligible = null)
     {
         Alternatives = alternatives;
         _compare = compare;
         var unbeaten = Unbeaten(eligible ?? alternatives);
-        Choice = cheapestFirst ? unbeaten[0] : Leader(unbeaten);
+        Choice = Leader(unbeaten);
 
         // A contender could have been chosen too. If one of them does something better than the choice, the verdict is a trade-off.
-        var contenders = cheapestFirst ? [Choice] : unbeaten.FindAll(alternative => !Beats(Choice, alternative));
+        var contenders = unbeaten.FindAll(alternative => !Beats(Choice, alternative));
         Equal = contenders.FindAll(contender => Differences(Choice, contender).Count == 0);
         Prices = PricesOf(Choice, alternatives);
         var pricesAgainstContenders = PricesOf(Choice, contenders);
@@ -54,7 +53,7 @@ internal sealed class Verdict
         else
         {
             Kind = Equal.Count > 1 ? VerdictKind.Tie : VerdictKind.Winner;
-            Rival = RivalToName(cheapestFirst);
+            Rival = RivalToName();
         }
 
         Gains = Rival is null ? [] : GainsOf(Choice, Rival);
@@ -152,19 +151,13 @@ internal sealed class Verdict
     private static bool Covers(Contrast named, Contrast other) =>
         named.Measure.Topic == other.Measure.Topic && named.Weight >= other.Weight;
 
-    /// <summary>The runner-up, or for sizes the one that does worst.</summary>
-    private Alternative? RivalToName(bool cheapestFirst)
+    /// <summary>The runner-up; null if the choice beats none.</summary>
+    private Alternative? RivalToName()
     {
         List<Alternative> beaten = [.. Alternatives.Where(rival => Beats(Choice, rival))];
-        var gains = GainsOf(Choice, beaten);
-        if (gains.Count == 0)
+        if (beaten.Count == 0)
         {
             return null;
-        }
-
-        if (cheapestFirst)
-        {
-            return gains[0].Rival;
         }
 
         // Keeping less WAL than one version does not explain why it is worth keeping more than another.

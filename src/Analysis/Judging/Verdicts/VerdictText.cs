@@ -9,8 +9,7 @@ namespace WalSweep.Analysis.Verdicts;
 internal static class VerdictText
 {
     /// <summary>Differences against a rival that needs no name, such as "has less downtime (mean 1 s vs 4 s)".</summary>
-    internal static string Clauses(IEnumerable<Contrast> differences) =>
-        DisplayText.Listed(differences.Select(contrast => Clause(contrast, than: "")));
+    internal static string Clauses(IEnumerable<Contrast> differences) => DisplayText.Listed(differences.Select(Clause));
 
     /// <summary>Both values, such as "mean 1 s vs 4 s".</summary>
     internal static string Values(Contrast contrast)
@@ -57,7 +56,7 @@ internal static class VerdictText
     private static JsonArray Names(IEnumerable<Alternative> alternatives) =>
         new([.. alternatives.Select(alternative => (JsonNode)alternative.Name)]);
 
-    private static string Clause(Contrast contrast, string than)
+    private static string Clause(Contrast contrast)
     {
         var measure = contrast.Measure;
         var verb = contrast.IsGain ? measure.Less : measure.More;
@@ -67,16 +66,11 @@ internal static class VerdictText
             var later = measure.Text(contrast.Value);
             var sooner = measure.Text(contrast.RivalValue);
             return contrast.IsGain
-                ? $"{verb}{than} in {sooner} of the scenarios (later in {later})"
-                : $"{verb}{than} in {later} of the scenarios (sooner in {sooner})";
+                ? $"{verb} in {sooner} of the scenarios (later in {later})"
+                : $"{verb} in {later} of the scenarios (sooner in {sooner})";
         }
 
-        if (measure == Measure.TwoPrimariesPossible)
-        {
-            return than.Length == 0 ? verb : $"{verb} (unlike {contrast.Rival.Label})";
-        }
-
-        return $"{verb}{than}{measure.Condition} ({Values(contrast)})";
+        return measure == Measure.TwoPrimariesPossible ? verb : $"{verb}{measure.Condition} ({Values(contrast)})";
     }
 
     /// <summary>None in a sample does not mean never.</summary>

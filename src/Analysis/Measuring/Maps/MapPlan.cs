@@ -86,11 +86,8 @@ internal sealed class MapPlan
             MapOver(Plane, BacklogShare(), load),
         ];
         Maps = [.. wanted.OfType<SweepMap>()];
-        Maps = [.. Maps.Count == 0 ? FirstTwoThatVary() : Maps, .. SettingMaps(Knobs.Take(settingCount))];
+        Maps = [.. Maps.Count == 0 ? FirstTwoThatVary() : Maps, .. SettingMaps(OperatorSetting.All.Take(settingCount))];
     }
-
-    /// <summary>The settings that an operator chooses, in report order.</summary>
-    public static IReadOnlyList<ParameterDefinition> Knobs { get; } = OperatorSetting.All;
 
     /// <summary>The maps, the most important first. None if only one quantity varies and it is not a setting.</summary>
     public IReadOnlyList<SweepMap> Maps { get; }

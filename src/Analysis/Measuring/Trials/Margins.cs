@@ -86,14 +86,11 @@ internal static class Margins
         /// <summary>A value is about as good as another up to this part more, plus a floor.</summary>
         internal const double Margin = 0.15;
 
-        /// <summary>How much worse than the advised retention another may do.</summary>
-        internal const double Allowance = 0.05;
-
         /// <summary>The floors. A smaller difference never justifies changing a limit.</summary>
         internal const double LeastBytes = 1 << 30, LeastShare = 0.001, LeastS = _plusS;
 
         /// <summary>A time of "never" is left to the share that does not recover.</summary>
-        internal static bool IsWorse(double value, double than, double floor, double margin = Margin) =>
-            double.IsFinite(value) && value - than > (margin * than) + floor;
+        internal static bool IsWorse(double value, double than, double floor) =>
+            double.IsFinite(value) && value - than > (Margin * than) + floor;
     }
 }

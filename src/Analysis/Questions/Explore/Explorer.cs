@@ -106,7 +106,6 @@ internal sealed class Explorer(
             {
                 var changed = Load(request.Changes);
                 tab.Sample = new(changed.With(changed.Shown), tab.Sample);
-                tab.Config = changed;
             }
 
             // If a trial fails or the request is abandoned, the counts are incomplete and must not be continued.

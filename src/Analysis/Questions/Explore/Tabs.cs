@@ -11,9 +11,6 @@ internal sealed class Tab(int versions)
 
     internal GrowingSample? Sample { get; set; }
 
-    /// <summary>The sample's sweep, with its hidden versions too.</summary>
-    internal SweepConfig? Config { get; set; }
-
     /// <summary>The changes that the sample was drawn with; null if it must not be continued.</summary>
     internal ConfigChange[]? Sampled { get; set; }
 }

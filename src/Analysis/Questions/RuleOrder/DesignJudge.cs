@@ -73,7 +73,7 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
     /// <summary>What a design gains and pays against the one before it.</summary>
     public Effect EffectOf(Design design, Design before)
     {
-        var verdict = VerdictOn([design, before], cheapestFirst: false);
+        var verdict = VerdictOn([design, before]);
         var (one, rival) = (verdict.Alternatives[0], verdict.Alternatives[1]);
         return new(verdict.GainsOf(one, rival), verdict.PricesOf(one, rival), verdict.Beats(one, rival))
         {
@@ -83,9 +83,9 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
     }
 
     /// <summary>The index of the best design. Among equals it is the first.</summary>
-    public int BestOf(IReadOnlyList<Design> designs, bool cheapestFirst = false)
+    public int BestOf(IReadOnlyList<Design> designs)
     {
-        var verdict = VerdictOn(designs, cheapestFirst);
+        var verdict = VerdictOn(designs);
         return verdict.Alternatives.ToList().IndexOf(verdict.Choice);
     }
 
@@ -94,12 +94,12 @@ internal sealed class DesignJudge(ScenarioSet scenarios, ExperimentRunner runner
 
     private ExperimentResult Run(Design design, ScenarioSet set) => runner.Run(new Experiment(design.AsVariant(), set, _measures).Paired());
 
-    private Verdict VerdictOn(IReadOnlyList<Design> designs, bool cheapestFirst)
+    private Verdict VerdictOn(IReadOnlyList<Design> designs)
     {
         Prepare(designs);
         List<Alternative> alternatives = [.. designs.Select((_, index) => new Alternative($"design {index}", ""))];
         var results = alternatives.Zip(designs).ToDictionary(pair => pair.First, pair => this[pair.Second]);
-        return new(alternatives, (one, rival) => Compare(results[one], results[rival]), cheapestFirst);
+        return new(alternatives, (one, rival) => Compare(results[one], results[rival]));
     }
 }
 

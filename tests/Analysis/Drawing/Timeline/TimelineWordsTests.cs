@@ -45,10 +45,10 @@ public sealed class TimelineWordsTests
     public void Every_fact_that_a_timeline_names_exists_in_a_policy()
     {
         var seen = Decisions.SelectMany(decision => decision.Facts).Select(fact => fact.Name).ToHashSet();
-        Assert.All(TimelineWords.FactNames, name => Assert.Contains(name, seen));
+        Assert.All(TimelineWords.FactWords.Keys, name => Assert.Contains(name, seen));
         var reported =
             Decisions.SelectMany(decision => decision.Reports).SelectMany(report => report).Select(fact => fact.Name).ToHashSet();
-        Assert.All(TimelineWords.ReportFactNames, name => Assert.Contains(name, reported));
+        Assert.All(TimelineWords.ReportFacts, name => Assert.Contains(name, reported));
     }
 
     /// <summary>A promotion is left out: its text names the promoted node, so it has no fixed wording.</summary>
@@ -56,6 +56,6 @@ public sealed class TimelineWordsTests
     public void Every_verdict_has_a_wording_and_no_wording_is_unused()
     {
         var given = Decisions.Select(decision => (decision.Hook, decision.Verdict)).Where(one => one.Verdict != "node_1").ToHashSet();
-        Assert.Equal(given.Order(), TimelineWords.Verdicts.Order());
+        Assert.Equal(given.Order(), TimelineWords.VerdictWords.Keys.Order());
     }
 }
