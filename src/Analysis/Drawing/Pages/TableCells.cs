@@ -17,7 +17,12 @@ internal static class TableCells
     /// <summary>
     /// A cell's quantile from <see cref="CellTimes.Quantile(int, int)"/>. It may be outside the counted range, or NaN without times.
     /// </summary>
-    internal static ReportCell CellTime(double timeS) => Number(timeS, CellTimeText.Of(timeS));
+    internal static ReportCell CellTime(double timeS) => Number(timeS, timeS switch
+    {
+        0 => $"less than {NumberText.Duration(CellTimes.LowestS)}",
+        double.PositiveInfinity => $"more than {NumberText.Duration(CellTimes.HighestS)}",
+        _ => NumberText.Duration(timeS),
+    });
 
     internal static ReportCell From(Axis axis, int cell) => Value(axis.RangeOf(cell).From, axis.Unit);
 

@@ -5,9 +5,7 @@ namespace WalSweep.Analysis.Checking;
 /// <summary>A check's result for programs (docs/check.md, "JSON").</summary>
 internal static class CheckJson
 {
-    public static string Text(CheckResult result) => Example.Indented(ToJson(result));
-
-    private static JsonObject ToJson(CheckResult result) => new()
+    public static string Text(CheckResult result) => Example.Indented(new JsonObject
     {
         ["faults"] = result.Faults,
         ["interrupted"] = result.IsInterrupted,
@@ -15,7 +13,7 @@ internal static class CheckJson
         ["lost_disks"] = result.Plan.LostDisks,
         ["clusters"] = new JsonArray([.. result.Clusters.Select(cluster => cluster.Scenario.ParametersToJson())]),
         ["results"] = new JsonArray([.. result.Versions.Select(ToJson)]),
-    };
+    });
 
     public static IEnumerable<StepKinds> KindsIn(StepKinds kinds) =>
         Enum.GetValues<StepKinds>().Where(kind => kind != StepKinds.All && kinds.HasFlag(kind));

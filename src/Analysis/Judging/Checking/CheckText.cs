@@ -227,12 +227,7 @@ internal static class CheckText
     {
         List<List<string>> cells = [[label], .. Promises.InOrder.Select(promise => TerminalLayout.Wrap(cellOf(promise), columnWidth))];
         var height = cells.Max(cell => cell.Count) + 1;
-        List<string[]> lines = [];
-        for (var line = 0; line < height; line++)
-        {
-            lines.Add([.. cells.Select(cell => cell.ElementAtOrDefault(line) ?? "")]);
-        }
-
-        return lines;
+        string[] LineAt(int line) => [.. cells.Select(cell => cell.ElementAtOrDefault(line) ?? "")];
+        return [.. Enumerable.Range(0, height).Select(LineAt)];
     }
 }

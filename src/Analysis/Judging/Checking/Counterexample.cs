@@ -44,17 +44,8 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     public Example WithFewestFaults() => NewShrinker(keepsKinds: true).DropFaults();
 
     /// <summary>The same steps at the same times, under another version; null if they do no such harm there.</summary>
-    public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space)
-    {
-        var scenario = new Scenario(in space.Parameters, space.TimelineOf(Steps));
-        if (scenario.Validate().Count > 0)
-        {
-            return null;
-        }
-
-        var broken = space.BrokenBy(Steps);
-        return Promises.Has(broken, Promise) ? new(version, Promise, cluster, space, Steps) : null;
-    }
+    public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space) =>
+        IsBrokenIn(space, Steps) ? new(version, Promise, cluster, space, Steps) : null;
 
     /// <summary>The name of an example's files.</summary>
     public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
@@ -107,21 +98,14 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
             return false;
         }
 
-        var timeline = Space.TimelineOf(steps);
-        var episodes = Episode.Pair(timeline, Space.Parameters.WriteRatePerS);
-        if (!episodes.TrueForAll(IsAllowed))
-        {
-            return false;
-        }
+        var episodes = Episode.Pair(Space.TimelineOf(steps), Space.Parameters.WriteRatePerS);
+        return episodes.TrueForAll(IsAllowed) && IsBrokenIn(Space, steps);
+    }
 
-        var scenario = new Scenario(in Space.Parameters, timeline);
-        if (scenario.Validate().Count > 0)
-        {
-            return false;
-        }
-
-        var broken = Space.BrokenBy(steps);
-        return Promises.Has(broken, Promise);
+    private bool IsBrokenIn(SequenceSpace space, Fault[] steps)
+    {
+        var scenario = new Scenario(in space.Parameters, space.TimelineOf(steps));
+        return scenario.Validate().Count == 0 && Promises.Has(space.BrokenBy(steps), Promise);
     }
 
     /// <summary>Every fault but a lost payload must end. Shrinking must not turn one into a kind that was not asked for.</summary>

@@ -106,16 +106,8 @@ internal static class CoverageText
     /// <summary>The kinds of fault that the exhaustive search tries, in words.</summary>
     private static List<string> ExhaustiveFaults(CheckPlan plan)
     {
-        List<string> faults = [];
-        foreach (var (kind, words) in _kinds)
-        {
-            if (plan.TriedKinds.HasFlag(kind))
-            {
-                faults.Add(kind == StepKinds.Disk ? $"{words} (at most {plan.LostDisks})" : words);
-            }
-        }
-
-        return faults;
+        var tried = _kinds.Where(fault => plan.TriedKinds.HasFlag(fault.Kind));
+        return [.. tried.Select(fault => fault.Kind == StepKinds.Disk ? $"{fault.Words} (at most {plan.LostDisks})" : fault.Words)];
     }
 
     private static string RandomText(CheckResult result, long sequences)
@@ -150,15 +142,9 @@ internal static class CoverageText
     }
 
     /// <summary>A parameter's value in each cluster, as text.</summary>
-    private static List<string> ValuesIn(List<CheckCluster> clusters, ParameterDefinition parameter)
+    private static List<string> ValuesIn(List<CheckCluster> clusters, ParameterDefinition parameter) => clusters.ConvertAll(cluster =>
     {
-        List<string> values = [];
-        foreach (var cluster in clusters)
-        {
-            var resolved = cluster.Scenario.Resolve();
-            values.Add(Units.Format(parameter.Field!.Value.Get(ref resolved), parameter.Unit));
-        }
-
-        return values;
-    }
+        var resolved = cluster.Scenario.Resolve();
+        return Units.Format(parameter.Field!.Value.Get(ref resolved), parameter.Unit);
+    });
 }

@@ -136,17 +136,8 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         phases.Add(new(timeline.Length, double.PositiveInfinity, "end"));
 
         // Of phases that begin together, the first one stays.
-        List<Phase> inOrder = [];
-        foreach (var phase in phases.OrderBy(phase => phase.Faults).ThenBy(phase => phase.FromS))
-        {
-            var isRepeat = inOrder.Exists(earlier => earlier.Faults == phase.Faults && earlier.FromS == phase.FromS);
-            if (!isRepeat)
-            {
-                inOrder.Add(phase);
-            }
-        }
-
-        return inOrder;
+        var inOrder = phases.OrderBy(phase => phase.Faults).ThenBy(phase => phase.FromS);
+        return [.. inOrder.DistinctBy(phase => (phase.Faults, phase.FromS))];
     }
 
     private static string ShareText(int avoided, int losses) => avoided switch

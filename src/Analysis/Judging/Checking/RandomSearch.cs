@@ -94,21 +94,13 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
             }
         }
 
-        Dictionary<int, Counterexample> shortestByBit = [];
-        foreach (var piece in pieces)
+        for (var bit = 0; bit < 2 * Promises.Count; bit++)
         {
-            foreach (var (bit, example) in piece.Examples)
+            var examples = pieces.Select(piece => piece.Examples.GetValueOrDefault(bit)).OfType<Counterexample>();
+            if (examples.MinBy(example => example.Steps.Length) is { } shortest)
             {
-                if (!shortestByBit.TryGetValue(bit, out var shortest) || example.Steps.Length < shortest.Steps.Length)
-                {
-                    shortestByBit[bit] = example;
-                }
+                subject.Add(bit, shortest.Shrunk());
             }
-        }
-
-        foreach (var (bit, shortest) in shortestByBit)
-        {
-            subject.Add(bit, shortest.Shrunk());
         }
     }
 

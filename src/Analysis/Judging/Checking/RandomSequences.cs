@@ -115,9 +115,7 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
     /// <summary>Draws the step that would start each spell.</summary>
     private void DrawSpells(StepKinds kinds, in ScenarioParameters p, ref Dice dice)
     {
-        _spells[_burst] = null;
-        _spells[_slowDisk] = null;
-        _spells[_slowLink] = null;
+        Array.Clear(_spells);
 
         var slowDiskNode = dice.Below(p.Replicas + 1);
         var burstPerS = DrawBurstPerS(in p, ref dice);

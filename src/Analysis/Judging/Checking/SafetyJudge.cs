@@ -101,14 +101,8 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     /// <summary>Every version meets the faults that harm another, so that none looks safer by luck.</summary>
     private static void ShareExamples(List<VersionSearch> finders, VersionSearch[] subjects)
     {
-        List<Counterexample> examples = [];
-        foreach (var finder in finders)
-        {
-            var result = finder.Result;
-            examples.AddRange(result.Shortest.OfType<Counterexample>());
-            examples.AddRange(result.ShortestWithoutLostDisk.OfType<Counterexample>());
-        }
-
+        var results = finders.ConvertAll(finder => finder.Result);
+        var examples = results.SelectMany(result => result.Shortest.Concat(result.ShortestWithoutLostDisk)).OfType<Counterexample>();
         foreach (var example in examples.OrderBy(example => example.Steps.Length))
         {
             foreach (var subject in subjects)
@@ -182,16 +176,7 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
         List<Fault[]> prefixes = [[]];
         for (var steps = 1; steps < length - 1 && prefixes.Count < _fewestPieces; steps++)
         {
-            List<Fault[]> longer = [];
-            foreach (var prefix in prefixes)
-            {
-                foreach (var step in search.StepsAfter(space, prefix))
-                {
-                    longer.Add([.. prefix, step]);
-                }
-            }
-
-            prefixes = longer;
+            prefixes = [.. prefixes.SelectMany(prefix => search.StepsAfter(space, prefix).ConvertAll(Fault[] (step) => [.. prefix, step]))];
         }
 
         return prefixes;

@@ -97,13 +97,7 @@ internal sealed class SequenceStory
     /// <summary>Why writes are lost or kept, from what happened in the trial.</summary>
     public string Reason()
     {
-        List<string> sentences = [];
-        foreach (var (before, after) in Changes)
-        {
-            sentences.Add(RestartSentence(before, after));
-        }
-
-        sentences.Add(EndSentence());
+        List<string> sentences = [.. Changes.Select(change => RestartSentence(change.Before, change.After)), EndSentence()];
         var isCopyLeft = Enumerable.Range(0, Nodes).Any(node => AtEnd(node).HoldsLost);
         if (isCopyLeft)
         {

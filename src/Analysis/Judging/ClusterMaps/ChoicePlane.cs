@@ -83,6 +83,8 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
     internal static bool SharesLink(SpaceSpecs specs) =>
         specs.Support(RecoveryParameters.RebuildTail).Min == (double)Engine.RebuildTail.Shared;
 
+    internal ClusterTrials TrialsOf(ProtocolVersion version, CancellationToken stop) => new(Cluster, version, Across, Up, stop);
+
     internal double ValueOf(ParameterDefinition parameter) => Cluster.Specs.Support(parameter).Min;
 
     internal string TextOf(ParameterDefinition parameter) =>

@@ -7,7 +7,7 @@ using PointPx = WalSweep.Analysis.Charts.PointPx;
 namespace WalSweep.Analysis.ClusterMaps;
 
 /// <summary>Simulates one version on a <see cref="ChoicePlane"/>: as it is, forced to replay, and forced to copy. For one thread.</summary>
-internal sealed class ChoiceTrials
+internal sealed class ChoiceTrials(ChoicePlane plane, ProtocolVersion version, CancellationToken stop)
 {
     /// <summary>The budget of each of the three designs for one attempt. Events give the same map on every machine.</summary>
     private const long _mostEvents = 2_000_000;
@@ -21,18 +21,9 @@ internal sealed class ChoiceTrials
     /// <summary>Edges are accurate to one part in this many: the first that the budget allows.</summary>
     private static readonly int[] _resolutions = [512, 64];
 
-    private readonly ChoicePlane _plane;
-    private readonly ProtocolVersion _version;
-    private readonly ClusterTrials _own, _replays, _copies;
-
-    internal ChoiceTrials(ChoicePlane plane, ProtocolVersion version, CancellationToken stop)
-    {
-        ClusterTrials TrialsOf(ProtocolVersion design) => new(plane.Cluster, design, plane.Across, plane.Up, stop);
-        (_plane, _version) = (plane, version);
-        _own = TrialsOf(version);
-        _replays = TrialsOf(ReplayOrCopy.ForcedReplay(Design.Of(version)).AsVariant());
-        _copies = TrialsOf(ReplayOrCopy.ForcedCopy(Design.Of(version)).AsVariant());
-    }
+    private readonly ClusterTrials _own = plane.TrialsOf(version, stop);
+    private readonly ClusterTrials _replays = plane.TrialsOf(ReplayOrCopy.ForcedReplay(Design.Of(version)).AsVariant(), stop);
+    private readonly ClusterTrials _copies = plane.TrialsOf(ReplayOrCopy.ForcedCopy(Design.Of(version)).AsVariant(), stop);
 
     private bool IsExhausted => _own.IsExhausted || _replays.IsExhausted || _copies.IsExhausted;
 
@@ -66,8 +57,8 @@ internal sealed class ChoiceTrials
     {
         Allow(_mostEvents);
         var outlines = Outlines.Trace(cells, KindAt);
-        var panel = new ChoicePanel(_version.Name, outlines, centres, [], []);
-        if (_version == ProtocolVersion.V2Recommended)
+        var panel = new ChoicePanel(version.Name, outlines, centres, [], []);
+        if (version == ProtocolVersion.V2Recommended)
         {
             panel = panel with { BreakEven = TraceBreakEven(cells), FullDevice = FindFullDevice(outlines) };
         }
@@ -76,7 +67,7 @@ internal sealed class ChoiceTrials
     }
 
     private ref readonly Outcome Run(ClusterTrials trials, double x, double y) =>
-        ref trials.Run(_plane.Across.ValueAt(x), _plane.Up.ValueAt(y));
+        ref trials.Run(plane.Across.ValueAt(x), plane.Up.ValueAt(y));
 
     /// <summary>A forced replay that ends in a copy has failed.</summary>
     private double ReplayS(double x, double y)
@@ -120,7 +111,7 @@ internal sealed class ChoiceTrials
     /// <summary>Where the missed WAL equals the break-even gap.</summary>
     private List<List<PointPx>> TraceBreakEven(int cells)
     {
-        var writesWait = _plane.WritesWait;
+        var writesWait = plane.WritesWait;
         bool IsBeyond(MapPoint point)
         {
             var settings = writesWait ? point.Settings with { WriteRatePerS = 0 } : point.Settings;

@@ -89,22 +89,10 @@ internal sealed class Verdict
     /// <summary>The heaviest gain must outweigh the heaviest price. Only a large gain in safety excuses a price in safety.</summary>
     internal bool Beats(Alternative alternative, Alternative rival)
     {
-        var heaviestGain = Weight.None;
-        var heaviestPrice = Weight.None;
-        var isLessSafe = false;
-        foreach (var contrast in Differences(alternative, rival))
-        {
-            if (contrast.IsGain)
-            {
-                heaviestGain = Heavier(heaviestGain, contrast.Weight);
-            }
-            else
-            {
-                heaviestPrice = Heavier(heaviestPrice, contrast.Weight);
-                isLessSafe |= contrast.Measure.Topic == Topic.Safety;
-            }
-        }
-
+        var prices = PricesOf(alternative, rival);
+        var heaviestGain = GainsOf(alternative, rival).FirstOrDefault()?.Weight ?? Weight.None;
+        var heaviestPrice = prices.FirstOrDefault()?.Weight ?? Weight.None;
+        var isLessSafe = prices.Exists(price => price.Measure.Topic == Topic.Safety);
         return heaviestGain > heaviestPrice && (heaviestGain == Weight.Safety || !isLessSafe);
     }
 
@@ -131,8 +119,6 @@ internal sealed class Verdict
         var isPartialMean = mean is { OmitsTrials: true, Measure.Topic: Topic.Writes };
         return isSameTest && isPartialMean && stuck.IsGain != mean.IsGain && stuck.Weight >= mean.Weight;
     }
-
-    private static Weight Heavier(Weight first, Weight second) => second > first ? second : first;
 
     /// <summary>One difference for each topic. At equal weight, the more important measure comes first, and then the wider gap.</summary>
     private static List<Contrast> Heaviest(IEnumerable<Contrast> differences)

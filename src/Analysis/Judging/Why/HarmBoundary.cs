@@ -26,8 +26,7 @@ internal sealed class HarmBoundary
     private static readonly Feature _replay = OfCluster("catchup_rate", UnitKind.ByteRate, (in p) => p.CatchupRatePerS * p.EntryBytes);
     private static readonly Feature _link = OfCluster("rebuild_rate", UnitKind.ByteRate, (in p) => p.RebuildRateBytesPerS);
 
-    private static readonly Feature _retention = OfCluster(
-        "retention_bytes", UnitKind.Size, (in p) => Math.Min(Math.Max(p.RetentionBytes, p.CheckpointWindowBytes), p.WalCapacityBytes));
+    private static readonly Feature _retention = OfCluster("retention_bytes", UnitKind.Size, RetainedWal.Bytes);
 
     private readonly List<Feature> _ofWhy;
     private readonly Dictionary<Feature, double[]> _values;

@@ -44,13 +44,10 @@ internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 
     /// <summary>Runs an audit and adds up its receipts: on several threads for a large sweep, on one for a small sweep.</summary>
     /// <exception cref="DamagedResultsException">A tally is damaged.</exception>
-    internal TAudit AuditAndAdd<TAudit>(Func<Action<PartReceipt>, TAudit> audit) =>
-        AuditAndAdd(audit, Math.Min(InParallel.Threads, _mostThreads), _bytesPerRound);
-
-    /// <inheritdoc cref="AuditAndAdd{TAudit}(Func{Action{PartReceipt}, TAudit})"/>
-    internal TAudit AuditAndAdd<TAudit>(Func<Action<PartReceipt>, TAudit> audit, int threads, int bytesPerRound)
+    internal TAudit AuditAndAdd<TAudit>(Func<Action<PartReceipt>, TAudit> audit, int? threads = null, int bytesPerRound = _bytesPerRound)
     {
-        var sums = new ReceiptCounts?[threads];
+        var threadCount = threads ?? Math.Min(InParallel.Threads, _mostThreads);
+        var sums = new ReceiptCounts?[threadCount];
         sums[0] = this;
         var (waiting, waitingBytes, round) = (new List<PartReceipt>(), 0, Task.CompletedTask);
         TAudit found;
@@ -95,9 +92,9 @@ internal sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 
         void WaitForRound() => round.GetAwaiter().GetResult();
 
-        void AddInParallel(List<PartReceipt> receipts) => InParallel.For(threads, new ParallelOptions(), thread =>
+        void AddInParallel(List<PartReceipt> receipts) => InParallel.For(threadCount, new ParallelOptions(), thread =>
         {
-            for (int index = thread; index < receipts.Count; index += threads)
+            for (int index = thread; index < receipts.Count; index += threadCount)
             {
                 var ofThread = sums[thread] ?? new ReceiptCounts(_stored, layout);
                 sums[thread] = ofThread;

@@ -1,10 +1,8 @@
-using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Counting;
@@ -13,16 +11,8 @@ namespace WalSweep.Analysis.Counting;
 internal static class SweepRows
 {
     /// <summary>Counts all columns that a report needs.</summary>
-    public static SweepAccumulator Count(SweepConfig config, RowScan scan, int threads, CancellationToken cancel = default)
-    {
-        (SweepAccumulator, Action<TrialBatch>) Start()
-        {
-            var counts = SweepTally.CountsOf(config);
-            return (counts, counts.Add);
-        }
-
-        return RowTrials.Count(config, scan, null, Start, threads, cancel);
-    }
+    public static SweepAccumulator Count(SweepConfig config, RowScan scan, int threads, CancellationToken cancel = default) =>
+        RowTrials.Count(config, scan, map: null, () => SweepTally.CountsOf(config), counts => counts.Add, threads, cancel);
 }
 
 /// <summary>The fastest way from rows to one map: it reads only the columns for outcomes and recovery times.</summary>
@@ -32,19 +22,17 @@ internal static class MapRows
     /// <returns>The map, without needless rebuilds, aborts, costs or pairs.</returns>
     public static MapCounts Count(SweepConfig config, RowScan scan, SweepMap map, int threads, CancellationToken cancel = default)
     {
-        (MapCounts, Action<TrialBatch>) Start()
+        Action<TrialBatch> AdderOf(MapCounts counts)
         {
-            var (counts, found) = (Empty(config, map), new BatchPlaces([map], config.Protocols.Count));
-            void Add(TrialBatch trials)
+            var found = new BatchPlaces([map], config.Protocols.Count);
+            return trials =>
             {
                 found.Find(trials);
                 counts.AddOutcomes(trials, found);
-            }
-
-            return (counts, Add);
+            };
         }
 
-        return RowTrials.Count(config, scan, map, Start, threads, cancel);
+        return RowTrials.Count(config, scan, map, () => Empty(config, map), AdderOf, threads, cancel);
     }
 
     public static MapCounts Empty(SweepConfig config, SweepMap map) => new(map, config.Protocols.Count, []);
@@ -109,16 +97,16 @@ internal sealed class RowTrials : IRowSink
 
     /// <summary>Counts rows on several threads, and merges their counts.</summary>
     public static TCounts Count<TCounts>(
-        SweepConfig config, RowScan scan, SweepMap? map, Func<(TCounts Counts, Action<TrialBatch> Add)> start, int threads,
+        SweepConfig config, RowScan scan, SweepMap? map, Func<TCounts> create, Func<TCounts, Action<TrialBatch>> adderOf, int threads,
         CancellationToken cancel)
         where TCounts : CountGroup
     {
         List<TCounts> parts = [];
         RowTrials Begin()
         {
-            var (counts, add) = start();
+            var counts = create();
             parts.Add(counts);
-            return new RowTrials(config, scan.Schema, map, add);
+            return new RowTrials(config, scan.Schema, map, adderOf(counts));
         }
 
         scan.Run(new RowTrials(config, scan.Schema, map, _ => { }).Columns, Begin, threads, cancel);
@@ -150,30 +138,7 @@ internal sealed class RowTrials : IRowSink
     {
         var (place, step) = (Place(column), isOfScenario ? _batch.ProtocolCount : 1);
         _copies.Add((cursor, first) =>
-            Copy(cursor[place], first, step, values.AsSpan(0, isOfScenario ? _batch.ScenarioCount : _batch.TrialCount)));
-    }
-
-    /// <summary>Copies every <paramref name="step"/>th row as a number, with NaN for NULL.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Copy(ColumnBuffer column, int first, int step, Span<double> values)
-    {
-        var type = column.Column.Type;
-        if (type == ColumnType.Double && step == 1)
-        {
-            column.Doubles.AsSpan(first, values.Length).CopyTo(values);
-            return;
-        }
-
-        for (int index = 0, row = first; index < values.Length; index++, row += step)
-        {
-            values[index] = !column.IsValid(row) ? double.NaN : type switch
-            {
-                ColumnType.Int32 => column.Int32s[row],
-                ColumnType.Int64 => column.Int64s[row],
-                ColumnType.Double => column.Doubles[row],
-                _ => column.Bytes[row],
-            };
-        }
+            RowBlock.Copy(cursor[place], first, step, values.AsSpan(0, isOfScenario ? _batch.ScenarioCount : _batch.TrialCount)));
     }
 
     /// <summary>

@@ -15,22 +15,19 @@ namespace WalSweep.Analysis.Counting;
 /// Counts everything that the report needs while a sweep runs, and saves it in each part's receipt. That slows the sweep slightly, but
 /// recounting rows would not work for sweeps that store only some of them.
 /// </summary>
-internal sealed class SweepTally : ITally
+internal sealed class SweepTally(SweepConfig config) : ITally
 {
-    private readonly SweepConfig _config;
-    private readonly ModeOfScenario _mode;
+    private readonly ModeOfScenario _mode = new(config);
     private readonly CountWriter _writer = new();
 
-    /// <summary>Makes a tally for a sweep. Its counters take many megabytes, so they are allocated when first used.</summary>
-    public SweepTally(SweepConfig config) => (_config, _mode, Format) = (config, new ModeOfScenario(config), FormatOf(config));
+    public string Format { get; } = FormatOf(config);
 
-    public string Format { get; }
+    /// <summary>The counters take many megabytes, so they are allocated when first used.</summary>
+    private SweepAccumulator Counts => field ??= CountsOf(config);
 
-    private SweepAccumulator Counts => field ??= CountsOf(_config);
+    private EarlierCounts Earlier => field ??= new(config);
 
-    private EarlierCounts Earlier => field ??= new(_config);
-
-    private TrialBatch Batch => field ??= new(_config, BatchScenariosOf(_config));
+    private TrialBatch Batch => field ??= new(config, BatchScenariosOf(config));
 
     private int[] VariedInUse => field ??= [.. Enumerable.Range(0, Batch.Varied.Length).Where(Counts.Reads)];
 
@@ -74,7 +71,7 @@ internal sealed class SweepTally : ITally
         });
     }
 
-    public ITally CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
+    public ITally CountedAs(string storedFormat) => new SweepTally(config.CountedAs(storedFormat));
 
     public void Clear()
     {

@@ -4,15 +4,12 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>Counts the time without a serving primary, by version and durability mode.</summary>
-internal sealed class UnavailableCounts : CountGroup, IBatchCounts
+internal sealed class UnavailableCounts(int protocolCount) : CountGroup, IBatchCounts
 {
     private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
 
-    private readonly LogHistogram[] _timesS;
+    private readonly LogHistogram[] _timesS = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => new LogHistogram())];
     private readonly double[] _ofOneMode = new double[TrialBatch.Capacity];
-
-    internal UnavailableCounts(int protocolCount) =>
-        _timesS = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => new LogHistogram())];
 
     protected override IReadOnlyList<ICounts> Parts => _timesS;
 

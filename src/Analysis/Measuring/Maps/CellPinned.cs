@@ -49,7 +49,7 @@ internal sealed class CellPinned(int cellCount) : ICounts
     }
 
     /// <summary>The sum of a cell, in byte·s.</summary>
-    public double ByteSIn(int cell) => (double)UnitsIn(cell) * UnitByteS;
+    public double ByteSIn(int cell) => (double)(((BigInteger)_carries[cell] * _carryAt) + _sums[cell]) * UnitByteS;
 
     public void Clear()
     {
@@ -80,6 +80,4 @@ internal sealed class CellPinned(int cellCount) : ICounts
 
         reader.AddTo(_carries);
     }
-
-    private BigInteger UnitsIn(int cell) => ((BigInteger)_carries[cell] * _carryAt) + _sums[cell];
 }

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Maps;
 /// A time histogram per cell, in 588 bytes each. Each doubling between 8 ms and 17 years has four slots, so a quantile is off by at
 /// most <see cref="RelativeError"/>. Shorter, longer and missing times have one slot each.
 /// </summary>
-internal sealed class CellTimes : CountGroup
+internal sealed class CellTimes(int cellCount) : CountGroup
 {
     /// <summary>The largest relative error of a quantile: half a slot at the start of a doubling.</summary>
     public const double RelativeError = 1.0 / 8;
@@ -34,9 +34,7 @@ internal sealed class CellTimes : CountGroup
 
     private const int _slotsPerCell = SlotCount + 1;
 
-    private readonly CountTable _slots;
-
-    public CellTimes(int cellCount) => _slots = new CountTable(cellCount * _slotsPerCell);
+    private readonly CountTable _slots = new(cellCount * _slotsPerCell);
 
     protected override IReadOnlyList<ICounts> Parts => [_slots];
 

@@ -12,16 +12,17 @@ internal static class Polyline
     /// <summary>Drops points as long as the line moves by at most <paramref name="mostPx"/> (Douglas and Peucker, 1973).</summary>
     internal static List<PointPx> Simplified(ReadOnlySpan<PointPx> line, double mostPx)
     {
-        var isKept = new bool[line.Length];
-        var open = new Stack<(int From, int To)>();
-        if (!line.IsEmpty)
+        if (line.Length < 2)
         {
-            open.Push((0, line.Length - 1));
+            return [.. line];
         }
 
+        // The earlier half of a part is taken first, so the points are kept in order.
+        List<PointPx> kept = [line[0]];
+        var open = new Stack<(int From, int To)>();
+        open.Push((0, line.Length - 1));
         while (open.TryPop(out var part))
         {
-            isKept[part.From] = isKept[part.To] = true;
             var (farthest, farthestPx) = (-1, mostPx);
             for (var at = part.From + 1; at < part.To; at++)
             {
@@ -29,19 +30,14 @@ internal static class Polyline
                 (farthest, farthestPx) = offPx > farthestPx ? (at, offPx) : (farthest, farthestPx);
             }
 
-            if (farthest >= 0)
+            if (farthest < 0)
             {
-                open.Push((part.From, farthest));
-                open.Push((farthest, part.To));
+                kept.Add(line[part.To]);
             }
-        }
-
-        List<PointPx> kept = [];
-        for (var at = 0; at < line.Length; at++)
-        {
-            if (isKept[at])
+            else
             {
-                kept.Add(line[at]);
+                open.Push((farthest, part.To));
+                open.Push((part.From, farthest));
             }
         }
 

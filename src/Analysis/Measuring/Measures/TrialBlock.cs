@@ -155,32 +155,34 @@ internal class RowBlock(RowColumn[] columns) : TrialBlock(Capacity)
         return value.Column is not null;
     }
 
-    /// <summary>NULL becomes NaN.</summary>
-    protected void Copy(RowColumn column, Span<double> values)
+    protected void Copy(RowColumn column, Span<double> values) => Copy(_rows[Array.IndexOf(columns, column)], _first, _step, values);
+
+    /// <summary>Copies every <paramref name="step"/>th row as a number. NULL becomes NaN.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal static void Copy(ColumnBuffer stored, int first, int step, Span<double> values)
     {
-        var stored = _rows[Array.IndexOf(columns, column)];
-        switch (column.Type)
+        switch (stored.Column.Type)
         {
-            case ColumnType.Double when _step == 1:
-                stored.Doubles.AsSpan(_first, values.Length).CopyTo(values);
+            case ColumnType.Double when step == 1:
+                stored.Doubles.AsSpan(first, values.Length).CopyTo(values);
                 return;
             case ColumnType.Double:
-                Gather<double>(stored.Doubles.AsSpan(_first), _step, values);
+                Gather<double>(stored.Doubles.AsSpan(first), step, values);
                 return;
             case ColumnType.Int32:
-                Gather<int>(stored.Int32s.AsSpan(_first), _step, values);
+                Gather<int>(stored.Int32s.AsSpan(first), step, values);
                 break;
             case ColumnType.Int64:
-                Gather<long>(stored.Int64s.AsSpan(_first), _step, values);
+                Gather<long>(stored.Int64s.AsSpan(first), step, values);
                 break;
             default:
-                Gather<byte>(stored.Bytes.AsSpan(_first), _step, values);
+                Gather<byte>(stored.Bytes.AsSpan(first), step, values);
                 break;
         }
 
         for (var row = 0; stored.Column.IsOptional && row < values.Length; row++)
         {
-            values[row] = stored.IsValid(_first + (row * _step)) ? values[row] : double.NaN;
+            values[row] = stored.IsValid(first + (row * step)) ? values[row] : double.NaN;
         }
     }
 }

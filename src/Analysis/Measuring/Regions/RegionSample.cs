@@ -41,10 +41,5 @@ internal sealed record RegionSample(List<VersionRegions> Versions, VersionRegion
         return distinct.Count > most ? [] : distinct;
     }
 
-    internal static double Median(List<double> values)
-    {
-        double[] sorted = [.. values];
-        Array.Sort(sorted);
-        return sorted[sorted.Length / 2];
-    }
+    internal static double Median(List<double> values) => values.Order().ElementAt(values.Count / 2);
 }

@@ -139,7 +139,8 @@ internal static class BinomialTails
     /// <summary>ln(1 − eˣ) for x ≤ 0.</summary>
     private static double LogOneMinusExp(double x) => DeterministicMath.Log1p(-DeterministicMath.Exp(x));
 
-    private static void Check(long successes, long trials, double share)
+    /// <summary>Without a share, it checks only the counts.</summary>
+    internal static void Check(long successes, long trials, double share = 0)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(trials);
         ArgumentOutOfRangeException.ThrowIfNegative(successes);

@@ -272,18 +272,12 @@ internal readonly record struct HistogramSlot(double Start, double End, long Cou
 /// The share of numbers above t, as a function of t, with a confidence interval at each point. The curve stops where fewer than
 /// <see cref="FewestBeyond"/> numbers remain. Points lie at slot ends, where counts are exact.
 /// </summary>
-internal sealed class SurvivalCurve
+/// <param name="Count">The sample size.</param>
+/// <param name="Points">By ascending t. None if there are too few numbers, or if nearly all are in one slot.</param>
+internal sealed record SurvivalCurve(long Count, IReadOnlyList<SurvivalPoint> Points)
 {
     /// <summary>The fewest numbers that lie beyond any point of a curve.</summary>
     public const long FewestBeyond = 10;
-
-    private SurvivalCurve(long count, List<SurvivalPoint> points) => (Count, Points) = (count, points);
-
-    /// <summary>The sample size.</summary>
-    public long Count { get; }
-
-    /// <summary>The points by ascending t. None if there are too few numbers, or if nearly all are in one slot.</summary>
-    public IReadOnlyList<SurvivalPoint> Points { get; }
 
     public static SurvivalCurve Of(LogHistogram histogram)
     {

@@ -32,7 +32,7 @@ internal static class Proportion
     /// <inheritdoc cref="Of"/>
     public static Interval Exact(long successes, long trials, double confidence = Interval.DefaultConfidence)
     {
-        Check(successes, trials);
+        BinomialTails.Check(successes, trials);
         var logError = DeterministicMath.Log(Interval.ErrorOfOneSide(confidence));
         if (trials == 0)
         {
@@ -53,7 +53,7 @@ internal static class Proportion
     /// <inheritdoc cref="Of"/>
     public static Interval Wilson(long successes, long trials, double confidence = Interval.DefaultConfidence)
     {
-        Check(successes, trials);
+        BinomialTails.Check(successes, trials);
         var z = Interval.StandardErrors(confidence);
         if (trials == 0)
         {
@@ -68,27 +68,25 @@ internal static class Proportion
     }
 
     /// <summary>Solves P(X ≥ k) = error for p. The derivative is k/p·P(X = k).</summary>
-    private static double LowEnd(long k, long n, double logError) => Solve(
-        p => (BinomialTails.LogAtLeast(k, n, p), DeterministicMath.Log(k / p)), p => BinomialTails.LogMass(k, n, p), logError, 0,
-        k / (double)n, isRising: true);
+    private static double LowEnd(long k, long n, double logError) =>
+        Solve(k, n, p => (BinomialTails.LogAtLeast(k, n, p), DeterministicMath.Log(k / p)), logError, isRising: true);
 
     /// <summary>Solves P(X ≤ k) = error for p. The derivative is −(n − k)/(1 − p)·P(X = k).</summary>
-    private static double HighEnd(long k, long n, double logError) => Solve(
-        p => (BinomialTails.LogAtMost(k, n, p), DeterministicMath.Log((n - k) / (1 - p))), p => BinomialTails.LogMass(k, n, p), logError,
-        k / (double)n, 1, isRising: false);
+    private static double HighEnd(long k, long n, double logError) =>
+        Solve(k, n, p => (BinomialTails.LogAtMost(k, n, p), DeterministicMath.Log((n - k) / (1 - p))), logError, isRising: false);
 
     /// <summary>
     /// Newton's method on the log of a tail, which is concave, so steps approach from one side. Falls back to bisection if a step
     /// leaves the bracket.
     /// </summary>
-    private static double Solve(Func<double, (double LogTail, double LogFactor)> tail, Func<double, double> logMass, double logError,
-        double low, double high, bool isRising)
+    private static double Solve(long k, long n, Func<double, (double LogTail, double LogFactor)> tail, double logError, bool isRising)
     {
-        var share = isRising ? high : low;
+        var share = k / (double)n;
+        var (low, high) = isRising ? (0.0, share) : (share, 1.0);
         for (var step = 0; step < _mostSteps; step++)
         {
             var (logTail, logFactor) = tail(share);
-            var slope = DeterministicMath.Exp(logFactor + logMass(share) - logTail) * (isRising ? 1 : -1);
+            var slope = DeterministicMath.Exp(logFactor + BinomialTails.LogMass(k, n, share) - logTail) * (isRising ? 1 : -1);
             (low, high) = logTail > logError == isRising ? (low, share) : (share, high);
             var next = share + ((logError - logTail) / slope);
             if (Math.Abs(next - share) <= 1e-15 * share)
@@ -100,12 +98,5 @@ internal static class Proportion
         }
 
         return share;
-    }
-
-    private static void Check(long successes, long trials)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(trials);
-        ArgumentOutOfRangeException.ThrowIfNegative(successes);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(successes, trials);
     }
 }

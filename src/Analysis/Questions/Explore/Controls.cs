@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -24,9 +25,7 @@ internal static class Controls
         ("max_rounds", "catch-up rounds"), ("restart_probability", "chance of a restart"),
     ];
 
-    private static readonly double[] _digits = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8];
-    private static readonly double[] _decimal =
-        [.. from power in Enumerable.Range(-6, 19) from digit in _digits select Number($"{digit}e{power}")];
+    private static readonly double[] _decimal = Ladder.Decades(-6, 13, 1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8);
 
     private static readonly double[] _binary =
         [.. from power in Enumerable.Range(2, 49) from quarters in Enumerable.Range(4, 4) select Math.ScaleB(quarters, power - 2)];
@@ -108,6 +107,4 @@ internal static class Controls
                 .Concat(parameter.AllowsNone ? [double.PositiveInfinity] : []).Distinct().Order(),
         ];
     }
-
-    private static double Number(FormattableString text) => double.Parse(FormattableString.Invariant(text), CultureInfo.InvariantCulture);
 }

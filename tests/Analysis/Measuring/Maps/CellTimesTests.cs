@@ -69,7 +69,6 @@ public sealed class CellTimesTests
     [InlineData(double.NaN, "–")]
     public void Times_of_many_days_are_shown_as_numbers_and_times_out_of_range_as_bounds(double timeS, string expected)
     {
-        Assert.Equal(expected, CellTimeText.Of(timeS));
         Assert.Equal(expected, TableCells.CellTime(timeS).Text);
         Assert.Equal(double.IsNaN(timeS) ? "" : double.IsInfinity(timeS) ? "inf"
             : timeS.ToString("R", CultureInfo.InvariantCulture), TableCells.CellTime(timeS).Value);

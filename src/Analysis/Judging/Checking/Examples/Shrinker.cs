@@ -114,31 +114,10 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
     }
 
     /// <summary>Takes a candidate if it still shows the flaw.</summary>
-    private bool Try(Example candidate)
-    {
-        var shows = stillShows(candidate);
-        if (shows)
-        {
-            _example = candidate;
-        }
+    private void Try(Example candidate) => TryFirst([candidate]);
 
-        return shows;
-    }
-
-    /// <summary>Takes the first candidate that still shows the flaw, and tries no later one. False if none does.</summary>
-    private bool TryFirst(IEnumerable<Example> candidates)
-    {
-        foreach (var candidate in candidates)
-        {
-            var isTaken = Try(candidate);
-            if (isTaken)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    /// <summary>Takes the first candidate that still shows the flaw, and tries no later one.</summary>
+    private void TryFirst(IEnumerable<Example> candidates) => _example = candidates.FirstOrDefault(stillShows, _example);
 
     private Example WithEach(Func<Episode, Episode> change) => _example with { Episodes = _example.Episodes.ConvertAll(change) };
 
@@ -193,14 +172,7 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
         var isUnderSecond = oldS is > 0 and < 1;
         var roundS = Array.FindAll(_roundTimesS, lengthS => lengthS < oldS || (lengthS == 1 && isUnderSecond));
         double[] lengthsS = [.. roundS, .. Roundings(oldS, UnitKind.Duration)];
-        foreach (var lengthS in lengthsS)
-        {
-            var isTaken = TryFirst(WaysToResize(index, lengthS));
-            if (isTaken)
-            {
-                return;
-            }
-        }
+        TryFirst(lengthsS.SelectMany(lengthS => WaysToResize(index, lengthS)));
     }
 
     /// <summary>
@@ -231,13 +203,8 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
     private void SimplifyStart(int index)
     {
         var episode = _example.Episodes[index];
-        List<double> landmarksS = [1];
-        foreach (var other in _example.Episodes)
-        {
-            landmarksS.Add(other.StartS);
-            landmarksS.Add(other.EndS);
-            landmarksS.Add(Math.Ceiling(other.EndS + 1));
-        }
+        var aroundFaultsS = _example.Episodes.SelectMany(other => new[] { other.StartS, other.EndS, Math.Ceiling(other.EndS + 1) });
+        List<double> landmarksS = [1, .. aroundFaultsS];
 
         var startsS = landmarksS.FindAll(timeS => timeS < episode.StartS && double.IsInteger(timeS));
         startsS.Sort();
