@@ -9,7 +9,6 @@ namespace WalSweep.Analysis.Pages;
 /// <param name="Heading">Its heading.</param>
 internal sealed record ReportSection(string Id, string Heading)
 {
-    /// <summary>Its anchor.</summary>
     public string Id { get; } = PlainName.Require(Id, "A section's name");
 
     /// <summary>What every reader needs, shown below the heading.</summary>
@@ -57,7 +56,6 @@ internal sealed record ReportSection(string Id, string Heading)
     };
 }
 
-/// <summary>Where the page shows a section.</summary>
 internal enum SectionDisplay
 {
     /// <summary>At the end, and only its heading until the reader opens it.</summary>

@@ -10,10 +10,8 @@ namespace WalSweep.Analysis.Pages;
 /// <param name="Rows">Its rows.</param>
 internal sealed record ReportTable(string Name, string Caption, IReadOnlyList<ReportColumn> Columns, IReadOnlyList<ReportRow> Rows)
 {
-    /// <summary>Names the file.</summary>
     public string Name { get; } = PlainName.Require(Name, "A table's name");
 
-    /// <summary>The name of its file.</summary>
     public string FileName => $"{Name}.csv";
 
     /// <summary>Whether the page transposes it, which reads better for few rows of many values.</summary>

@@ -5,7 +5,6 @@ namespace WalSweep.Analysis.Timeline;
 /// <summary>The position that a curve shows. Curves that end together are labelled in this order, from the top.</summary>
 internal enum TimelineCurveKind : byte
 {
-    /// <summary>The head of the current primary.</summary>
     Head,
 
     Committed,

@@ -19,7 +19,6 @@ internal sealed class TimelineLanes
     private readonly double _leftPx;
     private readonly List<(TimelineLane Lane, double TopPx, IReadOnlyList<Mark> Marks)> _lanes = [];
 
-    /// <summary>Stacks the lanes, starting at <paramref name="topPx"/>.</summary>
     internal TimelineLanes(
         TimelineContent content, IEnumerable<TimelineLane> lanes, TimeScale scale, double leftPx, double topPx, bool hasMarks)
     {

@@ -9,7 +9,6 @@ namespace WalSweep.Analysis.Timeline;
 /// </remarks>
 internal sealed class TimelineNotes
 {
-    /// <summary>The node number that stands for the control plane.</summary>
     internal const int ControlPlane = -1;
 
     private readonly List<(int Node, TimelineMark Mark)> _marks = [];
@@ -46,6 +45,5 @@ internal sealed class TimelineNotes
             .Prepend(node).Distinct();
     }
 
-    /// <summary>The marks of a node, or of the <see cref="ControlPlane"/>.</summary>
     internal IReadOnlyList<TimelineMark> MarksOf(int node) => [.. _marks.Where(one => one.Node == node).Select(one => one.Mark)];
 }

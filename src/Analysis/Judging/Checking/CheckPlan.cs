@@ -7,7 +7,6 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
 {
     public const int DefaultFaults = 4, DefaultLostDisks = 1;
 
-    /// <summary>The config of a check that is given none.</summary>
     public const string DefaultConfig = """{ "name": "check", "count": 1 }""";
 
     /// <summary>Where a usual trial takes more events than these, a report has time for fewer steps.</summary>
@@ -148,7 +147,6 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
         return this with { Random = count, Shape = SequenceShape.Setbacks };
     }
 
-    /// <summary>The space of the sequences of one length.</summary>
     public SequenceSpace SpaceOf(ProtocolVersion version, Durability mode, CheckCluster cluster, int length = 1) =>
         new(version.Base, cluster.ParametersOf(version, mode), Kinds, LostDisks) { SparesReplicas = length > FaultsOnAnyNode };
 

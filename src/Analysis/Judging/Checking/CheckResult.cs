@@ -75,7 +75,6 @@ internal sealed record VersionResult(
 
     public SequenceCounts RandomCounts { get; init; }
 
-    /// <summary>The scenarios that the <see cref="SweepSearch"/> tried.</summary>
     public SequenceCounts SweepCounts { get; init; }
 
     /// <summary>The kinds of fault in those scenarios.</summary>

@@ -47,7 +47,6 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space) =>
         IsBrokenIn(space, Steps) ? new(version, Promise, cluster, space, Steps) : null;
 
-    /// <summary>The name of an example's files.</summary>
     public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
 
     public string Text() => CounterexampleText.Describe(this);

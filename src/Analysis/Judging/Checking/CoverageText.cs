@@ -141,7 +141,6 @@ internal static class CoverageText
         return [.. _kinds.Concat(_randomKinds).Where(fault => !tried.HasFlag(fault.Kind)).Select(fault => fault.Words)];
     }
 
-    /// <summary>A parameter's value in each cluster, as text.</summary>
     private static List<string> ValuesIn(List<CheckCluster> clusters, ParameterDefinition parameter) => clusters.ConvertAll(cluster =>
     {
         var resolved = cluster.Scenario.Resolve();

@@ -2,7 +2,6 @@ using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Checking;
 
-/// <summary>How random sequences are drawn.</summary>
 internal enum SequenceShape
 {
     Any,
@@ -10,7 +9,6 @@ internal enum SequenceShape
     /// <summary>In one more step, the first primary loses its disk.</summary>
     EndsWithLostDisk,
 
-    /// <summary>See <see cref="Checking.Setbacks"/>.</summary>
     Setbacks,
 }
 
@@ -34,7 +32,6 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
     /// <summary>A burst, a slow disk and a slow link. Each comes at most once in a sequence, and has a start and an end.</summary>
     private const int _spellCount = 3;
 
-    /// <summary>The index of each spell.</summary>
     private const int _burst = 0, _slowDisk = 1, _slowLink = 2;
 
     private readonly Fault[] _timeline = new Fault[Math.Max((2 * MostSteps) + _spellCount, Setbacks.MostSteps) + OpenFaults.MostSteps];
@@ -215,7 +212,6 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
         return _choices.AsSpan(0, count);
     }
 
-    /// <summary>Adds a step to the sequence.</summary>
     private void Take(Fault step, double atS, in ScenarioParameters p)
     {
         var spell = Array.IndexOf(_spells, step);

@@ -6,7 +6,6 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
-/// <summary>An axis of the map of one cluster.</summary>
 internal sealed class MapAxis(ParameterRange range, double? entryBytes)
 {
     private readonly double _logRange = DeterministicMath.Log(range.Max / range.Min);

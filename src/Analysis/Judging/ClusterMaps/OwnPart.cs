@@ -33,7 +33,6 @@ internal sealed record OwnPart(double? X, double? Y)
             .Select(along => PointKind.OutcomeOf(panel.Outlines.KindAt(X ?? along, Y ?? along))),
     ];
 
-    /// <summary>The outcomes that occur.</summary>
     internal List<OutcomeKind> OutcomesOf(ClusterPanel panel) =>
         [.. (IsWhole ? panel.Outlines.Regions.Select(region => PointKind.OutcomeOf(region.Kind)) : SampleOf(panel)).Distinct()];
 

@@ -57,7 +57,6 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
 
     internal IEnumerable<ChoicePanel> Panels => Rows.SelectMany(row => row.Panels);
 
-    /// <summary>The regions that occur.</summary>
     internal List<int> Kinds => [.. Panels.SelectMany(panel => panel.Outlines.Regions).Select(region => region.Kind).Distinct().Order()];
 
     /// <summary>Null if the sweep lacks outages, or both V2 and a variant in its place, or another model simulated it.</summary>

@@ -3,7 +3,6 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 
-/// <summary>A feature with its value in each scenario.</summary>
 internal sealed record FeatureValues(Feature Feature, double[] Values);
 
 /// <summary>Products and quotients of the parameters that matter most. Trying all pairs would be slow and find coincidences.</summary>

@@ -16,10 +16,8 @@ internal static class CellFiles
     /// <summary>Goes up when a column is added, removed or changes its meaning.</summary>
     public const int Version = 1;
 
-    /// <summary>File name suffix for recovery times.</summary>
     public const string RecoverySuffix = "-recovery";
 
-    /// <summary>File name suffix for pairs of versions.</summary>
     public const string PairsSuffix = "-pairs";
 
     private const string _extension = ".parquet";

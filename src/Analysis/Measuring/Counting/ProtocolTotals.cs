@@ -52,13 +52,11 @@ internal sealed class ProtocolTotals : CountGroup
     /// <summary>Trials that lost acknowledged entries, or in which excluded entries came back.</summary>
     internal long UnsafeCount => CountOfKinds(TrialKind.Unsafe);
 
-    /// <summary>Acknowledged entries that were lost.</summary>
     public long LostEntries => _entries[0];
 
     /// <summary>Entries that a later term had excluded and that came back.</summary>
     public long LeakedEntries => _entries[1];
 
-    /// <summary>Trials that lost acknowledged entries.</summary>
     public long LossCount => Enumerable.Range(0, _modeCount).Sum(mode => LossCountOf((Durability)mode));
 
     /// <summary>Trials in which excluded entries came back.</summary>
@@ -98,10 +96,8 @@ internal sealed class ProtocolTotals : CountGroup
     public long CountOf(Cause cause, bool isExplicit) =>
         Causes.Reasons.Contains(cause) ? _causes[(2 * Causes.NumberOf(cause)) + (isExplicit ? 1 : 0)] : 0;
 
-    /// <summary>Trials under one durability mode.</summary>
     public long CountOf(Durability mode) => _safety[3 * (int)mode];
 
-    /// <summary>Trials under one durability mode that lost entries.</summary>
     public long LossCountOf(Durability mode) => _safety[(3 * (int)mode) + 1];
 
     /// <summary>Trials under one durability mode in which excluded entries came back.</summary>

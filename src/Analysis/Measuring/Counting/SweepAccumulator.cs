@@ -48,10 +48,8 @@ internal sealed class SweepAccumulator : CountGroup
         _blocks = new(blocks, required);
     }
 
-    /// <summary>The maps, in the given order.</summary>
     public IReadOnlyList<MapCounts> Maps => _maps;
 
-    /// <summary>The pairs of protocols, in the given order.</summary>
     public IReadOnlyList<ProtocolPair> Pairs { get; }
 
     protected override IReadOnlyList<ICounts> Parts => [_blocks];

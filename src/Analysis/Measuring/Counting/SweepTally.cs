@@ -31,7 +31,6 @@ internal sealed class SweepTally(SweepConfig config) : ITally
 
     private int[] VariedInUse => field ??= [.. Enumerable.Range(0, Batch.Varied.Length).Where(Counts.Reads)];
 
-    /// <summary>The <see cref="Format"/> of a sweep's tally.</summary>
     public static string FormatOf(SweepConfig config) => CountsFormat.WithCells(new MapPlan(config).Cells);
 
     /// <summary>Finds the finished parts of a folder that this tally counted.</summary>

@@ -8,7 +8,6 @@ namespace WalSweep.Analysis.Counting;
 /// <param name="Members">A bit for the index of each.</param>
 internal readonly record struct VersionGroup(ulong Members)
 {
-    /// <summary>The index of its first version.</summary>
     internal int First => BitOperations.TrailingZeroCount(Members);
 
     /// <summary>

@@ -11,7 +11,6 @@ namespace WalSweep.Analysis.Maps;
 /// </summary>
 internal sealed class Axis
 {
-    /// <summary>The most cells an axis may have.</summary>
     public const int MaxCellCount = 256;
 
     /// <summary>Positions extend this many axis lengths beyond either end.</summary>
@@ -116,7 +115,6 @@ internal sealed class Axis
         ? this
         : WithEdges([.. Enumerable.Range(0, (CellCount / cells) + 1).Select(edge => EdgeAt(edge * cells))], isDrawnEvenly: true);
 
-    /// <summary>The same axis with <see cref="EntryBytes"/>.</summary>
     internal Axis InEntriesOf(double? bytes)
     {
         var copy = (Axis)MemberwiseClone();
@@ -348,7 +346,6 @@ internal sealed class Axis
     private static string Invariant(double value) => value.ToString("R", CultureInfo.InvariantCulture);
 }
 
-/// <summary>How values are spread along an axis.</summary>
 internal enum AxisScale : byte
 {
     /// <summary>Equal steps have equal differences.</summary>

@@ -48,7 +48,6 @@ internal sealed class CellPinned(int cellCount) : ICounts
         }
     }
 
-    /// <summary>The sum of a cell, in byte·s.</summary>
     public double ByteSIn(int cell) => (double)(((BigInteger)_carries[cell] * _carryAt) + _sums[cell]) * UnitByteS;
 
     public void Clear()

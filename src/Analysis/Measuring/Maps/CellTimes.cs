@@ -24,7 +24,6 @@ internal sealed class CellTimes(int cellCount) : CountGroup
     /// <summary>Slots per cell, including the two for times out of range.</summary>
     public const int SlotCount = ((29 + 7) << _partBits) + 2;
 
-    /// <summary>The slot for trials without a time.</summary>
     public const int NoTimeSlot = SlotCount;
 
     private const double _inFirstSlotS = LowestS * (1 - RelativeError);
@@ -63,7 +62,6 @@ internal sealed class CellTimes(int cellCount) : CountGroup
         }
     }
 
-    /// <summary>How many times were counted in a cell.</summary>
     public long CountIn(int cell)
     {
         long count = 0;
@@ -123,7 +121,6 @@ internal sealed class CellTimes(int cellCount) : CountGroup
     public static double SlotBeginS(int slot) =>
         slot == 0 ? 0 : slot == SlotCount ? double.PositiveInfinity : BitConverter.Int64BitsToDouble((_lowestPrefix + slot - 1) << _shift);
 
-    /// <summary>How many times of a cell are in one slot.</summary>
     public long CountIn(int cell, int slot) => _slots[(cell * _slotsPerCell) + slot];
 
     private static double MiddleOf(int slot) =>

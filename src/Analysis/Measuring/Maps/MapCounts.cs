@@ -96,7 +96,6 @@ internal sealed class MapCounts : CountGroup
 /// </summary>
 internal sealed class CellKinds : CountGroup
 {
-    /// <summary>The most protocols on one map.</summary>
     public const int MaxProtocolCount = 64;
 
     private readonly CountTable _kinds;
@@ -175,7 +174,6 @@ internal sealed class CellNumbers(Axis x, Axis y)
 
     public Axis Y { get; } = y;
 
-    /// <summary>How many numbers each protocol has.</summary>
     public int PerProtocol { get; } = (x.CellCount * y.CellCount) + 1;
 
     /// <summary>The number of a cell. If an index is −1, the number for trials outside.</summary>

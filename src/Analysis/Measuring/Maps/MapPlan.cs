@@ -7,13 +7,10 @@ namespace WalSweep.Analysis.Maps;
 /// <summary>Chooses a sweep's maps from its config. A map needs two varying quantities.</summary>
 internal sealed class MapPlan
 {
-    /// <summary>The map over outage and write rate.</summary>
     public const string OutageByWriteRate = "outage-write-rate";
 
-    /// <summary>The map over outage and retention.</summary>
     public const string OutageByRetention = "outage-retention";
 
-    /// <summary>The map over outage and write rate ÷ catch-up rate.</summary>
     public const string OutageByLoad = "outage-load";
 
     /// <summary>The map over backlog ÷ retention and write rate ÷ catch-up rate. Volumes of any size can be compared on it.</summary>
@@ -25,7 +22,6 @@ internal sealed class MapPlan
     /// <summary>Prefix of the names of maps of settings; their keys follow.</summary>
     public const string KnobsPrefix = "knobs-";
 
-    /// <summary>The column of the axis of write rate ÷ catch-up rate.</summary>
     public const string LoadColumn = "load";
 
     private const int _xCellCount = 24;

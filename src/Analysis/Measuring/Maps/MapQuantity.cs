@@ -30,7 +30,6 @@ internal sealed class MapQuantity
     /// <summary>Whether it differs between the trials of a scenario.</summary>
     public bool IsOfTrial => _kind == Kind.BacklogShare || _above.IsOwn || _below.IsOwn;
 
-    /// <summary>Whether it is the first outage.</summary>
     public bool IsFirstOutage => _kind == Kind.FirstOutage;
 
     /// <summary>Whether it depends on the varying parameter at an index.</summary>
@@ -42,7 +41,6 @@ internal sealed class MapQuantity
     /// <summary>A parameter in its base unit.</summary>
     public static MapQuantity Parameter(Axis axis, ParameterValue value) => new(Kind.Parameter, axis, value);
 
-    /// <summary>One parameter divided by another.</summary>
     public static MapQuantity Ratio(Axis axis, ParameterValue above, ParameterValue below) => new(Kind.Ratio, axis, above, below);
 
     /// <summary>Backlog ÷ retention for the first replica that left InSync, at the moment it was reachable again.</summary>
@@ -144,6 +142,5 @@ internal readonly record struct ParameterValue(int VariedIndex, double Constant)
 /// <param name="Y">Vertical.</param>
 internal sealed record SweepMap(string Name, MapQuantity X, MapQuantity Y)
 {
-    /// <summary>Whether its axes are settings.</summary>
     public bool IsOfKnobs => Name.StartsWith(MapPlan.KnobsPrefix, StringComparison.Ordinal);
 }

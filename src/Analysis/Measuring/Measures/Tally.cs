@@ -62,7 +62,6 @@ internal sealed class Tally
         }
     }
 
-    /// <summary>Adds a block's trials to one group.</summary>
     public void Add(TrialBlock block, int group = 0)
     {
         for (var index = 0; index < _sums.Length; index++)

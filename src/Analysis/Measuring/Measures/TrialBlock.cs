@@ -88,7 +88,6 @@ internal abstract class TrialBlock(int capacity)
     }
 }
 
-/// <summary>Trials that come from the simulator.</summary>
 internal sealed class SimulatedBlock() : TrialBlock(_capacity)
 {
     /// <summary>More would put the records on the heap for large objects.</summary>

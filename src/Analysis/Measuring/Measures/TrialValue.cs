@@ -74,7 +74,6 @@ internal sealed class TrialValue
     /// <summary>The other trials have no value, so a measure leaves them out.</summary>
     public TrialValue OnlyIf(TrialValue flag) => If(flag, this, double.NaN);
 
-    /// <summary>Its value in a single trial.</summary>
     public double In(FinishedTrial trial)
     {
         if (Reader is not null)

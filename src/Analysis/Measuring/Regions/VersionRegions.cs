@@ -63,7 +63,6 @@ internal readonly record struct FormulaTerms(
     }
 }
 
-/// <summary>One version's trials in a <see cref="RegionSample"/>.</summary>
 internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial> Trials)
 {
     /// <summary>A sweep tests the formula only if this share of it lies on each side of the line.</summary>

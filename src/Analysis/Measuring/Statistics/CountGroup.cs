@@ -53,10 +53,8 @@ internal abstract class CountGroup : ICounts
         reader.End();
     }
 
-    /// <summary>Wraps an array of counters as a part.</summary>
     protected static ICounts Counters(long[] counters) => new CounterArray(counters);
 
-    /// <summary>Joins several counts as one part.</summary>
     protected static ICounts Joined(IEnumerable<ICounts> parts) => new JoinedCounts([.. parts]);
 
     private sealed class JoinedCounts(ICounts[] parts) : CountGroup

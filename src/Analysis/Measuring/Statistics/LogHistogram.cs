@@ -82,7 +82,6 @@ internal sealed class LogHistogram : ICounts
     /// <summary>All zeros are common (writes often never block), and much faster to detect than to count.</summary>
     private static bool AreAllZero(ReadOnlySpan<double> values) => !MemoryMarshal.AsBytes(values).ContainsAnyExcept((byte)0);
 
-    /// <summary>Adds all numbers of another histogram.</summary>
     public void Merge(LogHistogram other)
     {
         for (int i = 0; i < _slots.Length; i++)

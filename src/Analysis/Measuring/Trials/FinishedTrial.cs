@@ -33,7 +33,6 @@ internal sealed class FinishedTrial
 
     public bool LosesDisk => Record.LosesDisk;
 
-    /// <summary>Whether a primary fails in the scenario.</summary>
     public bool LosesPrimary => Record.LosesPrimary;
 
     /// <summary>The share of the writes that are still refused at the end, from 0 to 1.</summary>
@@ -74,7 +73,6 @@ internal sealed class FinishedTrial
         return trial.AdmittedPerS < trial.OfferedRatePerS ? 1 - (trial.AdmittedPerS / trial.OfferedRatePerS) : 0;
     }
 
-    /// <summary>Why a trial ended without recovery.</summary>
     public static Stranding StrandingOf(in TrialState trial)
     {
         var isRefused = false;

@@ -22,10 +22,8 @@ internal enum OutcomeKind : byte
     NotRecovered = 3,
 }
 
-/// <summary>Classifies and names outcomes.</summary>
 internal static class OutcomeKinds
 {
-    /// <summary>How many outcomes there are.</summary>
     public const int Count = 4;
 
     /// <summary>Every outcome, in the order of legends and tables.</summary>

@@ -60,13 +60,11 @@ internal sealed class TrialBatch
     {
     }
 
-    /// <summary>Protocols of the sweep.</summary>
     public int ProtocolCount { get; }
 
     /// <summary>How many scenarios are in the batch, 0…<see cref="Capacity"/>.</summary>
     public int ScenarioCount { get; set; }
 
-    /// <summary>How many trials are in the batch.</summary>
     public int TrialCount => ScenarioCount * ProtocolCount;
 
     /// <summary>Length of the first outage in seconds, by scenario.</summary>
@@ -84,31 +82,23 @@ internal sealed class TrialBatch
     /// <summary>The <see cref="Cause"/> that decided the first recovery.</summary>
     public byte[] Causes { get; }
 
-    /// <summary><see cref="Outcome.BacklogEntries"/>.</summary>
     public double[] BacklogEntries { get; }
 
-    /// <summary><see cref="Outcome.RecoveryS"/>.</summary>
     public double[] RecoveryS { get; }
 
-    /// <summary><see cref="Outcome.BlockedS"/>.</summary>
     public double[] BlockedS { get; }
 
-    /// <summary><see cref="Outcome.ExposedS"/>.</summary>
     public double[] ExposedS { get; }
 
-    /// <summary><see cref="Outcome.WalPinnedByteS"/>.</summary>
     public double[] PinnedByteS { get; }
 
-    /// <summary><see cref="Outcome.LostEntries"/>.</summary>
     public double[] LostEntries { get; }
 
-    /// <summary><see cref="Outcome.LeakedEntries"/>.</summary>
     public double[] LeakedEntries { get; }
 
     /// <summary>The values of each of <see cref="SweepConfig.OwnParameters"/>, by trial.</summary>
     internal double[][] Own { get; }
 
-    /// <summary><see cref="Outcome.UnavailableS"/>.</summary>
     internal double[] UnavailableS { get; }
 
     /// <summary><see cref="Outcome.Ended"/>.</summary>
@@ -134,7 +124,6 @@ internal sealed class TrialBatch
         _ => throw new ArgumentException($"a batch lacks the column {column.Name}", nameof(column)),
     };
 
-    /// <summary>Empties the batch.</summary>
     public void Clear() => ScenarioCount = 0;
 
     internal int ScenarioCapacity => Modes.Length;
@@ -259,13 +248,11 @@ internal sealed class TrialBatch
 /// <summary>Packs a trial's outcome and four flags into one byte, so that one counter per value counts all five at once.</summary>
 internal static class TrialKind
 {
-    /// <summary>Number of different values.</summary>
     public const int Count = 1 << 6;
 
     /// <summary>Number of values that maps count: the outcome, <see cref="NeedlessRebuild"/> and <see cref="Aborted"/>.</summary>
     public const int CountInCells = 1 << 4;
 
-    /// <summary>The outcome's bits.</summary>
     public const int OutcomeMask = OutcomeKinds.Count - 1;
 
     /// <summary>The first recovery was a rebuild although catching up was faster.</summary>
@@ -280,27 +267,23 @@ internal static class TrialKind
     /// <summary>Acknowledged entries were lost, or excluded ones came back.</summary>
     public const int Unsafe = 1 << 5;
 
-    /// <summary>The kind of a trial.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static byte Of(OutcomeKind outcomeKind, bool isExplicit, bool isNeedlessRebuild, bool isAborted, bool isUnsafe) =>
         (byte)((int)outcomeKind
         | If(isExplicit, Explicit) | If(isNeedlessRebuild, NeedlessRebuild) | If(isAborted, Aborted) | If(isUnsafe, Unsafe));
 
-    /// <summary>The outcome.</summary>
     public static OutcomeKind OutcomeOf(int kind) => (OutcomeKind)(kind & OutcomeMask);
 
     /// <summary>Multiplies to avoid a branch.</summary>
     private static int If(bool isSet, int bit) => (isSet ? 1 : 0) * bit;
 }
 
-/// <summary>Finds the durability mode of a scenario.</summary>
 internal sealed class ModeOfScenario(SweepConfig config)
 {
     /// <summary>A drawn mode is the last varying value; −1 if the mode is constant.</summary>
     private readonly int _index = config.Durability.IsDrawn ? config.Specs.VariedCount(config.Durability) - 1 : -1;
     private readonly Durability _mode = config.Durability.Modes[0];
 
-    /// <summary>The mode, given a scenario's varying values.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Durability Of(ReadOnlySpan<double> varied) => _index < 0 ? _mode : (Durability)varied[_index];
 

@@ -32,7 +32,6 @@ internal sealed class ComparedTotals
         return columns.Of("measures", caption, _measures.Where(measure => before[measure] + after[measure] > 0));
     }
 
-    /// <summary>Says which scenarios the means cover.</summary>
     public string MeansNote() => RecoveredByBoth == 0
         ? "There are no means, because no scenario recovers on both sides."
         : $"Means cover the {NumberText.Counted(RecoveredByBoth, "scenario")} that both sides recover.";

@@ -57,10 +57,8 @@ internal static class ComparisonSummary
                 + $"expectations not checked, because {(notRun.Count == 1 ? "this version was" : "these versions were")} not run";
     }
 
-    /// <summary>The heading of a comparison.</summary>
     public static string Title(NamedScenario scenario) => $"{scenario.Name}: {DisplayText.Clean(scenario.Title)}";
 
-    /// <summary>The versions of a comparison, as headings.</summary>
     public static IEnumerable<string> Labels(ScenarioComparison comparison) => comparison.Results.Select(result => result.Version.Label);
 
     /// <summary>The outcome under each version: caught up, rebuilt by a rule, and so on.</summary>

@@ -10,13 +10,10 @@ namespace WalSweep.Analysis.Comparison;
 /// <param name="Holds">Whether the expectation is met; null if nothing is expected.</param>
 internal sealed record ComparisonCell(string Text, bool? Holds)
 {
-    /// <summary>Marks a value that is as expected.</summary>
     public const string Held = "✓";
 
-    /// <summary>Marks a value that is not.</summary>
     public const string Failed = "✗";
 
-    /// <summary>The cell of a column.</summary>
     public static ComparisonCell Of(ScenarioResult result, RowColumn column)
     {
         var expectation = result.Of(column);
@@ -31,7 +28,6 @@ internal sealed record ComparisonCell(string Text, bool? Holds)
         return new($"{value} {Mark(holds)}".TrimEnd(), holds);
     }
 
-    /// <summary>What the marks mean.</summary>
     public static string Legend { get; } =
         $"{Held} as expected, {Failed} not as expected, no mark: nothing expected.";
 

@@ -51,7 +51,6 @@ internal sealed record KindOfChange(Marks Mark, bool IsWorse, string Label)
 /// <summary>Names the marks by which <c>diff</c> compares two trials, and their changes.</summary>
 internal static class TrialMarks
 {
-    /// <summary>How many sets of <see cref="Marks"/> there are.</summary>
     public const int Combinations = (int)Marks.All + 1;
 
     /// <summary>The worsenings and then the improvements, each with the gravest first.</summary>

@@ -52,7 +52,6 @@ internal sealed class GrowingSample
 
     internal List<DotAxis> Axes { get; }
 
-    /// <summary>Scenarios counted so far.</summary>
     internal int Count { get; private set; }
 
     /// <summary>Two bytes for each axis, then one for the outcome under each version.</summary>
@@ -108,7 +107,6 @@ internal sealed class GrowingSample
     /// <summary>Runs the report's safety test, once. It takes too long to follow a slider.</summary>
     internal void Complete(CancellationToken stop) => _safetyTest ??= SafetyTest.Of(Config, stop);
 
-    /// <summary>Says what "lost writes" counts.</summary>
     internal string AboutLostWrites()
     {
         var modes = VersionMeasure.ModesText(VersionMeasure.ModesOf(Config, _totals[0]));

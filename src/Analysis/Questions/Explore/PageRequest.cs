@@ -9,7 +9,6 @@ namespace WalSweep.Analysis.Explore;
 /// <summary>What the browser asks for. Nothing else of a request reaches the config.</summary>
 internal sealed partial class PageRequest
 {
-    /// <summary>The most scenarios on the page.</summary>
     internal const int MostScenarios = 100_000;
 
     private const int _usualPx = 240, _mostPx = 4_000;
@@ -45,7 +44,6 @@ internal sealed partial class PageRequest
 
     internal int Count { get; }
 
-    /// <summary>The marked scenario.</summary>
     internal int? Scenario { get; }
 
     /// <summary>One of <see cref="PageMaps.Views"/>.</summary>

@@ -124,7 +124,6 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     /// <summary>Whether a goal is about recoveries, and there are none.</summary>
     public bool IsIdleFor(Goal goal) => !goal.IgnoresStranding && Shown.TrueForAll(shown => shown[Measure.MeanRecovery] == 0);
 
-    /// <summary>The worst among its values.</summary>
     public double WorstIn(Measure measure) => Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
 
     /// <summary>If one of the changes was searched, the row has only the value that it names.</summary>

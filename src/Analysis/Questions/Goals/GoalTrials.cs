@@ -52,7 +52,6 @@ internal sealed class GoalTrials
         (_runner, _simulate, _asConfigured) = (usual._runner, usual._simulate, usual._asConfigured);
     }
 
-    /// <summary>The index of the smallest sample.</summary>
     public static int First => 0;
 
     /// <summary>The index of the sample on which a value must pass before the search takes it seriously.</summary>
@@ -106,7 +105,6 @@ internal sealed class GoalTrials
         return Meets(value, conditions, Fresh);
     }
 
-    /// <summary>The largest of the goals' misses.</summary>
     public double MissOf(ComparedValue value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
 
     /// <summary>The worst of these values for each goal, and for each harm that any does. An earlier value wins a tie.</summary>

@@ -44,7 +44,6 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, DesignJudge[] 
 
     public int LostDisks { get; init; } = CheckPlan.DefaultLostDisks;
 
-    /// <summary>How many designs needed a search of the full length.</summary>
     public int WholeSearches { get; private set; }
 
     /// <summary>How many sequences are remembered because their trials were cut short.</summary>

@@ -31,7 +31,6 @@ internal sealed record DesignPair(Design With, Design Without, string? Beside)
 /// <summary>What a rule gains in a scripted scenario, as a clause.</summary>
 internal sealed record ScenarioGain(NamedScenario Scenario, string Gain, DesignPair Pair);
 
-/// <summary>What a rule does on the clusters of <c>extremes</c>.</summary>
 internal sealed record ExtremesGain(Effect Effect, DesignPair Pair);
 
 /// <summary>A rule looks useless on scenarios that lack its fault. This tries it on others.</summary>

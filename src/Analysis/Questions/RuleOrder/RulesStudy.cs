@@ -46,7 +46,6 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
 /// <param name="IsSafe">Whether it keeps the promises of safety.</param>
 internal sealed record RouteRow(IReadOnlyList<Change> Changes, Design Design, BothResults Sample, Effect? Effect, bool IsSafe);
 
-/// <summary>The answer of <c>walsweep rules</c>, as data.</summary>
 internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<RouteRow> Rows)
 {
     /// <summary>Why the start and the target are not safe; null if they are, or under best_effort.</summary>
