@@ -8,9 +8,10 @@ namespace WalSweep.Analysis.Regions;
 /// A sweep's first scenarios, simulated again to test the formula "catch up if outage × write rate ≤ retention". Stored counts cannot do
 /// that, because they lack the values of single scenarios.
 /// </summary>
-/// <param name="Versions">The trials with an outage: of the main version, and of V1.5 for the line of its timer.</param>
+/// <param name="Scenarios">How many ran. Those without an outage have no trials here.</param>
+/// <param name="Versions">The trials of the main version, and those of V1.5 for the line of its timer.</param>
 /// <param name="Main">The version that titles are about.</param>
-internal sealed record RegionSample(List<VersionRegions> Versions, VersionRegions Main)
+internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions, VersionRegions Main)
 {
     /// <summary>A sweep with more values than this has a range of retentions.</summary>
     private const int _mostRetentions = 12;
@@ -31,7 +32,7 @@ internal sealed record RegionSample(List<VersionRegions> Versions, VersionRegion
         var terms = FormulaTerms.Draw(config, version: null, count);
         List<ProtocolVersion> versions = [mainVersion, .. config.Shown.Intersect([ProtocolVersion.V15]).Except([mainVersion])];
         var results = InParallel.Map(versions, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop);
-        return results[0].Trials.Count < LeastScenarios ? null : new([.. results], results[0]);
+        return results[0].Trials.Count < LeastScenarios ? null : new(count, [.. results], results[0]);
     }
 
     /// <summary>The distinct values in ascending order, or none if there are too many.</summary>
