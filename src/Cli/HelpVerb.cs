@@ -4,12 +4,8 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>help</c>: an alias for <c>--help</c>.</summary>
-internal sealed class HelpVerb : Verb
+internal sealed class HelpVerb() : Verb("help", "walsweep help run")
 {
-    public override string Name => "help";
-
-    public override string Example => "walsweep help run";
-
     public override Command Build(Streams streams)
     {
         var verb = OptionalArgument("COMMAND", "The command to explain. [default: lists all]");

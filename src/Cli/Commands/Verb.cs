@@ -3,12 +3,12 @@ using System.CommandLine;
 namespace WalSweep.Cli;
 
 /// <summary>A command of the program, such as <c>run</c>.</summary>
-internal abstract class Verb
+internal abstract class Verb(string name, string example)
 {
-    public abstract string Name { get; }
+    public string Name => name;
 
     /// <summary>An example for the help, beginning with <c>walsweep</c>.</summary>
-    public abstract string Example { get; }
+    public string Example => example;
 
     /// <summary>The exit code when a disk or a folder fails.</summary>
     public virtual int StorageFailureCode => ExitCode.Usage;

@@ -9,14 +9,10 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>compare</c>: runs scripted scenarios under each version and checks their expectations.</summary>
-internal sealed class CompareVerb : Verb
+internal sealed class CompareVerb() : Verb("compare", "walsweep compare brief_disconnect flapping --out results/compare")
 {
     private const string _page = "compare.md";
     private const string _table = "compare.csv";
-
-    public override string Name => "compare";
-
-    public override string Example => "walsweep compare brief_disconnect flapping --out results/compare";
 
     public override Command Build(Streams streams)
     {

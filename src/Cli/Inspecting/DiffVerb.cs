@@ -5,15 +5,11 @@ using WalSweep.Sweep.Scenarios;
 namespace WalSweep.Cli;
 
 /// <summary><c>diff</c>: compares two versions or two sweeps, as a whole or in one scenario.</summary>
-internal sealed class DiffVerb : Verb
+internal sealed class DiffVerb() : Verb("diff", "walsweep diff results/regions --scenario 4711 v1_5 v2")
 {
     // Generous, so that our own message reports a wrong number of arguments.
     private const int _mostWords = 100;
     private const string _fullName = "--full";
-
-    public override string Name => "diff";
-
-    public override string Example => "walsweep diff results/regions --scenario 4711 v1_5 v2";
 
     public override string? Hint(Exception failure) => StoredSweep.Hint(failure, "compare");
 

@@ -13,12 +13,8 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>replay</c>: prints a scenario event by event under each version, and compares its row with the stored one.</summary>
-internal sealed class ReplayVerb : Verb
+internal sealed class ReplayVerb() : Verb("replay", "walsweep replay results/regions --scenario 4711 --protocol v2")
 {
-    public override string Name => "replay";
-
-    public override string Example => "walsweep replay results/regions --scenario 4711 --protocol v2";
-
     public override bool TakesSweepId => true;
 
     public override Command Build(Streams streams)

@@ -11,16 +11,12 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>check</c>: tries every short sequence of faults and random long ones, and shows what breaks.</summary>
-internal sealed class CheckVerb : Verb
+internal sealed class CheckVerb() : Verb("check", "walsweep check --protocols v2,v2_recommended --durability sync_all --out found")
 {
     /// <summary>A search that is expected to take longer says so first.</summary>
     private const double _longS = 60;
 
     private static readonly string[] _endings = [ScenarioReader.Ending, ".svg"];
-
-    public override string Name => "check";
-
-    public override string Example => "walsweep check --protocols v2,v2_recommended --durability sync_all --out found";
 
     public override bool TakesSweepId => true;
 

@@ -5,12 +5,8 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Cli;
 
 /// <summary><c>explore</c>: a page with sliders, whose maps are simulated while one drags.</summary>
-internal sealed class ExploreVerb : Verb
+internal sealed class ExploreVerb() : Verb("explore", "walsweep explore boundaries")
 {
-    public override string Name => "explore";
-
-    public override string Example => "walsweep explore boundaries";
-
     public override Command Build(Streams streams)
     {
         var path = SweepArguments.Config();

@@ -11,15 +11,11 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Cli;
 
 /// <summary><c>fleet</c>: the rebuilds, stalls and WAL of a year, by class of volume and by incident.</summary>
-internal sealed class FleetVerb : Verb
+internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {ShippedConfigs.Fleet}")
 {
     private const string _page = "index.html", _table = $"{FleetPage.Name}.csv", _figure = $"{FleetPage.Name}.svg";
     private const string _slide = $"slide-{FleetPage.Name}.png", _experiments = "experiments";
     private const int _widestLine = 100;
-
-    public override string Name => FleetSpec.Key;
-
-    public override string Example => $"walsweep fleet {ShippedConfigs.Fleet}";
 
     public override Command Build(Streams streams)
     {

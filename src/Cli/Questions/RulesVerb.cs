@@ -12,7 +12,7 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>rules</c>: which rules to build on the way from one version to another, and in what order.</summary>
-internal sealed class RulesVerb : Verb
+internal sealed class RulesVerb() : Verb("rules", "walsweep rules boundaries --from v1_5 --to v2 --out plan")
 {
     private const string _svg = "rules.svg", _png = "rules.png", _table = "rules.csv", _design = "design.json", _leftOut = "left-out.json";
     private const string _details = "details.txt";
@@ -20,10 +20,6 @@ internal sealed class RulesVerb : Verb
 
     /// <summary>Two faults pass designs that lose writes. Five take minutes for each design on the way.</summary>
     private const int _fewestFaults = 3, _mostFaults = 5;
-
-    public override string Name => "rules";
-
-    public override string Example => "walsweep rules boundaries --from v1_5 --to v2 --out plan";
 
     public override bool TakesSweepId => true;
 

@@ -9,13 +9,9 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Cli;
 
 /// <summary><c>server</c>: how long a server with many volumes takes to recover, and how many should recover at once.</summary>
-internal sealed class ServerVerb : Verb
+internal sealed class ServerVerb() : Verb("server", "walsweep server --out server")
 {
     private const string _slide = "slide-server.png", _volumes = "server-volumes.svg";
-
-    public override string Name => "server";
-
-    public override string Example => "walsweep server --out server";
 
     public override Command Build(Streams streams)
     {

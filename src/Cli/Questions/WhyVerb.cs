@@ -10,13 +10,9 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>why</c>: where something bad happens, which parameters matter, and its smallest examples.</summary>
-internal sealed class WhyVerb : Verb
+internal sealed class WhyVerb() : Verb("why", "walsweep why boundaries v1_5 not_recovered --than v2")
 {
     private const string _effects = "effects.svg";
-
-    public override string Name => "why";
-
-    public override string Example => "walsweep why boundaries v1_5 not_recovered --than v2";
 
     public override bool TakesSweepId => true;
 

@@ -13,7 +13,7 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>analyze</c>: prints the tables of a sweep's report, from the counts that the sweep stored or from its rows.</summary>
-internal sealed class AnalyzeVerb : Verb
+internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/regions --format md")
 {
     /// <summary>The first format is the default.</summary>
     private static readonly Format[] _formats =
@@ -23,10 +23,6 @@ internal sealed class AnalyzeVerb : Verb
         new("csv", IsForPrograms: true, IsSpaced: true, (table, _) => Csv(table)) { IsNamed = true },
         new("json", IsForPrograms: true, IsSpaced: false, (table, _) => TableText.JsonLines(table)),
     ];
-
-    public override string Name => "analyze";
-
-    public override string Example => "walsweep analyze results/regions --format md";
 
     public override bool TakesSweepId => true;
 

@@ -9,13 +9,9 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>plot</c>: draws a sweep's rows, with axes, panels and a filter that are chosen after the run.</summary>
-internal sealed class PlotVerb : Verb
+internal sealed class PlotVerb() : Verb("plot", "walsweep plot results/regions --across outage --show recovery_p99")
 {
     private const string _defaultFile = "plot.png";
-
-    public override string Name => "plot";
-
-    public override string Example => "walsweep plot results/regions --across outage --show recovery_p99";
 
     public override bool TakesSweepId => true;
 

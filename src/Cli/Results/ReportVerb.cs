@@ -11,12 +11,8 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>report</c>: writes a sweep's report from the parts finished so far.</summary>
-internal sealed class ReportVerb : Verb
+internal sealed class ReportVerb() : Verb("report", "walsweep report results/regions")
 {
-    public override string Name => "report";
-
-    public override string Example => "walsweep report results/regions";
-
     public override bool TakesSweepId => true;
 
     public override Command Build(Streams streams)

@@ -8,12 +8,8 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Cli;
 
 /// <summary><c>merge</c>: copies the parts that other machines simulated, then writes the manifest, cells and report.</summary>
-internal sealed class MergeVerb : Verb
+internal sealed class MergeVerb() : Verb("merge", "walsweep merge results/regions")
 {
-    public override string Name => "merge";
-
-    public override string Example => "walsweep merge results/regions";
-
     public override int StorageFailureCode => ExitCode.Incomplete;
 
     public override Command Build(Streams streams)

@@ -10,14 +10,10 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Cli;
 
 /// <summary><c>plan</c>: estimates a sweep's time and disk space.</summary>
-internal sealed class PlanVerb : Verb
+internal sealed class PlanVerb() : Verb("plan", "walsweep plan boundaries --threads 2")
 {
     /// <summary>The speed is measured at this interval until it stops rising.</summary>
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(1);
-
-    public override string Name => "plan";
-
-    public override string Example => "walsweep plan boundaries --threads 2";
 
     public override Command Build(Streams streams)
     {

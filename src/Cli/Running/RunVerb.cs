@@ -11,13 +11,9 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Cli;
 
 /// <summary><c>run</c>: simulates a sweep's missing parts, then writes its report.</summary>
-internal sealed class RunVerb : Verb
+internal sealed class RunVerb() : Verb("run", "walsweep run regions")
 {
     private const long _mostScenariosOfShortSweep = 1_000_000;
-
-    public override string Name => "run";
-
-    public override string Example => "walsweep run regions";
 
     /// <summary>When the disk fails, finished parts are kept and the same command resumes.</summary>
     public override int StorageFailureCode => ExitCode.Incomplete;

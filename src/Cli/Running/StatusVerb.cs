@@ -7,13 +7,9 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Cli;
 
 /// <summary><c>status</c>: shows a sweep's progress. Read-only, so it is safe during a run.</summary>
-internal sealed class StatusVerb : Verb
+internal sealed class StatusVerb() : Verb("status", "walsweep status results/regions")
 {
     private const int _mostRangesShown = 10;
-
-    public override string Name => "status";
-
-    public override string Example => "walsweep status results/regions";
 
     public override Command Build(Streams streams)
     {

@@ -8,13 +8,9 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Cli;
 
 /// <summary><c>verify</c>: checks the stored rows against their checksums, and simulates some parts again.</summary>
-internal sealed class VerifyVerb : Verb
+internal sealed class VerifyVerb() : Verb("verify", "walsweep verify results/regions --sample 3")
 {
     private const int _usualSample = 1;
-
-    public override string Name => "verify";
-
-    public override string Example => "walsweep verify results/regions --sample 3";
 
     public override Command Build(Streams streams)
     {

@@ -7,7 +7,7 @@ namespace WalSweep.Cli;
 /// <c>completion</c>: prints a shell completion script. The script lists every word, because starting walsweep on each Tab would be too
 /// slow.
 /// </summary>
-internal sealed class CompletionVerb : Verb
+internal sealed class CompletionVerb() : Verb("completion", "walsweep completion bash")
 {
     private static readonly Dictionary<string, Func<IReadOnlyList<CompletedCommand>, IEnumerable<string>>> _shells = new()
     {
@@ -16,10 +16,6 @@ internal sealed class CompletionVerb : Verb
         ["fish"] = FishCompletion.Lines,
         ["powershell"] = PowerShellCompletion.Lines,
     };
-
-    public override string Name => "completion";
-
-    public override string Example => "walsweep completion bash";
 
     public override Command Build(Streams streams)
     {

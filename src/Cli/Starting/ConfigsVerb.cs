@@ -7,7 +7,7 @@ using static WalSweep.Cli.CommandSyntax;
 namespace WalSweep.Cli;
 
 /// <summary><c>configs</c>: lists, prints or copies the shipped configs.</summary>
-internal sealed class ConfigsVerb : Verb
+internal sealed class ConfigsVerb() : Verb("configs", $"walsweep configs {ShippedConfigs.Starter} --out .")
 {
     /// <summary>What each group is for, and the verb that takes its files. Most users want a sweep, so those come first.</summary>
     private static readonly (string Group, string Purpose, string Verb)[] _groups =
@@ -24,10 +24,6 @@ internal sealed class ConfigsVerb : Verb
 
     /// <summary>The sweeps to start with.</summary>
     private static readonly string[] _first = ["regions", "boundaries", ShippedConfigs.Starter];
-
-    public override string Name => "configs";
-
-    public override string Example => $"walsweep configs {ShippedConfigs.Starter} --out .";
 
     public override Command Build(Streams streams)
     {

@@ -11,12 +11,8 @@ using NumberText = WalSweep.Analysis.Text.NumberText;
 namespace WalSweep.Cli;
 
 /// <summary><c>size</c>: how much WAL to keep for an outage, for a log of outages, or for the scenarios of a config.</summary>
-internal sealed class SizeVerb : Verb
+internal sealed class SizeVerb() : Verb("size", "walsweep size --write-rate 20MB/s --outages outages.csv")
 {
-    public override string Name => "size";
-
-    public override string Example => "walsweep size --write-rate 20MB/s --outages outages.csv";
-
     public override string? Hint(Exception failure) => failure is ConfigException refusal
         && refusal.Errors[0].Place.File.EndsWith(".json", StringComparison.OrdinalIgnoreCase) ? PathSuggestion.ForConfig(refusal) : null;
 
