@@ -179,6 +179,7 @@ public sealed class SizeVerbTests
         "--write-rate: must lie between 0.001/s and 10M/s, found 122.0703125M/s entries of 4KiB; change their size with --entry-size",
         "--write-rate", "500GB/s", "--outage", "40s")]
     [InlineData("--per-month has no effect on a single outage.", "--write-rate", "1MB/s", "--outage", "40s", "--per-month", "8")]
+    [InlineData("--per-month: expected a number of outages", "--write-rate", "1MB/s", "--outages", "log.csv", "--per-month", "Infinity")]
     [InlineData("--protocol has no effect with a config", "configs/regions.json", "--protocol", "v2")]
     [InlineData("--target: expected a share such as 99%", "--write-rate", "1MB/s", "--outage", "40s", "--target", "100%")]
     [InlineData("--protocol: expected one of v1, v1_5, v2", "--write-rate", "1MB/s", "--outage", "40s", "--protocol", "v3")]

@@ -39,13 +39,21 @@ internal static class SizeValues
             }
         }
 
-        throw new UsageException($"--target: expected a share such as 99%, more than 0 % and less than 100 %, found \"{text}\"");
+        throw new UsageException($"--target: expected a share such as 99%, more than 0 % and less than 100 %, found {QuotedText.Of(text)}");
     }
 
-    public static double? PerMonth(string? text) =>
-        text is null ? null
-        : double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) && number > 0 ? number
-        : throw new UsageException($"--per-month: expected a number of outages, found \"{text}\"");
+    public static double? PerMonth(string? text)
+    {
+        if (text is null)
+        {
+            return null;
+        }
+
+        var isNumber = double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number);
+        return isNumber && number is > 0 and < double.PositiveInfinity
+            ? number
+            : throw new UsageException($"--per-month: expected a number of outages, found {QuotedText.Of(text)}");
+    }
 
     /// <summary>Parses an outage's length as a cell of a log is parsed. Returns the text in config syntax.</summary>
     public static (string Text, double Value)? Outage(ParseResult result, Option<string?> option)
