@@ -68,7 +68,7 @@ internal sealed class RulesVerb() : Verb("rules", "walsweep rules boundaries --f
             from is null ? ProtocolVersion.V15 : SizeValues.Version(from, "--from", known),
             to is null ? ProtocolVersion.V2Recommended : SizeValues.Version(to, "--to", known))
         {
-            Scripted = ScenarioFolder.Load([.. scripted.Select(one => one.Path)]),
+            Scripted = ShippedConfigs.Scenarios([.. scripted.Select(one => one.Path)]),
             Extremes = ConfigReader.Load(ShippedConfigs.All().First(one => one is { Group: ShippedConfigs.Sweeps, Name: "extremes" }).Path),
         };
         return SafetyTest.ObstacleOf(config.With([.. new[] { question.From, question.To }.Distinct()])) is { } obstacle
