@@ -123,7 +123,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
         };
         var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
         var effect = cost > 0 ? $"slows recovery by {NumberText.Percent(cost)}" : "costs nothing";
-        var line = $"Both lines are V2 recommended. A twofold error in the rule's estimate {effect}.";
+        var line = $"Both have our other changes. A twofold error in the rule's estimate {effect}.";
         return new(Id, Title(), picture, line);
     }
 

@@ -206,18 +206,19 @@ internal static class ChangeSection
             OnSlide: AgainstTuned(findings, after));
     }
 
-    /// <summary>The time and the WAL are each a gain or a cost. A gain must be clear, but any visible cost is named.</summary>
+    /// <summary>The first clear gain in time or WAL, and every visible cost in them.</summary>
     private static string[] AgainstTuned(SweepFindings findings, ExperimentResult recommended)
     {
         var (tuned, limit) = Tuned(findings);
-        List<string> gains = [], costs = [];
+        string? gain = null;
+        List<string> costs = [];
         foreach (var (measure, name) in new[] { (Measure.CompletedRecovery, "mean recovery"), (Measure.PeakWal, "peak WAL") })
         {
             var (before, after) = (tuned.TextOf(measure), recommended.TextOf(measure));
             var change = $"{name} {before}\u00a0→\u00a0{after}";
             if (tuned.IsWorseThan(recommended, measure))
             {
-                gains.Add(change);
+                gain ??= change;
             }
             else if (recommended[measure] > tuned[measure] && before != after)
             {
@@ -225,8 +226,8 @@ internal static class ChangeSection
             }
         }
 
-        var gain = gains.FirstOrDefault("no retention to tune");
-        return [$"Rebuild only if faster{limit}", gain, costs.Count > 0 ? string.Join("; ", costs) : "none found here"];
+        var cost = costs.Count > 0 ? string.Join("; ", costs) : "room for the missed WAL";
+        return [$"Rebuild only if faster{limit}", gain ?? "no retention to tune", cost];
     }
 
     private static string IfNeeded(OpenChoices choices, Change choice, string effect) =>

@@ -153,6 +153,7 @@ internal sealed class LimitSummary
         {
             _ when effect.Drawn(Impact.Worse) is { } worse => $", but means {CostWords.Of(worse).More}",
             { DelaysMany: true } => $", but {SayDelays(effect)}",
+            _ when effect.OnSlide(Impact.Worse) is [var unsteady, ..] => $", but means {CostWords.Of(unsteady).More}",
             _ => "",
         };
         return $"{hit} That {saving}{cost}";

@@ -103,7 +103,7 @@ internal static class RetentionSection
         var most = study.Retention!.Points.Where(point => point.At >= chosen.At).Max(NoRebuild);
         var more = (most - NoRebuild(chosen)) switch
         {
-            _ when isCutOff => "twice as much needs a larger WAL device",
+            _ when isCutOff => "much more needs a larger WAL device",
             <= 0 => "more buys nothing",
             < _littleGain => "more buys little",
             _ => $"with {SizeOf(best.At)}, in {NumberText.Percent(NoRebuild(best))}",

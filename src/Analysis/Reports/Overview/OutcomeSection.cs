@@ -15,7 +15,7 @@ internal static class OutcomeSection
 
     private const int _mostColumns = 5;
 
-    /// <summary>The rows from which a title picks, the most important first.</summary>
+    /// <summary>The rows from which a title picks, the most important first. Of two with one measure, the wider gap wins.</summary>
     private static readonly Measure[] _byImportance =
     [
         Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.WithoutPrimary, Measure.WithoutWrites, Measure.NoRebuild,
