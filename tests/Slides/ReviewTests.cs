@@ -17,10 +17,10 @@ public sealed class ReviewTests
         MessageAssert.Fits(
             "…?\nAgainst V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
-                + "V2 caps its WAL in … of scenarios. That cuts their mean peak WAL (…), but means slower recovery\n"
+                + "V2's WAL cap affects … of scenarios. It cuts their mean peak WAL (…), but means slower recovery\n"
                 + "With … of retention, V2 needs no rebuild in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n"
-                + "… recovers in a mean of …, and the best fixed retention in …\n"
+                + "… recovers sooner than the best fixed retention, … GiB\n"
                 + "Build V2 with three changes…",
             string.Join('\n', deck.Select(slide => slide.Title)));
         Assert.Equal(9, pages.Count);
@@ -57,7 +57,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("That cuts their mean peak WAL"));
+        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("It cuts their mean peak WAL"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }

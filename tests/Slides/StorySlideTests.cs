@@ -113,13 +113,13 @@ public sealed class StorySlideTests
             section.Slide.Line);
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
-        MessageAssert.Has($"{shared[3].Text} never recover under V2 on a shared link, and {shared[1].Text} under V1.5.", chase);
+        MessageAssert.Has($"other replicas too: {shared[3].Text} of all under V2, against {shared[1].Text} under V1.5.", chase);
         MessageAssert.Has("With 1 GiB for both, V1.5 patched needs no rebuild in …", string.Join(' ', section.Remarks));
     }
 
     [Fact]
     public void The_scorecard_says_that_it_omits_best_effort_and_gives_advice_that_needs_hardware() => MessageAssert.Has(
-        "V2 with the advised hardware: write stall … → …. The last four rows omit best effort, which can lose writes.",
+        "V2 with the advised setup, under sync_quorum: write stall … → …. The last four rows omit best effort, which can lose writes.",
         OutcomeSection.Of(_failover.Value)!.Slide!.Line);
 
     /// <summary>A copy at 20 MiB/s never ends on a link that also carries 30 MiB/s of writes.</summary>
@@ -146,8 +146,8 @@ public sealed class StorySlideTests
         var noPrimary = new Scorecard(findings).Rows.Single(row => row.Measure == Measure.WithoutPrimary);
         var extraS = noPrimary.Of(ProtocolVersion.V2Recommended).Value - noPrimary.Of(_v2).Value;
         var cost = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[1][2];
-        MessageAssert.Fits("no primary: … min longer (mean)", cost);
-        Assert.Equal(extraS / 60, double.Parse(cost.Split(' ', '\u00a0')[2], CultureInfo.InvariantCulture), tolerance: 0.5);
+        MessageAssert.Fits("no primary: mean … min longer…", cost);
+        Assert.Equal(extraS / 60, double.Parse(cost.Split(' ', '\u00a0')[3], CultureInfo.InvariantCulture), tolerance: 0.5);
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class StorySlideTests
         var summary = LimitOverview.Of(_failover.Value)!.Summary;
         var recovery = summary.Rows[0][Measure.CompletedRecovery];
         Assert.True(recovery.With.Mean < recovery.Without.Mean);
-        MessageAssert.Fits("V2 caps its WAL in …, but … % recover more slowly", summary.Slide()!.Title);
+        MessageAssert.Fits("V2's WAL cap affects …, but … % recover more slowly", summary.Slide()!.Title);
     }
 
     [Fact]
@@ -196,6 +196,15 @@ public sealed class StorySlideTests
     [Fact]
     public void Lost_writes_under_best_effort_are_named_as_such() =>
         MessageAssert.Names(LossSection.Of(_wan.Value.Report.Findings())!.Slide!.Line, "Under best effort");
+
+    [Fact]
+    public void Losses_that_the_bars_leave_out_get_their_share_in_the_line()
+    {
+        var trials = new SimulatedFindings(_failover.Value.Config, 4096).Trials;
+        var ofBestEffort = trials.Where(trial => trial.Version == _v2 && trial.Mode == Durability.BestEffort);
+        var lost = NumberText.Percent(ofBestEffort.Average(trial => trial.Outcome.LostEntries > 0 ? 1 : 0));
+        MessageAssert.Names(LossSection.Of(_failover.Value)!.Slide!.Line, $"Best effort is left out; there V2 loses writes in {lost}.");
+    }
 
     [Fact]
     public void The_title_of_the_steps_quotes_the_two_versions_and_no_design_between_them()

@@ -55,7 +55,8 @@ public sealed class FailingPrimaryTests
     {
         var findings = new SimulatedFindings(Load("boundaries"), _scenarios).Findings.WithChoices();
         var rows = ChangeSection.Of(findings)!.Tables[0].Rows;
-        var (readsS, writesS) = (findings.Choices!.Results[Measure.ReadPause], findings.Choices.Results[Measure.WritePause]);
+        var established = findings.Choices!.OfEstablishing.After;
+        var (readsS, writesS) = (established[Measure.ReadPause], established[Measure.WritePause]);
         MessageAssert.Has($"→ {Measure.ReadPause.Text(readsS)}. The mean time without a primary grows by", rows[1].Cells[2].Text);
         Assert.InRange(readsS, 0, writesS);
         MessageAssert.InOrder(rows[1].Cells[2].Text, "Reads wait longer if the primary fails during an outage", "median");

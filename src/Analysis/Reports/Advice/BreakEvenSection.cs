@@ -123,7 +123,7 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
         };
         var cost = Math.Max(Excess(study.At(factor: 0.5)), Excess(study.At(factor: 2)));
         var effect = cost > 0 ? $"slows recovery by {NumberText.Percent(cost)}" : "costs nothing";
-        var line = $"Both have our other changes. A twofold error in the rule's estimate {effect}.";
+        var line = $"The curve is the same design with a fixed retention. A twofold error in the rule's estimate {effect}.";
         return new(Id, Title(), picture, line);
     }
 
@@ -137,7 +137,8 @@ internal sealed class BreakEvenSection(BreakEvenStudy study)
 
         if (IsSlower(Best))
         {
-            return $"The rule {_rule} recovers in a mean of {TimeOf(_own)}, and the best fixed retention in {TimeOf(Best)}";
+            // The times are only in the picture: a longer horizon lets more scenarios recover, which moves both means.
+            return $"On average, {_rule} recovers sooner than the best fixed retention, {NumberText.Bytes(Best.At)}";
         }
 
         return IsFaster(Best)

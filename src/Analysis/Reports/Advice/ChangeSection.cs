@@ -162,9 +162,16 @@ internal static class ChangeSection
             : $"Reads wait for the replicas. The median wait stays {pause.Text(afterS)} {when}.";
 
         // A few very long waits make most of the cost, so the slide has the mean, as the scorecard does.
-        var extraS = choices.OfEstablishing.After[Measure.WithoutPrimary] - choices.OfEstablishing.Before[Measure.WithoutPrimary];
-        var extra = extraS > 0 ? NumberText.RoughDuration(extraS) : null;
-        var inMean = extra is null ? "" : $" The mean time without a primary grows by {extra}.";
+        string? ExtraIn(ExperimentResult changed)
+        {
+            var extraS = changed[Measure.WithoutPrimary] - choices.OfEstablishing.Before[Measure.WithoutPrimary];
+            return extraS > 0 ? NumberText.RoughDuration(extraS) : null;
+        }
+
+        var (alone, together) = (ExtraIn(choices.OfEstablishing.After), ExtraIn(choices.Results.InFailovers));
+        var differs = together is not null && together != alone;
+        var (withAll, withAllChanges) = differs ? ($"; {together} with all", $", and with all changes by {together}") : ("", "");
+        var inMean = alone is null ? "" : $" The mean time without a primary grows by {alone}{withAllChanges}.";
         return new(
             OnPage:
             [
@@ -177,7 +184,7 @@ internal static class ChangeSection
             [
                 "Replicas confirm a new primary",
                 Briefly(choices, RecommendedChanges.Establish, "dead disk: no endless failover"),
-                extra is null ? "reads wait for the replicas" : $"no primary: {extra} longer (mean)",
+                alone is null ? "reads wait for the replicas" : $"no primary: mean {alone} longer{withAll}",
             ]);
     }
 
@@ -215,7 +222,7 @@ internal static class ChangeSection
         foreach (var (measure, name) in new[] { (Measure.CompletedRecovery, "mean recovery"), (Measure.PeakWal, "peak WAL") })
         {
             var (before, after) = (tuned.TextOf(measure), recommended.TextOf(measure));
-            var change = $"{name} {before}\u00a0→\u00a0{after}";
+            var change = $"{name} {before}\u00a0→ {after}";
             if (tuned.IsWorseThan(recommended, measure))
             {
                 gain ??= change;

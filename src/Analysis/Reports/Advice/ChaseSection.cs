@@ -103,13 +103,12 @@ internal static class ChaseSection
             return $"In this config, {own.Label} holds new writes during a rebuild, and must replay them afterwards.";
         }
 
-        // A shared link also strands replicas outside the picture.
         var row = new Scorecard(findings).Rows.Find(one => one.Name == Scorecard.SharedLinkRow);
         var hasScores = findings.Scores?.ByVersion is { } scores && scores.ContainsKey(own) && scores.ContainsKey(chase.Old.Version);
         if (chase.OnSharedLink is not null && row is not null && hasScores && row.Of(own).Value > 0)
         {
-            return $"Of all {findings.Noun}s, {row.TextOf(own)} never recover under {own.Label} on a shared link, "
-                + $"and {row.TextOf(chase.Old.Version)} under {chase.Old.Version.Label}.";
+            return $"A shared link can strand other replicas too: {row.TextOf(own)} of all under {own.Label}, "
+                + $"against {row.TextOf(chase.Old.Version)} under {chase.Old.Version.Label}.";
         }
 
         var isShared = chase.OnSharedLink is null || chase.OnSharedLink.Stranded > chase.Own.Stranded;

@@ -72,11 +72,11 @@ internal sealed class LimitSummary
         }
 
         LimitRow RowOf(V2Limit limit) => reached.Find(effect => effect.Limit == limit) is { } effect
-            ? new(ActionOf(limit).Order, $"hit in {ShareOf(effect)}", [SavingOf(effect), CostOf(effect)])
-            : new(ActionOf(limit).Order, "rarely or never hit", Pairs: []);
+            ? new(ActionOf(limit).Order, $"affects {ShareOf(effect)}", [SavingOf(effect), CostOf(effect)])
+            : new(ActionOf(limit).Order, limit == V2Limit.FullDevice ? "rarely hit if capped" : "rarely or never hit", Pairs: []);
         var title = TitleOf(reached.OrderBy(effect => effect.Drawn(Impact.Better) is null).First());
         var picture = new LimitBars([.. V2Limit.Groups.Select(RowOf)]);
-        return new(LimitOverview.Name, title, picture, "Means, where a limit is hit.") { FigureName = "limit-savings" };
+        return new(LimitOverview.Name, title, picture, "Means of the affected cases.") { FigureName = "limit-savings" };
     }
 
     /// <summary>A limit, with its value if the config has only one.</summary>
@@ -107,11 +107,11 @@ internal sealed class LimitSummary
         _ => DisplayText.Capital(limit.Label),
     };
 
-    private static (string Order, string Statement) ActionOf(V2Limit limit) => limit switch
+    private static (string Order, string Noun) ActionOf(V2Limit limit) => limit switch
     {
-        _ when limit == V2Limit.Retention => ("Cap the WAL", "caps its WAL"),
-        _ when limit == V2Limit.FullDevice => ("Drop on a full device", "would drop the replica"),
-        _ => ("Abort a slow replay", "aborts a slow replay"),
+        _ when limit == V2Limit.Retention => ("Cap the WAL", "WAL cap"),
+        _ when limit == V2Limit.FullDevice => ("Drop on a full device", "rule for a full device"),
+        _ => ("Abort a slow replay", "abort of slow replays"),
     };
 
     /// <summary>V2's cap rarely lets the device fill, so that limit is judged without the cap.</summary>
@@ -141,8 +141,7 @@ internal sealed class LimitSummary
 
     private string TitleOf(LimitEffect effect)
     {
-        var share = NumberText.RarePercent(effect.AffectedShare);
-        var hit = $"{_study.Version.Label} {ActionOf(effect.Limit).Statement} in {share} of {SweepFindings.NounOf(_study.Config)}s.";
+        var limit = DisplayText.Capital(DisplayText.Owned(_study.Version, ActionOf(effect.Limit).Noun));
         var saving = effect.OnSlide(Impact.Better) switch
         {
             _ when effect.Drawn(Impact.Better) is { } cut => $"cuts their {CostWords.SayCut(cut)}",
@@ -156,7 +155,8 @@ internal sealed class LimitSummary
             _ when effect.OnSlide(Impact.Worse) is [var unsteady, ..] => $", but means {CostWords.Of(unsteady).More}",
             _ => "",
         };
-        return $"{hit} That {saving}{cost}";
+        var share = NumberText.RarePercent(effect.AffectedShare);
+        return $"{limit} affects {share} of {SweepFindings.NounOf(_study.Config)}s. It {saving}{cost}";
     }
 
     private bool Matters(LimitEffect effect)

@@ -121,7 +121,7 @@ internal static class RetentionSection
             1 => $" All points have {LimitText.SettingOf(others[0])}.",
             > 1 => " The other limits are as advised.",
             _ when Margins.IsLonger(best[Measure.CompletedRecovery], chosen[Measure.CompletedRecovery]) =>
-                " More of it recovers more slowly here.",
+                $" With {SizeOf(best.At)}, it recovers more slowly.",
             _ => "",
         };
         var deviceBytes = study.Config.Specs.For(study.Version).Support(VolumeParameters.WalCapacityBytes).Min;

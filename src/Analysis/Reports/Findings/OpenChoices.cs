@@ -36,7 +36,7 @@ internal sealed record OpenChoices(
     /// <summary>Null unless more replicas recover if V2 streams on a link of its own.</summary>
     internal BeforeAndAfter? OfStream { get; init; }
 
-    /// <summary>V2 recommended without this choice and with it, if the primary fails.</summary>
+    /// <summary>V2 without this one choice and with it, if the primary fails.</summary>
     internal required BeforeAndAfter OfEstablishing { get; init; }
 
     internal required BeforeAndAfter OfBreakEven { get; init; }

@@ -105,7 +105,8 @@ internal static class OutcomeSection
         string Change(Measure measure) => $"{measure.Heading} {today.TextOf(measure)}\u00a0→\u00a0{advice.Result.TextOf(measure)}";
         var gain = Array.Find(RowRules.Harms, harm => RowRules.IsClear(advice.Result, today, harm)) ?? RowRules.Time;
         var cost = deciding.WorseIn(advice).FirstOrDefault();
-        return $"{advice.Version.Label} with the advised hardware: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
+        var setup = advice.Changes.Exists(change => change.Parameter is null) ? "setup, under sync_quorum" : "hardware";
+        return $"{advice.Version.Label} with the advised {setup}: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
     }
 
     /// <summary>The picture has the config's settings, so this gives the main version and V1.5 with better ones, if any.</summary>
@@ -147,7 +148,7 @@ internal static class OutcomeSection
             yield break;
         }
 
-        yield return $"\"The primary restarts\" is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
+        yield return $"The primary's restart is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
         if (findings.Patched is not null)
         {
             var window = VolumeParameters.CheckpointWindow.Key;

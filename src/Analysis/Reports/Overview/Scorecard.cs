@@ -108,7 +108,7 @@ internal sealed class Scorecard(SweepFindings findings)
         yield return Swept(Measure.WriteStall, "stalls writes over a minute", "write stalls");
         yield return Swept(Measure.PeakWal, $"{Measure.PeakWal.Heading}, at worst", Measure.PeakWal.Heading);
         yield return new(
-            "no_rebuild_restart", Group: "", "The primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,
+            "no_rebuild_restart", Group: "", "Primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,
             version => In(version, scores => scores.AfterRestart, Measure.NoRebuild));
 
         var failing = hasFailovers ? "In this sweep's failovers" : "It fails while a replica is away";

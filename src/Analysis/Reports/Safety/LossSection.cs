@@ -109,12 +109,21 @@ internal static class LossSection
         var remark = VersionMeasure.ModesOf(findings) switch
         {
             [Durability.BestEffort] => " Under best effort, every version can lose writes.",
-            _ when VersionMeasure.LeavesOutBestEffort(findings) => " Best effort is left out.",
+            _ when VersionMeasure.LeavesOutBestEffort(findings) => $" Best effort is left out{SayBestEffort(findings)}.",
             _ when findings.WithLagLimit is not null => "",
             _ when main == ProtocolVersion.V2 && ShareOf(findings, main) == 0 => " V2 waits for a replica that has the writes.",
             _ => "",
         };
         return scenarios + remark + SayTooFewCopies(findings);
+    }
+
+    private static string SayBestEffort(SweepFindings findings)
+    {
+        var main = findings.MainVersion;
+        Durability[] modes = [Durability.BestEffort];
+        var lost = findings.SafetyTest?.CountsOf(main, modes)[Measure.Lost]
+            ?? findings.Counts.TotalOf(Measure.Lost, findings.IndexOf(main), modes);
+        return lost is { Count: > 0, Estimate.Value: var share } ? $"; there {main.Label} loses writes in {ShareText(share)}" : "";
     }
 
     /// <summary>It comes close to a loss, and can be too rare for the sample of the other slides.</summary>

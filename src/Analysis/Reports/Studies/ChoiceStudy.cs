@@ -40,14 +40,13 @@ internal sealed class ChoiceStudy(SweepFindings findings, SafetyCase safety, Ver
         var streamsAlready = findings.Config.Specs.Streams(_version);
         var streaming = streamsAlready ? null : Design.Of(_version).With(RecommendedChanges.Stream)
             .AsVariant("step_streaming", "streaming step", _version);
-        var promotionOfV2 = Change.Of(Rule.Promotion, _version.Rules!.Value[Rule.Promotion]);
         var choices = new OpenChoices(_version, _recommended, [.. needed.OfType<Change>()], search.GetAwaiter().GetResult(), results)
         {
             Losses = losses,
             RareRetries = RetryRareCases(findings, _version, _recommended, runner.Stop),
             WithStreaming = streaming,
             OfStream = ofStream,
-            OfEstablishing = new(Run(findings.Failovers, _recommended, promotionOfV2), results.InFailovers),
+            OfEstablishing = new(Run(findings.Failovers, _version), Run(findings.Failovers, _version, RecommendedChanges.Establish)),
             WithWalKept = runner.Run(OpenChoices.KeepingWal(_recommended), findings.First),
             OfBreakEven = new(Run(findings.First, _version, RecommendedChanges.LiveCopy, RecommendedChanges.Establish), results.AsSwept),
         };

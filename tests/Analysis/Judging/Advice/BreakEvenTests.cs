@@ -56,7 +56,7 @@ public sealed class BreakEvenTests
     }
 
     [Theory]
-    [InlineData(20, 5, 0, "The rule “rebuild only if that is faster” recovers in a mean of 100 s, and the best fixed retention in 2 min")]
+    [InlineData(20, 5, 0, "On average, “rebuild only if that is faster” recovers sooner than the best fixed retention, 4 GiB")]
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than…")]
     [InlineData(1, 0.5, 0, "…recovers as fast as the best fixed retention, 4 GiB")]
     [InlineData(20, 30, 0, "…recovers as fast as the best fixed retention, 4 GiB")]

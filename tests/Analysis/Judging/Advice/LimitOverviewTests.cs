@@ -24,7 +24,7 @@ public sealed class LimitOverviewTests
         Assert.All(rows, row => Assert.Equal(2, row.Pairs.Count));
         var (wal, drawn) = (summary.Rows[0][Measure.WalKept], rows[0].Pairs[0]);
         Assert.Equal((wal.Without.Mean, wal.With.Mean), (drawn.Without!.Size, drawn.With!.Size));
-        MessageAssert.Names(slide.Title, $"in {NumberText.Percent(summary.Rows[0].AffectedShare)} of scenarios");
+        MessageAssert.Names(slide.Title, $"affects {NumberText.Percent(summary.Rows[0].AffectedShare)} of scenarios");
     }
 
     [Fact]
@@ -38,8 +38,8 @@ public sealed class LimitOverviewTests
         var traffic = summary.Rows[0][Measure.MeanSent];
         Assert.InRange(traffic.With.Mean / traffic.Without.Mean, 7, 10);
         MessageAssert.Fits($"and {traffic.With.Mean / traffic.Without.Mean:0.#} × traffic", rows[0].Pairs[1].Also);
-        Assert.Equal(["rarely or never hit", "rarely or never hit"], rows[1..].Select(row => row.Share));
-        MessageAssert.Fits("V2 caps its WAL in … of outages. That cuts their mean peak WAL (…), but means slower recovery", slide.Title);
+        Assert.Equal(["rarely hit if capped", "rarely or never hit"], rows[1..].Select(row => row.Share));
+        MessageAssert.Fits("V2's WAL cap affects … of outages. It cuts their mean peak WAL (…), but means slower recovery", slide.Title);
     }
 
     [Fact]
