@@ -33,9 +33,14 @@ static int RunAndCopyScreen(string file, string[] command)
     const uint CodePage = 437;
     const int StandardOutput = -11;
     Require(SetConsoleOutputCP(CodePage));
+
+    // A process inherits its parent's output even in a new console, so this opens the console itself.
+    const uint ReadAndWrite = 0xC0000000;
+    var console = CreateFileW("CONOUT$", ReadAndWrite, FileShare.ReadWrite, security: 0, FileMode.Open, flags: 0, template: 0);
+    Require(console != -1 && SetStdHandle(StandardOutput, console));
     int exitCode = Run(command);
     var screen = new char[Console.BufferWidth * (Console.CursorTop + 1)];
-    Require(ReadConsoleOutputCharacterW(GetStdHandle(StandardOutput), screen, screen.Length, 0, out int length));
+    Require(ReadConsoleOutputCharacterW(console, screen, screen.Length, 0, out int length));
     File.WriteAllLines(file, screen[..length].Chunk(Console.BufferWidth).Select(line => new string(line).TrimEnd()));
     return exitCode;
 }
@@ -51,8 +56,11 @@ static void Require(bool succeeded)
 [DllImport("kernel32", SetLastError = true)]
 static extern bool SetConsoleOutputCP(uint codePage);
 
-[DllImport("kernel32")]
-static extern nint GetStdHandle(int which);
+[DllImport("kernel32", SetLastError = true)]
+static extern bool SetStdHandle(int which, nint handle);
+
+[DllImport("kernel32", SetLastError = true, CharSet = CharSet.Unicode)]
+static extern nint CreateFileW(string name, uint access, FileShare share, nint security, FileMode mode, uint flags, nint template);
 
 [DllImport("kernel32", SetLastError = true, CharSet = CharSet.Unicode)]
 static extern bool ReadConsoleOutputCharacterW(nint console, [Out] char[] text, int capacity, int firstCell, out int length);
