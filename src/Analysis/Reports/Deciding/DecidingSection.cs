@@ -65,7 +65,7 @@ internal static class DecidingSection
     {
         var result = row.Result;
         var isSwept = deciding.IsBeyondSample(row, measure);
-        var fallsBehind = isSwept || result.TotalOf(Measure.FirstMean).Trials > 0 || result[Measure.NoRebuild] > 0;
+        var fallsBehind = isSwept || result[Measure.CompletedRecovery] > 0 || result[Measure.NoRebuild] > 0;
         var isOfRecovery = measure == Measure.NoRebuild || measure == Measure.NotRecovered || measure == Measure.RecoveryP99;
         var shown = isSwept ? measure.Shown(deciding.ValueOf(row, measure)) : result.Shown(measure).Value;
         var value = isOfRecovery && !fallsBehind ? double.NaN : shown;

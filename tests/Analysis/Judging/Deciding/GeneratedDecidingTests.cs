@@ -29,6 +29,7 @@ public sealed class GeneratedDecidingTests
     [InlineData(250016935)] // With tags of two bytes, two of its commands share a folder.
     [InlineData(516218)] // Without its reservation time, V2 rebuilds less, but recovers more slowly.
     [InlineData(516292)]
+    [InlineData(518859)] // In one row, no first recovery has a time, but later ones do.
     public void Each_row_equals_the_sweep_of_its_command_and_no_clear_timer_or_budget_is_missing(int seed)
     {
         using var folder = new TemporaryFolder();
