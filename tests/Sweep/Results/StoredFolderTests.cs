@@ -49,7 +49,7 @@ public sealed class StoredFolderTests
         Assert.True(File.Exists(Path.Combine(report, "index.html")));
 
         // In that folder, every cell strands over a fifth. A map of one colour is left out.
-        var (picture, words) = name == Choices ? ("outcomes", "V2: caught up 32") : ("regions", "A map over");
+        var (picture, words) = name == Choices ? ("outcomes", "catches up: V2 32") : ("regions", "A map over");
         MessageAssert.Names(File.ReadAllText(folder[$"report/{picture}.svg"]), words);
         Assert.Contains($"\n{line}", File.ReadAllText(Path.Combine(report, "summary.csv")), StringComparison.Ordinal);
     }

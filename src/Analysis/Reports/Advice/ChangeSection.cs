@@ -169,9 +169,8 @@ internal static class ChangeSection
         }
 
         var (alone, together) = (ExtraIn(choices.OfEstablishing.After), ExtraIn(choices.Results.InFailovers));
-        var differs = together is not null && together != alone;
-        var (withAll, withAllChanges) = differs ? ($"; {together} with all", $", and with all changes by {together}") : ("", "");
-        var inMean = alone is null ? "" : $" The mean time without a primary grows by {alone}{withAllChanges}.";
+        var withAll = together is null || together == alone ? "" : $"; {together} with all changes";
+        var inMean = alone is null ? "" : $" The mean time without a primary grows by {alone}{withAll}.";
         return new(
             OnPage:
             [

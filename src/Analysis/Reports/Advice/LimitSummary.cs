@@ -72,7 +72,7 @@ internal sealed class LimitSummary
         }
 
         LimitRow RowOf(V2Limit limit) => reached.Find(effect => effect.Limit == limit) is { } effect
-            ? new(ActionOf(limit).Order, $"affects {ShareOf(effect)}", [SavingOf(effect), CostOf(effect)])
+            ? new(ActionOf(limit).Order, ShareOf(effect), [SavingOf(effect), CostOf(effect)])
             : new(ActionOf(limit).Order, limit == V2Limit.FullDevice ? "rarely hit if capped" : "rarely or never hit", Pairs: []);
         var title = TitleOf(reached.OrderBy(effect => effect.Drawn(Impact.Better) is null).First());
         var picture = new LimitBars([.. V2Limit.Groups.Select(RowOf)]);
@@ -115,8 +115,11 @@ internal sealed class LimitSummary
     };
 
     /// <summary>V2's cap rarely lets the device fill, so that limit is judged without the cap.</summary>
-    private static string ShareOf(LimitEffect effect) =>
-        NumberText.RarePercent(effect.AffectedShare) + (effect.Limit == V2Limit.FullDevice ? " if uncapped" : "");
+    private static string ShareOf(LimitEffect effect)
+    {
+        var share = NumberText.RarePercent(effect.AffectedShare);
+        return effect.Limit == V2Limit.FullDevice ? $"{share} if uncapped" : $"affects {share}";
+    }
 
     /// <summary>A mean that a few scenarios decide gets no bars.</summary>
     private static LimitPair SavingOf(LimitEffect effect) => effect.Drawn(Impact.Better) is { } saving
