@@ -39,12 +39,17 @@ public class WalDeviceTests
 
     /// <summary>
     /// At 1,000 writes per second, 3 entries are in flight when acknowledgements pause, so 500 fill the device 0.497 s later. They drain
-    /// in one round trip of 2.003 s. Until the spike ends, 1023/1024 of the device is admitted per round trip.
+    /// in one round trip of 2.003 s. Until the spike ends, 1023/1024 of the device is admitted per round trip. That also holds for the
+    /// stored rows of releases whose peak did not count those writes.
     /// </summary>
-    [Fact]
-    public void Writes_in_flight_stop_when_they_fill_the_device_and_then_go_on_at_a_rate_that_fits()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Writes_in_flight_stop_when_they_fill_the_device_and_then_go_on_at_a_rate_that_fits(bool hasUncorrectedPeak)
     {
-        var outcome = Spike(entries: 500).Run(ProtocolVersion.V2);
+        var spike = Spike(entries: 500);
+        var scenario = new TestScenario(spike.Parameters with { HasUncorrectedPeak = hasUncorrectedPeak }, [.. spike.Timeline]);
+        var outcome = scenario.Run(ProtocolVersion.V2);
         var limitedS = 11 - (1.001 + 0.497 + 2.003);
         Assert.Equal(2.003 + (limitedS * (1 - (1023.0 / 1024 * 500 / 2.003 / 1000))), outcome.BlockedS, tolerance: 1e-9);
     }
