@@ -6,7 +6,6 @@ using WalSweep.Analysis.RuleOrder;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Scenarios;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
