@@ -23,7 +23,7 @@ public sealed class CompletionTests
             ("walsweep run regions --out = res", "results"),
             ("walsweep run regions --threads ", ""),
             ("walsweep size --outages l", "log.csv"),
-            ("walsweep compare flapping --protocols v2,v1", "v2,v1 v2,v1_5 v2,v1_5_built"),
+            ("walsweep compare flapping --protocols v2,v1", "v2,v1 v2,v1_5 v2,v1_5_built v2,v1_5_patched"),
             ("walsweep analyze results --format ", "csv json md text"),
             ("walsweep diff results --fail-on a", "accidental any"),
             ("walsweep diff results --fail-on rebuilt,s", "rebuilt,slower_recovery"),

@@ -10,7 +10,7 @@ internal static partial class MutantTable
         OfDefaultTail("auto-always-streams", "Simulator.BreakEven.cs", "Rules.StreamsByDefault ?", "true ?"),
         OfDefaultTail("v2-holds-by-default", "ProtocolV2.cs", "StreamsByDefault => true", "StreamsByDefault => false"),
         OfDefaultTail("v2_1-streams-by-default", "ProtocolV21.cs", "StreamsByDefault => false", "StreamsByDefault => true"),
-        OfDefaultTail("retention-decides-streaming", "MixedRules.cs", "(grant.StreamsByDefault,", "(retention.StreamsByDefault,"),
+        OfDefaultTail("retention-decides-streaming", "MixedRules.cs", "= grant.StreamsByDefault", "= retention.StreamsByDefault"),
         new("auto-overrules-held", "Simulator.BreakEven.cs", "p.RebuildTail == RebuildTail.Auto",
             "p.RebuildTail is RebuildTail.Auto or RebuildTail.Held"),
         new("streamed-wal-is-reserved", "RebuildView.cs", "isStreamed ? 0 : lagEntries", "lagEntries"),

@@ -15,6 +15,8 @@ internal static partial class MutantTable
             "0"),
         new("established-serves-one-replica-early", "Simulator.Epochs.cs", "_s.PromisedCopies - 1 &&", "_s.PromisedCopies - 2 &&"),
         new("established-serves-while-fenced", "Simulator.Epochs.cs", " && !_s.Role.IsFenced)", ")"),
+        new("always-kept-keeps-only-the-checkpoint", "Simulator.Wal.cs", "Reserves || Rules.AlwaysKeepsRetention;", "Reserves;"),
+        new("always-kept-has-a-timer", "Simulator.Wal.cs", "Rules.AlwaysKeepsRetention ? double.PositiveInfinity : ", ""),
         new("later-term-forgets-two-primaries", "Simulator.Epochs.cs", "_s.HadTwoPrimaries |=", "_s.HadTwoPrimaries ="),
     ];
 }

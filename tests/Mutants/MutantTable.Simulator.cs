@@ -46,7 +46,7 @@ internal static partial class MutantTable
             "isSlow = _s.RoundTripS + extraS > _s.Parameters.BarrierTimeoutS;"),
         new("spikes-always-late-twice", "Simulator.Faults.cs",
             "replica.SecondWayDecides = _s.RoundTripS + extraS <= _s.Parameters.BarrierTimeoutS;", "replica.SecondWayDecides = true;"),
-        new("silence-is-forgiven", "Simulator.Wal.cs", "replica.PinExpiresS = _s.NowS + _s.Parameters.RetentionTimeS;", ""),
+        new("silence-is-forgiven", "Simulator.Wal.cs", "replica.PinExpiresS = PinEndS;", ""),
         new("holds-beyond-the-device", "Simulator.Faults.cs", "if (_s.HeadEntries - position > _s.CapacityEntries)", "if (false)"),
         new("overdue-at-once", "Simulator.Faults.cs", "Branchless.Max(_s.NowS, sentS + _s.Parameters.BarrierTimeoutS)",
             "Branchless.Max(_s.NowS, sentS)"),

@@ -109,6 +109,9 @@ public abstract partial class ProtocolVersion
     /// <summary>Whether a catch-up goes in rounds with budgets; otherwise it chases the head.</summary>
     public abstract bool CatchesUpInRounds { get; }
 
+    /// <summary>Whether it drops an absent replica's WAL after retention_time.</summary>
+    internal bool HasWalTimer => Retention == RetentionRule.Holds && Rules?[Rule.Retention] != Behaviour.AlwaysKept;
+
     /// <inheritdoc cref="IRules.ReservesToBreakEven"/>
     internal virtual bool ReservesToBreakEven => false;
 

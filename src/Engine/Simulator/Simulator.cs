@@ -119,7 +119,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             _s.HighestCatchupPerS = HighestRate(FaultKind.CatchupRate, _s.Parameters.CatchupRatePerS, timeline);
         }
 
-        _s.AlwaysKept = Reserves
+        _s.AlwaysKept = KeepsWindow
             ? Branchless.Min(_s.KeepEntries, _s.CapacityEntries)
             : _s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes;
         _s.Wal.Begin(ref _s, _s.Parameters.WriteRatePerS);

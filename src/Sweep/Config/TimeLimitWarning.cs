@@ -29,7 +29,7 @@ internal sealed class TimeLimitWarning(SpaceSpecs specs)
     /// <summary>Warns only of a time limit that the config sets itself, and that one of its versions reads.</summary>
     public static IEnumerable<ConfigError> Find(LocatedValue root, SpaceSpecs specs, IEnumerable<ProtocolVersion> protocols)
     {
-        foreach (var version in protocols.Where(version => version.Retention == RetentionRule.Holds))
+        foreach (var version in protocols.Where(version => version.HasWalTimer))
         {
             var hasOwnValues = version is Variant variant && variant.ChangesIn(specs).Overlaps(_involved);
             var listed = root.Find(ConfigKeys.Protocols)?.Items ?? [];
@@ -48,7 +48,7 @@ internal sealed class TimeLimitWarning(SpaceSpecs specs)
     {
         var isSetForAll = isGiven || !ConfigLock.IsDefault(row.Specs, RetentionTime);
         bool HasLimit(ProtocolVersion version) => isSetForAll || (version is Variant own && own.Settings.ContainsKey(RetentionTime));
-        var readers = row.Protocols.Where(version => version.Retention == RetentionRule.Holds && HasLimit(version));
+        var readers = row.Protocols.Where(version => version.HasWalTimer && HasLimit(version));
         return readers.Select(version => new TimeLimitWarning(row.Specs.For(version)).Message()).OfType<string>().Distinct();
     }
 

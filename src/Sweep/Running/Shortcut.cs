@@ -109,7 +109,7 @@ internal sealed class Shortcut
         if (DiffersOnlyInFailovers(version, other))
         {
             ParameterDefinition[] retention = [VolumeParameters.RetentionBytes, VolumeParameters.RetentionTime];
-            var keepsMore = version is Variant { Retention: RetentionRule.Holds } variant && variant.ChangesIn(specs).IsSubsetOf(retention);
+            var keepsMore = version is Variant { HasWalTimer: true } variant && variant.ChangesIn(specs).IsSubsetOf(retention);
             return SettingsOf(version) == SettingsOf(other) ? Difference.Failovers
                 : keepsMore && SettingsOf(other).Length == 0 ? Difference.Retention
                 : Difference.Unknown;

@@ -14,6 +14,13 @@ internal sealed class Variant(
         "v1_5_built", "V1.5 with a lag limit", V15,
         V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
+    /// <summary>V1.5 with what any version could have, so that V2 gets no credit for it (docs/versions.md).</summary>
+    public static readonly Variant V15Patched = new(
+        "v1_5_patched", "V1.5 patched", V15,
+        V15.Rules!.Value.With(Rule.Retention, Behaviour.AlwaysKept).With(Rule.RebuildGrant, Behaviour.Streamed)
+            .With(Rule.Promotion, Behaviour.Established).With(Rule.Fencing, Behaviour.V2)
+            .With(Rule.EpochOnRestart, Behaviour.V2).With(Rule.Truncation, Behaviour.V2));
+
     public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List);
 
     /// <summary>What folders of Release 7 store under that name: it lacks the rule <c>rebuild_retries</c>.</summary>
@@ -26,7 +33,7 @@ internal sealed class Variant(
     }
 
     /// <summary>What can be named without being defined: the built-in versions, and the variants that WalSweep ships.</summary>
-    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15WithLagLimit, V2Amended];
+    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15WithLagLimit, V15Patched, V2Amended];
 
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
 

@@ -17,7 +17,7 @@ internal sealed class GridParameters
         Fsync = grid.Ticks(p.FsyncS, "fsync");
         BarrierInterval = grid.Ticks(p.BarrierIntervalS, "barrier_interval");
         BarrierTimeout = grid.Ticks(p.BarrierTimeoutS, "barrier_timeout");
-        RetentionTime = grid.Ticks(p.RetentionTimeS, "retention_time");
+        RetentionTime = KeepsRetentionAlways ? Grid.Never : grid.Ticks(p.RetentionTimeS, "retention_time");
         ReservationTtl = ReservesFromTheBreak ? Grid.Never : grid.Ticks(p.ReservationTtlS, "reservation_ttl");
         RebuildReservationTtl = LimitsCopies ? grid.Ticks(p.RebuildReservationTtlS, "rebuild_reservation_ttl") : Grid.Never;
         PromotionHold = grid.Ticks(p.PromotionHoldS, "promotion_hold");
@@ -53,7 +53,7 @@ internal sealed class GridParameters
         InflightEntries = p.InflightEntries;
         RebuildTailRolls = !CopiesLive && p.RebuildTail == RebuildTail.Rolling;
         SharesLink = p.RebuildTail == RebuildTail.Shared;
-        var streamsByDefault = p.RebuildTail == RebuildTail.Auto && _rules[Rule.RebuildGrant] == Behaviour.V2;
+        var streamsByDefault = p.RebuildTail == RebuildTail.Auto && _rules[Rule.RebuildGrant] is Behaviour.V2 or Behaviour.Streamed;
         StreamsBesideCopies = CopiesLive || SharesLink || streamsByDefault || p.RebuildTail == RebuildTail.Streamed;
         KeepsOldData = CopiesLive || p.RebuildTarget == RebuildTarget.Beside;
         IsUncorrected = p.IsUncorrected;
@@ -66,7 +66,7 @@ internal sealed class GridParameters
             LimitsCopies ? Entries(p.RebuildReservationBytes, "rebuild_reservation_bytes") : double.PositiveInfinity;
         CheckpointWindow = Entries(p.CheckpointWindowBytes, "checkpoint_window");
         Keep = Math.Max(CheckpointWindow, Entries(ReservesToBreakEven ? _fixedRetentionBytes : p.RetentionBytes, "retention_bytes"));
-        AlwaysKept = Reserves ? Math.Min(Keep, Capacity) : CheckpointWindow;
+        AlwaysKept = Reserves || KeepsRetentionAlways ? Math.Min(Keep, Capacity) : CheckpointWindow;
 
         LagLimitEntries = p.LagLimitEntries;
         MaxRounds = p.MaxRounds;
@@ -96,7 +96,9 @@ internal sealed class GridParameters
     /// <summary>A gap must have its payloads, and fit a reservation.</summary>
     public bool ChecksSources => _rules[Rule.Recoverability] == Behaviour.V2;
 
-    public bool Holds => _rules[Rule.Retention] == Behaviour.V15;
+    public bool Holds => _rules[Rule.Retention] == Behaviour.V15 || KeepsRetentionAlways;
+
+    public bool KeepsRetentionAlways => _rules[Rule.Retention] == Behaviour.AlwaysKept;
 
     public bool Reserves => _rules[Rule.Retention] == Behaviour.V2 || ReservesFromTheBreak;
 
@@ -116,7 +118,7 @@ internal sealed class GridParameters
     /// <summary>The reservation of a copy has a size and a time.</summary>
     public bool LimitsCopies => Reserves && !ReservesWholeDevice;
 
-    public bool RefusesCopies => _rules[Rule.RebuildGrant] != Behaviour.V1;
+    public bool RefusesCopies => _rules[Rule.RebuildGrant] is not (Behaviour.V1 or Behaviour.Streamed);
 
     public bool PacesCopiesByEstimate => _rules[Rule.RebuildGrant] == Behaviour.V22;
 

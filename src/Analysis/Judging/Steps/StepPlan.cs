@@ -103,7 +103,7 @@ internal sealed class StepPlan
         return design.AsVariant($"step_{taken.Count}_{taken[^1].Name}", $"step {taken.Count}", From);
     }
 
-    private static bool HasTimer(Design design) => design.Rules.Retention == RetentionRule.Holds;
+    private static bool HasTimer(Design design) => design.Rules[Rule.Retention] == Behaviour.V15;
 
     private static Change SettingTail(string name, RebuildTail tail) => Change.Tuning(name, (_tail, new ConstantSpec((double)tail)));
 
@@ -126,7 +126,7 @@ internal sealed class StepPlan
     {
         var liftTimer = Change.Tuning(NoTimeLimit, (_timer, new ConstantSpec(double.PositiveInfinity)));
         var isTimerSet = double.IsFinite(Specs.For(From).Support(_timer).Min);
-        var losesTimer = HasTimer(_fromDesign) && _toDesign.Rules.Reserves;
+        var losesTimer = HasTimer(_fromDesign) && !HasTimer(_toDesign) && _toDesign.Rules.Retention != RetentionRule.CheckpointOnly;
         return isTimerSet && losesTimer && _fromDesign.With(liftTimer).Suits(Specs) ? [liftTimer] : [];
     }
 

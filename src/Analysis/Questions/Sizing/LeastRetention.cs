@@ -104,7 +104,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
     private readonly (double Less, double More) Guess(in ScenarioParameters parameters, double guessBytes)
     {
         ref readonly var outcome = ref _state.Result;
-        if (version.Retention == RetentionRule.Holds)
+        if (version.HasWalTimer)
         {
             // These versions keep no more than what the replica needs.
             guessBytes = outcome.WalPeakBytes;

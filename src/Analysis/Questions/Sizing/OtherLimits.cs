@@ -87,7 +87,7 @@ internal static class OtherLimits
 
         // V2.1 counts only the time in which replay makes no progress.
         var mayStall = trials.Cluster.History?.Peak.BytesPerS >= trials.ReplayBytesPerS;
-        if (version.Retention == RetentionRule.Holds && awayS > (today?.TimeS ?? (defaults.RetentionTimeS / _margin)))
+        if (version.HasWalTimer && awayS > (today?.TimeS ?? (defaults.RetentionTimeS / _margin)))
         {
             var setting = Time(VolumeParameters.RetentionTime, awayS, Units.Format(defaults.RetentionTimeS, UnitKind.Duration));
             yield return today?.TimeS is null ? setting : setting with { Before = today.Text, IsKnown = true };

@@ -71,6 +71,8 @@ internal readonly struct AmendedRules : IRules
 
     public bool ResumesEmpty => default(Compiled<ProtocolV2>).ResumesEmpty;
 
+    public bool AlwaysKeepsRetention => false;
+
     public bool ReservesToBreakEven => false;
 
     public bool ReplaysToBreakEven => false;

@@ -15,6 +15,8 @@ internal static class Behaviour
 
     public const string BreakEven = "break_even", LiveCopy = "live_copy";
 
+    public const string AlwaysKept = "always_kept", Streamed = "streamed";
+
     /// <summary>The versions that every rule accepts, oldest first.</summary>
     public static IReadOnlyList<string> Versions { get; } = [V1, V15, V2, V21, V22, V23];
 }

@@ -97,6 +97,12 @@ internal class Choice
     /// <inheritdoc cref="IRules.ResumesEmpty"/>
     public bool ResumesEmpty { get; init; }
 
+    /// <inheritdoc cref="IRules.AlwaysKeepsRetention"/>
+    public bool AlwaysKeepsRetention { get; init; }
+
+    /// <summary>Whether it streams by default, although the version that answers its details does not.</summary>
+    public bool StreamsByDefault { get; init; }
+
     /// <summary>A version if that answers the hook, so that a mix can inline it.</summary>
     public HookSource Source
     {

@@ -50,6 +50,9 @@ internal interface IRules
     /// <summary>Whether a primary that restarts without its disk stays primary, unless it has been replaced.</summary>
     bool ResumesEmpty { get; }
 
+    /// <summary>Whether a version that pins WAL also keeps the retention while nobody needs it. Its pins then have no timer.</summary>
+    bool AlwaysKeepsRetention { get; }
+
     /// <summary>Whether reservations outlast a promotion, and end at <see cref="WorthKeepingEntries"/>.</summary>
     bool ReservesToBreakEven { get; }
 
@@ -126,6 +129,8 @@ internal readonly struct Compiled<TProtocol> : IRules
     public bool EstablishesEpochs => TProtocol.EstablishesEpochs;
 
     public bool ResumesEmpty => false;
+
+    public bool AlwaysKeepsRetention => false;
 
     /// <summary>A variant with another retention has no reservation that could end at the break-even.</summary>
     public bool ReservesToBreakEven

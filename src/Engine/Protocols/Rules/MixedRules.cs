@@ -46,7 +46,9 @@ internal readonly struct MixedRules : IRules
         Fencing = Of(Rule.Fencing).Fencing;
         (ReadsHeartbeats, EstablishesEpochs) = (choiceOf(Rule.Promotion).ReadsHeartbeats, Of(Rule.Promotion).EstablishesEpochs);
         (ReservesToBreakEven, ReplaysToBreakEven) = (retention.ReservesToBreakEven, convergence.ReplaysToBreakEven);
-        (StreamsByDefault, CopiesLive) = (grant.StreamsByDefault, grant.CopiesLive);
+        AlwaysKeepsRetention = choiceOf(Rule.Retention).AlwaysKeepsRetention;
+        StreamsByDefault = grant.StreamsByDefault || choiceOf(Rule.RebuildGrant).StreamsByDefault;
+        CopiesLive = grant.CopiesLive;
     }
 
     public bool DropsExcludedFromRequired { get; }
@@ -78,6 +80,8 @@ internal readonly struct MixedRules : IRules
     public bool StartsEpochOnRestart { get; }
 
     public bool ResumesEmpty { get; }
+
+    public bool AlwaysKeepsRetention { get; }
 
     public bool TruncatesDivergentTail { get; }
 

@@ -30,7 +30,9 @@ internal sealed class Rule
         new(Behaviour.V22, "reserves WAL as soon as a replica drops out, while a replay would beat a copy"),
         new(Behaviour.V23, "reserves WAL as soon as a replica drops out, up to the whole device"),
         new Choice<ProtocolV2Recommended>(Behaviour.BreakEven,
-            "reserves WAL as soon as a replica drops out, also across a failover, until a copy is sure to be faster"));
+            "reserves WAL as soon as a replica drops out, also across a failover, until a copy is sure to be faster"),
+        new Choice<ProtocolV15>(Behaviour.AlwaysKept, "as V1.5, but keeps the retention at all times, and has no timer")
+        { AlwaysKeepsRetention = true });
 
     public static readonly Rule RebuildGrant = new("rebuild_grant", _walAxis,
         new(Behaviour.V1, "starts every copy, and holds its WAL"),
@@ -38,7 +40,8 @@ internal sealed class Rule
         new(Behaviour.V21, "holds a copy's WAL, and refuses a copy with a wrong base, or whose WAL would not fit its reservation"),
         new(Behaviour.V22, "slows writes to an estimated rate, so that the copy's WAL fits"),
         new(Behaviour.V23, "paces writes by the copy's progress, and starts only a copy that can succeed"),
-        new Choice<ProtocolV2Recommended>(Behaviour.LiveCopy, "always streams, and keeps the old data until the copy ends"));
+        new Choice<ProtocolV2Recommended>(Behaviour.LiveCopy, "always streams, and keeps the old data until the copy ends"),
+        new Choice<ProtocolV15>(Behaviour.Streamed, "starts every copy, and streams live writes during it") { StreamsByDefault = true });
 
     public static readonly Rule RebuildRetries = new("rebuild_retries", _walAxis,
         new(Behaviour.V1, "gives a replica up after rebuild_attempts"),

@@ -112,7 +112,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>The window's excess over the checkpoint window, integrated over the trial.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double WindowEntryS() =>
-        Reserves ? (_s.AlwaysKept - (_s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes)) * _s.NowS : 0;
+        KeepsWindow ? (_s.AlwaysKept - (_s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes)) * _s.NowS : 0;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private RecoveryPath FirstPath()

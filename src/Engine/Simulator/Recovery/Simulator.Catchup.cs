@@ -337,7 +337,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
         else if (replica.Pinned)
         {
-            replica.PinExpiresS = _s.NowS + _s.Parameters.RetentionTimeS;
+            replica.PinExpiresS = PinEndS;
             _s.VolumeDirty = true;
         }
     }

@@ -23,6 +23,20 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         get => Rules.Retention == RetentionRule.Holds;
     }
 
+    /// <summary>Whether the retention is kept while no replica needs it. Otherwise only the checkpoint window is.</summary>
+    private readonly bool KeepsWindow
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Reserves || Rules.AlwaysKeepsRetention;
+    }
+
+    /// <summary>When the pin of a replica that loses contact now is dropped.</summary>
+    private readonly double PinEndS
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Rules.AlwaysKeepsRetention ? double.PositiveInfinity : _s.NowS + _s.Parameters.RetentionTimeS;
+    }
+
     /// <summary>Whether a rebuild's WAL is kept only as far back as the retention.</summary>
     private bool RollsRebuildTail
     {
@@ -81,7 +95,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (PinsWal && _s.HeadEntries - replica.Position.Value <= _s.CapacityEntries)
         {
             Pin(node, ref replica);
-            replica.PinExpiresS = _s.NowS + _s.Parameters.RetentionTimeS;
+            replica.PinExpiresS = PinEndS;
         }
         else if (ReservesFromBreak)
         {

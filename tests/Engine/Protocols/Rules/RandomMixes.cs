@@ -14,24 +14,13 @@ internal static class RandomMixes
     public static RuleSet DrawOldChoices(Random random) => DrawFrom(random, (rule, choice) => IsOld(choice) && !IsHeldV2(rule, choice));
 
     /// <summary>Any choices but those of <see cref="DrawWithBreakEven"/>, which need other scenarios on the grid.</summary>
-    public static RuleSet DrawWithoutBreakEven(Random random)
-    {
-        var rules = DrawOldChoices(random);
-        foreach (var rule in Rule.All)
-        {
-            foreach (var choice in rule.Choices.Where(choice => !IsOld(choice) && !IsOfBreakEven(rule, choice)))
-            {
-                rules = random.Next(3) == 0 ? rules.With(rule, choice.Word) : rules;
-            }
-        }
-
-        return rules;
-    }
+    public static RuleSet DrawWithoutBreakEven(Random random) =>
+        WithSome(DrawWithoutPatches(random), random, (_, choice) => IsOfPatch(choice));
 
     /// <summary>A mix that reserves, replays or copies as V2 recommended does.</summary>
     public static RuleSet DrawWithBreakEven(Random random)
     {
-        var (rules, added) = (DrawWithoutBreakEven(random), random.Next(1, 8));
+        var (rules, added) = (DrawWithoutPatches(random), random.Next(1, 8));
 
         // Only with both of these do reservations outlast a promotion.
         rules = random.Next(2) == 0 ? rules.With(Rule.Truncation, Behaviour.V2).With(Rule.Fencing, Behaviour.V2) : rules;
@@ -40,10 +29,31 @@ internal static class RandomMixes
             rules = rules.With(rule, Pick(random, rule, choice => IsOfBreakEven(rule, choice)));
         }
 
-        return rules;
+        // These come last, so that the seeds that tests name keep their other rules.
+        var drawn = rules;
+        return WithSome(drawn, random, (rule, choice) => IsOfPatch(choice) && !IsOfBreakEven(rule, drawn.ChoiceOf(rule)));
     }
 
     public static ProtocolVersion Version(RuleSet rules) => ProtocolVersion.Mix("mix", "Mix", rules);
+
+    private static RuleSet DrawWithoutPatches(Random random) =>
+        WithSome(DrawOldChoices(random), random, (rule, choice) => !IsOld(choice) && !IsOfBreakEven(rule, choice) && !IsOfPatch(choice));
+
+    /// <summary>Takes each of some choices one time in three.</summary>
+    private static RuleSet WithSome(RuleSet rules, Random random, Func<Rule, Choice, bool> isCandidate)
+    {
+        foreach (var rule in Rule.All)
+        {
+            foreach (var choice in rule.Choices.Where(choice => isCandidate(rule, choice)))
+            {
+                rules = random.Next(3) == 0 ? rules.With(rule, choice.Word) : rules;
+            }
+        }
+
+        return rules;
+    }
+
+    private static bool IsOfPatch(Choice choice) => choice.Word is Behaviour.AlwaysKept or Behaviour.Streamed;
 
     private static bool IsOld(Choice choice) => _oldChoices.Contains(choice.Word);
 
