@@ -35,9 +35,8 @@ public sealed class CommandLineTests
         Assert.StartsWith("Simulated 100 scenarios in ", lines[2], StringComparison.Ordinal);
         Assert.Contains(" trials/s, while also working on the report): ", lines[2], StringComparison.Ordinal);
         Assert.Equal("Drawing the report", lines[3]);
-        Assert.Equal($"Slides: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[4]);
-        Assert.StartsWith($"Report: {Path.Combine(folder["out"], "report", "index.html")} (", lines[^1], StringComparison.Ordinal);
-        Assert.Equal(6, lines.Length);
+        Assert.Equal($"Report: {Path.Combine(folder["out"], "report", "index.html")}, with the slides in review.pdf", lines[4]);
+        Assert.Equal(5, lines.Length);
     }
 
     /// <summary>Calls an action before each line.</summary>

@@ -31,9 +31,10 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.Matches("^Drawing the report\nV.* no rebuild (.*\n)+Acknowledged writes are safe(.*\n)+Slides: .*\nReport: ", errors);
+        Assert.Matches("^Drawing the report\nV(.*\n)*.* no rebuild (.*\n)+If the primary fails(.*\n)+Report: ", errors);
         Assert.EndsWith(
-            $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
+            $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")}, with the slides in review.pdf\n", errors,
+            StringComparison.Ordinal);
         var first = TemporaryFolder.HashesOf(ReportOf(folder["a"]));
         Assert.Equal([OwnFiles.ListName, .. _files], first.Keys);
         Assert.Equal(first, TemporaryFolder.HashesOf(ReportOf(folder["b"])));

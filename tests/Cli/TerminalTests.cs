@@ -71,7 +71,7 @@ public sealed partial class TerminalTests
         Assert.Equal(ExitCode.Done, run.WaitForExit());
         Assert.Contains("\u2501", run.Output, StringComparison.Ordinal); // a progress bar
         string page = Path.Combine(folder, "report", "index.html");
-        Assert.Contains($"\u001b]8;;{new Uri(page).AbsoluteUri}\u001b\\{page}\u001b]8;;\u001b\\ (", run.Output, StringComparison.Ordinal);
+        Assert.Contains($"\u001b]8;;{new Uri(page).AbsoluteUri}\u001b\\{page}\u001b]8;;\u001b\\", run.Output, StringComparison.Ordinal);
         return run.Output;
     }
 

@@ -54,7 +54,7 @@ public sealed class TypedRunTests : IDisposable
     public void The_printed_command_runs_into_a_new_folder_and_never_names_one_that_exists()
     {
         File.WriteAllText(_folder["typed.json"], _config);
-        string AdviceAfter(string typed) => Run($"{typed} --no-slides").Split("To try the advice (>): walsweep ")[1].Split('\n')[0];
+        string AdviceAfter(string typed) => Run($"{typed} --no-slides").Split("To try the advice: walsweep ")[1].Split('\n')[0];
 
         var advice = AdviceAfter("run typed.json");
         Assert.Matches(@"^run typed.json --no-slides --set retention_bytes=[\d.]+GiB$", advice);

@@ -89,7 +89,7 @@ public sealed class ReviewTests
             report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![Measure.RecoveryP99]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);
         MessageAssert.Names(
-            Packed(string.Concat(report.Answer().Lines(300, isTerminal: false))),
+            Packed(string.Concat(new TerminalAnswer(report.Answer(), 300, isTerminal: false).Lines())),
             [.. tailsS.Select(Measure.RecoveryP99.Format).Select(Packed)]);
     }
 

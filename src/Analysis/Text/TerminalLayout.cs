@@ -41,6 +41,25 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
         return lines;
     }
 
+    /// <summary>Like <see cref="Wrap"/>, but a sentence that does not fit its line starts the next one.</summary>
+    internal static List<string> WrapSentences(string text, int width)
+    {
+        List<string> lines = [];
+        foreach (var sentence in text.Replace(". ", ".\n", StringComparison.Ordinal).Split('\n'))
+        {
+            if (lines.Count > 0 && lines[^1].Length + 1 + sentence.Length <= width)
+            {
+                lines[^1] += $" {sentence}";
+            }
+            else
+            {
+                lines.AddRange(Wrap(sentence, width));
+            }
+        }
+
+        return lines;
+    }
+
     /// <summary>A terminal too narrow for blocks gets a line per cell. Files and pipes keep the columns, for scripts.</summary>
     internal IEnumerable<string> Lines(int width, bool isTerminal = false)
     {

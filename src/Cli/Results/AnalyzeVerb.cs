@@ -18,8 +18,10 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
     /// <summary>The first format is the default.</summary>
     private static readonly Format[] _formats =
     [
-        new("text", IsForPrograms: false, IsSpaced: true, (table, streams) => streams.Fit(table)),
-        new("md", IsForPrograms: false, IsSpaced: true, (table, _) => TableText.Markdown(table)),
+        new("text", IsForPrograms: false, IsSpaced: true, (table, streams) => streams.Fit(table))
+        { Paragraph = (text, streams) => TerminalLayout.WrapSentences(text, Math.Min(streams.Width, TerminalAnswer.ProseWidth)) },
+        new("md", IsForPrograms: false, IsSpaced: true, (table, _) => TableText.Markdown(table))
+        { Paragraph = (text, _) => [$"- {TableText.Escaped(text)}"] },
         new("csv", IsForPrograms: true, IsSpaced: true, (table, _) => Csv(table)) { IsNamed = true },
         new("json", IsForPrograms: true, IsSpaced: false, (table, _) => TableText.JsonLines(table)),
     ];
@@ -66,7 +68,7 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
                 result.GetValue(rows), SweepArguments.OrAllProcessors(result.GetValue(threads)), streams);
             return result.GetValue(map) is { } name ? call.PrintMap(name)
                 : result.GetResult(table) is null
-                    ? call.PrintTables(tables => call.Format.LinesOf(tables, streams), hasCaveats: !call.Format.IsForPrograms)
+                    ? call.PrintTables(tables => call.Format.LinesOf(tables, streams), hasWords: !call.Format.IsForPrograms)
                 : result.GetValue(table) is { } one
                     ? call.PrintTables(tables => call.Format.Lines(TableNamed(one, tables), streams), wanted: one)
                 : call.PrintTables(tables => streams.Fit(tables.Select(table => (table.Name, table.Caption))));
@@ -79,11 +81,12 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
 
     private sealed record Call(ResultsLayout Layout, Format Format, bool FromRows, int Threads, Streams Streams)
     {
-        public int PrintTables(Func<ReportTable[], IEnumerable<string>> linesOf, bool hasCaveats = false, string? wanted = null)
+        public int PrintTables(Func<ReportTable[], IEnumerable<string>> linesOf, bool hasWords = false, string? wanted = null)
         {
-            var (sweep, tables, isEqual) = Interruption.Run(stop => InParallel.Within(Threads, () => Tables(wanted, stop)));
+            var (sweep, report, tables, isEqual) = Interruption.Run(stop => InParallel.Within(Threads, () => Tables(wanted, stop)));
+            Streams.Give(hasWords ? [.. report.Answer().InWords.SelectMany(text => Format.Paragraph!(text, Streams)), ""] : []);
             Streams.Give(linesOf(tables));
-            Streams.Say(hasCaveats ? TableCaveats.OnLeases(sweep.Config.Specs) : []);
+            Streams.Say(hasWords ? TableCaveats.OnLeases(sweep.Config.Specs) : []);
             if (!isEqual)
             {
                 Streams.Say(
@@ -101,7 +104,7 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
             return sweep.CheckFinished("the tables cover", Streams);
         }
 
-        private (StoredSweep Sweep, ReportTable[] Tables, bool IsEqual) Tables(string? wanted, CancellationToken stop)
+        private (StoredSweep Sweep, SweepReport Report, ReportTable[] Tables, bool IsEqual) Tables(string? wanted, CancellationToken stop)
         {
             var (sweep, stored) = StoredSweep.Count(Layout, Streams, stop);
             var (config, audit) = (sweep.Config, sweep.Audit);
@@ -117,7 +120,7 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
             var counted = TablesOf(ReportSections.FromCounts(report.Counted));
             var suffices = Array.Exists(counted, table => table.Name == wanted);
-            return (sweep, suffices ? counted : TablesOf(report.Sections()), isEqual);
+            return (sweep, report, suffices ? counted : TablesOf(report.Sections()), isEqual);
         }
 
         private (StoredSweep Sweep, ReportTable Table) Map(string name, CancellationToken stop)
@@ -177,6 +180,9 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
     {
         /// <summary>Whether each of several tables is preceded by its name.</summary>
         public bool IsNamed { get; init; }
+
+        /// <summary>Writes a paragraph of the answer. Null in the formats for programs.</summary>
+        public Func<string, Streams, IEnumerable<string>>? Paragraph { get; init; }
 
         public IEnumerable<string> LinesOf(IEnumerable<ReportTable> tables, Streams streams) => tables
             .Where(table => IsForPrograms || !table.IsFileOnly)

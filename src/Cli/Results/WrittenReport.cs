@@ -94,7 +94,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
         var root = Path.TrimEndingDirectorySeparator(sweep.Layout.Root);
         var commands = new SweepCommands(sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
         var command = answer.AdviceCommand(commands) is [_, .. var words] ? CommandText.Of(request.Typed?.Shorten(words) ?? words) : "";
-        var lines = answer.Lines(streams.Width, streams.OutputIsTerminal, command);
+        var lines = new TerminalAnswer(answer, streams.Width, streams.OutputIsTerminal).Lines(command);
         if (request.GivesAnswer)
         {
             streams.Give(lines.Prepend(""));
@@ -110,12 +110,8 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
     {
         if (Files is not null)
         {
-            foreach (string slides in Files.Paths.Where(path => Path.GetFileName(path) == ReportSlides.ReviewFile))
-            {
-                FileLink.Say("Slides: ", slides, "", streams);
-            }
-
-            FileLink.Say("Report: ", Page, $" ({NumberText.Counted(Files.Paths.Count, "file")})", streams);
+            bool hasSlides = Files.Paths.Any(path => Path.GetFileName(path) == ReportSlides.ReviewFile);
+            FileLink.Say("Report: ", Page, hasSlides ? $", with the slides in {ReportSlides.ReviewFile}" : "", streams);
         }
 
         var exitCode = Sweep.CheckFinished(Files is null ? "the cells cover" : "the report covers", streams);

@@ -71,7 +71,8 @@ public sealed class AnswerFormTests
             "protocols": ["v1_5", "v2"], "durability": { "choice": ["best_effort", "sync_quorum"] },
             "parameters": { "write_rate": "105MB/s", "catchup_rate": "400MB/s", "rebuild_rate": "100MB/s", "volume_bytes": "100GiB" }
             """);
-        MessageAssert.Names(sweep.Text, "Under best_effort, every version can lose writes.", "On a shared link, V2 needs rebuild_rate=");
+        MessageAssert.Names(
+            sweep.Text, "Under best_effort, every version can lose writes.", "shares a link with the writes, V2 needs rebuild_rate=");
         MessageAssert.Names(
             string.Join(' ', sweep.Opening.Notes), "V1.5 lost no write in this sample", "\"Yes\" means that it found none",
             "We assume that catchup_rate");

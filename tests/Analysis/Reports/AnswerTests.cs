@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using WalSweep.Tests.Analysis.Deciding;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
@@ -51,9 +52,9 @@ public sealed class AnswerTests
     /// <summary>100,000 writes of 4 KiB a second are 391 MiB/s, and the default rebuild_rate is 200 MiB/s.</summary>
     [Theory]
     [InlineData(
-        "100k/s", "\non a shared link 0 % 100 % ! ", "On a shared link, V2 needs rebuild_rate=400MiB/s.")]
-    [InlineData("1k/s", "V2 rebuilds when")]
-    public void Only_a_shared_link_that_is_clearly_worse_is_in_the_terminal(string writeRate, params string[] facts)
+        "100k/s", "\nV2, copy on a shared link 0 % 100 % ", "shares a link with the writes, V2 needs rebuild_rate=400MiB/s.")]
+    [InlineData("1k/s", "\nV2 ")]
+    public void Only_a_shared_link_that_strands_replicas_is_in_the_terminal(string writeRate, params string[] facts)
     {
         var sweep = DecidedSweep.Of($$""" "parameters": { "write_rate": "{{writeRate}}" }, "weather": { "outage": "1min" } """);
 
@@ -72,25 +73,24 @@ public sealed class AnswerTests
     public void A_design_is_recommended_only_with_its_reason(string mode, string volume, string versions, string? advice)
     {
         var answer = DecidedSweep.Of(
-            $$""" "durability": "{{mode}}", "parameters": { "volume_bytes": "{{volume}}" }, {{_outages}}""", versions).Answer;
+            $$""" "durability": "{{mode}}", "parameters": { "volume_bytes": "{{volume}}" }, {{_outages}}""", versions).Words;
 
         MessageAssert.Names(answer, advice ?? "Under best_effort, every version can lose acknowledged writes.");
         Assert.Equal(advice is not null, answer.Contains("To change the design", StringComparison.Ordinal));
-        Assert.Equal(
-            advice is not null, answer.Contains("safe under V2 recommended if at most one disk is lost", StringComparison.Ordinal));
+        Assert.Equal(advice is not null, Regex.IsMatch(answer, "V2 recommended keeps [a-z ]+ if at most one disk dies"));
     }
 
     [Theory]
     [Sampled]
     [MemberData(nameof(ShippedSweeps))]
-    public void A_shipped_sweep_answers_in_at_most_24_lines_and_its_files_have_the_same_rows(string name)
+    public void A_shipped_sweep_answers_in_at_most_45_lines_and_its_files_have_the_same_rows(string name)
     {
         using var folder = new TemporaryFolder();
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", name, "--count", "3000", "--out", folder["out"], "--no-slides");
 
         // The lines on the sweep's progress come before the answer, and may scroll away.
         var afterProgress = errors[errors.IndexOf("Drawing the report", StringComparison.Ordinal)..];
-        Assert.InRange((output + afterProgress).Split('\n').Length, 8, 24);
+        Assert.InRange((output + afterProgress).Split('\n').Length, 8, 45);
         var verdict = JsonNode.Parse(File.ReadAllText(folder["out/report/verdict.json"]))!;
         var rows = StoredRows.OfCsv(File.ReadAllText(folder["out/report/deciding.csv"]));
         Assert.Equal(rows.Select(row => row["no_rebuild"]), verdict["rows"]!.AsArray().Select(row => $"{row!["no_rebuild"]}"));

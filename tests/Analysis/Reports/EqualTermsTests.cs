@@ -20,7 +20,7 @@ public sealed class EqualTermsTests
 
         Assert.Equal(RowOf(with), RowOf(without));
         Assert.Empty(with.Faults());
-        MessageAssert.InOrder(without.Text, "> retention_bytes=", "To change the design: build V2 recommended");
+        MessageAssert.InOrder(without.Words, "To tune V2: set retention_bytes=", "To change the design: build V2 recommended");
     }
 
     [Fact]

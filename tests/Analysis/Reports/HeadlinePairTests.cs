@@ -8,23 +8,23 @@ public sealed class HeadlinePairTests
 {
     private const string _neitherCatchesUp = "Neither recovers without a rebuild.";
     private const string _onlyV2CatchesUp = "V2 needs no rebuild in 100 % of outages, and V1.5 in 0 %.";
-    private const string _v15Strands = "V1.5 never recovers in 100 % of outages, and V2 in none.";
+    private const string _v15Strands = "V1.5 never recovers in 100 % of outages. V2 always recovers";
 
     [Theory]
     [Heavy]
     [InlineData(
         """ "rebuild_tail": "rolling" """, """ "outage": "1min" """,
-        $"{_v15Strands} {_neitherCatchesUp}")]
+        $"{_v15Strands}. {_neitherCatchesUp}")]
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
-        $"{_v15Strands} V2 needs no rebuild in 100 %, and V1.5 in 0 %.")]
+        $"{_v15Strands}. V2 needs no rebuild in 100 %, and V1.5 in 0 %.")]
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V1.5 stalls writes for over a minute in 100 % of outages, and V2 in none. V2 rebuilds more often than V1.5, but recovers sooner…")]
+        "V1.5 stalls writes for over a minute in 100 % of outages. V2 never does. V2 rebuilds more often than V1.5, but recovers sooner…")]
     [InlineData(""" "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
     [InlineData(
         """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
-        $"V2 never recovers in 100 % of outages, and V1.5 in none. {_neitherCatchesUp}", "build V2 recommended")]
+        $"V2 never recovers in 100 % of outages. V1.5 always recovers. {_neitherCatchesUp}", "build V2 recommended")]
     [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
         "V1.5 needs no rebuild in 100 % of outages, and V2 in 0 %.")]
@@ -34,7 +34,8 @@ public sealed class HeadlinePairTests
     {
         using var sweep = Sweep(parameters, weather);
         MessageAssert.Fits(facts[0], sweep.Answer);
-        MessageAssert.InOrder(sweep.Text.Replace('\n', ' '), [sweep.Answer, .. facts[1..]]);
+        MessageAssert.Names(sweep.Text.Replace('\n', ' '), sweep.Answer);
+        MessageAssert.InOrder(sweep.Words, [sweep.Answer, .. facts[1..]]);
         Assert.Empty(sweep.Faults());
     }
 

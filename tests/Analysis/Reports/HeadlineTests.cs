@@ -32,15 +32,15 @@ public sealed class HeadlineTests
             "parameters": { "write_rate": "4k/s", "catchup_rate": "2k/s" },
             "weather": { "outage": "2min", "correlated_probability": 0.3 }
             """)),
-        "V1.5 never recovers in", "and V2 in none", "writes for over a minute in");
+        "V1.5 never recovers in", "V2 always recovers", "writes for over a minute in");
 
     /// <summary>V1.5's timer drops the WAL after 30 s. Both keep enough WAL for these outages.</summary>
     [Fact]
     public void The_terminal_shows_V1_5_patched_if_it_catches_up_as_often_as_V2() => MessageAssert.InOrder(
         DecidedSweep.Of(""" "parameters": { "retention_bytes": "8GiB", "retention_time": "30s" }, "weather": { "outage": "2min" } """)
             .Answer,
-        "V2 needs no rebuild in 100 % of outages, and V1.5 in 0 %", "\nV1.5 patched 100 %", "\nV2 100 %",
-        "V1.5 patched has a safe failover");
+        "V2 needs no rebuild in 100 % of outages, and V1.5 in 0 %", "A patched V1.5 needs no rebuild in 100 %", "\nV1.5 patched 100 %",
+        "\nV2 100 %");
 
     /// <summary>The backlog stays within the retention for days, so the patched V1.5 never ends its chase either.</summary>
     [Fact]
@@ -51,8 +51,8 @@ public sealed class HeadlineTests
             """);
 
         MessageAssert.Names(sweep.Text, "\nV1.5 patched 0 % 100 %");
-        MessageAssert.Names(HeadlineOf(sweep), "V1.5 never recovers in 100 % of outages, and V2 in none");
-        Assert.DoesNotContain("patched", sweep.Answer, StringComparison.Ordinal);
+        MessageAssert.Names(HeadlineOf(sweep), "V1.5 never recovers in 100 % of outages. V2 always recovers.");
+        Assert.DoesNotContain("\nV1.5 patched 0 %", sweep.Answer, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -71,7 +71,7 @@ public sealed class HeadlineTests
 
         Assert.NotEqual(Time(sweep.Outcomes), Time(advised));
         MessageAssert.InOrder(
-            sweep.Answer, "build V2 recommended", Time(recommended), Wal(recommended), "V2 as advised", Time(advised), Wal(advised));
+            sweep.Words, "build V2 recommended", Time(recommended), Wal(recommended), "V2 as advised", Time(advised), Wal(advised));
     }
 
     /// <summary>A second replica is away for part of the outage, so whether writes stall near the edge is a matter of chance.</summary>
@@ -100,7 +100,7 @@ public sealed class HeadlineTests
         MessageAssert.Fits($"V2 stalls writes {when} the first outage is over …", sentence);
     }
 
-    private static string HeadlineOf(DecidedSweep sweep) => sweep.Answer.Split('\n')[0];
+    private static string HeadlineOf(DecidedSweep sweep) => sweep.Answer.Split("\n\n")[0];
 
     private static List<Outcome> TrialsOf(DecidedSweep sweep, ProtocolVersion version)
     {

@@ -37,7 +37,7 @@ public sealed class ListedValuesAnswerTests
     [Theory]
     [Heavy]
     [InlineData("""{ "choice": ["8GiB", "80GiB"] }""", "--compare wal_capacity_bytes.")]
-    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "> retention_bytes=7GiB")]
+    [InlineData("""{ "uniform": ["8GiB", "80GiB"] }""", "V2 with 7 GiB")]
     public void The_advised_retention_fits_the_smallest_device(string devices, params string[] facts)
     {
         using var sweep = Sweep($$"""
@@ -50,11 +50,15 @@ public sealed class ListedValuesAnswerTests
 
     [Fact]
     [Heavy]
-    public void A_narrow_screen_keeps_the_advice_and_the_note_on_listed_values()
+    public void A_narrow_screen_keeps_the_advice_and_the_range_of_the_retention()
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");
-        var screens = Enumerable.Range(75, 60).Select(width => string.Join('\n', sweep.Opening.Lines(width, true, "walsweep")));
-        Assert.All(screens, screen => Assert.Matches("(?si)> retention_bytes.*The table averages.*build", screen));
+        var screens = Enumerable.Range(60, 75).Select(width => (width, new TerminalAnswer(sweep.Opening, width, true).Lines("walsweep")));
+        foreach (var (width, lines) in screens)
+        {
+            Assert.Matches(@"(?s)retention\s.*64\sMiB.*16\sGiB.*V2 with \d+\sGiB.*To try the advice", string.Join('\n', lines));
+            Assert.All(lines, line => Assert.InRange(line.Length, 0, width));
+        }
     }
 
     /// <summary>Under sync_all, a new primary cannot commit until the old one is back. A later promotion only renames that wait.</summary>

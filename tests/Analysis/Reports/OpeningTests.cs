@@ -169,7 +169,7 @@ public sealed partial class OpeningTests
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         var opening = Studied.Answer(SimulatedFindings.In(counts, config, 1, hasFailover: true));
-        Assert.DoesNotContain("sync_all", string.Concat(opening.Lines(100, isTerminal: false)), StringComparison.Ordinal);
+        Assert.DoesNotContain("sync_all", Screen(opening), StringComparison.Ordinal);
         Assert.Equal("100\u00a0%", Cell(opening, "v2", "losses").Text);
     }
 
@@ -234,7 +234,8 @@ public sealed partial class OpeningTests
     private static SweepFindings WithKnownLosses(SweepFindings findings) =>
         findings with { Safety = findings.Safety.WithKnownLosses(findings.Config) };
 
-    private static string Screen(SweepAnswer answer) => string.Join('\n', answer.Lines(200, isTerminal: false)).Replace('\u00a0', ' ');
+    private static string Screen(SweepAnswer answer) =>
+        string.Join('\n', new TerminalAnswer(answer, 200, isTerminal: false).Lines()).Replace('\u00a0', ' ');
 
     private static ReportCell Cell(SweepAnswer opening, string version, string column) =>
         opening.Measures!.Rows

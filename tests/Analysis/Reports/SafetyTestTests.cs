@@ -88,7 +88,7 @@ public sealed class SafetyTestTests : IDisposable
     public void A_sample_without_a_loss_does_not_outweigh_a_sequence_that_was_found()
     {
         var (output, _) = Run("""  "weather": { "outage": { "log_uniform": ["1s", "1h"] } }""");
-        MessageAssert.Names(output, "under V2 unless a disk dies. V1 and V1.5 can lose them.");
+        MessageAssert.Names(output, "V1 and V1.5 can lose acknowledged writes. V2 can only if a disk dies.");
         MessageAssert.Names(PageText(), "Are acknowledged writes safe? no no unless a disk dies", "V1.5 lost no write in this sample");
         Assert.Equal("v2", ChoiceIn("out"));
     }
@@ -141,14 +141,14 @@ public sealed class SafetyTestTests : IDisposable
     {
         Run($"\"weather\": {{ {_bothFail} }}");
         string output = TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"]).Output;
-        MessageAssert.InOrder(output, "V1.5 loses writes in", "and V2 in none", "lost writes");
+        MessageAssert.InOrder(output, "V1.5 loses writes in", "V2 loses none", "lost writes");
         Assert.Equal("v2", ChoiceIn("test"));
     }
 
     [Fact]
     public void A_sweep_of_rules_says_which_one_the_test_needs() => MessageAssert.Names(
         Run($"\"protocols\": [\"v2\", \"v2_no_lineage_promotion\"], \"weather\": {{ {_bothFail} }}").Output,
-        "under V2 unless a disk dies. V2 no lineage can lose them.");
+        "V2 no lineage can lose acknowledged writes. V2 can only if a disk dies.");
 
     [Theory]
     [InlineData("in_place", true)]

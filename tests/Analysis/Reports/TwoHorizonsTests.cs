@@ -59,7 +59,7 @@ public sealed class TwoHorizonsTests : IDisposable
         var report = new SweepReport(config, _scenarios, new SimulatedFindings(config, _scenarios).Findings.Counts);
 
         var verdict = report.Answer().Json();
-        List<string> texts = [.. report.Answer().Lines(300, isTerminal: false), verdict.ToJsonString()];
+        List<string> texts = [.. new TerminalAnswer(report.Answer(), 300, isTerminal: false).Lines(), verdict.ToJsonString()];
         string[] story =
             [ExampleSection.Id, RegionSection.Id, StepSection.Id, PromiseSection.Id, LimitSection.Id, ChangeSection.Id, RareSection.Id];
         foreach (var section in report.Page().Sections.Where(section => story.Contains(section.Id)))

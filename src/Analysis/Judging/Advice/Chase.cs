@@ -9,7 +9,7 @@ internal sealed record ChasedVersion(ProtocolVersion Version, int Stranded);
 /// <summary>The sweep's first scenarios in which writes outrun the replay, under V1.5 and V2.</summary>
 /// <param name="Scenarios">How many there are.</param>
 /// <param name="Old">V1.5.</param>
-/// <param name="Patched">Null if the config rules it out.</param>
+/// <param name="Patched">Null if a variant has taken its name.</param>
 /// <param name="Own">V2, or its variant.</param>
 /// <param name="OnSharedLink">Null unless V2 streams on a link of its own.</param>
 internal sealed record Chase(int Scenarios, ChasedVersion Old, ChasedVersion? Patched, ChasedVersion Own, ChasedVersion? OnSharedLink)

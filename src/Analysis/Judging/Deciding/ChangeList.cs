@@ -118,10 +118,12 @@ internal sealed class ChangeList
 
     public SweepConfig With(IReadOnlyList<ComparedValue> changes) => With(Sweep, Version, changes);
 
+    public bool Allows(IReadOnlyList<ComparedValue> changes) => Allows(Sweep, Version, changes);
+
     /// <summary>Whether the config is still valid with all these changes.</summary>
-    public bool Allows(IReadOnlyList<ComparedValue> changes)
+    public static bool Allows(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<ComparedValue> changes)
     {
-        var changed = With(changes);
+        var changed = With(sweep, version, changes);
         return SpaceRules.Check(changed.Specs).Count == 0 && SpaceRules.Check(changed.Specs.For(changed.Protocols[0])).Count == 0;
     }
 

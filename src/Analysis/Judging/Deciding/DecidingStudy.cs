@@ -113,6 +113,10 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
     public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes) =>
         new(version, kind, changes, _runner.Run(ExperimentOn(version, changes)));
 
+    /// <summary>A version with some changes. Null if they make the config invalid.</summary>
+    public ExperimentResult? TrySimulate(ProtocolVersion version, List<ComparedValue> changes) =>
+        ChangeList.Allows(sweep, version, changes) ? _runner.Run(ExperimentOn(version, changes)) : null;
+
     /// <summary>The changes become a design, as in the steps and the retention's curve. So those find this result.</summary>
     private Experiment ExperimentOn(ProtocolVersion version, List<ComparedValue> changes)
     {

@@ -12,7 +12,7 @@ internal static class RowRules
     /// <summary>A change in time is clear if it halves the time, and saves at least this much.</summary>
     private const double _clearTimeS = 60;
 
-    private const double _point = 0.01, _worseTimeFactor = 1.5;
+    private const double _point = 0.01, _worseTimeFactor = 1.5, _worseWalFactor = 1.5;
 
     /// <summary>A stranded replica never comes back, so much less than a point of them counts against a change.</summary>
     private const double _mostNewlyStranded = 0.001;
@@ -57,6 +57,21 @@ internal static class RowRules
             ? row.Against(than, measure) is { IsSignificant: true, IsGain: false }
             : Gain(than, row, measure) >= _point;
     }
+
+    /// <summary>Whether the table shows a clearly worse number. Unlike <see cref="IsWorse"/>, it excuses no cheap copy.</summary>
+    public static bool LooksWorse(ExperimentResult row, ExperimentResult than, Measure column)
+    {
+        if (column == Measure.PeakWal)
+        {
+            return row[column] >= _worseWalFactor * than[column];
+        }
+
+        return column == Measure.NoRebuild ? row[column] - than[column] >= _point : IsWorse(row, than, column);
+    }
+
+    /// <summary>The worst harm that a helpful row clearly cuts, or else the time.</summary>
+    public static Measure MainGain(ExperimentResult row, ExperimentResult than) =>
+        Array.Find(Harms, harm => IsClear(row, than, harm)) ?? Time;
 
     public static bool CutsHarm(ExperimentResult row, ExperimentResult than) => Harms.Any(harm => IsClear(row, than, harm));
 

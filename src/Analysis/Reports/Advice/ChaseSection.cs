@@ -34,7 +34,7 @@ internal static class ChaseSection
             Remarks =
             [
                 $"The first {NumberText.Counted(chase.Scenarios, "scenario")} whose write rate exceeds the catch-up rate.",
-                "Any version can stream new writes during a rebuild, as V1.5 patched does. The catch-up rate throttles only the replay.",
+                "Any version can stream new writes during a rebuild. The catch-up rate throttles only the replay.",
             ],
             Commands = [commands.Of("Find where V1.5 never recovers", "why", commands.Lock, chase.Old.Version.Name, "not_recovered")],
         };

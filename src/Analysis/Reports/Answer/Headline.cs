@@ -50,9 +50,33 @@ internal static class Headline
             return [OfOneVersion(findings, findings.Versions[0], harms)];
         }
 
-        string Say(Harm harm, int place) =>
-            harm.SayCheapCopies(pair.Subject, pair.Rival) ?? harm.SayShares(pair.Subject, pair.Rival, namesScenarios: place == 0);
+        string Say(Harm harm, int place) => harm.SayCheapCopies(pair.Subject, pair.Rival)
+            ?? (place == 0 ? Lead(harm, pair) : harm.SayShares(pair.Subject, pair.Rival, namesScenarios: false));
         return [.. pair.Named(findings).Select(Say)];
+    }
+
+    /// <summary>The first line. If a patch of V1.5 achieves much the same, it says so at once.</summary>
+    private static string Lead(Harm harm, HeadlinePair pair)
+    {
+        const string Patch = "a patched V1.5";
+        var (subject, rival) = (pair.Subject, pair.Rival);
+        var patched = pair.IsMadeUpByPatch(harm) ? harm.Findings.Patched : null;
+        var isSpared = harm.ShareOf(subject) == 0 && harm.ShareOf(rival) > 0;
+        if (!isSpared || harm.Absence is not var (absence, likewise))
+        {
+            var shares = harm.SayShares(subject, rival);
+            return patched is null ? shares : $"{shares} {DisplayText.Capital(Patch)} {harm.SayOf(patched)}.";
+        }
+
+        var ofRival = $"{rival.Label} {harm.Verb} in {harm.TextOf(rival)} of {harm.Findings.Noun}s";
+        if (patched is null)
+        {
+            return $"{ofRival}. {subject.Label} {absence}.";
+        }
+
+        return harm.ShareOf(patched) == 0
+            ? $"{ofRival}. {subject.Label} {absence}, and {likewise} {Patch}."
+            : $"{ofRival}, and {Patch} in {harm.TextOf(patched)}. {subject.Label} {absence}.";
     }
 
     /// <summary>How often it needs no rebuild, and its worst other harm.</summary>

@@ -35,27 +35,29 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
     {
         var harms = Harm.In(findings);
         var own = Array.Find(harms[..^1], harm => Harm.IsNotable(harm.Measure, harm.ShareOf(Subject)));
-        Harm?[] named = [Harm, own, harms[^1]];
+
+        // A second gain of the subject would only make the headline longer.
+        var isGain = own is { IsOfLosses: false } && own.Separates(Subject, Rival) && own.ShareOf(Subject) < own.ShareOf(Rival);
+        Harm?[] named = [Harm, isGain ? null : own, harms[^1]];
         return [.. named.OfType<Harm>().DistinctBy(harm => harm.Measure).OrderByDescending(harm => harm.IsOfLosses)];
     }
 
     /// <summary>The row of V1.5 patched, if it makes up half of a clear difference that the headline names. Otherwise null.</summary>
-    internal DecidingRow? PatchWorthShowing(SweepFindings findings)
+    internal DecidingRow? PatchWorthShowing(SweepFindings findings) =>
+        Named(findings).Exists(IsMadeUpByPatch) ? findings.Deciding!.Patched : null;
+
+    /// <summary>Whether the subject and V1.5 clearly differ in a harm, and V1.5 patched makes up half of that.</summary>
+    internal bool IsMadeUpByPatch(Harm harm)
     {
-        var patched = findings.Deciding?.Rows.Find(row => row.Kind == RowRole.Reference);
-        if (patched is null || Rival.Origin != ProtocolVersion.V15)
+        var patched = harm.Findings.Deciding?.Patched?.Version;
+        if (patched is null || Rival.Origin != ProtocolVersion.V15 || patched.Equals(Rival) || patched.Equals(Subject))
         {
-            return null;
+            return false;
         }
 
-        bool IsMadeUp(Harm harm)
-        {
-            var difference = harm.ShareOf(Rival) - harm.ShareOf(Subject);
-            var ofPatch = harm.ShareOf(Rival) - patched.Result[harm.Measure];
-            return ofPatch / difference >= _leastPatchedShare;
-        }
-
-        return Named(findings).Exists(harm => harm.Separates(Subject, Rival) && IsMadeUp(harm)) ? patched : null;
+        var difference = harm.ShareOf(Rival) - harm.ShareOf(Subject);
+        var ofPatch = harm.ShareOf(Rival) - harm.ShareOf(patched);
+        return harm.Separates(Subject, Rival) && ofPatch / difference >= _leastPatchedShare;
     }
 
     /// <summary>

@@ -37,8 +37,9 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
     internal static string? NameLink(DecidingFindings deciding) => deciding.SharedLink switch
     {
         null => null,
-        "" => $"On a shared link, {deciding.Advised.Label} strands more replicas at any rebuild_rate.",
-        var rate => $"On a shared link, {deciding.Advised.Label} needs rebuild_rate={rate}. A slower one strands more replicas.",
+        "" => $"If the copy shares a link with the writes, no rebuild_rate is enough for {deciding.Advised.Label}.",
+        var rate => $"If the copy shares a link with the writes, {deciding.Advised.Label} needs rebuild_rate={rate}. "
+            + "On a slower link, more replicas never recover.",
     };
 
     /// <summary>Null unless the advice gives up sync_all. No column shows that cost, because the model does not know sites.</summary>
@@ -46,7 +47,8 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
     {
         var changesMode = deciding.Advice?.Changes.Exists(change => change.Parameter is null) == true;
         return changesMode && deciding.Scenarios.Config.Durability.Modes.Contains(Durability.SyncAll)
-            ? "Under sync_quorum, a replica may lack acknowledged writes. So one at another site no longer covers the loss of this site."
+            ? "Under sync_quorum, a replica may lack acknowledged writes. "
+                + "If it is your only copy at another site, losing this site loses them."
             : null;
     }
 

@@ -7,40 +7,32 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What each version promises, and what is wrong with it whatever its rivals do.</summary>
 internal static class VersionFlaws
 {
-    /// <summary>Under which of the table's versions acknowledged writes are safe, and which can lose them.</summary>
+    /// <summary>Which of the sweep's versions can lose acknowledged writes, and when. Each item is about one thing.</summary>
     internal static List<string> SaySafety(SweepFindings findings)
     {
         Kept KeptBy(ProtocolVersion version) => HasOnlyKnownLoss(findings, version) ? Kept.No : findings.Keeps(version, Promise.Lost);
 
-        var versions = findings.Versions.ConvertAll(version => (version.Label, Kept: KeptBy(version)));
-        if (findings.Choices is { } choices && !findings.Versions.Contains(choices.Recommended))
-        {
-            versions.Add((choices.Recommended.Label, choices.KeepsWrites));
-        }
-
-        string? Those(Kept kept) =>
-            versions.FindAll(one => one.Kept == kept) is [_, ..] some ? DisplayText.Listed(some.Select(one => one.Label)) : null;
-
-        string?[] conditions =
+        var labels = findings.Versions.ToLookup(KeptBy, version => version.Label);
+        var allLose = findings.Versions.TrueForAll(version => KeptBy(version) == Kept.No);
+        string?[] items =
         [
-            Those(Kept.Yes) is { } safe ? $"under {safe} if at most one disk is lost" : null,
-            Those(Kept.UnlessDiskDies) is { } withDisks ? $"under {withDisks} unless a disk dies" : null,
-        ];
-        var ofSafe = string.Join(", and ", conditions.OfType<string>());
-        var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort] && versions.TrueForAll(one => one.Kept == Kept.No);
-        var lossy = isBestEffort ? "Under best_effort, every version" : Those(Kept.No);
-        string?[] sentences =
-        [
-            ofSafe.Length > 0 ? $"Acknowledged writes are safe {ofSafe}." : null,
-            lossy is null ? null : $"{lossy} can lose {(ofSafe.Length > 0 ? "them" : "acknowledged writes")}.",
-            Those(Kept.Undecided) is { } undecided ? $"Safety is undecided for {undecided}." : null,
+            allLose && VersionMeasure.ModesOf(findings) is [Durability.BestEffort]
+                ? "Under best_effort, every version can lose acknowledged writes."
+                : SayLosses(labels, findings.Summary.HasFailover ? "If the primary fails" : "If the primary fails too"),
+            labels.Contains(Kept.Undecided) ? $"Safety is undecided for {DisplayText.Listed(labels[Kept.Undecided])}." : null,
             VersionMeasure.LeavesOutBestEffort(findings)
-                ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."
+                ? $"That is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."
                 : null,
             .. Say(findings, version => [LostVolume(findings, version)]),
         ];
-        return [.. sentences.OfType<string>()];
+        return [.. items.OfType<string>()];
     }
+
+    /// <summary>The same for V2 recommended, if the report adds it to the sweep's versions and finds it safe. Otherwise null.</summary>
+    internal static string? SaySafetyOfAdded(SweepFindings findings) =>
+        findings.Choices is { KeepsWrites: Kept.Yes, Recommended: var added } && !findings.Versions.Contains(added)
+        ? $"{added.Label} keeps acknowledged writes if at most one disk dies."
+        : null;
 
     /// <summary>A sentence for each broken promise and for writes that never resume, for readers without the page's tables.</summary>
     internal static IEnumerable<string> SayRowsOnSafety(SweepFindings findings)
@@ -62,6 +54,26 @@ internal static class VersionFlaws
     /// <summary>Whether a version is known to lose writes, although no search could tell whether it needs a dead disk for that.</summary>
     internal static bool HasOnlyKnownLoss(SweepFindings findings, ProtocolVersion version) =>
         findings.Keeps(version, Promise.Lost) == Kept.Undecided && findings.Safety.KnownLossesOf(version).Count > 0;
+
+    /// <summary>From the least safe versions to the safest. Null if safety is undecided for all.</summary>
+    private static string? SayLosses(ILookup<Kept, string> labels, string condition)
+    {
+        List<string> sentences = [];
+        void Add(Kept kept, string ifFirst, string ifLater)
+        {
+            if (labels.Contains(kept))
+            {
+                var versions = DisplayText.Listed(labels[kept]);
+                sentences.Add(sentences.Count == 0 ? $"{condition}, {versions} {ifFirst}." : $"{versions} {ifLater}.");
+            }
+        }
+
+        var keep = labels[Kept.Yes].Count() == 1 ? "keeps" : "keep";
+        Add(Kept.No, "can lose acknowledged writes", "");
+        Add(Kept.UnlessDiskDies, "can lose acknowledged writes, but only if a disk dies", "can only if a disk dies");
+        Add(Kept.Yes, $"{keep} acknowledged writes, as long as at most one disk dies", $"{keep} them if at most one disk dies");
+        return sentences.Count == 0 ? null : string.Join(' ', sentences);
+    }
 
     private static string? LostVolume(SweepFindings findings, ProtocolVersion version)
     {

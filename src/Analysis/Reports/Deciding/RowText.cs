@@ -59,6 +59,6 @@ internal static class RowText
         return (commands with { TagBytes = _tagBytes }).RunChanged("changed", [.. words]);
     }
 
-    private static string InWords(ComparedValue change) =>
+    internal static string InWords(ComparedValue change) =>
         change.Spec is ConstantSpec ? Spelled(change) : $"{change.Key} ({change.Text})".Replace(' ', '\u00a0');
 }

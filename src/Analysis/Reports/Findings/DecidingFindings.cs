@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
@@ -15,6 +16,15 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
     /// <summary>Null if no row can be advised, or if the numbers cannot be trusted.</summary>
     internal DecidingRow? Advice { get; init; }
 
+    /// <summary>What the <see cref="Advice"/> makes clearly worse.</summary>
+    internal List<AdviceCost> AdviceCosts { get; init; } = [];
+
+    /// <summary>V1.5 patched with the changes of the <see cref="Advice"/>. Null without either, or if they do not suit it.</summary>
+    internal ExperimentResult? PatchedAsAdvised { get; init; }
+
+    /// <summary>The row of V1.5 patched, whether the sweep lists it or not. Null if the table has none.</summary>
+    internal DecidingRow? Patched => Rows.Find(row => PatchedV15.Is(row.Version));
+
     /// <summary>Where the advised version has its worst harm, as a sentence. Null if no finding explains that.</summary>
     internal string? Where { get; init; }
 
@@ -24,9 +34,8 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
     /// <summary>The whole sweep's share of each harm that it found under a version, but that the sample lacks.</summary>
     internal Dictionary<(ProtocolVersion Version, Measure Harm), double> BeyondSample { get; init; } = [];
 
-    /// <summary>The row of a shared link, if that is clearly worse.</summary>
-    internal DecidingRow? WorseOnSharedLink =>
-        Rows.Find(row => row.Kind == RowRole.SharedLink && (SharedLink is not null || WorseIn(row).Any()));
+    /// <summary>The row of a shared link, if that strands clearly more replicas.</summary>
+    internal DecidingRow? StrandingOnSharedLink => SharedLink is null ? null : Rows.Find(row => row.Kind == RowRole.SharedLink);
 
     /// <summary>The version as configured; null if the table lacks it.</summary>
     internal ExperimentResult? ResultOf(ProtocolVersion version) => Rows.Find(row => row.Version.Equals(version))?.Result;

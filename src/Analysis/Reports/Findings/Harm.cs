@@ -20,12 +20,16 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
 
     internal bool IsOfLosses => Measure == Measure.Lost;
 
+    /// <summary>What a version does that never has the harm, and how a second one joins that sentence. Null for rebuilds.</summary>
+    internal (string Words, string Likewise)? Absence { get; private init; }
+
     /// <summary>The worst first.</summary>
     internal static Harm[] In(SweepFindings findings) =>
     [
-        new(findings, Measure.Lost, "loses writes", "lose writes"),
-        new(findings, Measure.NotRecovered, "never recovers", "never recover"),
-        new(findings, Measure.WriteStall, "stalls writes for over a minute", "stall writes for over a minute"),
+        new(findings, Measure.Lost, "loses writes", "lose writes") { Absence = ("loses none", "neither does") },
+        new(findings, Measure.NotRecovered, "never recovers", "never recover") { Absence = ("always recovers", "so does") },
+        new(findings, Measure.WriteStall, "stalls writes for over a minute", "stall writes for over a minute")
+        { Absence = ("never does", "neither does") },
         VersionMeasure.OfRebuilds(findings) == Measure.NoRebuild
             ? new(findings, Measure.NoRebuild, "needs no rebuild", "need no rebuild")
             : new(findings, Measure.CaughtUp, "catches up", "catch up"),
@@ -39,6 +43,10 @@ internal sealed record Harm(SweepFindings Findings, Measure Measure, string Verb
         Findings.Deciding?.ShareOf(version, Measure) ?? VersionMeasure.Of(Findings, Measure, version).Value;
 
     internal string TextOf(ProtocolVersion version) => Measure.Text(ShareOf(version));
+
+    /// <summary>Such as "never recovers in 3 %" or "always recovers". It must follow a sentence that names the harm.</summary>
+    internal string SayOf(ProtocolVersion version) =>
+        ShareOf(version) == 0 && Absence is { } absence ? absence.Words : $"{Verb} in {TextOf(version)}";
 
     internal bool Separates(ProtocolVersion one, ProtocolVersion other) =>
         SayCheapCopies(one, other) is null && (IsClearGap(one, other) || IsClearGap(other, one));

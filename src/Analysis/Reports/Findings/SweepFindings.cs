@@ -57,15 +57,14 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     }
 
     /// <summary>Whether V2 strands clearly more replicas if its rebuild shares a link with the writes.</summary>
-    internal bool NeedsOwnLink => Deciding?.WorseOnSharedLink is { } row && row.Version.Base == ProtocolVersion.V2
-        && RowRules.StrandsMore(row.Result, than: Deciding.ResultOf(row.Version)!);
+    internal bool NeedsOwnLink => Deciding?.StrandingOnSharedLink?.Version.Base == ProtocolVersion.V2;
 
     /// <summary>The columns of the scorecard: the sweep's versions, with V1.5 patched and V2 recommended if the table has them.</summary>
     internal List<ProtocolVersion> Compared => Deciding is null
         ? Versions
         : [.. Deciding.Rows.Where(row => row.Kind is RowRole.AsConfigured or RowRole.Reference).Select(row => row.Version)];
 
-    internal ProtocolVersion? Patched => Deciding?.Rows.Find(row => row.Kind == RowRole.Reference)?.Version;
+    internal ProtocolVersion? Patched => Deciding?.Patched?.Version;
 
     internal Scores? Scores { get; init; }
 

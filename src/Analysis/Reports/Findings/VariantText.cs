@@ -37,6 +37,11 @@ internal static class VariantText
             return $"{variant.Label} also stops a primary whose lease has run out, and promotes no replica that lags far.";
         }
 
+        if (PatchedV15.Is(variant))
+        {
+            return PatchedV15.Definition;
+        }
+
         var rules = variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}");
         var moreWal = Change.KeepMoreWal;
         var ownRetention = variant.Settings.Where(setting => moreWal.Settings.ContainsKey(setting.Key)).ToDictionary();

@@ -14,8 +14,4 @@ internal sealed record VersionScores(
 /// <summary>The results behind the scorecard.</summary>
 /// <param name="ByVersion">One for each column.</param>
 /// <param name="RestartS">How long the primary that restarts is away.</param>
-/// <param name="WithWindow">Null without V1.5 patched, or if the config rules it out.</param>
-internal sealed record Scores(Dictionary<ProtocolVersion, VersionScores> ByVersion, double RestartS, EqualWindows? WithWindow);
-
-/// <summary>That restart under V1.5 patched and under V2, if the checkpoint window and the retention both have one size.</summary>
-internal sealed record EqualWindows(double Bytes, ExperimentResult Patched, ExperimentResult OfV2);
+internal sealed record Scores(Dictionary<ProtocolVersion, VersionScores> ByVersion, double RestartS);

@@ -84,7 +84,7 @@ internal static class OutcomeSection
     {
         string?[] sentences =
         [
-            findings.Patched is null ? null : "Patched: safe failover, streaming, no timer.",
+            findings.Patched is null ? null : "Patched: safe failover, streaming, retention always kept.",
             findings.Deciding is { } deciding ? SayHardware(deciding) ?? SayTuning(findings, deciding) : null,
             VersionMeasure.LeavesOutBestEffort(findings) ? "The last four rows omit best effort, which can lose writes." : null,
             findings.Deciding?.BeyondSample.Count > 0 ? "†\u00a0Too rare for the sample." : null,
@@ -103,7 +103,7 @@ internal static class OutcomeSection
 
         var today = deciding.ResultOf(advice.Version)!;
         string Change(Measure measure) => $"{measure.Heading} {today.TextOf(measure)}\u00a0→\u00a0{advice.Result.TextOf(measure)}";
-        var gain = Array.Find(RowRules.Harms, harm => RowRules.IsClear(advice.Result, today, harm)) ?? RowRules.Time;
+        var gain = RowRules.MainGain(advice.Result, today);
         var cost = deciding.WorseIn(advice).FirstOrDefault();
         var setup = advice.Changes.Exists(change => change.Parameter is null) ? "setup, under sync_quorum" : "hardware";
         return $"{advice.Version.Label} with the advised {setup}: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
@@ -151,11 +151,7 @@ internal static class OutcomeSection
         yield return $"The primary's restart is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
         if (findings.Patched is not null)
         {
-            var window = VolumeParameters.CheckpointWindow.Key;
-            var numbers = scores.WithWindow is not var (bytes, patched, ofV2) ? ""
-                : $" With {NumberText.Bytes(bytes)} for both, V1.5 patched needs no rebuild in {patched.TextOf(Measure.NoRebuild)}, "
-                    + $"and {findings.Deciding!.Advised.Label} in {ofV2.TextOf(Measure.NoRebuild)}.";
-            yield return $"V1.5's primary catches up too if {window} is as large as the retention.{numbers}";
+            yield return "A restarted primary can catch up only if its successor has kept the retention all along, as V1.5 patched does.";
         }
 
         var stuck = from column in scores.ByVersion

@@ -66,7 +66,7 @@ internal static class LossSection
         }
 
         // Without this bar, only V2 would seem to cure the losses.
-        if (findings is { WithLagLimit: not null, Patched: { } patched, Scores: { } scores })
+        if (findings is { WithLagLimit: not null, Patched: { } patched, Scores: { } scores } && !versions.Contains(patched))
         {
             bars.Insert(next, BarOf(patched, scores.ByVersion[patched].InFailovers[Measure.Lost]));
         }

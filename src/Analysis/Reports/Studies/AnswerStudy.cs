@@ -46,12 +46,12 @@ internal static class AnswerStudy
         var ofAdvised = byVersion[versions.IndexOf(advised)];
         var shared = ofAdvised.Find(row => row.Kind == RowRole.SharedLink);
         var strandsMore = shared is not null && RowRules.StrandsMore(shared.Result, ofAdvised[0].Result);
-        return new(study.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
+        var table = new DecidingFindings(study.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
         {
             SharedLink = strandsMore ? study.FindSharedLink(ofAdvised[0]) : null,
-            Advice = DecidingStudy.AdviceAmong(ofAdvised),
             Where = FindWhere(study.Scenarios, ofAdvised[0], saved, stop),
         };
+        return DecidingStudy.AdviceAmong(ofAdvised) is { } advice ? WithAdvice(table, advice, study) : table;
     }
 
     internal static bool CanRun(SweepConfig sweep) => VersionsOf(sweep).TrueForAll(sweep.CanRepeat);
@@ -63,8 +63,25 @@ internal static class AnswerStudy
     private static List<DecidingRow> OnSharedLink(DecidingStudy study, ProtocolVersion version) =>
         study.Scenarios.Config.Specs.StreamsOnOwnLink(version) ? [study.Simulate(version, RowRole.SharedLink, ChangeList.SharedLink)] : [];
 
-    private static List<DecidingRow> Patched(DecidingStudy study) =>
-        PatchedV15.In(study.Scenarios.Config) is { } patched ? [study.Simulate(patched, RowRole.Reference)] : [];
+    /// <summary>Empty if the sweep lists V1.5 patched itself, or has taken its name.</summary>
+    private static List<DecidingRow> Patched(DecidingStudy study)
+    {
+        var sweep = study.Scenarios.Config;
+        return PatchedV15.In(sweep) is { } patched && !sweep.Shown.Contains(patched) ? [study.Simulate(patched, RowRole.Reference)] : [];
+    }
+
+    /// <summary>V1.5 patched gets the same advice, so that V2 gets no credit for what a setting achieves.</summary>
+    private static DecidingFindings WithAdvice(DecidingFindings table, DecidingRow advice, DecidingStudy study)
+    {
+        var patched = table.Patched?.Version;
+        var isRival = patched is not null && !patched.Equals(advice.Version);
+        return table with
+        {
+            Advice = advice,
+            AdviceCosts = AdviceCosts.Find(study, advice, table.ResultOf(advice.Version)!),
+            PatchedAsAdvised = isRival ? study.TrySimulate(patched!, advice.Changes) : null,
+        };
+    }
 
     private static string? FindWhere(ScenarioSet scenarios, DecidingRow row, SavedTrials saved, CancellationToken stop)
     {

@@ -5,7 +5,6 @@ using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
-using static WalSweep.Sweep.Space.VolumeParameters;
 using static WalSweep.Sweep.Space.WeatherParameters;
 
 namespace WalSweep.Analysis.Reports;
@@ -15,9 +14,6 @@ internal sealed class ScoreStudy(SweepFindings findings, ExperimentRunner runner
 {
     /// <summary>A restart lasts at least this long, and at least two leases, so that every version has replaced the primary.</summary>
     private const double _leastRestartS = 60, _leasesPerRestart = 2;
-
-    /// <summary>A round size that most devices hold.</summary>
-    private const double _windowBytes = Units.GiB;
 
     private readonly SpaceSpecs _specs = findings.Config.Specs;
 
@@ -34,19 +30,7 @@ internal sealed class ScoreStudy(SweepFindings findings, ExperimentRunner runner
         }
 
         var scores = InParallel.Map(versions, ScoresOf, runner.Stop);
-        return new(versions.Zip(scores).ToDictionary(), restartS, findings.Patched is { } patched ? WithWindow(patched, restarts) : null);
-    }
-
-    /// <summary>A replica's copy still starts as close to the head as before.</summary>
-    private EqualWindows? WithWindow(ProtocolVersion patched, ScenarioSet restarts)
-    {
-        var bytes = Math.Min(_windowBytes, _specs.Support(WalCapacityBytes).Min);
-        var (size, lag) = (new ConstantSpec(bytes), new ConstantSpec(Math.Min(bytes, _specs.Support(SnapshotLag).Min)));
-        var change = Change.Tuning("", (CheckpointWindow, size), (RetentionBytes, size), (SnapshotLag, lag));
-        ExperimentResult Under(ProtocolVersion version) => RunIfValid(Design.Of(version).With(change).AsVariant(), restarts);
-
-        var both = new EqualWindows(bytes, Under(patched), Under(findings.Deciding!.Advised));
-        return both.Patched.Scenarios > 0 && both.OfV2.Scenarios > 0 ? both : null;
+        return new(versions.Zip(scores).ToDictionary(), restartS);
     }
 
     /// <summary>The sample's clusters, with no fault but a crash of the primary.</summary>

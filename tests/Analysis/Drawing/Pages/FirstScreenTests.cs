@@ -33,7 +33,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
 
-    [GeneratedRegex(" can (lose acknowledged|bring discarded|have two primaries|be left without)| writes never resume in ")]
+    [GeneratedRegex("^(?!If ).* can (lose acknowledged|bring discarded|have two primaries|be left without)| writes never resume in ")]
     private static partial Regex RowOnSafety();
 
     private async Task CheckAsync(string name, int count)
@@ -58,10 +58,12 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         var sentences = ((string)verdict["answer"]!).TrimEnd('.').Split(". ");
         var remarks = verdict["remarks"]!.AsArray().GetValues<string>().Where(remark => !RowOnSafety().IsMatch(remark)).ToList();
-        MessageAssert.InOrder(await page.InnerTextAsync("header"), [.. sentences, .. remarks]);
+        MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
+        MessageAssert.Names(await page.InnerTextAsync("header") + await page.InnerTextAsync(".opening"), [.. remarks]);
         var printed = Plain(terminal.ToString());
         string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
-        MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Concat(remarks).Append(advice[0]).Select(ReviewTests.Packed)]);
+        var safety = remarks.Single(remark => remark.StartsWith("If the primary fails", StringComparison.Ordinal));
+        MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Append(safety).Select(ReviewTests.Packed)]);
         MessageAssert.InOrder(await page.InnerTextAsync(".opening"), "What decides this?", advice[1], advice[0]);
         MessageAssert.Names(advice[0], "To change the design: build V2 recommended");
 
@@ -73,7 +75,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
             MessageAssert.Names(ReviewTests.Packed(printed), row);
         }
 
-        var command = printed.Split("To try the advice (>): ")[1].Split('\n')[0];
+        var command = printed.Split("To try the advice: ")[1].Split('\n')[0];
         MessageAssert.InOrder(command, "walsweep run", "--set retention_bytes=");
         MessageAssert.InOrder(await page.Locator(".recommendation").First.InnerTextAsync(), "retention_bytes=", "walsweep run");
         Assert.Equal(2, (await page.TextContentAsync("main"))!.Split("faster control plane").Length);

@@ -230,7 +230,7 @@ public sealed class PastedCommandTests(Browser browser, PastedCommandTests.TwoSw
 
     private static string PageOf(string root) => Path.Combine(root, "report", "index.html");
 
-    private static string AdviceIn(string answer) => answer.Split("To try the advice (>): ")[1].Split('\n')[0];
+    private static string AdviceIn(string answer) => answer.Split("To try the advice: ")[1].Split('\n')[0];
 
     /// <summary>The verb, the file if it names one, and the first option after the id.</summary>
     private static string KindOf(string[] words)

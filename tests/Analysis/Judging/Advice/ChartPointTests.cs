@@ -77,8 +77,6 @@ public sealed class ChartPointTests
     {
         static string DesignOf(Row point) => point["line"] switch
         {
-            "v1_5_patched" =>
-                "of=v1_5 promotion=established epoch_on_restart=v2 truncation=v2 fencing=v2 rebuild_tail=streamed retention_time=none",
             "v2_shared" => "rebuild_tail=shared",
             var version => version,
         };

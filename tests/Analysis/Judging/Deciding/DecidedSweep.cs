@@ -38,11 +38,23 @@ internal sealed class DecidedSweep
         }
     }
 
-    /// <summary>All rows as a terminal would show them, with one space between columns.</summary>
-    public string Text => Packed(DecidingSection.Lines(Table, Table.Rows, width: 300, isTerminal: false));
+    /// <summary>All rows of the page's table, with one space between columns. The advice is marked "> ".</summary>
+    public string Text
+    {
+        get
+        {
+            var (headings, cells, _) = TableText.Shown(DecidingSection.Table(Table));
+            string LabelOf(DecidingRow row) => row == Table.Advice ? $"> {RowText.Label(row)}" : RowText.Label(row);
+            var rows = Table.Rows.Zip(cells, (row, numbers) => string.Join(' ', [LabelOf(row), .. numbers[1..]]));
+            return Packed([string.Join(' ', headings), .. rows]);
+        }
+    }
 
-    /// <summary>The whole answer in the same form.</summary>
-    public string Answer => Packed(Findings.Answer().Lines(300, isTerminal: false));
+    /// <summary>What a terminal shows, in the same form.</summary>
+    public string Answer => Packed(new TerminalAnswer(Findings.Answer(), 300, isTerminal: false).Lines());
+
+    /// <summary>All sentences of the answer, as on the page.</summary>
+    public string Words => Packed(Findings.Answer().InWords);
 
     /// <summary>Null without advice.</summary>
     public string? Advice => Rows.SingleOrDefault(row => row["advised"] == "true")?["change"];

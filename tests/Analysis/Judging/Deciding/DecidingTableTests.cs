@@ -24,7 +24,8 @@ public sealed class DecidingTableTests
         Assert.Equal(["retention_time=none", "retention_bytes=2.3GiB retention_time=none"], sweep.ChangesOf("v1_5"));
         Assert.Equal(["retention_bytes=2.3GiB"], sweep.ChangesOf("v2"));
         MessageAssert.InOrder(
-            sweep.Text, "200 outages, sync_quorum no rebuild never recovers write stall p99 recovery peak WAL", "\nV1.5 0 % none none",
+            sweep.Text, "200 outages, sync_quorum no rebuild never recovers stalls over 1 min p99 recovery peak WAL",
+            "\nV1.5 0 % none none",
             "\nretention_bytes=2.3GiB retention_time=none 100 % none none", "\nV1.5 patched", "\nV2 ", "\non a shared link",
             "\n> retention_bytes=2.3GiB 100 %", "\nV2 recommended 100 %");
     }
@@ -142,7 +143,7 @@ public sealed class DecidingTableTests
             "weather": { "outages": 0, "primary_losses": 1 }
             """, _v2);
 
-        MessageAssert.InOrder(sweep.Text, "write stall lost writes p99", "\nlatency=20ms");
+        MessageAssert.InOrder(sweep.Text, "stalls over 1 min lost writes p99", "\nlatency=20ms");
         Assert.DoesNotContain("lost", DecidedSweep.Of(_longOutage).Text, StringComparison.Ordinal);
     }
 

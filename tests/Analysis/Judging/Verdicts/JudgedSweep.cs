@@ -52,8 +52,11 @@ internal sealed class JudgedSweep : IDisposable
     public string Remarks => string.Join(' ', Json["remarks"]!.AsArray().GetValues<string>());
 
     /// <summary>What a terminal shows, with single spaces.</summary>
-    public string Text => string.Join(' ', string.Join('\n', Opening.Lines(300, isTerminal: false))
+    public string Text => string.Join(' ', string.Join('\n', new TerminalAnswer(Opening, 300, isTerminal: false).Lines())
         .Split([' ', '\u00a0'], StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>All sentences of the answer, as on the page.</summary>
+    public string Words => string.Join(' ', Opening.InWords).Replace('\u00a0', ' ');
 
     /// <summary>Marks the rows whose writes are stuck or that never settle, because no column says that.</summary>
     public static void MarkEnds(List<Row> rows, SweepConfig config)
@@ -93,7 +96,7 @@ internal sealed class JudgedSweep : IDisposable
 
     private IEnumerable<string> ScreenFaults()
     {
-        var (lines, listed) = (Opening.Lines(100, isTerminal: true), Findings.Config.Shown);
+        var (lines, listed) = (new TerminalAnswer(Opening, 100, isTerminal: true).Lines(), Findings.Config.Shown);
         if (listed.Count <= 4 && lines.Exists(line => line.Length > 100))
         {
             yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";

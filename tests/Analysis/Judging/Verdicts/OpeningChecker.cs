@@ -14,6 +14,9 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     private const string _cheapCopies = @"(?:^|\. )(?<label>(?:(?!\. ).)+?) rebuilds more often than (?<label>.+?), but recovers sooner: "
         + @"in a mean of (?<sooner>.+?), against (?<later>.+?)\.$";
 
+    /// <summary>The two sentences for a harm that one version never has.</summary>
+    private const string _spared = @"(of outages|of scenarios)\. ((?:(?!\. ).)+?) (?:loses none|always recovers|never does)\.";
+
     /// <summary>A gap of this size is clear in any sweep that is large enough for an answer.</summary>
     private const double _wideGap = 0.3;
 
@@ -37,6 +40,10 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
     public IEnumerable<string> Faults() => new[] { TableRules(), RowRules(), HeadlineRules(), SafetyRules(), AdviceRules() }
         .SelectMany(rules => rules).Where(rule => !rule.Holds).Select(rule => rule.Fault);
+
+    /// <summary>The sweep has no rows of V1.5 patched. TerminalAnswerTests checks what is said of it.</summary>
+    private static string WithoutPatch(string answer) => Regex.Replace(
+        answer, @", and (so does |neither does )?a patched V1\.5( in [^ ]+ %)?| A patched V1\.5 .+?\.(?= |$)", "");
 
     private static double ShareOf(Recount version, string verb) => verb switch
     {
@@ -99,7 +106,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         var differing = $"^(?<label>.+?) {_verb} in {_share}, and (?<label>.+?) in {_share}$";
         var alike = $"^(?:(?<label>.+?) and (?<label>.+?) both|Both) {_verb} in {_share}$";
         var tied = $"^(?<label>.+?) {_verb} in {_share}, about as often as (?<label>.+?)(?<tie>)$";
-        var withShares = Regex.Replace(Answer, "Neither (.+?) nor (.+?) recovers", "$1 and $2 both recover")
+        var withShares = Regex.Replace(WithoutPatch(Answer), _spared, "$1, and $2 in none.");
+        withShares = Regex.Replace(withShares, "Neither (.+?) nor (.+?) recovers", "$1 and $2 both recover")
             .Replace("Neither recovers", "Both recover", StringComparison.Ordinal)
             .Replace("recover without a rebuild", "need no rebuild in 0 %", StringComparison.Ordinal);
         var sentences = withShares.TrimEnd('.').Split(". ").Skip(LacksEvidence ? 1 : 0)

@@ -35,7 +35,7 @@ public sealed class ReviewedConfigTests
     public void A_listed_retention_gets_advice_and_the_verdict_is_on_versions()
     {
         using var sweep = new JudgedSweep(_restarts);
-        MessageAssert.InOrder(sweep.Text, "> retention_bytes=", "under V2 unless a disk dies", "V1.5 can lose them");
+        MessageAssert.InOrder(sweep.Text, "V2 with ", "V1.5 can lose acknowledged writes", "V2 can only if a disk dies");
         Assert.Equal("v2", (string)sweep.Json["verdict"]!["choice"]!);
         Assert.Empty(sweep.Faults());
     }
@@ -88,7 +88,7 @@ public sealed class ReviewedConfigTests
         Assert.All((JudgedSweep[])[report, run], sweep =>
         {
             MessageAssert.InOrder(sweep.Decision, "V2 over", "for safety");
-            MessageAssert.InOrder(sweep.Text, "Safety is for sync_quorum", "Under best_effort");
+            MessageAssert.InOrder(sweep.Text, "That is for sync_quorum", "Under best_effort");
             Assert.Empty(sweep.Faults());
         });
     }

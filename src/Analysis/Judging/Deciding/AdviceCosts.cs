@@ -1,0 +1,39 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Deciding;
+
+/// <summary>Columns that the advice makes clearly worse, and which of its changes does that.</summary>
+/// <param name="Columns">In the order of the table.</param>
+/// <param name="Cause">The change without which they recover most.</param>
+/// <param name="WithoutCause">The rest of the advice, on the same scenarios.</param>
+internal sealed record AdviceCost(List<Measure> Columns, ComparedValue Cause, ExperimentResult WithoutCause);
+
+/// <summary>Finds the costs of the advice. It names a cause by simulating the advice without each of its changes.</summary>
+internal static class AdviceCosts
+{
+    internal static List<AdviceCost> Find(DecidingStudy study, DecidingRow advice, ExperimentResult asConfigured)
+    {
+        List<Measure> worse = [.. Measure.OfAnswer.Where(column => RowRules.LooksWorse(advice.Result, asConfigured, column))];
+        if (worse.Count == 0)
+        {
+            return [];
+        }
+
+        Dictionary<ComparedValue, ExperimentResult> without = [];
+        foreach (var change in advice.Changes)
+        {
+            // If the other changes are invalid without this one, they go with it.
+            var others = advice.Changes.FindAll(other => other != change);
+            without[change] = study.TrySimulate(advice.Version, others) ?? asConfigured;
+        }
+
+        ComparedValue CauseOf(Measure column) => without.MinBy(rest => rest.Value[column]).Key;
+
+        // That more retention takes more WAL needs no explanation.
+        worse.RemoveAll(column => column == Measure.PeakWal && CauseOf(column).Parameter == VolumeParameters.RetentionBytes);
+        return [.. worse.GroupBy(CauseOf).Select(same => new AdviceCost([.. same], same.Key, without[same.Key]))];
+    }
+}

@@ -1,0 +1,109 @@
+using System.Text.RegularExpressions;
+using WalSweep.Tests.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>What <c>run</c> prints. Its numbers are held against the stored rows of plain sweeps.</summary>
+[Heavy]
+public sealed class TerminalAnswerTests
+{
+    [Fact]
+    public void The_first_sweep_answers_with_a_headline_a_map_six_rows_and_three_lines()
+    {
+        using var folder = new TemporaryFolder();
+        var (output, errors) = TestCli.Expect(ExitCode.Done, "run", "regions", "--count", "6000", "--out", folder["out"], "--no-slides");
+        var parts = output.Trim('\n').Split("\n\n").Select(part => part.Split('\n')).ToList();
+        var (headline, table, below) = (parts[0], parts[^2], parts[^1]);
+
+        Assert.Equal(2, headline.Length);
+        MessageAssert.Fits("V1.5 never recovers in 11 % of outages. V2 always recovers, and so does a patched V1.5.", headline[0]);
+        MessageAssert.Fits("V2 needs no rebuild in 4… %, and V1.5 in 3… %.", headline[1]);
+        Assert.Matches("^retention 64 MiB to 16 GiB +no rebuild +never recovers +stalls over 1 min +p99 recovery +peak WAL$", table[0]);
+        var labels = table.Skip(1).Select(row => Regex.Replace(row.Split("   ")[0], @"\d+ GiB", "N"));
+        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 with N", "V2 recommended"], labels);
+        Assert.All(table, row => Assert.Equal(table[0].Length, row.Length));
+        Assert.Equal(3, below.Length);
+        MessageAssert.Fits("More retention helps both: with … GiB, V1.5 patched needs no rebuild in …", below[0]);
+        Assert.Equal("If the primary fails too, V1 and V1.5 can lose acknowledged writes. V2 can only if a disk dies.", below[1]);
+        MessageAssert.Fits("To try the advice: walsweep run regions …--set retention_bytes=…GiB…", below[2]);
+    }
+
+    [Fact]
+    public void What_is_said_of_V1_5_patched_holds_in_a_sweep_of_it()
+    {
+        using var sweep = new JudgedSweep("boundaries", "--count", "4000", "--protocols", "v1_5,v2");
+        var advice = (string)Assert.Single(sweep.Json["advised"]!.AsArray())!;
+        var asConfigured = RowsOf("boundaries", "4000", "v1_5_patched");
+        var asAdvised = RowsOf("boundaries", "4000", "v1_5_patched", advice);
+
+        var stranded = asConfigured.Average(row => row["ended"] == "completed" ? 0 : 1);
+        Assert.InRange(stranded, 0.0001, 0.002);
+        MessageAssert.Names(
+            sweep.Text, $"and a patched V1.5 in {NumberText.RarePercent(stranded)}.",
+            $"V1.5 patched needs no rebuild in {NoRebuildIn(asAdvised)}");
+        Assert.NotEqual(NoRebuildIn(asConfigured), NoRebuildIn(asAdvised));
+    }
+
+    /// <summary>Under sync_all, writes wait for an absent replica, so it misses next to nothing.</summary>
+    [Fact]
+    public void Advice_that_makes_a_column_clearly_worse_names_the_change_that_does_it()
+    {
+        using var sweep = new JudgedSweep("failover", "--count", "5000", "--protocols", "v1_5,v2");
+        string[] advice = [.. sweep.Json["advised"]!.AsArray().GetValues<string>()];
+        var before = NoRebuildIn(RowsOf("failover", "5000", "v2"));
+        var after = NoRebuildIn(RowsOf("failover", "5000", "v2", advice));
+
+        MessageAssert.InOrder(
+            sweep.Text, "V2 as advised", $"The advice for V2 is {string.Join(' ', advice)}.",
+            $"The advice has a cost: \"no rebuild\" falls from {before} to {after}", "The cause is durability=sync_quorum: writes go on",
+            "In return, \"stalls over 1 min\" falls from");
+        MessageAssert.Names(sweep.Words, $"falls from {before} to {after}");
+    }
+
+    [Theory]
+    [InlineData(300, false, 100)]
+    [InlineData(300, true, 100)]
+    [InlineData(72, true, 72)]
+    public void Sentences_wrap_at_100_columns_or_at_a_narrower_terminal(int width, bool isTerminal, int longest)
+    {
+        using var sweep = new JudgedSweep("failover", "--count", "300");
+        var lines = new TerminalAnswer(sweep.Opening, width, isTerminal).Lines();
+        var prose = lines.TakeWhile(line => line.Length > 0).Concat(lines[lines.LastIndexOf("")..]);
+
+        Assert.InRange(prose.Max(line => line.Length), longest - 20, longest);
+    }
+
+    [Theory]
+    [InlineData("text", "To change the design: build V2 recommended")]
+    [InlineData("md", "\n- To change the design: build V2 recommended")]
+    public void Analyze_has_what_the_terminal_leaves_out(string format, string design)
+    {
+        using var sweep = new JudgedSweep("regions", "--count", "2000");
+        var output = TestCli.Expect(ExitCode.Done, "analyze", sweep.Layout.Root, "--format", format).Output;
+        string[] leftOut = ["V2 stalls writes mostly when", design, "V1.5 with catchup", "V2 on a shared link", "(our advice)"];
+
+        MessageAssert.InOrder(output, leftOut);
+        Assert.All(leftOut, words => Assert.DoesNotContain(words.Trim('\n', '-', ' '), sweep.Text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_page_indents_the_advice_like_any_other_change()
+    {
+        using var sweep = new JudgedSweep("regions", "--count", "500");
+        var labels = DecidingSection.Of(sweep.Findings).Tables[0].Rows.Select(row => row.Cells[0].Lines!.Single()).ToList();
+
+        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 recommended"], labels.Where(label => label[0] != ' '));
+        Assert.Single(labels, label => Regex.IsMatch(label, @"^  retention_bytes=\d+GiB \(our\sadvice\)$"));
+    }
+
+    private static List<Dictionary<string, string>> RowsOf(string config, string count, string version, params string[] changes)
+    {
+        string[] options = [.. changes.Append("rows=all").SelectMany(change => new[] { "--set", change })];
+        using var sweep = new JudgedSweep(config, ["--count", count, "--protocols", version, .. options]);
+        return sweep.StoredRowsOf(version);
+    }
+
+    private static string NoRebuildIn(List<Dictionary<string, string>> rows) =>
+        NumberText.Percent(rows.Average(row => row["ended"] == "completed" && row["rebuilds"] == "0" ? 1 : 0));
+}
