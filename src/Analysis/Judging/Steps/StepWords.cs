@@ -54,7 +54,9 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
     {
         StepPlan.Reservations => new("reserve WAL", "reserving WAL", "or refuse if too big"),
         StepPlan.Restarts => new("faster restarts", "speeding up restarts", "their speed is assumed"),
-        StepPlan.TailChasing => new("abort slow replays", "aborting slow replays"),
+
+        // The reservation already ends a hopeless replay, so this step is only a part of the limit "abort a slow replay".
+        StepPlan.TailChasing => new("count replay rounds", "counting replay rounds"),
         _ => new("strict failover", "strict failover", "fence, check logs"),
     };
 
