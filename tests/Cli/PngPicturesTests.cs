@@ -32,10 +32,10 @@ public sealed class PngPicturesTests : IDisposable
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 13 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 12 PNG");
         string[] all =
         [
-            "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limit-savings.png",
+            "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png",
             "limits.png", "losses.png", "lost-writes.png", "outcomes.png", "recovery.png", "regions.png", "right-choice.png", .. slides,
             "steps.png",
         ];
@@ -45,7 +45,7 @@ public sealed class PngPicturesTests : IDisposable
         // A figure's PNG is kept until the figure changes.
         string[] changed =
         [
-            "boundary-break-even.png", "boundary-retention.png", "limit-savings.png", "limits.png", "losses.png", "outcomes.png",
+            "boundary-break-even.png", "boundary-retention.png", "limits.png", "losses.png", "outcomes.png",
             "recovery.png", "regions.png", "right-choice.png", "steps.png",
         ];
         string[] unchanged = [.. all.Except([.. slides, .. changed])];
@@ -85,10 +85,10 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 12 of 13 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 11 of 12 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png", "limit-savings.png",
+                "boundary-break-even.png", "boundary-examples.png", "boundary-retention.png", "cluster-map.png",
                 "limits.png", "losses.png", "lost-writes.png", "outcomes.png", "recovery.png", "right-choice.png",
                 "slide-boundary-break-even.png", "slide-boundary-retention.png", "slide-build.png", "slide-limits.png",
                 "slide-lost-writes.png", "slide-outcomes.png", "slide-setup.png", "steps.png",

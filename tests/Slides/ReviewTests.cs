@@ -15,9 +15,9 @@ public sealed class ReviewTests
         var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "…?\nAgainst V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
+            "When should V2 rebuild a replica? If …\nAgainst V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
                 + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
-                + "V2's WAL cap affects … of scenarios. It cuts their mean peak WAL (…), but means slower recovery\n"
+                + "V2's limits: raise the retention to …; keep the rule for a full device and the abort of slow replays\n"
                 + "With … of retention, V2 needs no rebuild in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n"
                 + "… recovers sooner than the best fixed retention, … GiB\n"
@@ -57,7 +57,7 @@ public sealed class ReviewTests
     {
         var report = ReportOf("regions", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
-        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("It cuts their mean peak WAL"));
+        MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("not reached"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
         CheckBrevity(report);
     }

@@ -101,7 +101,7 @@ public sealed class StorySlideTests
         var section = OutcomeSection.Of(findings)!;
         var table = (ScoreTable)section.Slide!.Picture;
         string Ranks(string label) => string.Join(' ', table.Lines.Last(line => line.Label == label).Cells.Select(cell => cell.Rank));
-        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 recommended"], table.Versions);
+        Assert.Equal(["V1", "V1.5", "V1.5 patched", "V2", "V2 recommended"], table.Columns);
         Assert.Equal("Worst Between Best Best Best", Ranks("loses writes"));
         Assert.Equal(["no", "no", "yes", "no", "yes"], table.Lines[^1].Cells.Select(cell => cell.Text));
         MessageAssert.Fits(
@@ -151,15 +151,6 @@ public sealed class StorySlideTests
     }
 
     [Fact]
-    public void A_limit_that_delays_only_some_recoveries_is_not_said_to_slow_them_all()
-    {
-        var summary = LimitOverview.Of(_failover.Value)!.Summary;
-        var recovery = summary.Rows[0][Measure.CompletedRecovery];
-        Assert.True(recovery.With.Mean < recovery.Without.Mean);
-        MessageAssert.Fits("V2's WAL cap affects …, but … % recover more slowly", summary.Slide()!.Title);
-    }
-
-    [Fact]
     public void The_slide_takes_five_of_many_versions_and_a_label_of_ones_own_gets_no_apostrophe()
     {
         const string Versions = """
@@ -168,8 +159,8 @@ public sealed class StorySlideTests
         var report = ReportOf("regions", 1000, new ConfigChange("--set", "protocols", Versions));
         var section = OutcomeSection.Of(report.Findings())!;
         var (onSlide, onPage) = ((ScoreTable)section.Slide!.Picture, (ScoreTable)section.Picture!.File.Picture);
-        Assert.Equal((5, 7), (onSlide.Versions.Count, onPage.Versions.Count));
-        Assert.Subset(onSlide.Versions.ToHashSet(), new HashSet<string> { "V1.5", "V1.5 patched", "Ours" });
+        Assert.Equal((5, 7), (onSlide.Columns.Count, onPage.Columns.Count));
+        Assert.Subset(onSlide.Columns.ToHashSet(), new HashSet<string> { "V1.5", "V1.5 patched", "Ours" });
         Assert.DoesNotMatch("Ours's|Build Ours with", PageWriter.Write(report.Page()).Replace("&#39;", "'", StringComparison.Ordinal));
     }
 

@@ -16,11 +16,8 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     /// <summary>From this share on, hopeless copies decide the traffic, and the retention's two sides refuse different ones.</summary>
     private const double _leastHopelessShare = 0.01;
 
-    private const double _leastLaterShare = 0.1;
-
-    /// <summary>The page's chart always has a column of stranded replicas, so its title prefers the other costs.</summary>
-    private static readonly Measure[] _byImportance =
-        [Measure.MeanStall, Measure.CompletedRecovery, Measure.WalKept, Measure.MeanSent, Measure.NotRecovered];
+    /// <summary>Why it has no numbers; null if it has.</summary>
+    public LimitVerdict? Unjudged { get; init; }
 
     /// <summary>The share of V2's own trials that fill the device, and rebuild or fail. Null in the row of any other limit.</summary>
     public double? FullDeviceShare { get; init; }
@@ -31,8 +28,6 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
     internal PairedCost this[Measure measure] => Costs.Find(cost => cost.Measure == measure)!;
 
     internal double AffectedShare => (double)Affected / Studied;
-
-    internal bool DelaysMany => LaterShare >= _leastLaterShare;
 
     internal static LimitEffect Of(V2Limit limit, LimitSums sums)
     {
@@ -50,29 +45,30 @@ internal sealed record LimitEffect(V2Limit Limit, int Studied, int Affected, Lis
             return hasHopelessCopies && cost.Impact != Impact.Similar ? cost with { Impact = Impact.NotComparable } : cost;
         }
 
-        double? fullDeviceShare = limit == V2Limit.FullDevice ? (double)sums.FullDevices / sums.Studied : null;
         return new(limit, sums.Studied, sums.Affected, costs.ConvertAll(IfComparable))
         {
-            FullDeviceShare = fullDeviceShare,
+            FullDeviceShare = FullDeviceShareOf(limit, sums),
             LaterShare = (double)sums.Later / sums.Affected,
         };
     }
 
-    /// <summary>The most important saving or cost; null if none is clear.</summary>
-    internal PairedCost? Main(Impact impact) => _byImportance.Select(kind => this[kind]).FirstOrDefault(cost => cost.Impact == impact);
-
-    /// <summary>The clear savings or costs that a slide may name, the most important first.</summary>
-    internal List<PairedCost> OnSlide(Impact impact)
+    /// <summary>Only the scenarios in which V2 itself meets the limit count as affected.</summary>
+    internal static LimitEffect WithoutNumbers(V2Limit limit, LimitSums sums, LimitVerdict reason)
     {
-        // A longer horizon can undo a saving in recovery, so none is drawn. Among costs, stranded replicas are the worst.
-        Measure[] kinds = impact == Impact.Better
-            ? [Measure.MeanStall, Measure.WalKept, Measure.MeanSent]
-            : [Measure.NotRecovered, .. _byImportance];
-        return [.. kinds.Distinct().Select(kind => this[kind]).Where(cost => cost.Impact == impact)];
+        var unknown = new MeanCost(double.NaN, double.NaN);
+        List<PairedCost> costs = [.. FinalCosts.Measures.Select(measure => new PairedCost(measure, unknown, unknown, Impact.Unclear))];
+        return new(limit, sums.Studied, Math.Min(sums.Met, sums.Affected), costs)
+        {
+            Unjudged = reason,
+            FullDeviceShare = FullDeviceShareOf(limit, sums),
+            LaterShare = double.NaN,
+        };
     }
 
-    /// <summary>The first of those that is steady enough to draw.</summary>
-    internal PairedCost? Drawn(Impact impact) => OnSlide(impact).Find(cost => !cost.IsUnsteady);
+    internal bool Has(Impact impact) => Costs.Exists(cost => cost.Impact == impact);
+
+    private static double? FullDeviceShareOf(V2Limit limit, LimitSums sums) =>
+        limit == V2Limit.FullDevice ? (double)sums.FullDevices / sums.Studied : null;
 }
 
 /// <summary>What a limit does to a cost.</summary>
@@ -108,11 +104,8 @@ internal sealed record PairedCost(Measure Measure, MeanCost With, MeanCost Witho
     /// <summary>A mean is steady unless that of one half of the sample exceeds the other's by this factor.</summary>
     private const double _mostFactor = 1.25;
 
-    /// <summary>Whether a few scenarios decide the larger mean. No chart draws such a pair.</summary>
+    /// <summary>Whether a few scenarios decide the larger mean.</summary>
     public bool IsUnsteady { get; init; }
-
-    /// <summary>Shares are drawn from 0 to 100 %. Any other pair has a scale of its own, and gets null.</summary>
-    internal double? FullScale => Measure.IsShare ? 1 : null;
 
     /// <summary>The tally's groups are the two halves of the sample. A mean is unsteady if a half is empty.</summary>
     internal static PairedCost Of(Measure measure, PairedTally halves)

@@ -4,7 +4,7 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Analysis.Advice;
 
 /// <summary>
-/// Finds what each limit that a sweep reaches saves and costs. Blocks of scenarios run in parallel and leave only their sums, so a large
+/// Finds what each limit of a sweep saves and costs. Blocks of scenarios run in parallel and leave only their sums, so a large
 /// sample needs no more memory than a small one.
 /// </summary>
 internal static class LimitEffects
@@ -26,27 +26,35 @@ internal static class LimitEffects
         var firstBlock = BlockAt(0);
         List<int> starts = [.. Enumerable.Sequence(0, scenarios - 1, _scenariosPerBlock)];
 
-        // The study's own trials end at the horizon, so they must not decide which limits get a row.
+        // The study's own trials end at the horizon, so they must not decide which limits are compared.
         bool IsWorthRunning(V2Limit limit)
         {
             var expectedToMeetIt = firstBlock.CountMeeting(limit) * starts.Count;
             return !LimitTrials.ChangesEveryTrial(limit) || expectedToMeetIt >= _leastAffected;
         }
 
-        List<V2Limit> limits = [.. V2Limit.All.Where(firstBlock.CanCompare).Where(IsWorthRunning)];
-        List<LimitSums> SimulateBlock(int start) => limits.ConvertAll((start == 0 ? firstBlock : BlockAt(start)).Compare);
-        var blocks = InParallel.Map(starts, SimulateBlock, stop);
-
-        List<LimitEffect> effects = [];
-        foreach (var (index, limit) in limits.Index())
+        List<V2Limit> limits = [.. V2Limit.All.Where(limit => V2Limit.Groups.Contains(limit) || firstBlock.IsSet(limit))];
+        var compared = limits.Where(firstBlock.CanCompare).Where(IsWorthRunning).ToHashSet();
+        List<LimitSums> SimulateBlock(int start)
         {
-            var sums = blocks.Select(block => block[index]).Aggregate((total, more) => total.Merge(more));
-            if (Math.Min(sums.Met, sums.Affected) >= _leastAffected)
-            {
-                effects.Add(LimitEffect.Of(limit, sums));
-            }
+            var block = start == 0 ? firstBlock : BlockAt(start);
+            return limits.ConvertAll(limit => compared.Contains(limit) ? block.Compare(limit) : block.Count(limit));
         }
 
-        return effects;
+        var blocks = InParallel.Map(starts, SimulateBlock, stop);
+        LimitEffect EffectOf(V2Limit limit, int index)
+        {
+            var sums = blocks.Select(block => block[index]).Aggregate((total, more) => total.Merge(more));
+            LimitVerdict? unjudged = sums switch
+            {
+                { Studied: > 0, Met: 0 } => LimitVerdict.NotReached,
+                _ when !firstBlock.CanCompare(limit) => LimitVerdict.NotJudged,
+                _ when !compared.Contains(limit) || Math.Min(sums.Met, sums.Affected) < _leastAffected => LimitVerdict.TooRare,
+                _ => null,
+            };
+            return unjudged is { } reason ? LimitEffect.WithoutNumbers(limit, sums, reason) : LimitEffect.Of(limit, sums);
+        }
+
+        return [.. limits.Select(EffectOf)];
     }
 }

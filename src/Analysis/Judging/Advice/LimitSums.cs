@@ -18,7 +18,7 @@ internal sealed class LimitSums
     /// <summary>How many of V2's own trials gave up at a full device.</summary>
     public int FullDevices { get; set; }
 
-    public int Affected { get; private set; }
+    public int Affected { get; set; }
 
     /// <summary>How many of the affected scenarios recover clearly later with the limit.</summary>
     public int Later { get; private set; }
@@ -66,7 +66,7 @@ internal sealed class FinalCosts(FinishedTrial trial, double deviceBytes)
         (trial.Outcome.Ended == Ending.Completed, trial.Outcome.Rebuilds, trial.Outcome.Aborts);
     private readonly double[] _costs = Array.ConvertAll(Measures, measure => measure.Value!.In(trial));
 
-    /// <summary>In the order of the page's columns.</summary>
+    /// <summary>In the order of the file's columns.</summary>
     public static Measure[] Measures { get; } =
         [Measure.MeanStall, Measure.WalKept, Measure.MeanSent, Measure.CompletedRecovery, Measure.NotRecovered];
 

@@ -54,19 +54,26 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     /// <summary>These two change the retention. Lifting any other limit changes only the trials that met it.</summary>
     public static bool ChangesEveryTrial(V2Limit limit) => limit == V2Limit.Retention || limit == V2Limit.FullDevice;
 
+    public bool IsSet(V2Limit limit) => limit.Setting is null || _specs.HasLimit(limit.Setting);
+
     /// <summary>Whether the config has this limit, and allows both sides of the comparison.</summary>
     public bool CanCompare(V2Limit limit)
     {
-        var setting = limit.Setting;
-        var isSet = setting is null || _specs.HasLimit(setting);
-        var hasManyAttempts = setting == RebuildAttempts && _specs.Support(RebuildAttempts).Max >= _manyAttempts;
+        var hasManyAttempts = limit.Setting == RebuildAttempts && _specs.Support(RebuildAttempts).Max >= _manyAttempts;
         var sides = SidesOf(limit, study);
-        return isSet && !hasManyAttempts && CanRun(sides.With) && CanRun(sides.Without);
+        return IsSet(limit) && !hasManyAttempts && CanRun(sides.With) && CanRun(sides.Without);
     }
 
     /// <summary>How many of V2's own trials meet a limit. V2 notes no cause when its device is full.</summary>
     public int CountMeeting(V2Limit limit) =>
         OfV2.Count(trial => limit == V2Limit.FullDevice ? trial.GivesUpAtFullDevice : limit.IsAmong(trial.CausesSeen));
+
+    /// <summary>Lifts nothing, and takes every trial that meets the limit as affected.</summary>
+    public LimitSums Count(V2Limit limit)
+    {
+        var met = CountMeeting(limit);
+        return new() { Studied = OfV2.Count, Met = met, Affected = met, FullDevices = limit == V2Limit.FullDevice ? met : 0 };
+    }
 
     public LimitSums Compare(V2Limit limit)
     {
@@ -74,8 +81,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         var changesEveryTrial = ChangesEveryTrial(limit);
         if (sums.Met == 0 && !changesEveryTrial)
         {
-            sums.Studied = OfV2.Count;
-            return sums;
+            return Count(limit);
         }
 
         var sides = SidesOf(limit, study);

@@ -1,44 +1,83 @@
 using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The slide on what V2's limits save and cost.</summary>
+/// <summary>The slide on what V2's limits save and cost, with its caveats and its file.</summary>
 internal static class LimitSection
 {
     internal const string Id = "v2-boundaries";
 
+    /// <summary>A mean must not hide that this share of the recoveries is delayed.</summary>
+    private const double _leastLaterShare = 0.1;
+
     private static readonly string[] _guide =
     [
         "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
-        "\"Abort a catch-up\" is five budgets together: the rounds, the progress check, the sessions, and the reservation's size and time.",
+        "\"Abort a slow replay\" is five budgets together: rounds, the progress check, sessions, and the reservation's size and time.",
+        "The step \"count replay rounds\" gains less: it comes after the reservation, which already ends a hopeless replay.",
     ];
 
-    /// <summary>Without a slide, the section is folded, and has what little the study found.</summary>
     internal static ReportSection Of(SweepFindings findings)
     {
         const string Question = "What do V2's limits save and cost?";
-        if (findings.LimitStudy is not { HasLimits: true } study)
+        var limits = JudgedLimit.Of(findings);
+        if (limits.Count == 0)
         {
             return new(Id, Question) { Missing = new MissingData(Question, "boundaries") };
         }
 
-        if (LimitOverview.Of(findings) is not { } overview)
-        {
-            return new(Id, Question) { Paragraphs = ["Too few of these outages reach any limit to say what it does."] };
-        }
-
-        var section = overview.Summary.Slide() is { } slide ? ReportSection.Of(Id, slide) : new(Id, Question);
+        var study = findings.LimitStudy!;
         var budgets = V2Limit.Abort.Lift.Settings.Keys.Select(setting => setting.Key).Order(StringComparer.Ordinal);
         string[] lifts = [.. budgets.SelectMany(key => new[] { "--set", $"{key}=none" })];
         var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{study.Scenarios}"]);
-        return section with
+        return ReportSection.Of(Id, new LimitSlide(findings, limits).Build()) with
         {
-            Figures = overview.Summary.Rows.Count > 0 ? [overview.Figure()] : [],
-            Tables = [overview.File()],
-            Remarks = study.Config.ModelVersion == Simulation.ModelVersion ? [] : ["These experiments ran with today's model."],
+            Tables = [LimitFile.Of(study, findings.LimitEffects)],
+            Remarks = [.. limits.SelectMany(CaveatsOf), .. CaveatsOf(study)],
             Guide = _guide,
-            Commands = findings.CanRunAgain ? [new("Sweep without aborting a catch-up", SweepCommands.LineOf(withoutAbort))] : [],
+            Commands = findings.CanRunAgain ? [new("Sweep without aborting slow replays", SweepCommands.LineOf(withoutAbort))] : [],
         };
     }
+
+    private static IEnumerable<string> CaveatsOf(JudgedLimit limit)
+    {
+        var effect = limit.Effect;
+        if (effect.LaterShare >= _leastLaterShare && effect[Measure.CompletedRecovery].Impact != Impact.Worse)
+        {
+            yield return $"With {limit.Noun}, {NumberText.Percent(effect.LaterShare)} of those affected recover at least a quarter later.";
+        }
+
+        foreach (var cost in effect.Costs.Where(cost => cost.Impact == Impact.NotComparable))
+        {
+            yield return $"For {limit.Noun}, the {cost.Measure.Heading} is {LimitSlide.NotComparable}: {WhyNotComparable(cost)}.";
+        }
+
+        if (limit.Verdict == LimitVerdict.NotJudged)
+        {
+            yield return $"This config does not allow lifting {limit.Noun} alone, for example because its device depends on the retention.";
+        }
+    }
+
+    private static IEnumerable<string> CaveatsOf(LimitStudy study)
+    {
+        if (TableCaveats.For(study.Config.Specs) is { } caveats)
+        {
+            yield return caveats;
+        }
+
+        if (study.Config.ModelVersion != Simulation.ModelVersion)
+        {
+            yield return "These experiments ran with today's model.";
+        }
+    }
+
+    private static string WhyNotComparable(PairedCost cost) => cost switch
+    {
+        _ when cost.With.IsEndless || cost.Without.IsEndless => "it often has no end on both sides",
+        _ when cost.Measure == Measure.CompletedRecovery => $"over {NumberText.Percent(LimitEffect.MostStrandedShare)} do not recover",
+        _ => "the two sides refuse different copies",
+    };
 }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
@@ -7,7 +8,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The first slide: the question, the versions, and what was simulated.</summary>
+/// <summary>The first slide: the question and its answer, the versions, and what was simulated.</summary>
 internal static class SetupSection
 {
     internal const string Id = "setup";
@@ -19,8 +20,8 @@ internal static class SetupSection
 
     private static readonly (ProtocolVersion Version, string Words)[] _generations =
     [
-        (ProtocolVersion.V1, "always copies the volume"), (ProtocolVersion.V15, "replays the WAL, if still there"),
-        (ProtocolVersion.V2, "reserves the WAL; rebuilds beyond a limit"),
+        (ProtocolVersion.V1, "always rebuilds (full copy)"), (ProtocolVersion.V15, "replays the WAL, if kept"),
+        (ProtocolVersion.V2, "replays WAL within limits"),
     ];
 
     internal static ReportSection Of(SweepFindings findings)
@@ -29,9 +30,12 @@ internal static class SetupSection
         var specs = config.Specs.For(findings.MainVersion);
         string Range(ParameterDefinition parameter) => RangeOf(specs, parameter);
         var shown = _generations.Where(one => findings.Versions.Exists(version => version.Origin == one.Version));
+        var limits = JudgedLimit.Of(findings);
+        string[][] verdicts = limits.Count == 0 ? [] : [["Verdict", string.Join("; ", JudgedLimit.ByVerdict(limits).Select(SayVerdict))]];
         List<string[]> rows =
         [
             .. shown.Select(one => new[] { one.Version.Label, one.Words }),
+            .. verdicts,
             ["Outage", $"{Range(WeatherParameters.Outage)}{SayCorrelation(specs)}"],
             ["Failovers", SayFailovers(specs, isTested: findings.SafetyTest is { Obstacle: null })],
             ["Writes", $"{Range(VolumeParameters.WriteRate)}; replay {Range(VolumeParameters.CatchupRate)}"],
@@ -43,16 +47,41 @@ internal static class SetupSection
         var compared = findings.Deciding?.Scenarios.Count ?? findings.Scenarios;
         var sample = compared < findings.Scenarios ? $"; comparisons use {NumberText.Count(compared)}" : "";
         var line = $"{Spoken(findings.Scenarios)} {noun}{sample}. Assumed ranges. Config {config.Name}, seed {config.Seed}.";
-        var title = config.Title is { Length: <= _longestQuestion } and [.., '?'] ? config.Title : _usualQuestion;
-        return ReportSection.Of(Id, new(Id, title, new WordTable([], rows), line)) with
+        return ReportSection.Of(Id, new(Id, TitleOf(findings, limits), new WordTable([], rows), line)) with
         {
             Remarks = ["Every version gets the same scenarios.", $"{ConfigLock.FileName} in the results folder has every parameter."],
         };
     }
 
+    /// <summary>A config's title can ask anything, so a slide with verdicts asks the question that they answer.</summary>
+    private static string TitleOf(SweepFindings findings, List<JudgedLimit> limits)
+    {
+        if (limits.Count == 0)
+        {
+            return findings.Config.Title is { Length: <= _longestQuestion } and [.., '?'] ? findings.Config.Title : _usualQuestion;
+        }
+
+        var conditions = limits.Where(limit => limit.IsWanted).Select(limit => limit.Condition).ToList();
+        var answer = conditions switch
+        {
+            [var only] => $"If it {only}",
+            [.. var others, var last] => $"If it {string.Join(", ", others)}, or {last}",
+            _ when limits.TrueForAll(limit => limit.Verdict == LimitVerdict.NotReached) => $"These {findings.Noun}s reach no limit",
+            _ when limits.TrueForAll(limit => limit.Effect.Unjudged is not null) => "This sweep cannot tell",
+            _ => "No limit is clearly worth it here",
+        };
+        return $"When should {findings.LimitStudy!.Version.Label} rebuild a replica? {answer}";
+    }
+
+    private static string SayVerdict(List<JudgedLimit> alike)
+    {
+        var named = $"{DisplayText.Listed(alike.Select(limit => limit.Topic))} {(alike.Count == 1 ? "limit" : "limits")}";
+        return alike[0].IsWanted ? $"{alike[0].Word} the {named}" : $"{named}: {alike[0].Word}";
+    }
+
     private static string SayFailovers(SpaceSpecs specs, bool isTested) => specs.Support(WeatherParameters.PrimaryLosses) switch
     {
-        (_, 0) => isTested ? "only in separate tests" : "none",
+        (_, 0) => isTested ? "tested separately" : "none",
         (0, _) => "in some scenarios",
         _ => "in every scenario",
     };

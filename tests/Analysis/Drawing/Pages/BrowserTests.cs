@@ -154,7 +154,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.UnfoldAsync();
         string[] figures =
         [
-            "outcomes", "losses", "regions", "limit-savings", "limits", "boundary-retention", "boundary-break-even", "boundary-examples",
+            "outcomes", "losses", "regions", "limits", "boundary-retention", "boundary-break-even", "boundary-examples",
             "lost-writes", "steps", "cluster-map", "right-choice", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])

@@ -46,7 +46,7 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
           avg(a.stranded) as not_recovered_share_with, avg(b.stranded) as not_recovered_share_without,
           avg(b.endless) as endless_traffic_share_without, avg(coalesce(a.slowest > 1.25 * b.slowest, false)::int) as later_share,
           if("limit" = 'full_device', (select avg(full_device::int) from trials where protocol = 'v2'), null) as full_device_share
-        from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios
+        from 'limits.csv' join trials b on b.protocol = "limit" and b.scenario < scenarios and advice != 'too_rare'
         join trials a on a.scenario = b.scenario and a.protocol = if("limit" = 'full_device', 'retention_bytes', 'v2')
         where (a.ends, a.stranded, a.rebuilds, a.aborts) != (b.ends, b.stranded, b.rebuilds, b.aborts)
           or greatest(a.stop, b.stop) > 1.15 * least(a.stop, b.stop) or greatest(a.sent, b.sent) > 1.15 * least(a.sent, b.sent)
@@ -79,7 +79,10 @@ public sealed class LimitRecountTests(ITestOutputHelper output)
         TestCli.Expect(ExitCode.Done, [.. inTime, "--out", folder["in-time"]]);
         TestCli.Expect(ExitCode.Done, [.. inTime, .. longer, "--out", folder["to-the-end"]]);
         File.Copy(table, folder["limits.csv"]);
-        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize<string[]>([_recount, "from 'limits.csv' order by 1"]));
+
+        // A limit that is said not to be reached must affect no row, or else the recount has a line too many.
+        const string WithNumbers = "from 'limits.csv' where advice not in ('too_rare', 'not_reached') order by 1";
+        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize<string[]>([_recount, WithNumbers]));
         Node.Install(output);
         var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder.Path, folder["queries.json"]);
         Assert.True(exitCode == 0, text);

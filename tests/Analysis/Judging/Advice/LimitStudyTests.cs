@@ -45,8 +45,8 @@ public sealed class LimitStudyTests
         var effects = LimitEffects.For(study, new(), default);
         void AssertMeans(int group, Impact impact, Measure kind, double without, double with)
         {
-            var cost = effects[group].Main(impact)!;
-            Assert.Equal(kind, cost.Measure);
+            var cost = effects[group][kind];
+            Assert.Equal(impact, cost.Impact);
             Assert.InRange(cost.Without.Mean / without, 0.8, 1.25);
             Assert.InRange(cost.With.Mean, 0.8 * with - Minute, 1.25 * with + Minute);
         }
@@ -58,6 +58,21 @@ public sealed class LimitStudyTests
         AssertMeans(2, Impact.Better, Measure.CompletedRecovery, 41 * Minute, 18 * Minute);
         Assert.InRange(effects[2][Measure.NotRecovered].Without.Mean, 0.02, 0.06);
         Assert.InRange(effects[2].LaterShare, 0.24, 0.33);
+    }
+
+    /// <summary>This is why the step that adds the rounds shows so little of what the abort gains.</summary>
+    [Fact]
+    [Heavy]
+    public void Without_rounds_the_reservation_still_ends_a_hopeless_replay()
+    {
+        var config = Shipped("boundaries", "seed=170");
+        int Stranded(params Change[] changes) => new VersionTrials(config, Design.Of(ProtocolVersion.V2).With(changes).AsVariant(), default)
+            .FinishRange(0, 30_000).Count(trial => trial.Outcome.Ended != Ending.Completed);
+        var noRounds = Change.Of(Rule.Convergence, Behaviour.V15);
+        var withoutAbort = Stranded(V2Limit.Abort.Lift);
+        Assert.InRange(withoutAbort, 5, 50);
+        Assert.Equal((0, 0), (Stranded(), Stranded(noRounds)));
+        Assert.Equal(withoutAbort, Stranded(noRounds, V2Limit.Expiry.Lift, V2Limit.Reservation.Lift));
     }
 
     /// <summary>Each round leaves nine tenths of the backlog of 6,500 entries, and 64 may remain. That takes 44 rounds.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Analysis.Advice;
 
-/// <summary>Which of a limit's costs may be drawn, and which are clear.</summary>
+/// <summary>Which of a limit's costs are steady, and which are clear.</summary>
 public sealed class PairedCostTests
 {
     private const int _scenarios = 100;
@@ -15,7 +15,7 @@ public sealed class PairedCostTests
     }
 
     [Fact]
-    public void A_share_is_always_drawn() =>
+    public void A_share_is_always_steady() =>
         Assert.False(CostOf(Measure.NotRecovered, limited: _ => 1, without: scenario => scenario == 0 ? 1 : 0).IsUnsteady);
 
     [Fact]
@@ -26,7 +26,7 @@ public sealed class PairedCostTests
     }
 
     [Fact]
-    public void A_small_mean_beside_a_steady_large_one_is_drawn() =>
+    public void A_small_mean_beside_a_steady_large_one_is_steady() =>
         Assert.False(CostOf(Measure.MeanStall, limited: scenario => scenario == 0 ? 100 : 0, without: _ => 3000).IsUnsteady);
 
     [Fact]

@@ -1,6 +1,6 @@
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Where a number stands in its row.</summary>
+/// <summary>Whether a cell gets a tick, a cross or neither.</summary>
 internal enum Rank
 {
     Between,
@@ -11,28 +11,40 @@ internal enum Rank
 internal sealed record ScoreCell(string Text, Rank Rank);
 
 /// <summary>A row of a <see cref="ScoreTable"/>. A heading may have no cells.</summary>
-internal sealed record ScoreLine(string Label, bool IsHeading, List<ScoreCell> Cells);
-
-/// <summary>A column for each version. The best and the worst of a row get a tint and a sign. Columns that do not fit go below.</summary>
-internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) : IPicture
+internal sealed record ScoreLine(string Label, bool IsHeading, List<ScoreCell> Cells)
 {
-    private const double _labelPx = 240, _columnPx = 96, _narrowColumnPx = 72, _indentPx = 12, _rowPx = 19, _pageRowPx = 25;
+    internal bool HasBoldCells { get; init; }
+}
+
+/// <summary>A table in which good and bad cells get a tint and a sign. Columns that do not fit go below.</summary>
+internal sealed record ScoreTable(List<string> Columns, List<ScoreLine> Lines) : IPicture
+{
+    private const double _narrowColumnPx = 72, _indentPx = 12, _rowPx = 19, _pageRowPx = 25;
     private const double _signPx = 4, _gapPx = 2;
     private const int _headingLines = 2;
 
-    public double LeastWidthPx => _labelPx + (_columnPx * Versions.Count);
+    /// <summary>What the tick and the cross mean.</summary>
+    internal (string Best, string Worst) Signs { get; init; } = ("best", "worst");
+
+    internal double LabelPx { get; init; } = 240;
+
+    /// <summary>The least width of a column, except on a phone. A longer text widens all columns.</summary>
+    internal double ColumnPx { get; init; } = 96;
+
+    public double LeastWidthPx => LabelPx + (Math.Max(ColumnPx, WidestCellPx(DeckStyles.Plain)) * Columns.Count);
 
     public string Description => string.Join(' ', Lines.Select(Describe));
 
     public double Draw(ICanvas canvas, Room room)
     {
         // On a phone, each label stands above its numbers.
-        var (labelPx, leastPx) = room.IsNarrow ? (0, _narrowColumnPx) : (_labelPx, _columnPx);
-        var perBlock = Math.Clamp((int)((room.Width + 1 - labelPx) / leastPx), 1, Versions.Count);
+        var (labelPx, usualPx, style) = room.IsNarrow ? (0, _narrowColumnPx, TextStyle.Detail) : (LabelPx, ColumnPx, DeckStyles.Plain);
+        var leastPx = Math.Max(usualPx, WidestCellPx(style));
+        var perBlock = Math.Clamp((int)((room.Width + 1 - labelPx) / leastPx), 1, Columns.Count);
         var rowPx = Math.Max(_rowPx, ((room.Height - (_headingLines * DeckStyles.LinePx)) / Lines.Count) ?? _pageRowPx);
         var columnPx = (room.Width - labelPx) / perBlock;
         var y = room.Y;
-        foreach (var columns in Enumerable.Range(0, Versions.Count).Chunk(perBlock))
+        foreach (var columns in Enumerable.Range(0, Columns.Count).Chunk(perBlock))
         {
             var first = new BoxPx(room.X + labelPx, columns[0] == 0 ? y : y + rowPx, columnPx, rowPx);
             y = DrawBlock(canvas, room, columns, first);
@@ -77,8 +89,8 @@ internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) 
         {
             // A single word such as "recommended" may take a little of its neighbours' room, and push the left one aside.
             var style = room.IsNarrow ? TextStyle.Note : plain;
-            var wordPx = Versions[column].Split(' ').Max(style.WidthPx) + 1;
-            var name = style.Wrap(Versions[column], Math.Clamp(wordPx, first.Width - _gapPx, first.Width + (2 * _indentPx)), _headingLines);
+            var wordPx = Columns[column].Split(' ').Max(style.WidthPx) + 1;
+            var name = style.Wrap(Columns[column], Math.Clamp(wordPx, first.Width - _gapPx, first.Width + (2 * _indentPx)), _headingLines);
             var middlePx = Math.Min(CellAt(column, y).Middle.X, freeUpToPx - (name.WidthPx / 2));
             name.Draw(canvas, middlePx, y - name.HeightPx, Anchor.Middle);
             freeUpToPx = middlePx - (name.WidthPx / 2) - (2 * _signPx);
@@ -96,7 +108,7 @@ internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) 
             y += room.IsNarrow && line.Cells.Count > 0 ? plain.LinePx + (2 * _gapPx) : 0;
             foreach (var column in line.Cells.Count > 0 ? columns : [])
             {
-                DrawCell(canvas, line.Cells[column], CellAt(column, y), plain);
+                DrawCell(canvas, line.Cells[column], CellAt(column, y), line.HasBoldCells ? strong : plain);
             }
 
             y += first.Height;
@@ -106,10 +118,10 @@ internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) 
     }
 
     /// <summary>Returns where the headings of the columns end. They stand beside it, or on a phone below it.</summary>
-    private static double DrawLegend(ICanvas canvas, Room room, TextStyle style)
+    private double DrawLegend(ICanvas canvas, Room room, TextStyle style)
     {
         var (x, y) = (room.X + _signPx, room.Y + (room.IsNarrow ? DeckStyles.LinePx / 2 : DeckStyles.LinePx));
-        foreach (var (rank, word) in new[] { (Rank.Best, "best"), (Rank.Worst, "worst") })
+        foreach (var (rank, word) in new[] { (Rank.Best, Signs.Best), (Rank.Worst, Signs.Worst) })
         {
             DrawSign(canvas, rank, new(x, y));
             style.In(Theme.Muted).Draw(canvas, new(x + (2 * _signPx), y), word);
@@ -119,10 +131,14 @@ internal sealed record ScoreTable(List<string> Versions, List<ScoreLine> Lines) 
         return room.Y + (DeckStyles.LinePx * (_headingLines + (room.IsNarrow ? 1 : 0)));
     }
 
+    private double WidestCellPx(TextStyle style) =>
+        (3 * _signPx) + Lines.SelectMany(line => line.Cells).Select(cell => style.WidthPx(cell.Text)).DefaultIfEmpty().Max();
+
     private string Describe(ScoreLine line)
     {
-        static string Said(ScoreCell cell) => cell.Rank == Rank.Between ? cell.Text : $"{cell.Text} ({Spelling.Of(cell.Rank)})";
-        var cells = string.Join(", ", Versions.Zip(line.Cells, (version, cell) => $"{version} {Said(cell)}"));
+        string SignOf(ScoreCell cell) => cell.Rank == Rank.Best ? Signs.Best : Signs.Worst;
+        string Said(ScoreCell cell) => cell.Rank == Rank.Between ? cell.Text : $"{cell.Text} ({SignOf(cell)})";
+        var cells = string.Join(", ", Columns.Zip(line.Cells, (column, cell) => $"{column} {Said(cell)}"));
         return cells.Length == 0 ? $"{line.Label}." : $"{line.Label}: {cells}.";
     }
 }

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Advice;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>An <see cref="EstimateTable"/> as a picture: its keys, a column of bars for each estimate, and its remarks.</summary>
@@ -8,35 +6,15 @@ internal sealed class EstimateChart
     private readonly EstimateTable _table;
     private readonly List<int> _keys;
     private readonly List<ProtocolVersion> _versions;
-    private readonly bool _hasPairs;
 
     private EstimateChart(EstimateTable table)
     {
         _table = table;
         _keys = table.Shown(ColumnRole.Key);
         _versions = [.. table.Rows.Select(row => row.Version).OfType<ProtocolVersion>().Distinct()];
-        _hasPairs = table.Rows.Any(row => row.Cells.Any(cell => cell.Baseline is not null));
     }
 
     internal static BarTable Of(EstimateTable table) => new EstimateChart(table).Build();
-
-    /// <summary>The value lies above its baseline, as a name does above its note.</summary>
-    private static CellLine[] PairOf(EstimateCell cell, EstimateCell baseline)
-    {
-        var largest = cell.FullScale ?? Math.Max(cell.Value, baseline.Value);
-        CellLine LineOf(EstimateCell side, Impact impact)
-        {
-            var (fill, style) = impact switch
-            {
-                Impact.Better => (Theme.Better, TextStyle.Strong.In(Theme.Better)),
-                Impact.Worse => (Theme.Worse, TextStyle.Strong.In(Theme.Worse)),
-                _ => (Theme.Neutral, TextStyle.Detail),
-            };
-            return new CellLine(side.Text, style).After(side.Value == largest ? 1 : side.Value / largest, fill);
-        }
-
-        return [LineOf(cell, cell.Impact), LineOf(baseline, Impact.Unclear)];
-    }
 
     private BarTable Build()
     {
@@ -49,22 +27,15 @@ internal sealed class EstimateChart
             rows.ForEach(row => row.Cells.Add([new(row == rows[0] ? EstimateTable.NothingMoves : "", TextStyle.Detail)]));
         }
 
-        // Rows with two bars would run into each other, so a line separates them.
-        return new(headings, rows) { KeyCount = _keys.Count, HasRules = _hasPairs };
+        return new(headings, rows) { KeyCount = _keys.Count, HasRules = false };
     }
 
     private CellLine[] CellOf(EstimateRow row, int column)
     {
         var cell = row.Cells[column];
-        if (cell.Baseline is { } baseline)
+        if (_table.Columns[column].Role != ColumnRole.Estimate)
         {
-            return PairOf(cell, baseline);
-        }
-
-        // Among pairs, a single cell is only words.
-        if (_hasPairs || _table.Columns[column].Role != ColumnRole.Estimate)
-        {
-            return [new(cell.Text, column == _keys[0] ? TextStyle.Strong : TextStyle.Detail), new(cell.Note ?? "", TextStyle.Note)];
+            return [new(cell.Text, column == _keys[0] ? TextStyle.Strong : TextStyle.Detail)];
         }
 
         var line = new CellLine(cell.EndlessText ?? cell.Text, TextStyle.Detail) { Tooltip = cell.Detail };

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
@@ -124,17 +123,6 @@ internal sealed record EstimateCell(string Text, double Value = double.NaN)
 
     /// <summary>If the value has no end, a chart writes this on a bar of full length.</summary>
     public string? EndlessText { get; init; } = double.IsPositiveInfinity(Value) ? Text : null;
-
-    /// <summary>Small print that a chart puts below a key.</summary>
-    public string? Note { get; init; }
-
-    /// <summary>What the value is compared with. A chart then draws both bars, on a scale of their own.</summary>
-    public EstimateCell? Baseline { get; init; }
-
-    /// <summary>The value of a pair that fills the room. If it is null, the larger of the two does.</summary>
-    public double? FullScale { get; init; }
-
-    public Impact Impact { get; init; }
 
     public static EstimateCell Of(string text, string? identifier = null) => new(text) { InFile = identifier ?? text };
 
