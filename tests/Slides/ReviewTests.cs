@@ -55,7 +55,7 @@ public sealed class ReviewTests
     [Heavy]
     public void Boundaries_that_the_sweep_does_not_reach_are_left_out()
     {
-        var report = ReportOf("regions", 3000);
+        var report = ReportOf("my-cluster", 3000);
         var text = string.Concat(PagesOf(ReviewOf(report)));
         MessageAssert.Names(text, Packed("of retention, V2 needs no rebuild"), Packed("not reached"));
         Assert.DoesNotMatch("outrun|cannotfit", text);

@@ -8,7 +8,8 @@ internal sealed class JudgedLimit(LimitStudy study, LimitEffect effect)
     private static readonly Dictionary<V2Limit, Names> _names = new()
     {
         [V2Limit.Retention] = new("Cap the WAL (retention)", "the retention", "WAL", "missed too much WAL"),
-        [V2Limit.FullDevice] = new("Drop the replica on a full device", "the rule for a full device", "device", "fills the device"),
+        [V2Limit.FullDevice] =
+            new("Drop the replica on\u00a0a\u00a0full\u00a0device", "the rule for a full device", "device", "fills the device"),
         [V2Limit.Abort] = new("Abort a slow replay", "the abort of slow replays", "replay", "replays too slowly"),
     };
 

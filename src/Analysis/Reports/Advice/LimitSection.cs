@@ -17,7 +17,7 @@ internal static class LimitSection
     [
         "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
         "\"Abort a slow replay\" is five budgets together: rounds, the progress check, sessions, and the reservation's size and time.",
-        "The step \"count replay rounds\" gains less: it comes after the reservation, which already ends a hopeless replay.",
+        "Counting replay rounds is only a part of it, and gains less: without that, the reservation still ends a hopeless replay.",
     ];
 
     internal static ReportSection Of(SweepFindings findings)

@@ -9,7 +9,7 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
 {
     internal const string Name = "limits", NotComparable = "not comparable";
 
-    private const double _labelPx = 160, _columnPx = 170;
+    private const double _labelPx = 166, _columnPx = 170;
 
     private string Outages => $"{findings.Noun}s";
 
@@ -56,8 +56,15 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
             Impact.Worse => Rank.Worst,
             _ => Rank.Between,
         };
-        return new($"{Side(cost.Without, cost.With)} → {Side(cost.With, cost.Without)}", rank);
+        return new(FromTo(Side(cost.Without, cost.With), Side(cost.With, cost.Without)), rank);
     }
+
+    /// <summary>The first of two values drops the unit that they share, as in "40 → 15 GiB".</summary>
+    private static string FromTo(string before, string after) => (before.Split(UnitText.Space), after.Split(UnitText.Space)) switch
+    {
+        ([var number, var unit], [_, var otherUnit]) when unit == otherUnit && unit != "%" => $"{number} → {after}",
+        _ => $"{before} → {after}",
+    };
 
     private static bool IsRough(PairedCost cost) => cost is { IsUnsteady: true, Impact: not (Impact.Similar or Impact.NotComparable) };
 
@@ -97,7 +104,7 @@ internal sealed class LimitSlide(SweepFindings findings, List<JudgedLimit> limit
         var judged = limits.Select(limit => limit.Effect).Where(effect => effect.Unjudged is null).ToList();
         if (judged.Count > 0)
         {
-            yield return "Times and sizes are means; the recovery is of cases that recover either way. Only clear differences are marked.";
+            yield return "Times and sizes are means. Recovery covers cases that recover either way. Only clear differences are marked.";
         }
 
         if (judged.Max(effect => effect.FullDeviceShare) is { } share)

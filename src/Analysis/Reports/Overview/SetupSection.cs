@@ -20,7 +20,7 @@ internal static class SetupSection
 
     private static readonly (ProtocolVersion Version, string Words)[] _generations =
     [
-        (ProtocolVersion.V1, "always rebuilds (full copy)"), (ProtocolVersion.V15, "replays the WAL, if kept"),
+        (ProtocolVersion.V1, "always rebuilds (full copy)"), (ProtocolVersion.V15, "replays WAL if kept"),
         (ProtocolVersion.V2, "replays WAL within limits"),
     ];
 
