@@ -27,7 +27,7 @@ internal sealed record BarRow(List<CellLine[]> Cells)
 /// <summary>A table with bars in its cells. Columns that do not fit the width continue below, under the same keys.</summary>
 internal sealed record BarTable(List<string> Headings, List<BarRow> Rows) : IPicture
 {
-    private const double _linePx = 14, _pairLinePx = 23, _gapPx = 12, _labelGapPx = 4, _stubPx = 2, _paddingPx = 8, _groupGapPx = 8;
+    private const double _linePx = 14, _gapPx = 12, _labelGapPx = 4, _stubPx = 2, _paddingPx = 8, _groupGapPx = 8;
 
     /// <summary>A longer text wraps.</summary>
     private const double _widestTextPx = 190, _widestNarrowTextPx = 134;
@@ -66,12 +66,8 @@ internal sealed record BarTable(List<string> Headings, List<BarRow> Rows) : IPic
     private static TextBlock Wrap(string text, TextStyle style, double columnPx) =>
         (style with { LinePx = _linePx }).Wrap(text, columnPx - _gapPx);
 
-    private double HeightOf(CellLine line, double columnPx) => line switch
-    {
-        { Share: null } => Wrap(line.Text, line.Style, columnPx).HeightPx,
-        { IsLabelledBar: true } when HasRules => _pairLinePx,
-        _ => _linePx,
-    };
+    private static double HeightOf(CellLine line, double columnPx) =>
+        line.Share is null ? Wrap(line.Text, line.Style, columnPx).HeightPx : _linePx;
 
     private IEnumerable<CellLine> LinesIn(int column) => Rows.SelectMany(row => row.Cells[column]);
 
@@ -218,8 +214,7 @@ internal sealed record BarTable(List<string> Headings, List<BarRow> Rows) : IPic
 
     private string Describe(BarRow row)
     {
-        string TextOf(CellLine[] cell) => string.Join(
-            cell.All(line => line.IsLabelledBar) ? " against " : ", ", cell.Select(line => line.Text).Where(text => text.Length > 0));
+        static string TextOf(CellLine[] cell) => string.Join(", ", cell.Select(line => line.Text).Where(text => text.Length > 0));
         var keys = row.Cells.Take(KeyCount).Select(cell => cell[0].Text);
         var values = Columns.Skip(KeyCount).Select(column => $"{Headings[column]} {TextOf(row.Cells[column])}");
         return $"{string.Join(", ", keys)}: {string.Join(", ", values)}";
