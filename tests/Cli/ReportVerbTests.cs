@@ -125,7 +125,7 @@ public sealed class ReportVerbTests
 
         // One version needs no switch. Without outages there is no map, so the page suggests a sweep that has one.
         Assert.DoesNotContain("name=\"version\"", page, StringComparison.Ordinal);
-        Assert.Equal(["lost-writes.svg"], Regex.Matches(page, "(?<=href=\")[^\"]+\\.svg").Select(link => link.Value));
+        Assert.Equal(["limits.svg", "lost-writes.svg"], Regex.Matches(page, "(?<=href=\")[^\"]+\\.svg").Select(link => link.Value));
         Assert.Contains("walsweep run regions", page, StringComparison.Ordinal);
         Assert.Contains("nothing recovers here", page, StringComparison.Ordinal);
     }
