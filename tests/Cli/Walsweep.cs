@@ -42,6 +42,17 @@ internal sealed class Walsweep : IDisposable
     public static Walsweep StartInFolder(string folder, params string[] arguments) =>
         new(new ProcessStartInfo("dotnet", ["exec", Program, .. arguments]) { WorkingDirectory = folder });
 
+    public static Walsweep StartWith(Dictionary<string, string> variables, params string[] arguments)
+    {
+        var start = new ProcessStartInfo("dotnet", ["exec", Program, .. arguments]);
+        foreach (var (name, value) in variables)
+        {
+            start.Environment[name] = value;
+        }
+
+        return new Walsweep(start);
+    }
+
     /// <summary>Starts it from a shell that does something first, such as setting limits.</summary>
     public static Walsweep StartIn(string shellCommands, params string[] arguments) =>
         new(new ProcessStartInfo("bash", ["-c", $"{shellCommands}; exec {Call(arguments)}"]));

@@ -272,7 +272,7 @@ internal sealed class PartSimulator
 
             // Prefetching here gives the trial's last stores time to finish before they are copied.
             _batch.PrefetchTrial(in order[Math.Min(turn + _trialsAhead, order.Length - 1)], _protocolIndex, shortcut.Twin);
-            Blocks.Copy(in outcome, ref _batch.OutcomeAt(drawn.Place, _protocolIndex));
+            _batch.OutcomeAt(drawn.Place, _protocolIndex) = outcome;
             if (!isBuiltIn && _scenario % _scenariosPerRepeat == 0)
             {
                 RequireRepeatable(shortcut, in drawn);

@@ -45,7 +45,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.CopyEstimate = _s.Parameters.RateEstimate;
         _s.ReplayKnownAtS = _s.CopyKnownAtS = double.PositiveInfinity;
         _s.WatchedWork = 0;
-        Blocks.Copy(in _s.Parameters, ref _s.Believed);
+        _s.Believed = _s.Parameters;
         _s.Believed.RateEstimate = 1;
         UpdateBeliefs();
     }

@@ -174,7 +174,7 @@ public struct Replica
     internal void Set(Hindrances hindrance, bool on) => Hindered = on ? Hindered | hindrance : Hindered & ~hindrance;
 
     /// <summary>Resets it to a replica that has always been in sync.</summary>
-    internal void Begin() => Blocks.Copy(in AlwaysInSync, ref this);
+    internal void Begin() => this = AlwaysInSync;
 
     private static Replica InSyncAtStart() => new()
     {

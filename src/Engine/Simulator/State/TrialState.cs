@@ -230,7 +230,7 @@ public partial struct TrialState
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Begin(in ScenarioParameters parameters)
     {
-        Blocks.Copy(in parameters, ref Parameters);
+        Parameters = parameters;
         ReplicaCount = parameters.Replicas;
         var keepBytes = Branchless.Max(parameters.CheckpointWindowBytes, parameters.RetentionBytes);
         (KeepEntries, CapacityEntries) = DivideBoth(keepBytes, parameters.WalCapacityBytes, parameters.EntryBytes);
