@@ -8,11 +8,16 @@ internal sealed class BestRecoveryBound(double snapshotLagEntries) : TrialWatche
 {
     private bool _hasNewerCopy;
 
-    public static bool IsBeaten(in Outcome outcome) => outcome.BlockedS == 0 && outcome.RecoveryS < outcome.BestRecoveryS * (1 - 1e-9);
+    public static bool IsBeaten(in Outcome outcome, TestScenario scenario, ProtocolVersion version) =>
+        outcome.RecoveryS < outcome.BestRecoveryS * (1 - 1e-9) && !HoldsBackHead(in outcome, scenario, version);
+
+    /// <summary>A stall in which the head still moves speeds up no recovery. Without correction 9, blocked_s leaves it out.</summary>
+    public static bool HoldsBackHead(in Outcome outcome, TestScenario scenario, ProtocolVersion version) => outcome.BlockedS > 0
+        && new TestScenario(scenario.Parameters with { HasUncorrectedStall = true }, scenario.Timeline).Run(version).BlockedS > 0;
 
     public static void Check(in Outcome outcome, TestScenario scenario, ProtocolVersion version)
     {
-        if (IsBeaten(in outcome))
+        if (IsBeaten(in outcome, scenario, version))
         {
             var watcher = new BestRecoveryBound(scenario.Parameters.SnapshotLagBytes / scenario.Parameters.EntryBytes);
             var state = new TrialState();

@@ -17,6 +17,8 @@ internal static partial class MutantTable
         OfLaws("limits-precede-a-full-device", "Simulator.Ties.cs", " || (!Reserves && limit == _s.CapacityEntries)", ""),
         OfLaws("stale-primaries-overfill", "Simulator.StalePrimary.cs", ": _s.UncommittedEntries;", ": _s.Parameters.InflightEntries;"),
         new("streamed-rebuilds-have-no-deadline", "Simulator.Rebuild.cs", " || !_s.Parameters.HasUncorrectedDeadline", ""),
+        new("only-a-stopped-head-is-a-stall", "Simulator.cs", "(IsThrottled || !Committing)", "IsThrottled"),
+        new("admitted-writes-are-served", "Simulator.cs", "Committing || _s.Parameters.HasUncorrectedStall ?", "_s.OfferedPerS > 0 ?"),
         new("amended-gives-replicas-up", "AmendedRules.cs", "=> ProtocolV23.GivesUpReplicas", "=> !ProtocolV23.GivesUpReplicas")
         {
             Tests = ["WalSweep.Tests.Analysis.Checking.SetbacksTests"],

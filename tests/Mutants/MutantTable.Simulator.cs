@@ -12,7 +12,7 @@ internal static partial class MutantTable
         new("nothing-at-the-horizon", "Simulator.cs", "if (atS > _s.Parameters.HorizonS)", "if (atS >= _s.Parameters.HorizonS)"),
         new("one-event-too-many", "Simulator.cs", "_s.Outcome.Events >= _s.Parameters.EventBudget",
             "_s.Outcome.Events > _s.Parameters.EventBudget"),
-        new("throttled-is-blocked", "Simulator.cs", "(1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS", "lengthS"),
+        new("throttled-is-blocked", "Simulator.cs", "(1 - (servedPerS / _s.OfferedPerS)) * lengthS", "lengthS"),
         new("barrier-of-entries-only", "Simulator.Catchup.cs", "Branchless.Max(_s.Parameters.BarrierEntries, headPerS * _s.RoundTripS)",
             "_s.Parameters.BarrierEntries"),
         new("window-beyond-the-device", "Simulator.cs", "Branchless.Min(_s.KeepEntries, _s.CapacityEntries)", "_s.KeepEntries"),

@@ -243,6 +243,9 @@ public struct ScenarioParameters
     /// <summary>Leaves out the correction that the peak counts the WAL in flight.</summary>
     internal bool HasUncorrectedPeak;
 
+    /// <summary>Leaves out the correction that all time without commits counts as blocked, even while the head moves.</summary>
+    internal bool HasUncorrectedStall;
+
     // Used only inside a trial with a shared link (docs/model.md §26), where RebuildRateBytesPerS is what the usual writes leave of it.
     // CopyEstimate is the believed rate of a copy, as a multiple of the true one.
     internal bool SharesLink;

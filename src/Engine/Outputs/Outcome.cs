@@ -74,7 +74,7 @@ public struct Outcome
     /// <summary>Replica-seconds in Rebuilding and CatchUpAfterRebuild.</summary>
     public double RebuildTimeS;
 
-    /// <summary>Time in which writes were refused, weighted by the share refused.</summary>
+    /// <summary>Time in which the primary could not commit the offered writes. Slowed writes count by the share held back.</summary>
     public double BlockedS;
 
     /// <summary>Time in which acknowledged data was durable on fewer nodes than promised.</summary>

@@ -357,9 +357,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         var lengthS = untilS - _s.NowS;
-        if (Scopes.Measures<TScope>() && CanStayThrottled && IsThrottled && _s.OfferedPerS > 0)
+        if (Scopes.Measures<TScope>() && CanStayThrottled && (IsThrottled || !Committing) && _s.OfferedPerS > 0)
         {
-            _s.Outcome.BlockedS += (1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS;
+            // Without commits the head may still move, but no client gets an answer.
+            var servedPerS = Committing || _s.Parameters.HasUncorrectedStall ? HeadRatePerS : 0;
+            _s.Outcome.BlockedS += (1 - (servedPerS / _s.OfferedPerS)) * lengthS;
         }
 
         if (Scopes.Measures<TScope>() && CommitsCanRest && _s.Live + PrimaryCopies < _s.PromisedCopies)

@@ -136,12 +136,12 @@ public sealed class SweepConfig
         return [.. earlier, Uncorrected()];
     }
 
-    /// <summary>The same sweep as Release 14 simulated it, and as Release 11 did if a version has <c>even_empty</c>.</summary>
+    /// <summary>The same sweep as Releases 15 and 14 simulated it, and as Release 11 did if a version has <c>even_empty</c>.</summary>
     internal SweepConfig[] EarlierReleasesWithCorrectedLink()
     {
-        var release14 = WithOnly(Corrections.AllButDeadlineAndPeak);
+        SweepConfig[] latest = [WithOnly(Corrections.AllButStall), WithOnly(Corrections.AllButDeadlineAndPeak)];
         var resumesEmpty = Protocols.Any(version => version.Rules?[Rule.EpochOnRestart] == Behaviour.EvenEmpty);
-        return resumesEmpty ? [release14, WithOnly(Corrections.AllButBase)] : [release14];
+        return resumesEmpty ? [.. latest, WithOnly(Corrections.AllButBase)] : latest;
     }
 
     /// <summary>Whether any version streams, and obeys a <c>rebuild_reservation_ttl</c>.</summary>

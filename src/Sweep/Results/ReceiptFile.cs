@@ -38,7 +38,7 @@ internal sealed record ReceiptFile(int First, IReadOnlyList<PartReceipt> Parts, 
         Tally = Tally,
     };
 
-    /// <summary>Whether the bundle agrees with a part's own receipt.</summary>
+    /// <summary>Whether this file agrees with a part's own receipt.</summary>
     public bool Describes(PartReceipt part)
     {
         var own = Parts[part.Part - First];

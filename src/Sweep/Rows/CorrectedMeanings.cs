@@ -10,6 +10,9 @@ internal static class CorrectedMeanings
     public const string BestRecovery = "The fastest possible first recovery, by catch-up or rebuild, with the WAL that this version kept. "
         + "Keeping more WAL or pacing writes can beat it.";
 
+    public const string Blocked = "Time in which clients offered writes, and the primary could not commit them. "
+        + "If it held back half of them, half of the time counts.";
+
     public const string NeedlessRebuild = "The first recovery copied the volume, although the missed WAL fitted the retention and a "
         + "replay was faster. This holds even if V1, a timer or a small WAL device had already dropped that WAL.";
 
@@ -20,6 +23,7 @@ internal static class CorrectedMeanings
     private static readonly Dictionary<string, string> _released = new()
     {
         [BestRecovery] = "The shortest time in which any protocol could have made the first recovery, by catching up or by a rebuild.",
+        [Blocked] = "Time in which writes were blocked. If half of them were, half of the time counts.",
         [NeedlessRebuild] =
             "Rebuilt although catching up was faster: the first recovery copied the volume although the missed WAL was still kept.",
         [WalPinned] = "WAL kept for recovering replicas beyond what is kept anyway, summed over time.",

@@ -136,8 +136,7 @@ internal static class RowColumns
     public static readonly RowColumn RebuildTimeS =
         Time("rebuild_s", "Time in Rebuilding and CatchUpAfterRebuild, summed over all replicas.");
 
-    public static readonly RowColumn BlockedS =
-        Time("blocked_s", "Time in which writes were blocked. If half of them were, half of the time counts.");
+    public static readonly RowColumn BlockedS = Time("blocked_s", CorrectedMeanings.Blocked);
 
     public static readonly RowColumn UnavailableS = Time("unavailable_s", "Time without a serving primary.");
 

@@ -142,7 +142,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
             else
             {
                 RequireSameInBundle(receipt, target.Layout);
-                byte[] text = JsonSerializer.SerializeToUtf8Bytes(receipt, ResultsJson.Default.PartReceipt);
+                byte[] text = JsonSerializer.SerializeToUtf8Bytes(AsCounted(receipt, target.Layout), ResultsJson.Default.PartReceipt);
                 PartSwitch.Publish(target.Layout, part.Index, file, text);
                 RequireOwnReceipt(receipt, target.Layout);
             }
@@ -150,6 +150,16 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
 
         _published.Add(receipt with { Tally = [] });
         target.Bundler.Add(receipt.Part);
+    }
+
+    /// <summary>A lost part keeps its receipt if that counts trials without a row. Those may have been corrected since.</summary>
+    private PartReceipt AsCounted(PartReceipt own, ResultsLayout layout)
+    {
+        var hasAllRows = own.Rows == (long)own.Scenarios * job.Protocols.Length;
+        var stored = hasAllRows || !File.Exists(layout.ReceiptPath(own.Part))
+            ? null
+            : ReceiptFile.Read(layout, own.Part, withTally: true);
+        return stored is not null && stored.Describes(own) ? stored.Sum : own;
     }
 
     /// <summary>A bundle keeps the receipts of lost parts. If a faulty machine wrote those, the bundle is wrong too.</summary>

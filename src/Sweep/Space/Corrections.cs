@@ -5,6 +5,9 @@ internal enum Corrections
 {
     All,
 
+    /// <summary>As in Release 15.</summary>
+    AllButStall,
+
     /// <summary>As in Releases 12 to 14.</summary>
     AllButDeadlineAndPeak,
 

@@ -50,6 +50,7 @@ public sealed class ScenarioSource
             HasUncorrectedBase = corrections >= Corrections.AllButBase,
             HasUncorrectedDeadline = corrections >= Corrections.AllButDeadlineAndPeak,
             HasUncorrectedPeak = corrections >= Corrections.AllButDeadlineAndPeak,
+            HasUncorrectedStall = corrections >= Corrections.AllButStall,
         };
         foreach (var definition in ParameterSpace.All)
         {

@@ -152,8 +152,8 @@ internal static class GoldenCatchups
         });
 
     /// <summary>
-    /// One replica under sync_quorum must acknowledge. Frozen at head(96) = 960; the head stops at 1,060 (106) until the replica
-    /// is InSync again. c = 10, no writes: one barrier is 20. Probe 122, handshake 126: gap 70, 7 s, remainder 0; barrier done
+    /// One replica under sync_quorum must acknowledge. Frozen at head(96) = 960 from 100 until the replica is InSync again. The
+    /// head stops at 1,060 (106). c = 10, no writes: one barrier is 20. Probe 122, handshake 126: gap 70, 7 s, remainder 0; barrier done
     /// 137, InSync 142. Best (70 − 20) ÷ 10 + 4. It holds 990 ≥ 960: never exposed.
     /// </summary>
     private static GoldenTrial Blocked => new(
@@ -173,7 +173,7 @@ internal static class GoldenCatchups
             Reconnects = 1,
             Events = 9,
             CatchupTimeS = 137 - 126,
-            BlockedS = 142 - 106,
+            BlockedS = 142 - 100,
             WalPeakBytes = 1000,
             WalPinnedByteS = 900 * 142,
             TransferredBytes = 70,

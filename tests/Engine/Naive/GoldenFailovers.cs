@@ -39,7 +39,7 @@ internal static class GoldenFailovers
             Reconnects = 1,
             Events = 6,
             CatchupTimeS = 4,
-            BlockedS = 163 - 157,
+            BlockedS = 163 - 150,
             WalPeakBytes = 1000,
             WalPinnedByteS = 900 * 1000,
             EndS = 1000,

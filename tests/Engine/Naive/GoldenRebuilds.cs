@@ -41,15 +41,15 @@ internal static class GoldenRebuilds
     private static GoldenTrial Excluded => new("excluded V1", ProtocolVersion.V1, Base, LinkOutage(117), ExcludedOutcome);
 
     /// <summary>
-    /// Two replicas under sync_all: from 100 to 105 the broken one still holds what is committed (990 ≥ 960). Dropped from the
-    /// required set at 105, writes go on with two copies instead of three until it is live at 202.
+    /// Two replicas under sync_all: from 100 to 105 nothing commits, and the broken one still holds what is committed (990 ≥ 960).
+    /// Dropped from the required set at 105, writes go on with two copies instead of three until it is live at 202.
     /// </summary>
     private static GoldenTrial ExcludedExposed => new(
         "excluded under sync_all V1",
         ProtocolVersion.V1,
         Base with { Replicas = 2, Durability = Durability.SyncAll },
         LinkOutage(117),
-        ExcludedOutcome with { ExposedS = 202 - 105 });
+        ExcludedOutcome with { BlockedS = 105 - 100, ExposedS = 202 - 105 });
 
     /// <summary>
     /// No writes: the idle primary's barrier of 96 is the first thing not acknowledged. Ordered at 150 with nothing missed: a final

@@ -12,7 +12,7 @@ internal static class GoldenWal
     /// The commit freezes at head(1,989) = 994, so the head stops at 2,018 (4,036). Node 1 (position 999) is Lagging at 2,994:
     /// probe 4,994, handshake 5,005, 955 ÷ 2.5 = 382 s, InSync 5,398. That raises the commit to 2,018, and the head runs on to
     /// 3,042 (7,446). Node 2 misses what is sent from 5,398 on, so it is Lagging at 6,403: probe 20,403, handshake 20,414, 960 ÷
-    /// 2.5 = 384 s, InSync 20,809. Blocked: 1,362 + 13,363, which is 7.36 s. Best: 382 + 11.
+    /// 2.5 = 384 s, InSync 20,809. One replica is always missing from 2,000 on, so writes are blocked for 9.4 s. Best: 382 + 11.
     /// </summary>
     private static GoldenTrial HeadRunsOn => new(
         "blocked head runs on V15",
@@ -52,7 +52,7 @@ internal static class GoldenWal
             Reconnects = 2,
             Events = 16,
             CatchupTimeS = 393 + 395,
-            BlockedS = 1362 + 13_363,
+            BlockedS = 20_809 - 2000,
             WalPeakBytes = 1024,
             TransferredBytes = 955 + 960,
             EndS = 20_809,
@@ -88,7 +88,7 @@ internal static class GoldenWal
             Reconnects = 1,
             Events = 9,
             CatchupTimeS = 363 - 309,
-            BlockedS = 368 - 199,
+            BlockedS = 368 - 100,
             WalPeakBytes = 1030,
             WalPinnedByteS = (400 * 368) + 14_045 + (530 * 169),
             TransferredBytes = 1000,
@@ -123,7 +123,7 @@ internal static class GoldenWal
             Reconnects = 1,
             Events = 9,
             CatchupTimeS = 142 - 126,
-            BlockedS = 147 - 111,
+            BlockedS = 147 - 100,
             WalPeakBytes = 150,
             WalPinnedByteS = 50 * 147,
             TransferredBytes = 120,
@@ -225,7 +225,7 @@ internal static class GoldenWal
             Reconnects = 1,
             Events = 13,
             RebuildTimeS = 210 - 170,
-            BlockedS = 215 - 106,
+            BlockedS = 215 - 100,
             ExposedS = 30,
             WalPeakBytes = 150,
             WalPinnedByteS = 50 * 215,

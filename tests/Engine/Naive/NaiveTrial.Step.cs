@@ -65,7 +65,11 @@ internal sealed partial class NaiveTrial
 
     private void AddTimes()
     {
-        if (_volume.Offered > 0 && _volume.Admitted < _volume.Offered)
+        if (_volume.Offered > 0 && !IsCommitting)
+        {
+            _measures.BlockedTicks++;
+        }
+        else if (_volume.Offered > 0 && _volume.Admitted < _volume.Offered)
         {
             _measures.BlockedTicks += 1 - _grid.Divide(_volume.Admitted, _volume.Offered, "the admitted part");
         }

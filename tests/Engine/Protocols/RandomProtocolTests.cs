@@ -105,7 +105,8 @@ public class RandomProtocolTests(ITestOutputHelper output)
         var unwatched = Simulation.Run(RandomProtocol.Version, scenario.Scenario, ref state);
         Assert.True(NaiveAgreementTests.AreEqual(in outcome, in unwatched), "the outcome is different without an observer");
         BestRecoveryBound.Check(in outcome, scenario, RandomProtocol.Version);
-        return outcome.BlockedS == 0 && outcome.RecoveryS >= 0 && outcome.BestRecoveryS >= 0;
+        return outcome.RecoveryS >= 0 && outcome.BestRecoveryS >= 0
+            && !BestRecoveryBound.HoldsBackHead(in outcome, scenario, RandomProtocol.Version);
     }
 
     /// <summary>The best recovery is known only for the first one of a trial. These rules hold for every replay.</summary>

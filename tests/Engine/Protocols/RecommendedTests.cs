@@ -70,8 +70,8 @@ public sealed class RecommendedTests
     }
 
     /// <summary>
-    /// Writes block at 2.02 s. Both replicas start at 3.5 s, and replay 958 entries at 400 a second. The hold then takes 1 s. At the usual
-    /// write rate, the break-even would be negative.
+    /// Commits stop at 1 s, and the head at 2.02 s. Both replicas start at 3.5 s, and replay 958 entries at 400 a second. The hold then
+    /// takes 1 s. At the usual write rate, the break-even would be negative.
     /// </summary>
     [Fact]
     public void A_replay_goes_on_while_commits_wait_but_not_just_because_no_replica_is_in_sync()
@@ -81,7 +81,7 @@ public sealed class RecommendedTests
         var waiting = Run(p, bothAway);
 
         Assert.Equal(0, waiting.Rebuilds);
-        Assert.Equal(3.5 + (958.0 / 400) + 1 - 2.02, waiting.BlockedS, _toleranceS);
+        Assert.Equal(3.5 + (958.0 / 400) + 1 - 1, waiting.BlockedS, _toleranceS);
         Assert.Equal(2, Run(p with { Durability = Durability.BestEffort }, bothAway).Rebuilds);
     }
 

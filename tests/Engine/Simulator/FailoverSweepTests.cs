@@ -33,7 +33,7 @@ public class FailoverSweepTests(ITestOutputHelper output)
         var scenario = Enumerable.Range(0, 433).Select(_ => scenarios.Next()).ToList()[^1];
         var version = ProtocolVersion.Find("v2_no_lineage_promotion")!;
         var outcome = scenario.Run(version);
-        Assert.True(BestRecoveryBound.IsBeaten(in outcome));
+        Assert.True(BestRecoveryBound.IsBeaten(in outcome, scenario, version));
         BestRecoveryBound.Check(in outcome, scenario, version);
     }
 

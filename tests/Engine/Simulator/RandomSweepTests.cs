@@ -55,7 +55,7 @@ public class RandomSweepTests(ITestOutputHelper output)
             foreach (var version in VersionsIn(index))
             {
                 var outcome = scenario.Run(version);
-                if (outcome.BlockedS == 0 && !double.IsNaN(outcome.RecoveryS))
+                if (!double.IsNaN(outcome.RecoveryS) && !BestRecoveryBound.HoldsBackHead(in outcome, scenario, version))
                 {
                     compared++;
                     if (!(outcome.RecoveryS >= outcome.BestRecoveryS * (1 - 1e-9)))

@@ -47,6 +47,31 @@ public sealed class LaterReleaseTests
         Assert.DoesNotContain("shared link differently", warnings, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Rows_that_lack_their_stall_are_intact_and_replay_shows_it()
+    {
+        using var folder = CopyOf(15, "stall");
+
+        MessageAssert.Names(Succeed("verify", folder.Path), "corrects some of its trials", "Nothing is damaged");
+        MessageAssert.Names(Succeed("replay", folder.Path, "--scenario", "0"), "is intact", "blocked_s: stored 0, replayed 301.68");
+    }
+
+    [Fact]
+    [Heavy]
+    public void The_report_warns_of_rows_that_lack_their_stall()
+    {
+        using var old = CopyOf(15, "stall");
+        using var again = new TemporaryFolder();
+        const string warning = "simulated write stalls differently";
+
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "report", old.Path, "--no-slides").Errors, warning);
+
+        // Without a record of its run, only the rows tell that the folder is new.
+        Succeed("run", old[ConfigLock.FileName], "--out", again.Path, "--no-report");
+        Directory.Delete(new ResultsLayout(again.Path).RunsFolder, recursive: true);
+        Assert.DoesNotContain(warning, TestCli.Expect(ExitCode.Done, "report", again.Path, "--no-slides").Errors, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(3, "failover")]
     [InlineData(4, "disks")]
@@ -102,7 +127,10 @@ public sealed class LaterReleaseTests
         string[] tables = TestSample.IsFull ? [] : ["--table", "summary"];
         Succeed(["analyze", folder.Path, "--rows", .. tables]);
         string replay = Succeed("replay", folder.Path, "--scenario", "0", "--protocol", "v2");
-        Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
+        string lastLines = name is "stall" or "disks"
+            ? "The stored row is intact, but this release corrects the trial:\n  blocked_s: [^\n]+"
+            : "Equal to the stored row\\.";
+        Assert.Matches($"\n{lastLines}\n$", replay);
     }
 
     [Theory]
@@ -205,7 +233,7 @@ public sealed class LaterReleaseTests
         MessageAssert.Names(Succeed("status", folder.Path), "my-cluster, 100 scenarios", "missing     nothing");
     }
 
-    /// <summary>The checksum is that of the rows that the release writes for this shard.</summary>
+    /// <summary>The checksum is that of the rows that the release writes for this shard. Only Release 5's has stalls.</summary>
     [Theory]
     [InlineData(3, "d855f2692e5519ac44495dca775353bdc3b8a3102849d66e0471b3ef05b90963")]
     [InlineData(4, "696db9e066d3a2c091c723fd3ffe8cbb93f0f6d705a8bcc4e226f5c8af579fda")]
@@ -220,7 +248,10 @@ public sealed class LaterReleaseTests
         Succeed("merge", folder.Path, "--no-report");
 
         static string Checksum(string path) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
-        Assert.Equal(rows, Checksum(layout.RowsPath(0)));
+        var asReleased = StoredSweep.ConfigOf(layout).WithOnly(Corrections.AllButStall);
+        var first = ReceiptFile.Read(layout, 0, withTally: false)!.Parts[0].Range;
+        Assert.Equal(rows, PartSimulator.DigestOf(asReleased, first, folder.Path, CancellationToken.None));
+        Assert.Equal(release < 5, rows == Checksum(layout.RowsPath(0)));
         Assert.Equal(Checksum(new ResultsLayout(StoredFolder.PathOf($"release-{release}/quickstart")).ReceiptPath(1)),
             Checksum(layout.ReceiptPath(1)));
         Succeed("analyze", folder.Path, "--rows", "--table", "summary");

@@ -45,6 +45,7 @@ internal static class TimelineBands
             : primary.WaitsForReplicas ? new(TimelineBandKind.Unserved, "primary, waiting for replicas", "waiting")
             : !primary.IsServing ? new(TimelineBandKind.Unserved, "primary, stopped", "stopped")
             : state.IsBlocked ? HeldBack(WhoOf(primary.Epoch, namesEpochs), "writes blocked", "blocked")
+            : !state.IsCommitting && state.OfferedPerS > 0 ? HeldBack(WhoOf(primary.Epoch, namesEpochs), "cannot commit", "no commits")
             : state.IsFull
                 ? HeldBack(WhoOf(primary.Epoch, namesEpochs), $"device full, writes {NumberText.Rate(state.AdmittedPerS)}", "device full")
             : state.IsPaced == true ? Paced(WhoOf(primary.Epoch, namesEpochs), state)

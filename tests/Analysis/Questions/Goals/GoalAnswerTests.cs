@@ -39,6 +39,19 @@ public sealed class GoalAnswerTests
     [Fact]
     public void Weather_gets_its_largest_value() => MessageAssert.Names(TextOf(Ask("outage v2", "rebuilt=0")), "V2 at most 130 s 100 %");
 
+    /// <summary>The volume takes 341 s to fill inflight_entries, but it commits nothing from the first second on.</summary>
+    [Fact]
+    public void A_quiet_volume_that_cannot_commit_stalls_for_its_whole_outage()
+    {
+        const string Quiet = """
+            { "name": "stall", "count": 100, "durability": "sync_all", "parameters": { "replicas": 1, "write_rate": "3/s" },
+              "weather": { "outage": "5min" } }
+            """;
+
+        // The probe, the replay and the hold add about 2 s.
+        Assert.Matches(@"^at most 5[78] s$", Plain(AskIn(Quiet, "outage v2", "write_stall_max<1min").Rows[0].Answer));
+    }
+
     /// <summary>Half of the outages are under 134 s, or 3.9 GiB. The window is narrower than a step of the grid.</summary>
     [Fact]
     public void Two_goals_leave_a_window()
