@@ -11,7 +11,7 @@ public sealed class CorrectedTrialsTests : IDisposable
     /// <summary>The defaults of the releases whose digests these tests have.</summary>
     private const string _oldDefaults = """
         "rebuild_tail": "held", "catchup_rate": { "of": "write_rate", "times": 5 }, "reservation_ttl": "5min", "max_rounds": 32,
-        "lease_renewal": "assumed"
+        "lease_renewal": "assumed", "fsync": "1ms"
         """;
 
     private readonly TemporaryFolder _folder = new();
@@ -118,7 +118,7 @@ public sealed class CorrectedTrialsTests : IDisposable
             { "name": "far", "count": 8, "sampling": "random", "protocols": ["v2"], "weather": { "outage": { "uniform": ["1s", "9s"] } },
               "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB", "rebuild_tail": "shared",
                               "catchup_rate": { "of": "write_rate", "times": 5 }, "reservation_ttl": "5min", "max_rounds": 32,
-                              "lease_renewal": "assumed" } }
+                              "lease_renewal": "assumed", "fsync": "1ms" } }
             """);
         var current = new ResultsLayout(Run("new", config));
         List<string> digests = [ReceiptOf(current).Sha256];

@@ -79,7 +79,7 @@ public struct ScenarioParameters
     public double LatencyS = 0.001;
 
     /// <summary>Time to make a received entry durable, in seconds.</summary>
-    public double FsyncS = 0.001;
+    public double FsyncS = 0.0001;
 
     /// <summary>How often an idle primary sends a barrier, in seconds.</summary>
     public double BarrierIntervalS = 1;

@@ -61,8 +61,8 @@ internal sealed record LossTimeline(string Name, Fault[] Faults, Func<ScenarioPa
         }
     }
 
-    public ScenarioParameters ParametersWith(RebuildTarget target, RebuildTail tail) =>
-        ScenarioParameters.For(Faults, p => Cluster(p) with { RebuildTarget = target, RebuildTail = tail });
+    public ScenarioParameters ParametersWith(RebuildTarget target, RebuildTail tail) => ScenarioParameters.For(
+        Faults, p => Cluster(p) with { FsyncS = VolumeParameters.StoredFsyncS, RebuildTarget = target, RebuildTail = tail });
 
     /// <summary>Null if the version keeps every acknowledged write.</summary>
     private KnownLoss? LossUnder(ProtocolVersion version, RebuildTarget target, RebuildTail tail)

@@ -34,9 +34,12 @@ internal static class VolumeParameters
         5, "latency", UnitKind.Duration, 1e-6, 1, new((ref p) => ref p.LatencyS),
         "Network latency between two nodes, one way.");
 
+    /// <summary>The fsync of a scenario file that states none.</summary>
+    internal const double StoredFsyncS = 0.001;
+
     public static readonly ParameterDefinition Fsync = _all.Add(
         6, "fsync", UnitKind.Duration, 0, 1, new((ref p) => ref p.FsyncS),
-        "Time that a node takes to make a received entry durable.");
+        "Time that a node takes to make a received entry durable.", storedDefault: new ConstantSpec(StoredFsyncS));
 
     public static readonly ParameterDefinition BarrierInterval = _all.Add(
         7, "barrier_interval", UnitKind.Duration, 1e-3, Hour, new((ref p) => ref p.BarrierIntervalS),

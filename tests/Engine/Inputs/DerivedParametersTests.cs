@@ -32,8 +32,9 @@ public sealed class DerivedParametersTests
             compared++;
             var made = ScenarioParameters.For(timeline, p =>
             {
-                // A scenario file has five defaults of its own: these four, and catchup_rate.
+                // A scenario file has six defaults of its own: these five, and catchup_rate.
                 (p.RebuildTail, p.ReservationTtlS, p.MaxRounds, p.LeaseRenewal) = (RebuildTail.Held, 300, 32, LeaseRenewal.Assumed);
+                p.FsyncS = 0.001;
                 p.Durability = durability;
                 foreach (var (definition, value) in settings)
                 {

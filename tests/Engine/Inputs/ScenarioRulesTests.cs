@@ -57,7 +57,7 @@ public class ScenarioRulesTests
         ("horizon…positive…finite", (ref p) => p.HorizonS = 0),
         ("horizon…positive…finite", (ref p) => p.HorizonS = double.PositiveInfinity),
         ("event_budget…at least 1", (ref p) => p.EventBudget = 0),
-        (Inflight, (ref p) => p.InflightEntries = 5),
+        (Inflight, (ref p) => p.InflightEntries = 4),
         ("durability…best_effort, sync_quorum or sync_all", (ref p) => p.Durability = (Durability)3),
         ("rebuild_tail…held, rolling, streamed, shared or auto", (ref p) => p.RebuildTail = (RebuildTail)(-1)),
         ("lease_renewal…required or assumed", (ref p) => p.LeaseRenewal = (LeaseRenewal)(-1)),

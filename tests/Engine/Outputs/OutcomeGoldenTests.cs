@@ -29,8 +29,9 @@ public class OutcomeGoldenTests
 
     private static string Digest(string config, ProtocolVersion version)
     {
-        // The digests are older than the defaults "auto" and "sobol".
-        ConfigChange[] asThen = [new("--set", "parameters.rebuild_tail", "held"), new("--set", "sampling", "random")];
+        // The digests are older than the defaults "auto", "sobol" and 100 µs. Only "extremes" has its own fsync.
+        ConfigChange[] fsync = config == "extremes" ? [] : [new("--set", "parameters.fsync", "1ms")];
+        ConfigChange[] asThen = [new("--set", "parameters.rebuild_tail", "held"), new("--set", "sampling", "random"), .. fsync];
         var source = ConfigReader.LoadChanged(ShippedConfigs.PathOf(config), asThen).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];

@@ -89,7 +89,7 @@ public sealed class SequenceSearchTests
     [Fact]
     public void Frequent_syncs_hide_no_promotion()
     {
-        var p = _usual.Clusters[0].Scenario.Resolve() with { SyncIntervalS = 0.02, EventBudget = 1_000_000 };
+        var p = _usual.Clusters[0].Scenario.Resolve() with { FsyncS = 0.001, SyncIntervalS = 0.02, EventBudget = 1_000_000 };
         var steps = new SequenceSearch(new(sizeBits: 12), default)
             .StepsAfter(new(ProtocolVersion.V15, in p, StepKinds.Crash, mostLostDisks: 0), [new(1, FaultKind.Crash)]);
         Assert.Contains(20.0015, steps.Select(step => step.TimeS));

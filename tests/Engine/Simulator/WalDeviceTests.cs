@@ -138,6 +138,7 @@ public class WalDeviceTests
         new ScenarioParameters
         {
             Durability = Durability.SyncAll,
+            FsyncS = 0.001,
             BarrierTimeoutS = 5,
             CheckpointWindowBytes = 4096,
             SnapshotLagBytes = 4096,

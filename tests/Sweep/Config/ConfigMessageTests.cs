@@ -161,7 +161,7 @@ public class ConfigMessageTests
         { "weather.outage", "\"1e9s\"", "weather.outage:… 1us and 30d…found 1000000000s" },
         {
             "parameters.latency", "\"500.5ms\"",
-            "parameters.latency: barrier_timeout …round trip…barrier_timeout can be 500ms and a round trip 1002ms"
+            "parameters.latency: barrier_timeout …round trip…barrier_timeout can be 500ms and a round trip 1.0011s"
         },
         { "weather.outage", "{\"choice\": [\"1s\", \"1000ms\"]}", "weather.outage.choice: the value 1s is listed twice" },
         {
@@ -229,9 +229,9 @@ public class ConfigMessageTests
         },
         {
             "parameters.latency", "{\"uniform\": [\"1ms\", \"300ms\"]}",
-            "parameters.latency: barrier_timeout …round trip…barrier_timeout can be 500ms and a round trip 601ms"
+            "parameters.latency: barrier_timeout …round trip…barrier_timeout can be 500ms and a round trip 600.1ms"
         },
-        { "parameters.inflight_entries", "5", "parameters.inflight_entries: inflight_entries …at least… 6, found 5;…leave it out…" },
+        { "parameters.inflight_entries", "4", "parameters.inflight_entries: inflight_entries …at least… 5, found 4;…leave it out…" },
         { "parameters.horizon", "\"3s\"", "parameters.horizon: horizon …last fault… 3s…found 3s…leave it out…" },
     };
 

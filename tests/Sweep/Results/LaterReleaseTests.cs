@@ -57,6 +57,15 @@ public sealed class LaterReleaseTests
     }
 
     [Fact]
+    public void A_lock_keeps_the_default_fsync_of_its_release()
+    {
+        static double FsyncS(string path) => new ScenarioBuffer(ConfigReader.Load(path).CreateSource()).Draw(0).Parameters.FsyncS;
+
+        Assert.Equal(0.001, FsyncS(StoredFolder.LockOf("release-15/stall")));
+        Assert.Equal(0.0001, FsyncS(StoredFolder.PathOf("stall.json")));
+    }
+
+    [Fact]
     [Heavy]
     public void The_report_warns_of_rows_that_lack_their_stall()
     {

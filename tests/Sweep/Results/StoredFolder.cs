@@ -87,6 +87,7 @@ internal static class StoredFolder
         parameters["reservation_ttl"] ??= "5min";
         parameters["max_rounds"] ??= 32;
         parameters["lease_renewal"] ??= "assumed";
+        parameters["fsync"] ??= "1ms";
         config["sampling"] ??= "random";
         var folder = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "upgraded-configs"));
         var path = Path.Combine(folder.FullName, $"{name}.json");

@@ -58,7 +58,7 @@ internal static class ComparedCluster
         || (setting == VolumeParameters.RetentionBytes && version.ReservesToBreakEven)
         || (setting == RecoveryParameters.RebuildTarget && version.CopiesLive);
 
-    public static bool HasBestEffort(SweepConfig sweep, ComparisonQuestion question) =>
+    private static bool HasBestEffort(SweepConfig sweep, ComparisonQuestion question) =>
         question.Combinations().Exists(values => ComparedValue.SetAll(sweep, values).Durability.Modes.Contains(Durability.BestEffort));
 
     private static IEnumerable<ParameterDefinition> Named(SweepConfig sweep, ComparisonQuestion question)

@@ -4,6 +4,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -168,11 +169,11 @@ internal static class ComparisonNotes
             yield return $"A lease also ends while the control plane is down. To see that, add --set {controlOutages.Path}=1";
         }
 
-        static bool ShipsBeforeAck(SpaceSpecs specs) =>
-            specs.Support(VolumeParameters.Latency).Min <= specs.Support(VolumeParameters.Fsync).Max;
-        if (ComparedCluster.HasBestEffort(comparison.Sweep, comparison.Question) && ofRows.Exists(ShipsBeforeAck))
+        var hidden = comparison.Question.Combinations()
+            .Select(values => HiddenLosses.Warning(ComparedValue.SetAll(comparison.Sweep, values)));
+        if (hidden.OfType<string>().FirstOrDefault() is { } warning)
         {
-            yield return "If latency is at most fsync, best_effort loses writes only while a replica is behind. Set both to your values.";
+            yield return warning;
         }
     }
 

@@ -5,6 +5,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -161,6 +162,11 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
         else if (!SweepTally.CanLosePrimary(Sweep))
         {
             yield return "Lost writes come from a second run, in which the primary fails too.";
+        }
+
+        if (HiddenLosses.Warning(Sweep) is { } hidden)
+        {
+            yield return hidden;
         }
 
         yield return "No loss in a sample does not mean safe. To search for worse faults, use walsweep check.";

@@ -57,7 +57,7 @@ public sealed class SettingSearchTests
     public void Values_that_the_config_would_refuse_are_left_out()
     {
         Assert.Equal("4MiB", Of("wal_capacity_bytes").Values[0].Text);
-        Assert.Equal("3.1ms", Of("barrier_timeout").Values[0].Text);
+        Assert.Equal("2.2ms", Of("barrier_timeout").Values[0].Text);
     }
 
     [Fact]

@@ -78,7 +78,7 @@ public sealed class UnseenDefaultsTests
     [Theory]
     [InlineData("replicas=2,3", "weather.correlated_probability=0", "weather.correlated_probability=0.5", "hits only one replica")]
     [InlineData("lease_timeout=2s,9s", "weather.primary_losses=0", "weather.primary_losses=1", "To time a failover")]
-    [InlineData("durability=best_effort,sync_all", "parameters.latency=1ms", "parameters.latency=9ms", "latency is at most fsync")]
+    [InlineData("durability=best_effort,sync_all", "parameters.latency=100us", "parameters.latency=9ms", "latency is at most fsync")]
     public void Faults_that_are_too_mild_for_the_question_get_a_note(string words, string mild, string severe, string note)
     {
         MessageAssert.Names(NotesOf(Compare(words, mild, "protocols=['v2']")), note);

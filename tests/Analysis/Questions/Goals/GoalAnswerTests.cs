@@ -52,6 +52,22 @@ public sealed class GoalAnswerTests
         Assert.Matches(@"^at most 5[78] s$", Plain(AskIn(Quiet, "outage v2", "write_stall_max<1min").Rows[0].Answer));
     }
 
+    [Theory]
+    [InlineData("100us", false)]
+    [InlineData("1ms", true)]
+    public void A_goal_on_lost_writes_says_if_the_fsync_hides_them(string fsync, bool isHidden)
+    {
+        const string BestEffort = """
+            { "name": "be", "count": 100, "durability": "best_effort", "parameters": { "write_rate": "10MB/s" },
+              "weather": { "outage": "1s", "primary_losses": 1, "primary_loss_delay": "5min" } }
+            """;
+
+        var answer = AskIn(BestEffort, $"retention_bytes v2 fsync={fsync}", "lost_writes=0");
+
+        Assert.Equal(isHidden, Plain(answer.Rows[0].Answer) != "no value");
+        Assert.Equal(isHidden, answer.Notes.Exists(note => note.Contains("latency is at most fsync", StringComparison.Ordinal)));
+    }
+
     /// <summary>Half of the outages are under 134 s, or 3.9 GiB. The window is narrower than a step of the grid.</summary>
     [Fact]
     public void Two_goals_leave_a_window()
