@@ -63,7 +63,8 @@ public sealed class ChartPlotTests
     [Fact]
     public void In_a_PDF_every_border_between_cells_lies_inside_a_filled_shape()
     {
-        var map = new OutcomeMap(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => (OutcomeRegion)((x + y) % 2));
+        var cells = new OutcomeGrid(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => new((x + y + 1) % 2, (x + y) % 2, 0, 0));
+        var map = new OutcomeMap([new(Retention: null, [new RegionPanel(ProtocolVersion.V2, cells)])]);
         var pdf = Slide.ToPdf("", [Slide.Of("Title", "", map)]);
         using var document = UglyToad.PdfPig.PdfDocument.Open(pdf);
         var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is (_, > 0.3 and < 0.9, _))

@@ -272,17 +272,23 @@ public sealed class StorySlideTests
     {
         var findings = _failover.Value;
         var drawn = new ScenarioBuffer(findings.Config.CreateSource());
-        var panel = FirstMap.Of(findings)!.Panel;
-        Assert.Equal(panel.Sampled.Count, panel.Cells.All.Total);
-        Assert.All(panel.Sampled, trial => Assert.Equal(Durability.SyncQuorum, drawn.Draw(trial.Scenario).Parameters.Durability));
+        Assert.Equal(4, findings.RegionMap!.Panels.Count());
+        foreach (var panel in findings.RegionMap.Panels)
+        {
+            Assert.All(panel.Sampled, one => Assert.Equal(Durability.SyncQuorum, drawn.Draw(one.Trial.Scenario).Parameters.Durability));
+            Assert.Equal(panel.Sampled.Count, panel.Cells.Inside.Total);
+        }
+
         MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum.");
     }
 
-    /// <summary>With this much retention, a replay of over two minutes is cut short in the upper right corner.</summary>
+    /// <summary>At 19.5 MiB/s, a replay of two minutes covers an outage of six. So the retention decides only up to that.</summary>
     [Fact]
-    public void The_title_of_the_map_admits_a_corner_that_another_limit_cuts_off() => MessageAssert.Fits(
-        "V2 catches up only while …, and not always then",
-        RegionSection.Of(ReportOf("my-cluster", 16_384, Parameter("reservation_ttl", "2min")).Findings())!.Heading);
+    public void The_line_of_the_retention_ends_where_another_limit_cuts_a_corner_off()
+    {
+        var map = ReportOf("my-cluster", 16_384, Parameter("reservation_ttl", "2min")).Findings().RegionMap!;
+        Assert.InRange(map.OnSlide.Of(ProtocolVersion.V2).Along("missed WAL = retention").Max(at => at.X), 240, 600);
+    }
 
     [Fact]
     public void If_every_version_streams_the_title_of_the_chase_is_about_the_shared_link()

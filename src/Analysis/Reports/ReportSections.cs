@@ -11,9 +11,9 @@ internal static class ReportSections
     [
         new(DecidingSection.Of),
         new(SetupSection.Of),
+        new(RegionSection.Of),
         new(OutcomeSection.Of),
         new(LossSection.Of),
-        new(RegionSection.Of),
         new(LimitSection.Of),
         new(RetentionSection.Of),
         new(ChaseSection.Of),

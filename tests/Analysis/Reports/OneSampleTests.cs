@@ -30,7 +30,7 @@ public sealed class OneSampleTests
             .. table.Rows.Select(row => row.Result.Scenarios), .. curve.Points.Select(point => point.Scenarios),
             .. steps.Rows.SelectMany(row => new long[] { row.Results.AsSwept.Scenarios, row.Results.InFailovers.Scenarios }),
             .. findings.LimitEffects.Select(effect => effect.Studied), findings.SafetyTest!.Config.Count,
-            findings.LimitEvidence!.BreakEven.Scenarios, findings.RegionSample!.Scenarios,
+            findings.LimitEvidence!.BreakEven.Scenarios, findings.RegionMap!.Sample!.Scenarios,
         ];
         Assert.Equal([16_384], sizes.Distinct());
 

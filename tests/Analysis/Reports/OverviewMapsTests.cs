@@ -68,7 +68,7 @@ public sealed class OverviewMapsTests
         }
 
         var findings = SimulatedFindings.In(counts, _findings.Config, (long)Count << Doublings, hasFailover: false).WithMaps();
-        Assert.Equal(FirstMap.Of(_findings)!.Panel.Cells.All.Total << Doublings, FirstMap.Of(findings)!.Panel.Cells.All.Total);
+        Assert.Equal(_findings.RegionMap!.OnSlide.Scenarios << Doublings, findings.RegionMap!.OnSlide.Scenarios);
     }
 
     [Fact]
@@ -86,17 +86,19 @@ public sealed class OverviewMapsTests
     [Fact]
     public void Catch_ups_end_where_the_missed_WAL_reaches_the_middle_retention()
     {
-        var (_, cells, retention) = FirstMap.Of(_findings)!.Panel;
+        var row = _findings.RegionMap!.Rows[1];
+        var (cells, retention) = (row.Of(ProtocolVersion.V2).Cells, row.Retention);
         Assert.Equal(new(256 << 20, 256 << 20), retention);
         var (x, y) = (cells.X.CellOf(retention!.FromBytes / 4096 / 1000), cells.Y.CellOf(1000));
         Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(OutcomeKind.CaughtUp), cells[x + 2, y].ShareOf(OutcomeKind.CaughtUp)));
     }
 
     [Fact]
-    public void Of_a_range_of_retentions_the_map_shows_a_narrow_one_in_the_middle()
+    public void Of_a_range_of_retentions_each_row_shows_a_narrow_one()
     {
         var findings = new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings.WithMaps();
-        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "With a retention of 128 MiB to 256 MiB.");
+        MessageAssert.InOrder(
+            RegionMaps.TextOf(RegionSection.Of(findings)!.Picture!.Wide), "With 2 GiB to 4 GiB of retention", "With 128 MiB to 256 MiB");
     }
 
     [Fact]
@@ -108,7 +110,7 @@ public sealed class OverviewMapsTests
         var findings = SimulatedFindings.In(withoutFineMaps, config, 600, hasFailover: false).WithMaps();
         var section = RegionSection.Of(findings)!;
         MessageAssert.Names(section.Remarks[0], "of a sample");
-        MessageAssert.Names(section.Slide!.Title, "(here 256 MiB)");
+        MessageAssert.Names(section.Slide!.Title, "With 1 GiB of retention");
     }
 
     private static SweepConfig ConfigOf(string retention) => Configs.Parse($$"""

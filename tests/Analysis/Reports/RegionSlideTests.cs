@@ -1,94 +1,183 @@
-using System.Xml.Linq;
+using System.Text.RegularExpressions;
 using WalSweep.Analysis.Regions;
 using WalSweep.Tests.Analysis.Charts;
+using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
+using static WalSweep.Tests.Analysis.Reports.RegionMaps;
 using Row = System.Collections.Generic.Dictionary<string, string>;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>The slide on where catch-up ends.</summary>
+/// <summary>The report's map: its panels, its rows and its words.</summary>
 public sealed class RegionSlideTests
 {
     private const string _fiveRetentions = """ "retention_bytes": { "choice": ["64MiB", "256MiB", "1GiB", "2GiB", "4GiB"] } """;
-    private const string _outages = """{ "log_uniform": ["5s", "1h"] }""";
-    private const string _rule = "catches up while outage × write rate fits";
+    private const string _modes = """ "durability": { "choice": ["best_effort", "sync_quorum", "sync_all"] }, """;
 
     [Theory]
-    [InlineData("""{ "log_uniform": ["1min", "1h"] }""", 7.75)]
-    [InlineData("""{ "choice": { "values": ["2min", "none"], "weights": [1, 3] } }""", 2)]
-    public void The_timer_is_that_of_the_typical_cluster_if_it_has_one(string timer, double minutes)
+    [Heavy]
+    [InlineData("boundaries", 3)]
+    [InlineData("failover", 1)]
+    public void The_cells_of_every_panel_agree_with_the_stored_rows(string name, int rowCount)
     {
-        var config = Configs.Parse($$"""
-            { "name": "timed", "count": 100, "parameters": { "retention_time": {{timer}} }, "weather": { "outage": "20min" } }
-            """);
-        var terms = FormulaTerms.Draw(config, version: null, 100);
-        Assert.Equal(60 * minutes, VersionRegions.Simulate(config, ProtocolVersion.V15, terms, new(), default).TimerS);
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(
+            ExitCode.Done, "run", name, "--count", "12k", "--set", "rows=all", "--set", "seed=77", "--no-report", "--out", folder.Path);
+        var (sweep, counted) = StoredSweep.Count(new(folder.Path), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
+        var map = FirstMap.Of(new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Counted, sample: null, () => null!)!;
+        Assert.Equal((MapSource.Counts, rowCount, 4 * rowCount), (map.Source, map.Rows.Count, map.Panels.Count()));
+        var stored = StoredRows.Of(folder.Path).Where(row => row.GetValueOrDefault("durability", "sync_quorum") == "sync_quorum").ToList();
+        foreach (var (retention, panels) in map.Rows)
+        {
+            foreach (var (version, cells) in panels)
+            {
+                var byCell = stored.Where(row => row["protocol"] == version.Name)
+                    .Where(row => rowCount == 1 || row.Number("retention_bytes") == retention!.ToBytes)
+                    .ToLookup(row => (cells.X.CellOf(row.Number("outage_s")), cells.Y.CellOf(row.Number(VolumeParameters.WriteRate.Column))));
+                Assert.All(PlotArea.CellsOf(cells.X, cells.Y), at => AssertCounts(cells[at.X, at.Y], byCell[at]));
+            }
+        }
+    }
+
+    [Fact]
+    public void The_page_has_three_retentions_and_the_slide_the_one_where_the_versions_differ_most()
+    {
+        var section = RegionSection.Of(FindingsOf(_fiveRetentions))!;
+        MessageAssert.InOrder(TextOf(section.Picture!.Wide), "With 4 GiB", "V1", "V1.5", "V2", "With 1 GiB", "With 64 MiB");
+        Assert.Equal(4L << 30, Assert.Single(((OutcomeMap)section.Slide!.Picture).Rows).Retention!.ToBytes);
+
+        // V2 recommended ignores the retention, so V2 is farthest from it with the least.
+        var map = FindingsOf(_fiveRetentions, """ "v2", "v2_recommended" """).RegionMap!;
+        Assert.Equal(64 << 20, map.OnSlide.Retention!.ToBytes);
+    }
+
+    /// <summary>
+    /// The axes span 8.88 and 5.97 natural logarithms. The 11.2 % of the writes above 200 MiB/s never catch up. Below them, V2 loses a
+    /// triangle with sides of 4.48, which is 18.9 %. V1.5 keeps the 64.2 % of the outages up to 5 min, less a triangle of 1.6 %.
+    /// </summary>
+    [Fact]
+    public void The_title_has_the_shares_that_the_areas_give()
+    {
+        var title = RegionSection.Of(Proposal)!.Heading;
+        MessageAssert.Fits("With 16 GiB of retention, V2 catches up in … % of outages, and V1.5 in … %; V1.5 never recovers in … %", title);
+        var shares = Regex.Matches(title, @"(\d+)\s%").Select(share => double.Parse(share.Groups[1].Value, CultureInfo.InvariantCulture));
+        Assert.Equal([69.9, 55.4, 11.2], shares, (expected, shown) => Math.Abs(expected - shown) < 1.5);
     }
 
     [Fact]
     [Heavy]
-    public void The_cells_and_their_colours_agree_with_the_stored_rows()
+    public void The_line_has_the_numbers_of_the_patched_row_in_the_table()
     {
-        using var folder = new TemporaryFolder();
-        TestCli.Expect(
-            ExitCode.Done, "run", "boundaries", "--count", "12k", "--set", "rows=all", "--set", "seed=77", "--protocols", "v2",
-            "--no-report", "--out", folder.Path);
-        var findings = new SimulatedFindings(SweepFolder.ReadLocked(new ResultsLayout(folder.Path))!, 12_000).Findings.WithMaps();
-        var cells = FirstMap.Of(findings)!.Panel.Cells;
-        var map = (OutcomeMap)RegionSection.Of(findings)!.Slide!.Picture;
-        var byCell = StoredRows.Of(folder.Path).Where(row => row.Number("retention_bytes") == 1 << 30).ToLookup(
-            row => (cells.X.CellOf(row.Number("outage_s")), cells.Y.CellOf(row.Number(VolumeParameters.WriteRate.Column))));
-        Assert.All(PlotArea.CellsOf(cells.X, cells.Y), at => AssertCounts(cells[at.X, at.Y], byCell[at]));
-        Assert.All(byCell, cell => Assert.Equal(
-            2 * cell.Count(row => OutcomeOf(row) == "caught_up") > cell.Count() ? OutcomeRegion.CatchesUp : OutcomeRegion.Rebuilds,
-            map.RegionAt(cell.Key.Item1, cell.Key.Item2)));
+        var findings = Proposal.WithRows();
+        string NoRebuild(ProtocolVersion version) => findings.Deciding!.ResultOf(version)!.TextOf(Measure.NoRebuild);
+        Assert.Equal(
+            $"Over all retentions, a patched V1.5 needs no rebuild in {NoRebuild(findings.Patched!)} "
+                + $"(V2: {NoRebuild(ProtocolVersion.V2)}), and always recovers.",
+            RegionSection.Of(findings)!.Slide!.Line);
     }
 
     [Fact]
-    public void The_map_has_the_middle_retention_with_the_formula_and_the_timer_labelled()
+    public void Each_edge_is_named_once_and_each_region_is_labelled()
     {
-        var section = SectionOf(_fiveRetentions)!;
-        MessageAssert.Fits($"V2 {_rule} its retained WAL (here 1 GiB)", section.Heading);
-        Assert.All(section.Picture!.Shapes, figure =>
-            MessageAssert.Names(TextOf(figure), "catches up", "rebuilds", "1 GiB missed", "V1.5 stops here"));
-    }
-
-    [Fact]
-    public void A_config_with_other_axes_gets_the_two_that_decide()
-    {
-        const string Parameters = """
-            "latency": { "uniform": ["1ms", "2ms"] }, "catchup_rate": { "log_uniform": ["1k/s", "50k/s"] }, "retention_bytes": "16GiB"
-            """;
-        var map = MapOf(SectionOf(Parameters, outage: "\"1min\"")!);
-        Assert.Equal(("write rate", "catchup rate"), (map.X.Label, map.Y.Label));
+        var section = RegionSection.Of(Proposal)!;
+        foreach (var text in section.Picture!.Shapes.Append(section.Slide!.Figure).Select(TextOf))
+        {
+            string[] edges = ["missed WAL = retention", "WAL kept 5 min", "writes = replay rate"];
+            Assert.All(edges, edge => Assert.Equal(1, Regex.Count(text, edge)));
+            MessageAssert.Names(text, "catches up", "rebuilds", "never recovers");
+        }
     }
 
     [Theory]
-    [InlineData(""" "retention_bytes": "64MiB", "checkpoint_window": "1GiB" """)]
-    [InlineData(""" "retention_bytes": "16GiB", "wal_capacity_bytes": "1GiB", "volume_bytes": "1GiB" """)]
-    public void The_line_follows_the_WAL_that_is_really_kept(string parameters)
+    [InlineData(_fiveRetentions + """, "catchup_rate": "8k/s" """, ThreeVersions + """, "v2_recommended" """, Outages)]
+    [InlineData(""" "retention_bytes": { "log_uniform": ["8MiB", "8GiB"] }, "catchup_rate": "15k/s" """, ThreeVersions, Outages)]
+    [InlineData(""" "retention_bytes": "2GiB", "catchup_rate": "3k/s" """, "\"v1_5\"", """{ "log_uniform": ["100ms", "1d"] }""")]
+    [InlineData(""" "retention_bytes": "4GiB" """, ThreeVersions, """{ "choice": ["10s", "2min", "4min", "10min", "1h"] }""")]
+    public void No_labels_overlap_on_the_page_on_a_phone_or_on_the_slide(string parameters, string versions, string outage)
     {
-        var findings = FindingsOf(parameters, "\"v2\"", _outages);
-        var panel = FirstMap.Of(findings)!.Panel;
-        Assert.Equal(256, panel.Edge!.OutageSAt(1024));
-        Assert.InRange(FormulaScore.Of(panel.Sampled).RightShare, 0.97, 1);
-        MessageAssert.Names(RegionSection.Of(findings)!.Heading, "its retained WAL (here 1 GiB)");
+        foreach (var findings in (SweepFindings[])[Proposal, FindingsOf(parameters, versions, outage)])
+        {
+            var section = RegionSection.Of(findings)!;
+            Assert.Empty(section.Picture!.Shapes.Append(section.Picture.File).SelectMany(Drawn.Faults));
+            Assert.Empty(DrawnLabel.Faults(DrawnLabel.Of(ReportSlides.Of(section.Slide!)), Slide.WidthPx, Slide.HeightPx));
+        }
     }
 
     [Fact]
-    public void A_rare_retention_does_not_displace_the_commonest() => MessageAssert.Names(
-        SectionOf(""" "retention_bytes": { "choice": { "values": ["8MiB", "64MiB", "1GiB", "4GiB"], "weights": [1, 1, 90, 1] } } """)!
-            .Heading,
-        "(here 1 GiB)");
+    public void Of_many_versions_the_three_generations_and_V2_recommended_get_a_panel() => Assert.Equal(
+        ["V1", "V1.5", "V2", "V2 recommended"],
+        FindingsOf(_fiveRetentions, """ "v2_amended", "v2_recommended", "v2_3", "v2", "v1_5", "v1" """).RegionMap!.OnSlide.Panels
+            .Select(panel => panel.Version.Label));
+
+    [Theory]
+    [InlineData(_fiveRetentions)]
+    [InlineData(""" "retention_bytes": "1GiB" """)]
+    public void Of_several_durability_modes_every_panel_has_only_one(string retention)
+    {
+        var findings = FindingsOf(retention, more: _modes);
+        var (map, drawn) = (findings.RegionMap!, new ScenarioBuffer(findings.Config.CreateSource()));
+        var ofMode = Enumerable.Range(0, 3000).Select(scenario => drawn.Draw(scenario).Parameters)
+            .Where(parameters => parameters.Durability == Durability.SyncQuorum).CountBy(parameters => parameters.RetentionBytes).ToDictionary();
+        Assert.Equal((MapSource.Counts, Durability.SyncQuorum), (map.Source, map.Mode));
+        Assert.All(map.Rows, row => Assert.All(row.Panels, panel => Assert.Equal(ofMode[row.Retention!.ToBytes], panel.Cells.All.Total)));
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum.");
+    }
+
+    [Fact]
+    public void A_variant_with_its_own_retention_gets_the_same_scenarios_as_the_others()
+    {
+        const string Versions = """ { "name": "roomy", "of": "v2", "parameters": { "retention_bytes": "1GiB" } }, "v1_5" """;
+        var map = FindingsOf(_fiveRetentions, Versions).RegionMap!;
+        Assert.Equal(3, map.Rows.Count);
+        Assert.All(map.Rows, row => Assert.Equal(row.Panels[0].Cells.Each.Select(cell => cell.Total), row.Panels[1].Cells.Each.Select(cell => cell.Total)));
+    }
+
+    /// <summary>Releases 3 to 15 counted V1.5 and V2 by retention, and V1 only in large cells.</summary>
+    [Theory]
+    [InlineData(_fiveRetentions, "V1.5 V2", true)]
+    [InlineData(""" "retention_bytes": "1GiB" """, "V1 V1.5 V2", false)]
+    public void An_older_folder_draws_what_it_counted(string retention, string versions, bool lacksPanel)
+    {
+        var today = FindingsOf(retention);
+        var config = today.Config;
+        var counts = new SweepAccumulator(
+            new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of(config.Protocols), new() { ["fine_maps"] = new FineMaps(config) });
+        counts.AddSaved(today.Counts.Save());
+        var older = SimulatedFindings.In(counts, config, 3000, hasFailover: false).WithMaps();
+        var map = older.RegionMap!;
+        Assert.Equal((MapSource.Counts, versions), (map.Source, string.Join(' ', map.OnSlide.Panels.Select(panel => panel.Version.Label))));
+        Assert.Equal(today.RegionMap!.OnSlide.Of(ProtocolVersion.V2).Cells.Each, map.OnSlide.Of(ProtocolVersion.V2).Cells.Each);
+        Assert.Equal(lacksPanel, RegionSection.Of(older)!.Remarks.Any(one => one.Contains("did not count V1 ", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void A_sweep_in_which_only_the_outage_varies_gets_each_version_on_one_cluster()
+    {
+        var config = Configs.Parse($$"""
+            { "name": "one", "count": 500, "parameters": { "write_rate": "5k/s" }, "weather": { "outage": {{Outages}} } }
+            """);
+        var findings = new SimulatedFindings(config, 500).Findings.WithMaps().WithCluster();
+        Assert.Equal((MapSource.Cluster, config.Protocols.Count), (findings.RegionMap!.Source, findings.RegionMap.Panels.Count()));
+        var section = RegionSection.Of(findings)!;
+        MessageAssert.Names(section.Slide!.Line, "Only the white line is this config");
+        MessageAssert.Names(string.Join(' ', TerminalMap.Lines(findings, 120, hasColour: false)), "what if", "19.5 MiB/s");
+        Assert.Empty(section.Picture!.Shapes.SelectMany(Drawn.Faults));
+    }
+
+    [Fact]
+    public void A_rare_retention_gets_no_row() => Assert.Equal(
+        1 << 30,
+        FindingsOf(""" "retention_bytes": { "choice": { "values": ["8MiB", "64MiB", "1GiB", "4GiB"], "weights": [1, 1, 90, 1] } } """)
+            .RegionMap!.Rows.Single().Retention!.ToBytes);
 
     [Fact]
     public void A_sample_draws_the_map_if_the_entry_size_varies()
     {
-        var section = SectionOf(""" "entry_bytes": { "choice": ["1KiB", "16KiB"] } """)!;
-        var shown = $"{section.Heading} {TextOf(section.Picture!.Wide)} {section.Remarks[0]}";
-        MessageAssert.Names(shown, _rule, "MiB/s", "1,500 scenarios of a sample");
+        var section = RegionSection.Of(FindingsOf(""" "entry_bytes": { "choice": ["1KiB", "16KiB"] } """))!;
+        var shown = $"{TextOf(section.Picture!.Wide)} {section.Remarks[0]}";
+        MessageAssert.Names(shown, "missed WAL = retention", "MiB/s", "3,000 scenarios of a sample");
     }
 
     [Theory]
@@ -97,42 +186,15 @@ public sealed class RegionSlideTests
     public void Where_over_one_in_five_never_recover_is_a_third_region(int of100, bool isThird) => Assert.Equal(
         isThird ? OutcomeRegion.NeverRecovers : OutcomeRegion.CatchesUp, OutcomeRegions.Of(new(100 - of100, 0, 0, of100)));
 
-    [Fact]
-    public void A_title_about_V1_5_names_its_timer() =>
-        MessageAssert.InOrder(SectionOf(_fiveRetentions, "\"v1_5\"")!.Heading, _rule, "and its timer lasts");
-
-    /// <summary>Most outages exceed the retention, so the formula is right in over 90 % although the fastest writes strand all.</summary>
-    [Fact]
-    public void No_title_gives_the_formula_if_many_that_fit_do_not_catch_up()
-    {
-        var findings = FindingsOf(""" "catchup_rate": "5k/s", "retention_bytes": "256MiB", "rebuild_tail": "held" """, "\"v2\"", _outages);
-        var score = FormulaScore.Of(findings.RegionSample!.Main.Trials);
-        Assert.InRange(score.RightShare, 0.9, 1);
-        Assert.InRange(score.Fitting.ShareOf(OutcomeKind.CaughtUp), 0.5, 0.9);
-        var section = RegionSection.Of(findings)!;
-        MessageAssert.Fits("V2 never recovers in 0 % if the write rate is up to …, and in 100 % from … on", section.Heading);
-        Assert.Contains(OutcomeRegion.NeverRecovers, MapOf(section).Regions);
-    }
-
+    /// <summary>Writes wait for the only replica, so it misses nothing. V1 still rebuilds, but everywhere.</summary>
     [Theory]
-    [InlineData(90, 0, true)]
-    [InlineData(89, 0, false)]
-    [InlineData(100, 111, false)]
-    public void The_formula_holds_if_nine_in_ten_of_those_that_fit_catch_up_and_few_others(int of100Fitting, int of1000Others, bool holds)
-    {
-        static OutcomeCounts Outcomes(int caughtUp, int all) => new(caughtUp, all - caughtUp, 0, 0);
-        Assert.Equal(holds, new FormulaScore(Outcomes(of100Fitting, 100), Outcomes(of1000Others, 1000)).Holds);
-    }
-
-    /// <summary>Writes wait for the only replica, so it misses nothing. V1 still rebuilds, but the map is of V2.</summary>
-    [Theory]
-    [InlineData(_outages, true)]
+    [InlineData(Outages, true)]
     [InlineData("\"1min\"", true)]
-    [InlineData(_outages, false)]
-    public void A_picture_in_one_colour_gets_no_slide(string outage, bool writesWait)
+    [InlineData(Outages, false)]
+    public void A_picture_whose_panels_each_have_one_colour_gets_no_slide(string outage, bool writesWait)
     {
         var parameters = $""" "replicas": {(writesWait ? 1 : 2)}, "retention_time": "none", "catchup_rate": "1M/s" """;
-        Assert.Equal(writesWait, SectionOf(parameters, outage: outage) is null);
+        Assert.Equal(writesWait, RegionSection.Of(FindingsOf(parameters, outage: outage)) is null);
     }
 
     private static string OutcomeOf(Row row) => (row["ended"], row["path"]) switch
@@ -148,24 +210,5 @@ public sealed class RegionSlideTests
         Assert.Equal(
             (outcomes["caught_up"].Count(), outcomes["rebuilt"].Count(), outcomes["not_recovered"].Count()),
             (cell.CaughtUp, cell.Rebuilt, cell.NotRecovered));
-    }
-
-    private static string TextOf(Figure figure) => string.Join(
-        ' ', XDocument.Parse(Drawn.Alone(figure)).Descendants().Where(one => one.Name.LocalName == "text").Select(one => one.Value));
-
-    private static OutcomeMap MapOf(ReportSection section) => (OutcomeMap)section.Slide!.Picture;
-
-    private static ReportSection? SectionOf(string parameters, string versions = """ "v1", "v1_5", "v2" """, string outage = _outages) =>
-        RegionSection.Of(FindingsOf(parameters, versions, outage));
-
-    private static SweepFindings FindingsOf(string parameters, string versions, string outage)
-    {
-        var config = Configs.Parse($$"""
-            {
-              "name": "calm", "count": 1500, "protocols": [{{versions}}], "weather": { "outage": {{outage}} },
-              "parameters": { "write_rate": { "log_uniform": ["500/s", "20k/s"] }, {{parameters}} }
-            }
-            """);
-        return new SimulatedFindings(config, 1500).Findings.WithMaps().WithCluster();
     }
 }

@@ -11,7 +11,7 @@ internal static class Studied
 
     public static ReportStudies Studies(this SweepFindings findings) => new(findings, _shared, default);
 
-    public static SweepFindings WithMaps(this SweepFindings findings) => findings with { RegionSample = findings.Studies().Map() };
+    public static SweepFindings WithMaps(this SweepFindings findings) => findings with { RegionMap = findings.Studies().Map() };
 
     public static SweepFindings WithCluster(this SweepFindings findings) =>
         findings with { ClusterView = findings.Studies().MapOfCluster() };

@@ -36,7 +36,7 @@ internal static class PageWriter
                     "header",
                     page.Finding is null ? null : Html.Of("p", page.Title, ("class", "title"), ("dir", "auto")),
                     Html.Of("h1", page.Finding ?? page.Title, ("dir", "auto")),
-                    page.Cautions.Count == 0 ? null : Html.Of("p", string.Join(' ', page.Cautions), ("class", "cautions")),
+                    HasLead(page) ? null : Cautions(page),
                     page.Warning is null ? null : Html.Of("p", page.Warning, ("class", "warning"))),
                 Content(page),
                 Html.Of("div", ("id", "tip"), ("role", "tooltip"), ("hidden", "")),
@@ -69,7 +69,13 @@ internal static class PageWriter
             Html.Own("style", dark, ("id", "dark"), ("media", "screen and (prefers-color-scheme:dark)")));
     }
 
-    /// <summary>The answer, the deck, and then the rest.</summary>
+    private static bool HasLead(ReportPage page) => page.Sections.Any(section => section.Display == SectionDisplay.AsLead);
+
+    /// <summary>They follow the headline, unless the map does.</summary>
+    private static XElement? Cautions(ReportPage page) =>
+        page.Cautions.Count == 0 ? null : Html.Of("p", string.Join(' ', page.Cautions), ("class", "cautions"));
+
+    /// <summary>The map, the answer, the deck, and then the rest.</summary>
     private static XElement Content(ReportPage page)
     {
         var written = page.Sections.Zip(InParallel.Map(page.Sections, SectionWriter.Write))
@@ -77,13 +83,15 @@ internal static class PageWriter
         var notes = page.Note.Split('\n').Where(line => line.Trim().Length > 0);
         var opening = Html.Of(
             "div", ("class", "opening"),
+            HasLead(page) ? Cautions(page) : null,
             written[SectionDisplay.AsAnswer],
             page.Recommendations.Select(Recommendation),
             page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
             notes.Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))));
         return Html.Of(
-            "main", ("id", "main"), opening, written[SectionDisplay.InDeck], Html.Of("h2", "More evidence", ("id", "more")),
-            Controls(page.Versions), Measures(page), written[SectionDisplay.Folded], Html.Of("p", page.Origin, ("class", "origin")));
+            "main", ("id", "main"), written[SectionDisplay.AsLead], opening, written[SectionDisplay.InDeck],
+            Html.Of("h2", "More evidence", ("id", "more")), Controls(page.Versions), Measures(page), written[SectionDisplay.Folded],
+            Html.Of("p", page.Origin, ("class", "origin")));
     }
 
     /// <summary>The key numbers, and what all tables assume.</summary>

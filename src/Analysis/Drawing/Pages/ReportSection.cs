@@ -48,11 +48,14 @@ internal sealed record ReportSection(string Id, string Heading)
 
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];
 
-    internal static ReportSection Of(string id, DeckSlide slide) => new(id, slide.Title)
+    internal static ReportSection Of(string id, DeckSlide slide) => Of(id, slide, slide.Figure);
+
+    /// <summary>For a page whose figure shows more than the slide has room for.</summary>
+    internal static ReportSection Of(string id, DeckSlide slide, Figure figure) => new(id, slide.Title)
     {
         Display = SectionDisplay.InDeck,
         Slide = slide,
-        Picture = slide.Picture is WordTable ? null : new(slide.Figure) { Wide = slide.Figure with { HasWords = false } },
+        Picture = slide.Picture is WordTable ? null : new(figure) { Wide = figure with { HasWords = false } },
     };
 }
 
@@ -61,11 +64,14 @@ internal enum SectionDisplay
     /// <summary>At the end, and only its heading until the reader opens it.</summary>
     Folded,
 
-    /// <summary>All of it, right below the headline.</summary>
+    /// <summary>All of it, before the deck.</summary>
     AsAnswer,
 
     /// <summary>Its slide, after the answer.</summary>
     InDeck,
+
+    /// <summary>Its slide, between the headline and the answer.</summary>
+    AsLead,
 }
 
 /// <summary>What a sweep lacks for a section.</summary>

@@ -22,12 +22,12 @@ internal static class SectionWriter
         XElement? FoldedGuide() => Fold("How to read this", [guide]);
         object?[] content = section.Display switch
         {
-            SectionDisplay.InDeck =>
+            SectionDisplay.InDeck or SectionDisplay.AsLead =>
                 [heading, SlideOf(section), Fold("Caveats, numbers and commands", [.. shown, guide, commands, .. files])],
             SectionDisplay.AsAnswer => [heading, shown, FoldedGuide(), Fold("Commands", [commands]), files],
             _ => [Html.Of("details", ("class", "section"), Html.Of("summary", heading), shown, FoldedGuide(), commands, files)],
         };
-        var style = section.Display == SectionDisplay.InDeck ? "slide" : null;
+        var style = section.Display switch { SectionDisplay.InDeck => "slide", SectionDisplay.AsLead => "slide lead", _ => null };
         return Html.Of("section", [("id", section.Id), ("class", style), ("aria-labelledby", $"{section.Id}-heading"), .. content]);
     }
 

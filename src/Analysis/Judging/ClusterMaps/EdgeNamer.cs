@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
@@ -45,17 +46,17 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
 
     private static readonly Threshold[] _formulas =
     [
-        new(RetentionBytes, "missed WAL = retention", "the missed WAL exceeds the retention",
+        new(RetentionBytes, RegionEdges.Retention, "the missed WAL exceeds the retention",
             at => at.MissedBytes / at.Settings.RetentionBytes),
-        new(WalCapacityBytes, "missed WAL = device", "the missed WAL fills the device",
+        new(WalCapacityBytes, RegionEdges.Device, "the missed WAL fills the device",
             at => at.MissedBytes / at.Settings.WalCapacityBytes),
-        new(CheckpointWindow, "missed WAL = checkpoint", "the missed WAL exceeds the checkpoint window",
+        new(CheckpointWindow, RegionEdges.Checkpoint, "the missed WAL exceeds the checkpoint window",
             at => at.MissedBytes / at.Settings.CheckpointWindowBytes),
         new(RetentionTime, "WAL kept #", "the outage exceeds #", at => at.OutageS / at.Settings.RetentionTimeS),
         new(BarrierTimeout, "noticed after #", "the outage exceeds #", at => at.OutageS / at.Settings.BarrierTimeoutS),
-        new(CatchupRate, "writes = catch-up rate", "writes outrun the replay", at => at.Load),
+        new(CatchupRate, RegionEdges.Replay, "writes outrun the replay", at => at.Load),
         new(CatchupRate, "writes = 90\u00a0% of replay", "writes near the catch-up rate", at => at.Load / 0.9),
-        new(CatchupRate, "burst = catch-up rate", "the burst outruns the replay", at => at.Load * at.BurstFactor),
+        new(CatchupRate, "burst = replay rate", "the burst outruns the replay", at => at.Load * at.BurstFactor),
         new(CatchupRate, "burst = 90\u00a0% of replay", "the burst nears the catch-up rate", at => at.Load * at.BurstFactor / 0.9),
         new(WalCapacityBytes, "copy's WAL = device", "a copy's WAL fits the device", at => at.CopyFill),
         new(WalCapacityBytes, "copy's WAL = 7/8 of device", "a copy's WAL fits the device", at => at.CopyFill * 8 / 7),

@@ -30,6 +30,9 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
 
     /// <summary>The layer for each retention cell, or −1. Index 0 is for values outside the axis.</summary>
     private readonly int[] _layerOf = [];
+
+    /// <summary>The only durability mode that <see cref="Panels"/> counts; null if the sweep has no other.</summary>
+    private readonly Durability? _panelMode;
     private double[] _values = [];
     private int[] _columns = [], _rows = [], _layers = [];
 
@@ -51,6 +54,17 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
             _layerOf = [.. Enumerable.Range(-1, _retention.Axis.CellCount + 1).Select(cell => cells.IndexOf(cell))];
             ByRetention = new OutcomeLayers(Map!, _retentionCuts, older < 0 || older == main ? [main] : [main, older], cells.Count);
         }
+
+        var withPanel = PanelMaps.VersionsOf(protocols);
+        if (_retention is { Axis: var axis } && withPanel.Exists(index => VersionRegions.UsesSweptRetention(protocols[index])))
+        {
+            Retentions = [.. EvenlySpaced(axis.CellCount).Select(axis.RangeOf).Select(range => new RetentionRange(range.From, range.To))];
+        }
+
+        _panelMode = config.Durability.Modes.Count > 1 ? OneCluster.Fixed(config.Durability).Modes[0] : null;
+        var (counted, cuts) = Retentions.Count > 0 ? (ByRetention, _retentionCuts) : (First, _firstCuts);
+        var lacking = withPanel.FindAll(index => _panelMode is not null || counted?.Versions.Contains(index) != true);
+        Panels = Map is null || lacking.Count == 0 ? null : new(new(Map, cuts, lacking, Math.Max(1, Retentions.Count)));
     }
 
     /// <summary>The first map; null if the sweep has none.</summary>
@@ -61,6 +75,12 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
 
     /// <summary>A layer for each of up to five retentions; null unless outage, write rate and retention vary.</summary>
     internal OutcomeLayers? ByRetention { get; }
+
+    /// <summary>The retention of each layer, in ascending order. Empty without layers, or if no version with a panel uses them.</summary>
+    internal List<RetentionRange> Retentions { get; } = [];
+
+    /// <summary>Counted here, but saved as a block of its own. Null if it would be empty.</summary>
+    internal PanelMaps? Panels { get; }
 
     internal int CounterCount => (First?.CounterCount ?? 0) + (ByRetention?.CounterCount ?? 0);
 
@@ -98,37 +118,6 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
         return indexOfV2 >= 0 ? indexOfV2 : VersionsShown(versions)[^1];
     }
 
-    /// <summary>Null if that map or that version has no small cells.</summary>
-    internal OutcomeGrid? CellsOf(SweepMap map, int version) => Map?.Name == map.Name ? First!.GridOf(0, version) : null;
-
-    /// <summary>
-    /// A version's outcomes by ascending retention; empty if they were not counted that way. The retentions without a layer share one
-    /// more panel, which is the whole map minus the layers.
-    /// </summary>
-    internal List<RegionPanel> PanelsByRetention(ProtocolVersion version, int index)
-    {
-        if (ByRetention?.Versions.Contains(index) != true)
-        {
-            return [];
-        }
-
-        var axis = _retention!.Axis;
-        RetentionRange RangeOf(int cell) => new(axis.RangeOf(cell).From, axis.RangeOf(cell).To);
-        var hasLayer = Enumerable.Range(0, axis.CellCount).ToLookup(cell => _layerOf[cell + 1] >= 0);
-        var rest = First!.GridOf(0, index)!.MergedTo(ByRetention.X.CellCount * ByRetention.Y.CellCount);
-        List<RegionPanel> panels = [];
-        foreach (var cell in hasLayer[true])
-        {
-            var layer = ByRetention.GridOf(_layerOf[cell + 1], index)!;
-            panels.Add(new(version, layer, RangeOf(cell)));
-            rest = rest.Minus(layer);
-        }
-
-        var isRestOneValue = axis.HasListedValues && hasLayer[false].Count() == 1 && VersionRegions.UsesSweptRetention(version);
-        panels.Insert(0, new(version, rest, isRestOneValue ? RangeOf(hasLayer[false].Single()) : null));
-        return panels.FindAll(panel => panel.Cells.All.Total > 0);
-    }
-
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialBatch batch)
     {
@@ -158,6 +147,12 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
         Map.Y.Of(batch, group.First, values);
         First.Y.FindCells(values, _rows);
         First.Add(batch, group, _columns, _rows, []);
+        if (Panels is not null && Retentions.Count == 0)
+        {
+            Array.Clear(_layers);
+            AddPanels(batch, group);
+        }
+
         if (ByRetention is not null)
         {
             // Both grids are even, so halving the number of a small cell gives the larger one.
@@ -173,6 +168,26 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
 
             ByRetention.Add(batch, group, _columns, _rows, _layers);
         }
+
+        if (Panels is not null && Retentions.Count > 0)
+        {
+            AddPanels(batch, group);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddPanels(TrialBatch batch, VersionGroup group)
+    {
+        if (_panelMode is { } mode)
+        {
+            var (layers, modes) = (_layers, batch.Modes);
+            for (var scenario = 0; scenario < batch.ScenarioCount; scenario++)
+            {
+                layers[scenario] |= (modes[scenario] == mode ? 1 : 0) - 1;
+            }
+        }
+
+        Panels!.Layers.Add(batch, group, _columns, _rows, _layers);
     }
 
     /// <summary>Evenly spaced cells ending at the last, so that the catch-up limit moves in equal steps.</summary>

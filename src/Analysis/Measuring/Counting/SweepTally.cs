@@ -56,11 +56,13 @@ internal sealed class SweepTally(SweepConfig config) : ITally
     {
         var (versions, pairs) = (config.Protocols.Count, ProtocolPair.Of(config.Protocols));
         var measures = Measure.OfSweep.ToDictionary(one => one.Key, IBatchCounts? (one) => new MeasureCounts(one, versions));
+        var fine = new FineMaps(config);
         return new(new MapPlan(config).Maps, versions, pairs, new(measures)
         {
             ["write_stall_mean"] = CanStopServing(config) ? new MeasureCounts(Measure.MeanStall, versions, Grouping.ByMode) : null,
             ["failure_causes"] = new FailureCounts(config),
-            ["fine_maps"] = new FineMaps(config),
+            ["fine_maps"] = fine,
+            ["panel_maps"] = fine.Panels,
             ["pair_timings"] = new TimingCounts(pairs),
             ["verdict"] = new VerdictCounts(versions),
             ["rare_failures"] = new RareCounts(versions),

@@ -222,9 +222,6 @@ internal readonly record struct OutcomeCounts(long CaughtUp, long RebuiltByDecis
         CaughtUp + other.CaughtUp, RebuiltByDecision + other.RebuiltByDecision, RebuiltByAccident + other.RebuiltByAccident,
         NotRecovered + other.NotRecovered);
 
-    internal OutcomeCounts Minus(OutcomeCounts other) =>
-        Plus(new(-other.CaughtUp, -other.RebuiltByDecision, -other.RebuiltByAccident, -other.NotRecovered));
-
     /// <summary>NaN without trials.</summary>
     internal double ShareOf(OutcomeKind outcome) => (double)this[outcome] / Total;
 

@@ -35,6 +35,9 @@ internal sealed class OutcomeGrid
 
     internal OutcomeCounts All => Inside.Plus(Outside);
 
+    /// <summary>The outcomes of each cell.</summary>
+    internal IEnumerable<OutcomeCounts> Each => _cells.Cast<OutcomeCounts>();
+
     internal OutcomeCounts this[int column, int row] => column < 0 ? Outside : _cells[column, row];
 
     /// <summary>Counts single trials. One with a column or row of −1 is outside.</summary>
@@ -66,8 +69,6 @@ internal sealed class OutcomeGrid
 
         return sum;
     }
-
-    internal OutcomeGrid Minus(OutcomeGrid part) => new(X, Y, (column, row) => this[column, row].Minus(part[column, row]));
 
     /// <summary>The same outcomes in the smallest cells that have enough scenarios.</summary>
     internal OutcomeGrid MergedIfSparse() =>

@@ -2,7 +2,7 @@ using WalSweep.Analysis.Maps;
 
 namespace WalSweep.Analysis.Regions;
 
-/// <summary>What the report's map shows for a cell.</summary>
+/// <summary>What the report's map shows for a cell, from the best outcome to the worst.</summary>
 internal enum OutcomeRegion
 {
     CatchesUp,
@@ -24,9 +24,15 @@ internal static class OutcomeRegions
     };
 
     /// <summary>The share of a map's scenarios that have their cell's commonest outcome.</summary>
-    internal static double ExplainedShare(OutcomeGrid grid)
+    internal static double ExplainedShare(OutcomeGrid grid) => (double)grid.Each.Sum(Commonest) / grid.Inside.Total;
+
+    /// <summary>How many scenarios have the commonest of the three outcomes.</summary>
+    internal static long Commonest(OutcomeCounts cell) => Math.Max(cell.NotRecovered, Math.Max(cell.CaughtUp, cell.Rebuilt));
+
+    internal static string NameOf(OutcomeRegion region) => region switch
     {
-        var cells = Enumerable.Range(0, grid.X.CellCount).SelectMany(_ => Enumerable.Range(0, grid.Y.CellCount), (x, y) => grid[x, y]);
-        return (double)cells.Sum(cell => Math.Max(cell.NotRecovered, Math.Max(cell.CaughtUp, cell.Rebuilt))) / grid.Inside.Total;
-    }
+        OutcomeRegion.CatchesUp => "catches up",
+        OutcomeRegion.Rebuilds => "rebuilds",
+        _ => "never recovers",
+    };
 }

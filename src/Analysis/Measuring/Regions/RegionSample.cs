@@ -1,38 +1,35 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Regions;
 
 /// <summary>
-/// A sweep's first scenarios, simulated again to test the formula "catch up if outage × write rate ≤ retention". Stored counts cannot do
-/// that, because they lack the values of single scenarios.
+/// A sweep's first scenarios, simulated again for the report's map. They give its edges and the scenarios to replay, because stored counts
+/// lack the values of single scenarios.
 /// </summary>
-/// <param name="Scenarios">How many ran. Those without an outage have no trials here.</param>
-/// <param name="Versions">The trials of the main version, and those of V1.5 for the line of its timer.</param>
-/// <param name="Main">The version that titles are about.</param>
-internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions, VersionRegions Main)
+/// <param name="Config">The sweep.</param>
+/// <param name="Swept">The terms of each scenario, without any variant's settings.</param>
+/// <param name="Versions">The trials of those versions that this program can simulate.</param>
+internal sealed record RegionSample(SweepConfig Config, FormulaTerms[] Swept, List<VersionRegions> Versions)
 {
-    /// <summary>A sweep with more values than this has a range of retentions.</summary>
-    private const int _mostRetentions = 12;
+    /// <summary>How many ran. Those without an outage are on no map.</summary>
+    internal int Scenarios => Swept.Length;
 
-    /// <summary>The main version's retentions, ascending. Empty if they are a range.</summary>
-    internal List<double> Retentions { get; } = FewValues(Main.Trials.ConvertAll(trial => trial.RetentionBytes), _mostRetentions);
-
-    /// <summary>Null if too few scenarios have an outage, or if this program cannot simulate the sweep.</summary>
-    internal static RegionSample? Simulate(SweepConfig config, ProtocolVersion mainVersion, SavedTrials saved, CancellationToken stop)
+    /// <summary>Null if too few scenarios have an outage, or if this program can simulate none of the versions.</summary>
+    internal static RegionSample? Simulate(SweepConfig config, List<ProtocolVersion> versions, SavedTrials saved, CancellationToken stop)
     {
-        const int LeastScenarios = 100;
-        if (!config.CanRepeat(mainVersion))
+        var known = versions.FindAll(config.CanRepeat);
+        var terms = known.Count == 0 ? [] : FormulaTerms.Draw(config, version: null, ReportSample.SizeOf(config, stop));
+        if (terms.Count(one => one.IsOnMap) < Sample.Least)
         {
             return null;
         }
 
-        var count = ReportSample.SizeOf(config, stop);
-        var terms = FormulaTerms.Draw(config, version: null, count);
-        List<ProtocolVersion> versions = [mainVersion, .. config.Shown.Intersect([ProtocolVersion.V15]).Except([mainVersion])];
-        var results = InParallel.Map(versions, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop);
-        return results[0].Trials.Count < LeastScenarios ? null : new(count, [.. results], results[0]);
+        return new(config, terms, [.. InParallel.Map(known, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop)]);
     }
 
     /// <summary>The distinct values in ascending order, or none if there are too many.</summary>
@@ -43,4 +40,48 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
     }
 
     internal static double Median(List<double> values) => values.Order().ElementAt(values.Count / 2);
+
+    /// <summary>The numbers of the scenarios that belong on a row of the map.</summary>
+    internal int[] ScenariosWith(RetentionRange? retention) =>
+        [.. Enumerable.Range(0, Scenarios).Where(at => Swept[at].IsOnMap && retention?.Has(Swept[at].RetentionBytes) != false)];
+
+    /// <summary>The values of some scenarios, for each of some columns: the first outage, the load, or a parameter that varies.</summary>
+    internal List<double[]> ValuesOf(int[] scenarios, List<(string Column, AxisUnit Unit)> columns)
+    {
+        var (drawn, varied) = (new ScenarioBuffer(Config.CreateSource()), Config.Specs.Varied.ToList());
+        Func<int, double> ReaderOf((string Column, AxisUnit Unit) wanted)
+        {
+            var index = varied.FindIndex(parameter => parameter.Column == wanted.Column);
+            var isInBytes = wanted.Unit == AxisUnit.BytesPerSecond && index >= 0 && varied[index].Unit == UnitKind.EntryRate;
+            return wanted.Column switch
+            {
+                MapPlan.LoadColumn => scenario => Swept[scenario].WriteBytesPerS / Swept[scenario].ReplayBytesPerS,
+                _ when wanted.Column == WeatherParameters.Outage.Column => scenario => Swept[scenario].OutageS,
+                _ when wanted == (VolumeParameters.WriteRate.Column, AxisUnit.BytesPerSecond) => scenario => Swept[scenario].WriteBytesPerS,
+                _ => _ => drawn.Varied[index] * (isInBytes ? drawn.Parameters.EntryBytes : 1),
+            };
+        }
+
+        var (readers, values) = (columns.ConvertAll(ReaderOf), columns.ConvertAll(_ => new double[scenarios.Length]));
+        foreach (var (place, scenario) in scenarios.Index())
+        {
+            drawn.Draw(scenario);
+            for (var column = 0; column < readers.Count; column++)
+            {
+                values[column][place] = readers[column](scenario);
+            }
+        }
+
+        return values;
+    }
+
+    /// <summary>Each version's trials on a row of a map.</summary>
+    internal Dictionary<ProtocolVersion, List<PlacedTrial>> Place(RetentionRange? retention, Axis x, Axis y)
+    {
+        var scenarios = ScenariosWith(retention);
+        var values = ValuesOf(scenarios, [(x.Column, x.Unit), (y.Column, y.Unit)]);
+        List<PlacedTrial> TrialsOf(VersionRegions version) =>
+            [.. scenarios.Select((scenario, place) => new PlacedTrial(version.TrialOf(scenario), values[0][place], values[1][place]))];
+        return Versions.ToDictionary(version => version.Version, TrialsOf);
+    }
 }

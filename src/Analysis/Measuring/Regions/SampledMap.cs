@@ -1,15 +1,19 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Sweep.Config;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Regions;
 
-/// <summary>Counts the report's map from a sample, over any two quantities that vary in it.</summary>
-internal sealed class SampledMap
+/// <summary>The two quantities that explain most outcomes in a sample, and the report's map over them.</summary>
+/// <param name="X">The horizontal axis.</param>
+/// <param name="Y">The vertical axis.</param>
+/// <param name="ExplainedShare">The share of trials that have the commonest outcome of their cell, on a coarse grid.</param>
+internal sealed record SampledMap(Axis X, Axis Y, double ExplainedShare)
 {
+    /// <summary>A sweep with more retentions than the most listed values has a range of them.</summary>
     private const int _columns = 48, _rows = 36, _mostListedValues = 12;
 
-    /// <summary>Pairs of axes are compared on this many trials, in so many cells a side.</summary>
+    /// <summary>Pairs of axes are compared on this many scenarios, in so many cells a side.</summary>
     private const int _mostCompared = 10_000, _comparedCells = 8;
 
     /// <summary>A later pair must explain this much more than an earlier one, and more than chance does in a small sample.</summary>
@@ -22,41 +26,76 @@ internal sealed class SampledMap
         RecoveryParameters.RebuildRate, RecoveryParameters.VolumeBytes,
     ];
 
-    private readonly SweepConfig _config;
-    private readonly ProtocolVersion _version;
-    private readonly RetentionRange? _retention;
-    private readonly List<RegionTrial> _trials;
-
-    /// <summary>If the sweep has a few retentions, it takes only the trials with the middle one.</summary>
-    internal SampledMap(SweepConfig config, RegionSample sample)
+    /// <summary>Null if fewer than two quantities vary. A few retentions are no quantity, because they get a row each.</summary>
+    internal static SampledMap? OverDecidingAxes(RegionSample sample)
     {
-        (_config, _version) = (config, sample.Main.Version);
-        var middle = sample.Retentions.ElementAtOrDefault((sample.Retentions.Count - 1) / 2);
-        _retention = sample.Retentions.Count > 0 && VersionRegions.UsesSweptRetention(_version) ? new(middle, middle) : null;
-        _trials = sample.Main.TrialsWith(_retention);
-    }
-
-    /// <summary>The map over the two quantities that explain most outcomes. Null if fewer than two vary.</summary>
-    internal RegionPanel? OverDecidingAxes()
-    {
-        var quantities = Quantities();
-        var compared = Math.Min(_trials.Count, _mostCompared);
+        var quantities = QuantitiesOf(sample, sample.ScenariosWith(retention: null));
+        var scenarios = sample.ScenariosWith(retention: null).Take(_mostCompared).ToArray();
         var coarse = quantities.ConvertAll(quantity => quantity.Axis.CutEvenly(_comparedCells));
-        var cells = quantities.Zip(coarse, (quantity, axis) => Array.ConvertAll(quantity.Values[..compared], axis.CellOf)).ToList();
-        var leastGain = Math.Max(_leastGain, _chanceGainOfOneTrial / Math.Sqrt(compared));
-        var (best, mostExplained) = ((Across: -1, Up: -1), double.NegativeInfinity);
+        var cells = quantities.Zip(coarse, (quantity, axis) => Array.ConvertAll(quantity.Values[..scenarios.Length], axis.CellOf)).ToList();
+        var retentions = RetentionsOf(sample);
+        var layers = Array.ConvertAll(scenarios, at => retentions.FindIndex(one => one?.Has(sample.Swept[at].RetentionBytes) != false));
+        var outcomes = sample.Versions.ConvertAll(version => Array.ConvertAll(scenarios, at => version.Ends[at].OutcomeKind));
+        var leastGain = Math.Max(_leastGain, _chanceGainOfOneTrial * Math.Sqrt((double)retentions.Count / scenarios.Length));
+        SampledMap? best = null;
         for (var up = 1; up < quantities.Count; up++)
         {
             for (var across = 0; across < up; across++)
             {
-                var (columns, rows) = (cells[across], cells[up]);
-                var grid = OutcomeGrid.Count(coarse[across], coarse[up], compared, at => (columns[at], rows[at], _trials[at].OutcomeKind));
-                var explained = OutcomeRegions.ExplainedShare(grid);
-                (best, mostExplained) = explained >= mostExplained + leastGain ? ((across, up), explained) : (best, mostExplained);
+                var explained = outcomes.Average(kinds => Explained(cells[across], cells[up], layers, kinds));
+                if (best is null || explained >= best.ExplainedShare + leastGain)
+                {
+                    best = new(quantities[across].Axis, quantities[up].Axis.CutEvenly(_rows), explained);
+                }
             }
         }
 
-        return best.Up < 0 ? null : Count(quantities[best.Across], quantities[best.Up]);
+        return best;
+    }
+
+    /// <summary>A row for each retention, in ascending order.</summary>
+    internal List<RetentionRow> Count(RegionSample sample) => RetentionsOf(sample).ConvertAll(retention =>
+    {
+        var placed = sample.Place(retention, X, Y);
+        OutcomeGrid CellsOf(List<PlacedTrial> trials) =>
+            OutcomeGrid.Count(X, Y, trials.Count, at => (X.CellOf(trials[at].X), Y.CellOf(trials[at].Y), trials[at].Trial.OutcomeKind));
+        return new RetentionRow(retention, sample.Versions.ConvertAll(one => new RegionPanel(one.Version, CellsOf(placed[one.Version]))));
+    });
+
+    /// <summary>Only null if the sweep has a range of retentions, or if no version uses them.</summary>
+    private static List<RetentionRange?> RetentionsOf(RegionSample sample)
+    {
+        var listed = RegionSample.FewValues(sample.Swept.Where(one => one.IsOnMap).Select(one => one.RetentionBytes), _mostListedValues);
+        var isUsed = sample.Versions.Exists(one => VersionRegions.UsesSweptRetention(one.Version));
+        return listed.Count > 0 && isUsed ? [.. listed.Select(bytes => new RetentionRange(bytes, bytes))] : [null];
+    }
+
+    /// <summary>It runs for hundreds of pairs before the answer is printed, so it builds no <see cref="OutcomeGrid"/>.</summary>
+    private static double Explained(int[] columns, int[] rows, int[] layers, OutcomeKind[] kinds)
+    {
+        const int Side = _mostListedValues;
+        var counts = new int[Side * Side * Side, OutcomeKinds.Count];
+        for (var trial = 0; trial < kinds.Length; trial++)
+        {
+            counts[(((layers[trial] * Side) + rows[trial]) * Side) + columns[trial], (int)kinds[trial]]++;
+        }
+
+        long CommonestIn(int cell) => OutcomeRegions.Commonest(new(counts[cell, 0], counts[cell, 1], counts[cell, 2], counts[cell, 3]));
+        return (double)Enumerable.Range(0, counts.GetLength(0)).Sum(CommonestIn) / kinds.Length;
+    }
+
+    /// <summary>What varies among some scenarios, the preferred quantities first. Rates are in bytes.</summary>
+    private static List<Quantity> QuantitiesOf(RegionSample sample, int[] scenarios)
+    {
+        static AxisUnit UnitOf(ParameterDefinition parameter) =>
+            parameter.Unit is UnitKind.EntryRate or UnitKind.ByteRate ? AxisUnit.BytesPerSecond : MapPlan.UnitOf(parameter.Unit);
+        var varied = sample.Config.Specs.Varied.Where(parameter => Units.Words(parameter.Unit).Length == 0).ToList();
+        var hasRows = RetentionsOf(sample) is not [null];
+        bool CanBeAxis(ParameterDefinition parameter) => parameter == WeatherParameters.Outage || parameter == VolumeParameters.WriteRate
+            || (varied.Contains(parameter) && !(hasRows && parameter == VolumeParameters.RetentionBytes));
+        var parameters = _preferred.Union(varied).Where(CanBeAxis).ToList();
+        var values = sample.ValuesOf(scenarios, parameters.ConvertAll(parameter => (parameter.Column, UnitOf(parameter))));
+        return [.. parameters.Zip(values, (parameter, own) => QuantityOf(parameter, own, UnitOf(parameter))).OfType<Quantity>()];
     }
 
     /// <summary>Null if the values differ only by rounding, or one of them is not a number that an axis can show.</summary>
@@ -72,7 +111,7 @@ internal sealed class SampledMap
             return null;
         }
 
-        var label = parameter == VolumeParameters.RetentionBytes ? "retention" : parameter.Key.Replace('_', ' ');
+        var label = parameter.Key.Replace('_', ' ');
         var listed = RegionSample.FewValues(values, _mostListedValues);
         if (listed.Count > 0)
         {
@@ -84,46 +123,6 @@ internal sealed class SampledMap
         var isLogarithmic = min > 0 && max > 2 * min && RegionSample.Median([.. values]) < (linearMiddle + logMiddle) / 2;
         var scale = isLogarithmic ? AxisScale.Logarithmic : AxisScale.Linear;
         return new(new(parameter.Column, label, unit, scale, min * (1 - Margin), max * (1 + Margin), _columns), values);
-    }
-
-    private RegionPanel Count(Quantity across, Quantity up)
-    {
-        var (x, y) = (across.Axis, up.Axis.CutEvenly(_rows));
-        var cells = OutcomeGrid.Count(
-            x, y, _trials.Count, at => (x.CellOf(across.Values[at]), y.CellOf(up.Values[at]), _trials[at].OutcomeKind));
-        var places = _trials.Index()
-            .ToDictionary(trial => trial.Item.Scenario, trial => (across.Values[trial.Index], up.Values[trial.Index]));
-        return new(_version, cells, _retention) { PlaceOf = trial => places[trial.Scenario] };
-    }
-
-    /// <summary>What varies among the trials, the preferred quantities first. Rates are in bytes.</summary>
-    private List<Quantity> Quantities()
-    {
-        List<ParameterDefinition> varied = [.. _config.Specs.Varied];
-        var drawn = new ScenarioBuffer(_config.CreateSource());
-        var values = varied.ConvertAll(_ => new double[_trials.Count]);
-        foreach (var (place, trial) in _trials.Index())
-        {
-            drawn.Draw(trial.Scenario);
-            for (var index = 0; index < varied.Count; index++)
-            {
-                values[index][place] = drawn.Varied[index] * (varied[index].Unit == UnitKind.EntryRate ? drawn.Parameters.EntryBytes : 1);
-            }
-        }
-
-        Quantity? Of(ParameterDefinition parameter) => parameter switch
-        {
-            _ when parameter == WeatherParameters.Outage =>
-                QuantityOf(parameter, [.. _trials.Select(trial => trial.OutageS)], AxisUnit.Seconds),
-            _ when parameter == VolumeParameters.WriteRate =>
-                QuantityOf(parameter, [.. _trials.Select(trial => trial.WriteBytesPerS)], AxisUnit.BytesPerSecond),
-            _ when !varied.Contains(parameter) || Units.Words(parameter.Unit).Length > 0 => null,
-            _ when _version is Variant variant && variant.Settings.ContainsKey(parameter) => null,
-            { Unit: UnitKind.EntryRate or UnitKind.ByteRate } =>
-                QuantityOf(parameter, values[varied.IndexOf(parameter)], AxisUnit.BytesPerSecond),
-            _ => QuantityOf(parameter, values[varied.IndexOf(parameter)], MapPlan.UnitOf(parameter.Unit)),
-        };
-        return [.. _preferred.Union(varied).Select(Of).OfType<Quantity>()];
     }
 
     private sealed record Quantity(Axis Axis, double[] Values);

@@ -1,62 +1,104 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
-using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The cells of the report's map: one version, at one retention if the sweep has several.</summary>
-/// <param name="Panel">The cells.</param>
-/// <param name="IsSampled">False if they are the stored counts of the whole sweep.</param>
-internal sealed record FirstMap(RegionPanel Panel, bool IsSampled)
+/// <summary>Chooses the report's map: from the whole sweep's counts if they serve, or else from a sample, or else of one cluster.</summary>
+internal static class FirstMap
 {
-    /// <summary>A retention with less than this share of the commonest one's scenarios would give a sparse and untypical map.</summary>
-    private const double _leastShareOfFullest = 0.1;
+    /// <summary>Counts that explain this share of the outcomes always serve. Otherwise other axes must explain this much more.</summary>
+    private const double _wellExplained = 0.9, _leastGain = 0.05;
 
-    /// <summary>
-    /// The counts serve if the formula describes their map and they have one durability mode, or if there is no sample. Otherwise the
-    /// sample finds the two axes that decide. Null if no two quantities vary, or the scenarios are too few.
-    /// </summary>
-    internal static FirstMap? Of(SweepFindings findings)
+    private const int _clusterColumns = 128, _clusterRows = 96;
+
+    /// <summary>Null if no panel has two colours. <paramref name="cluster"/> is called only if no two quantities vary.</summary>
+    internal static RegionMap? Of(SweepFindings findings, RegionSample? sample, Func<ClusterView> cluster)
     {
-        var sample = findings.RegionSample;
-        var counted = Counted(findings, findings.MainVersion);
-        var hasFormula = counted is { IsOverWriteBytes: true, Retention: not null, Edge: not null }
-            && FormulaScore.Of(counted.Sampled).Holds;
-        if ((hasFormula && !findings.Config.Durability.IsDrawn) || sample is null)
+        var map = OfSweep(findings, sample) ?? OfCluster(findings, cluster());
+        return map is not null && map.Panels.Any(panel => panel.Regions.Count > 1) ? map : null;
+    }
+
+    private static RegionMap? OfSweep(SweepFindings findings, RegionSample? sample)
+    {
+        var versions = PanelMaps.ShownIn(findings.Config);
+        var counted = CountedMap.Of(findings, versions);
+        var rows = counted is null ? [] : Chosen(counted.Rows);
+        var explained = rows.SelectMany(row => row.Panels).Select(panel => OutcomeRegions.ExplainedShare(panel.Cells)).DefaultIfEmpty().Average();
+        var isClean = counted is { IsClean: true } && rows.Count > 0;
+
+        // A sample without another program's protocol would hide the version that the sweep is about.
+        var canReplace = sample is not null && (rows.Count == 0 || sample.Versions.Count == versions.Count);
+        var sampled = canReplace && !(isClean && explained >= _wellExplained) ? SampledMap.OverDecidingAxes(sample!) : null;
+        if (sampled is not null && (!isClean || (sampled.ExplainedShare >= explained + _leastGain && HasOtherAxes(sampled, rows[0]))))
         {
-            return counted is null ? null : new(counted, IsSampled: false);
+            return Finished(Chosen(sampled.Count(sample!)), MapSource.Sample, hasOneMode: true);
         }
 
-        var panel = new SampledMap(findings.Config, sample).OverDecidingAxes();
-        return panel is not null ? new(ReadyToDraw(findings, panel), IsSampled: true) : null;
+        return rows.Count == 0 ? null : Finished(rows, MapSource.Counts, counted!.HasOneMode);
+
+        RegionMap Finished(List<RetentionRow> chosen, MapSource source, bool hasOneMode) =>
+            new(chosen.ConvertAll(row => WithSample(row, sample)), source) { Mode = hasOneMode ? ModeOf(findings) : null, Sample = sample };
     }
 
-    /// <summary>Merges the cells of a small sweep, and adds the retention if the version has only one.</summary>
-    internal static RegionPanel ReadyToDraw(SweepFindings findings, RegionPanel panel)
+    private static bool HasOtherAxes(SampledMap sampled, RetentionRow counted) =>
+        sampled.X.Column != counted.Panels[0].Cells.X.Column || sampled.Y.Column != counted.Panels[0].Cells.Y.Column;
+
+    private static Durability? ModeOf(SweepFindings findings) =>
+        findings.Config.Durability.Modes.Count > 1 ? OneCluster.Fixed(findings.Config.Durability).Modes[0] : null;
+
+    /// <summary>Up to three rows, with larger cells in a small sweep.</summary>
+    private static List<RetentionRow> Chosen(List<RetentionRow> rows) => RetentionRow.UpToThree(rows)
+        .ConvertAll(row => row with { Panels = row.Panels.ConvertAll(panel => panel with { Cells = panel.Cells.MergedIfSparse() }) });
+
+    /// <summary>Adds what only single trials can tell.</summary>
+    private static RetentionRow WithSample(RetentionRow row, RegionSample? sample)
     {
-        var (leastBytes, mostBytes) = findings.Config.Specs.For(panel.Version).Support(VolumeParameters.RetentionBytes);
-        var retention = leastBytes == mostBytes ? new(leastBytes, mostBytes) : panel.Retention;
-        return (panel with { Cells = panel.Cells.MergedIfSparse(), Retention = retention }).WithSample(findings.RegionSample);
+        var placed = sample?.Place(row.Retention, row.Panels[0].Cells.X, row.Panels[0].Cells.Y) ?? [];
+        var panels = row.Panels.Select(panel => panel with { Sampled = placed.GetValueOrDefault(panel.Version, []) });
+        return row with { Panels = [.. panels.Select(panel => panel with { Edges = RegionEdges.Of(panel) })] };
     }
 
-    private static RegionPanel? Counted(SweepFindings findings, ProtocolVersion version)
+    private static RegionMap? OfCluster(SweepFindings findings, ClusterView view)
     {
-        var index = findings.IndexOf(version);
-        bool HasTrials(MapCounts map) => findings.Scenarios - map.Kinds.OutsideCount(index) >= Sample.Least;
-        string[] names = [MapPlan.OutageByWriteRate, MapPlan.OutageByRetention, MapPlan.OutageByLoad, MapPlan.FirstTwo];
-        if (names.Select(findings.MapOf).OfType<MapCounts>().FirstOrDefault(HasTrials) is not { } counts)
+        var traced = PanelMaps.ShownIn(findings.Config).SelectMany(version => view.Panels.Where(one => one.Version == version)).ToList();
+        if (view.Map is not { } map || traced.Count == 0)
         {
             return null;
         }
 
-        var fine = findings.Counts.Find<FineMaps>();
-        var hasLayers = fine?.Map?.Name == counts.Map.Name && VersionRegions.UsesSweptRetention(version);
-        var panels = hasLayers ? fine!.PanelsByRetention(version, index).FindAll(panel => panel.Retention is not null) : [];
-        var fullest = panels.Select(panel => panel.Cells.All.Total).DefaultIfEmpty().Max();
-        panels.RemoveAll(panel => panel.Cells.All.Total < _leastShareOfFullest * fullest);
-        var whole = new RegionPanel(version, fine?.CellsOf(counts.Map, index) ?? counts.Kinds.GridOf(index));
-        return ReadyToDraw(findings, panels.Count > 0 ? panels[(panels.Count - 1) / 2] : whole);
+        var (x, y) = (map.Across.Axis.CutEvenly(_clusterColumns), map.Up.Axis.CutEvenly(_clusterRows));
+        return new([new(Retention: null, traced.ConvertAll(panel => PanelOf(panel, x, y)))], MapSource.Cluster)
+        {
+            Mode = ModeOf(findings),
+            OwnValues = map.PartName,
+            OwnLines = map.Part.Lines.ConvertAll(line => line.ToList()),
+        };
+    }
+
+    private static RegionPanel PanelOf(ClusterPanel traced, Axis x, Axis y)
+    {
+        (int, int, OutcomeKind) TrialIn(int cell)
+        {
+            var (row, column) = Math.DivRem(cell, x.CellCount);
+            var kind = traced.Outlines.KindAt((column + 0.5) / x.CellCount, (row + 0.5) / y.CellCount);
+            return (kind == PointKind.CutOff ? -1 : column, row, PointKind.OutcomeOf(kind));
+        }
+
+        var panel = new RegionPanel(traced.Version, OutcomeGrid.Count(x, y, x.CellCount * y.CellCount, TrialIn));
+
+        // The map of one cluster has more kinds of regions, so some of its edges are not on this one.
+        bool Separates(PointPx at)
+        {
+            var corners = BoxPx.Around(at, 2.0 / _clusterRows).Corners;
+            return corners.DistinctBy(corner => panel.RegionAt(corner.X, corner.Y)).Count() > 1;
+        }
+
+        var visible = traced.NamedEdges.Where(edge => 2 * edge.Points.Count(Separates) > edge.Points.Count);
+        return panel with { Edges = [.. visible.Select(edge => new RegionEdge(edge.Words.Label, edge.Points))] };
     }
 }

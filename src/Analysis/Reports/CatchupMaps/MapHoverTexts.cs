@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Reports;
 internal static class MapHoverTexts
 {
     /// <summary><paramref name="replay"/> is the start of the command that replays a cell's scenario.</summary>
-    internal static CellGrid Of(RegionPanel panel, string replay)
+    internal static CellGrid Of(RegionPanel panel, RetentionRange? retention, string replay)
     {
         CellField[] fields =
         [
@@ -27,7 +27,8 @@ internal static class MapHoverTexts
             return cell.Total == 0 ? null : [.. Array.ConvertAll(counts, NumberText.Count), examples.Value[x, y] ?? ""];
         }
 
-        return new(panel.Version.Label, cells.X, cells.Y, fields, ValuesAt, "no scenario fell here");
+        var name = retention is null ? panel.Version.Label : $"{panel.Version.Label} with {retention.Words}";
+        return new(name, cells.X, cells.Y, fields, ValuesAt, "no scenario fell here");
     }
 
     internal static bool HasExamples(RegionPanel panel) => panel.Version.IsBuiltIn && panel.Sampled.Count > 0;
@@ -36,9 +37,8 @@ internal static class MapHoverTexts
     private static string?[,] Examples(RegionPanel panel, OutcomeGrid cells)
     {
         var examples = new string?[cells.X.CellCount, cells.Y.CellCount];
-        foreach (var trial in HasExamples(panel) ? panel.Sampled : [])
+        foreach (var (trial, across, up) in HasExamples(panel) ? panel.Sampled : [])
         {
-            var (across, up) = panel.PlaceOf(trial);
             var (x, y) = (cells.X.CellOf(across), cells.Y.CellOf(up));
             if (x >= 0 && y >= 0 && examples[x, y] is null && cells[x, y].Dominant == trial.OutcomeKind)
             {

@@ -1,6 +1,6 @@
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.ClusterMaps;
-using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
@@ -9,217 +9,171 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The slide on where catch-up ends. A sweep in which no two quantities vary gets the map of its one cluster.</summary>
+/// <summary>The report's map with its words. The page has all its rows, and the slide the one that the title is about.</summary>
 internal static class RegionSection
 {
     internal const string Id = "regions";
 
-    private const string _colours = "Colours show the commonest outcome.";
-    private const int _curveSegments = 96, _clusterColumns = 192, _clusterRows = 96;
-
-    /// <summary>The title is about the replicas that never recover from this share on.</summary>
-    private const double _strikingShare = 0.1;
-
-    /// <summary>A cell is well inside a line up to this share of the line's outage. One or two such can fail by chance.</summary>
-    private const double _wellInside = 0.8, _mostStrayCells = 2;
+    /// <summary>As wide as a README shows it, so that its text keeps its size there.</summary>
+    private const double _widthPx = 880;
 
     /// <summary>A smaller share is not worth a sentence.</summary>
     private const double _notableShare = 0.005;
 
-    /// <summary>Null if the map would have a single colour.</summary>
+    /// <summary>A row with this share of the sweep's scenarios stands for all of it. The axes leave out the tails of distributions.</summary>
+    private const double _wholeShare = 0.99;
+
+    /// <summary>Red needs no explanation if this share of its scenarios never recovers.</summary>
+    private const double _plainRedShare = 0.8;
+
+    /// <summary>Null if the sweep has no map.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
-        var section = FirstMap.Of(findings) is { } map ? OfSweep(findings, map) : OfCluster(findings);
-        return section?.Slide?.Picture is OutcomeMap { Regions.Count: > 1 } ? section : null;
-    }
-
-    private static ReportSection OfSweep(SweepFindings findings, FirstMap map)
-    {
-        var (panel, cells) = (map.Panel, map.Panel.Cells);
-        var timed = TimedPanelOf(findings, panel);
-        var picture = new OutcomeMap(cells.X, cells.Y, (column, row) => OutcomeRegions.Of(cells[column, row]))
-        {
-            Curves = [.. FormulaCurve(panel), .. TimerCurve(timed)],
-            Texts = MapHoverTexts.Of(panel, findings.Commands.Replay),
-        };
-        var hasThirdRegion = picture.Regions.Contains(OutcomeRegion.NeverRecovers);
-        var retention = SayRetention(panel);
-        var colours = hasThirdRegion ? "Red: over one in five never recover." : "";
-        var empty = picture.HasEmptyCells ? "Blank: no scenario." : "";
-        var line = Joined(SayMode(findings, map.IsSampled), retention, SayTimer(timed), _colours, colours, empty);
-        var slide = new DeckSlide(Id, TitleOf(findings, panel), picture, line);
-        return ReportSection.Of(Id, slide) with
-        {
-            Hint = MapHoverTexts.HasExamples(panel)
-                ? "Point at the map for its numbers. Click it to get the command that replays a scenario from there."
-                : "Point at the map for its numbers.",
-            Remarks = [.. Remarks(findings, map)],
-            Commands = [findings.Commands.Of("Map every version from the stored rows", "plot", findings.Commands.Folder)],
-        };
-    }
-
-    private static ReportSection? OfCluster(SweepFindings findings)
-    {
-        var view = findings.ClusterView!;
-        if (view.Map is not { } map || view.Panels.Find(one => one.Version == findings.MainVersion) is not { } panel)
+        if (findings.RegionMap is not { } map)
         {
             return null;
         }
 
-        var (x, y) = (map.Across.Axis.CutEvenly(_clusterColumns), map.Up.Axis.CutEvenly(_clusterRows));
-        var regions = new OutcomeRegion?[x.CellCount, y.CellCount];
-        foreach (var (column, row) in PlotArea.CellsOf(x, y))
+        var isCluster = map.Source == MapSource.Cluster;
+        var picture = new OutcomeMap([map.OnSlide]) { OwnLines = map.OwnLines };
+        var slide = new DeckSlide(Id, isCluster ? TitleOfCluster(findings, map) : TitleOf(findings, map), picture, LineOf(findings, map));
+        var allRows = picture with
         {
-            regions[column, row] = RegionOf(panel.Outlines.KindAt((column + 0.5) / x.CellCount, (row + 0.5) / y.CellCount));
-        }
-
-        MapCurve MarkOf(PointPx[] line) => new([.. line.Select(at => (x.ValueAt(at.X), y.ValueAt(at.Y)))], "this config", IsDashed: true);
-        var picture = new OutcomeMap(x, y, (column, row) => regions[column, row]) { Curves = map.Part.Lines.ConvertAll(MarkOf) };
-        var row0 = ClusterRow.Of(map, [panel], Id);
-        var own = map.Part.Lines.Count == 1 ? "the white line" : "the crossing of the white lines";
-        var line = map.Part.IsWhole ? "One typical cluster." : $"One cluster. Only {own} is this config; the rest is \"what if\".";
-        line = Joined(line, SayMode(findings, hasOneMode: true), picture.HasEmptyCells ? "Blank: cut off by the simulator." : "");
-        return ReportSection.Of(Id, new(Id, row0.Title, picture, line)) with { Remarks = [map.Description] };
+            Rows = map.Rows,
+            TextsOf = (row, panel) => isCluster ? null : MapHoverTexts.Of(panel, row.Retention, findings.Commands.Replay),
+        };
+        var click = map.Panels.Any(MapHoverTexts.HasExamples) ? " Click it to get the command that replays a scenario from there." : "";
+        return ReportSection.Of(Id, slide, slide.Figure with { Picture = allRows, WidthPx = _widthPx }) with
+        {
+            Display = SectionDisplay.AsLead,
+            Hint = isCluster ? "" : $"Point at the map for its numbers.{click}",
+            Remarks = isCluster ? [findings.ClusterView!.Map!.Description] : [.. Remarks(findings, map)],
+            Commands = isCluster ? [] : [findings.Commands.Of("Map the stored rows over other axes", "plot", findings.Commands.Folder)],
+        };
     }
 
-    private static OutcomeRegion? RegionOf(int kind) => PointKind.OutcomeOf(kind) switch
+    private static RegionPanel MainIn(SweepFindings findings, RetentionRow row) =>
+        row.Panels.Find(panel => panel.Version == findings.MainVersion) ?? row.Panels[^1];
+
+    /// <summary>Whether the slide shows all the scenarios that the answer's table stands for.</summary>
+    private static bool IsWhole(SweepFindings findings, RegionMap map) =>
+        map.OnSlide.Scenarios >= _wholeShare * (map.Source == MapSource.Sample ? map.Sample!.Scenarios : findings.Scenarios);
+
+    private static string TitleOfCluster(SweepFindings findings, RegionMap map)
     {
-        _ when kind == PointKind.CutOff => null,
-        OutcomeKind.CaughtUp => OutcomeRegion.CatchesUp,
-        OutcomeKind.NotRecovered => OutcomeRegion.NeverRecovers,
-        _ => OutcomeRegion.Rebuilds,
+        var view = findings.ClusterView!;
+        return ClusterRow.Of(view.Map!, view.Panels.FindAll(one => map.Panels.Any(panel => panel.Version == one.Version)), Id).Title;
+    }
+
+    /// <summary>Compares the main version with V1.5, or else with the version that differs most from it.</summary>
+    private static string TitleOf(SweepFindings findings, RegionMap map)
+    {
+        var (row, main) = (map.OnSlide, MainIn(findings, map.OnSlide));
+
+        // A share of all scenarios has only one number, that of the answer's table.
+        var table = IsWhole(findings, map) ? findings.Deciding : null;
+        double CaughtUp(RegionPanel panel) =>
+            1 - table?.ShareOf(panel.Version, Measure.CaughtUp) ?? panel.Cells.Inside.ShareOf(OutcomeKind.CaughtUp);
+        double Stranded(RegionPanel panel) =>
+            table?.ShareOf(panel.Version, Measure.NotRecovered) ?? panel.Cells.Inside.ShareOf(OutcomeKind.NotRecovered);
+
+        var others = row.Panels.FindAll(panel => panel != main);
+        var rival = others.Find(panel => panel.Version == ProtocolVersion.V15)
+            ?? others.MaxBy(panel => Math.Abs(CaughtUp(panel) - CaughtUp(main)) + Math.Abs(Stranded(panel) - Stranded(main)));
+        List<RegionPanel> named = rival is null ? [main] : [main, rival];
+        var retention = row.Retention is null ? "" : $"With {row.Retention.Words}, ";
+        var catchingUp = SayShares(named, CaughtUp, "catches up", "catch up", $" of {findings.Noun}s");
+        var red = named.FindAll(panel => panel.Regions.Contains(OutcomeRegion.NeverRecovers));
+        return retention + catchingUp + (red.Count == 0 ? "" : $"; {SayShares(red, Stranded, "never recovers", "never recover", "")}");
+    }
+
+    /// <summary>For one panel or two, as in "V2 catches up in 60 % of outages, and V1.5 in 40 %".</summary>
+    private static string SayShares(List<RegionPanel> panels, Func<RegionPanel, double> shareOf, string verb, string plural, string ofWhat)
+    {
+        var (labels, shares) = (panels.ConvertAll(one => one.Version.Label), panels.ConvertAll(one => NumberText.Percent(shareOf(one))));
+        return shares switch
+        {
+            [var only] => $"{labels[0]} {verb} in {only}{ofWhat}",
+            _ when shares[0] == shares[1] => $"{labels[0]} and {labels[1]} {plural} in {shares[0]}{ofWhat}",
+            _ => $"{labels[0]} {verb} in {shares[0]}{ofWhat}, and {labels[1]} in {shares[1]}",
+        };
+    }
+
+    private static string LineOf(SweepFindings findings, RegionMap map)
+    {
+        var cells = map.Panels.SelectMany(panel => panel.Cells.Each).ToList();
+        var red = cells.FindAll(cell => OutcomeRegions.Of(cell) == OutcomeRegion.NeverRecovers);
+        var isRedMixed = red.Sum(cell => cell.NotRecovered) < _plainRedShare * red.Sum(cell => cell.Total);
+        var blank = map.Source == MapSource.Cluster ? "Blank: cut off by the simulator." : "Blank: no scenario.";
+        string?[] sentences =
+        [
+            SayCluster(map), SayMode(findings, map), SayPatched(findings, map), isRedMixed ? "Red: over one in five never recover." : null,
+            cells.Exists(cell => cell.Total == 0) ? blank : null,
+        ];
+        var line = string.Join(' ', sentences.OfType<string>());
+        return line.Length > 0 ? line : "Colours show the commonest outcome.";
+    }
+
+    private static string? SayCluster(RegionMap map) => (map.Source, map.OwnLines.Count) switch
+    {
+        (not MapSource.Cluster, _) => null,
+        (_, 0) => "One typical cluster.",
+        (_, 1) => "Only the white line is this config; the rest is \"what if\".",
+        _ => "Only the crossing of the white lines is this config; the rest is \"what if\".",
     };
 
-    private static string Joined(params string[] sentences) => string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
-
-    /// <summary>Empty if the sweep has only one durability mode.</summary>
-    private static string SayMode(SweepFindings findings, bool hasOneMode) => findings.Config.Durability switch
+    private static string? SayMode(SweepFindings findings, RegionMap map) => map.Mode switch
     {
-        { Modes.Count: 1 } => "",
-        var modes when hasOneMode => $"Under {Spelling.Of(OneCluster.Fixed(modes).Modes[0])}.",
-        _ => "All durability modes together.",
+        { } mode => $"Under {Spelling.Of(mode)}.",
+        _ => findings.Config.Durability.Modes.Count > 1 ? "All durability modes together." : null,
     };
 
-    /// <summary>Whether the map has a patch that does not catch up, although it lies well inside the formula's line.</summary>
-    private static bool FailsInsideFormula(RegionPanel panel)
+    /// <summary>The numbers of its row in the answer's table, which covers more scenarios than most maps.</summary>
+    private static string? SayPatched(SweepFindings findings, RegionMap map)
     {
-        var (cells, edge) = (panel.Cells, panel.Edge!);
-        bool IsInside((int X, int Y) at)
+        if (findings.Patched is not { } patched)
         {
-            var (from, to) = cells.Y.RangeOf(at.Y);
-            var endS = Math.Min(Math.Min(edge.OutageSAt(from), edge.OutageSAt(to)), panel.Timer?.MedianS ?? double.PositiveInfinity);
-            return cells.X.RangeOf(at.X).To < _wellInside * endS;
+            return null;
         }
 
-        var regions = PlotArea.CellsOf(cells.X, cells.Y).Where(IsInside).Select(at => OutcomeRegions.Of(cells[at.X, at.Y]));
-        return regions.Count(region => region is not (null or OutcomeRegion.CatchesUp)) > _mostStrayCells;
+        var harms = Harm.In(findings);
+        var (stranding, catchingUp) = (harms.Single(harm => harm.Measure == Measure.NotRecovered), harms[^1]);
+        var recovery = stranding.ShareOf(patched) == 0 ? "always recovers" : $"{stranding.Verb} in {stranding.TextOf(patched)}";
+        var who = map switch
+        {
+            { Source: not MapSource.Cluster } when IsWhole(findings, map) => "A",
+            { Rows.Count: > 1, Mode: null } => "Over all retentions, a",
+            _ => $"Over all {findings.Noun}s, a",
+        };
+        var beside = $"{findings.MainVersion.Label}: {catchingUp.TextOf(findings.MainVersion)}";
+        return $"{who} patched V1.5 {catchingUp.Verb} in {catchingUp.TextOf(patched)} ({beside}), and {recovery}.";
     }
 
-    private static bool ShowsFormula(RegionPanel panel) => panel.Edge is not null && FormulaScore.Of(panel.Sampled).Holds;
-
-    private static bool IsOneRetention(RegionPanel panel) => panel.Retention is { } range && range.FromBytes == range.ToBytes;
-
-    private static string TitleOf(SweepFindings findings, RegionPanel panel)
+    private static IEnumerable<string> Remarks(SweepFindings findings, RegionMap map)
     {
-        var (version, outcomes) = (panel.Version.Label, panel.Cells.All);
-        if (ShowsFormula(panel))
+        var source = map.Source == MapSource.Sample ? "a sample" : "the whole sweep";
+        yield return $"The map has {NumberText.Counted(map.Rows.Sum(row => row.Scenarios), "scenario")} of {source}, each under every "
+            + "version. Whatever else varies is mixed in each cell. Scenarios without an outage are not drawn.";
+        yield return "A cell has the colour of its commonest outcome, but is red if over one in five never recover.";
+        var lacking = PanelMaps.ShownIn(findings.Config).Except(map.Panels.Select(panel => panel.Version)).ToList();
+        if (lacking.Count > 0 && map.Source == MapSource.Counts)
         {
-            var retention = IsOneRetention(panel) ? $"its retained WAL (here {NumberText.Bytes(panel.KeptBytes)})" : "the retention";
-            var timer = panel.Timer is null ? "" : ", and its timer lasts";
-            var isByWriteRate = panel.Cells.Y.Column == VolumeParameters.WriteRate.Column;
-            var missed = isByWriteRate ? "outage\u00a0×\u00a0write\u00a0rate fits" : "the writes missed in the outage fit";
-            return FailsInsideFormula(panel)
-                ? $"{version} catches up only while {missed} {retention}{timer}, and not always then"
-                : $"{version} catches up while {missed} {retention}{timer}";
+            yield return $"An earlier release counted this sweep, and did not count {DisplayText.Listed(lacking.Select(one => one.Label))} "
+                + "by retention. To get every panel, run the sweep again with another --out.";
         }
 
-        var isStranded = outcomes.ShareOf(OutcomeKind.NotRecovered) >= _strikingShare;
-        var kind = isStranded ? OutcomeKind.NotRecovered : OutcomeKind.CaughtUp;
-        var (axis, low, high) = new[] { EndsOf(panel.Cells, isAcross: true), EndsOf(panel.Cells, isAcross: false) }
-            .MaxBy(ends => Math.Abs(ends.Low.ShareOf(kind) - ends.High.ShareOf(kind)));
-        var cells = QuarterOf(axis);
-        var atLow = $"{NumberText.Percent(low.ShareOf(kind))} if the {axis.Label} is up to {axis.Text(axis.RangeOf(cells - 1).To)}";
-        var atHigh = $"{NumberText.Percent(high.ShareOf(kind))} from {axis.Text(axis.EdgeAt(axis.CellCount - cells))} on";
-        return $"{version} {(isStranded ? "never recovers" : "catches up")} in {atLow}, and in {atHigh}";
-    }
-
-    private static int QuarterOf(Axis axis) => Math.Max(1, axis.CellCount / 4);
-
-    /// <summary>The outcomes in the first and in the last quarter of an axis.</summary>
-    private static (Axis Axis, OutcomeCounts Low, OutcomeCounts High) EndsOf(OutcomeGrid grid, bool isAcross)
-    {
-        var axis = isAcross ? grid.X : grid.Y;
-        OutcomeCounts Between(int from, int to) =>
-            isAcross ? grid.Within(from, to, 0, grid.Y.CellCount) : grid.Within(0, grid.X.CellCount, from, to);
-        return (axis, Between(0, QuarterOf(axis)), Between(axis.CellCount - QuarterOf(axis), axis.CellCount));
-    }
-
-    /// <summary>Empty if the retention is in the title or on an axis, or does not decide what the version keeps.</summary>
-    private static string SayRetention(RegionPanel panel)
-    {
-        if (panel.Retention is not var (fromBytes, toBytes) || !RetainedWal.FollowsSetting(panel.Version))
+        var main = MainIn(findings, map.OnSlide);
+        var trials = main.Sampled.ConvertAll(placed => placed.Trial);
+        var byFit = trials.ToLookup(trial => trial.Terms.WalFits, trial => trial.OutcomeKind == OutcomeKind.CaughtUp ? 1.0 : 0);
+        if (byFit.Count == 2 && main.Edges.Exists(edge => edge.Label is RegionEdges.Retention or RegionEdges.Device or RegionEdges.Checkpoint))
         {
-            return "";
+            var retention = map.OnSlide.Retention is { } range ? $" with {range.Words}" : "";
+            yield return $"In a sample of {NumberText.Count(trials.Count)}{retention}, {main.Version.Label} catches up in "
+                + $"{NumberText.Percent(byFit[true].Average())} if the missed WAL fits, and in {NumberText.Percent(byFit[false].Average())} "
+                + "if not. The missed WAL is the first outage × the write rate outside bursts.";
         }
 
-        var (from, to) = (NumberText.Bytes(fromBytes), NumberText.Bytes(toBytes));
-        var isInTitle = ShowsFormula(panel) && IsOneRetention(panel) && to == NumberText.Bytes(panel.KeptBytes);
-        return isInTitle ? "" : $"With a retention of {(from == to ? to : $"{from} to {to}")}.";
-    }
-
-    private static MapCurve CurveOf(Axis y, Func<double, double> outageSAt, string label, bool isDashed)
-    {
-        static double FiniteOrGap(double outageS) => double.IsFinite(outageS) ? outageS : double.NaN;
-        return new([.. y.CurveValues(_curveSegments).Select(at => (FiniteOrGap(outageSAt(at.Value)), at.DrawnAt))], label, isDashed);
-    }
-
-    private static IEnumerable<MapCurve> FormulaCurve(RegionPanel panel)
-    {
-        if (panel.Edge is not { } edge)
-        {
-            yield break;
-        }
-
-        var y = panel.Cells.Y;
-        var label = IsOneRetention(panel) ? $"{NumberText.Bytes(panel.KeptBytes)} missed" : "the retention is full";
-        var isUpright = edge.OutageSAt(y.Min) == edge.OutageSAt(y.Max);
-        var when = isUpright ? $" after {NumberText.Duration(edge.OutageSAt(y.Min))}" : "";
-        yield return CurveOf(y, edge.OutageSAt, label + when, isDashed: false);
-    }
-
-    /// <summary>The map of the version whose timer ends a catch-up that would have fitted, usually V1.5. Null if there is none.</summary>
-    private static RegionPanel? TimedPanelOf(SweepFindings findings, RegionPanel panel)
-    {
-        var timed = panel.Timer is null
-            ? (panel with { Version = ProtocolVersion.V15, Edge = null }).WithSample(findings.RegionSample)
-            : panel;
-        return panel.Edge is not null && timed is { Edge: not null, Timer: not null } ? timed : null;
-    }
-
-    private static MapCurve[] TimerCurve(RegionPanel? timed) =>
-        timed is null ? [] : [CurveOf(timed.Cells.Y, timed.Edge!.TimedOutageSAt, $"{timed.Version.Label} stops here", isDashed: true)];
-
-    private static string SayTimer(RegionPanel? timed) => timed is { Timer: var (medianS, isFixed) }
-        ? $"{timed.Version.Label} {(isFixed ? "" : "typically ")}drops the WAL after {NumberText.RoughDuration(medianS)}."
-        : "";
-
-    private static IEnumerable<string> Remarks(SweepFindings findings, FirstMap map)
-    {
-        var (panel, sample) = (map.Panel, findings.RegionSample);
-        var source = map.IsSampled ? "a sample" : "the whole sweep";
-        yield return $"The map has {NumberText.Counted(panel.Cells.Inside.Total, "scenario")} of {source}. "
-            + $"Whatever else varies is mixed in each cell. Scenarios without an outage are not drawn.";
-        if (panel.Edge is not null)
-        {
-            var score = FormulaScore.Of(panel.Sampled);
-            static string CaughtUp(OutcomeCounts outcomes) => NumberText.Percent(outcomes.ShareOf(OutcomeKind.CaughtUp));
-            yield return $"In a sample of {NumberText.Count(panel.Sampled.Count)}, {panel.Version.Label} catches up in "
-                + $"{CaughtUp(score.Fitting)} if the missed WAL fits, and in {CaughtUp(score.Others)} if not.";
-            yield return "The line uses a scenario's first outage, and its write rate outside bursts. "
-                + "The WAL kept is the retention, but at least the checkpoint window and at most the WAL device.";
-        }
-
-        var stalled = sample?.Main.ShareThat(trial => trial.WritesStopped) ?? 0;
+        var stalled = trials.Select(trial => trial.WritesStopped ? 1.0 : 0).DefaultIfEmpty().Average();
         if (stalled >= _notableShare)
         {
             yield return $"Writes are blocked during {NumberText.Percent(stalled)} of outages, so those miss little WAL.";

@@ -68,7 +68,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     internal Scores? Scores { get; init; }
 
-    internal RegionSample? RegionSample { get; init; }
+    /// <summary>Null if the sweep has no map.</summary>
+    internal RegionMap? RegionMap { get; init; }
 
     internal ClusterView? ClusterView { get; init; }
 

@@ -36,6 +36,7 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
         }
 
         var table = InParallel.Begin(() => AnswerStudy.Run(_done, saved, stop));
+        var map = InParallel.Begin(Map);
         var sampled = Sample();
         var safety = Safety(sampled);
         var judged = sampled with
@@ -43,6 +44,7 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
             Safety = safety,
             Choices = Choices(sampled, safety),
             Deciding = Rows(sampled, ResultOf(table)),
+            RegionMap = ResultOf(map),
         };
         var answer = SweepAnswer.For(judged);
         return (judged with { ToBuild = answer.ToBuild?.Design }, answer);
@@ -57,7 +59,6 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
         }
 
         var limits = InParallel.Begin(Limits);
-        var map = InParallel.Begin(Map);
         var cluster = InParallel.Begin(MapOfCluster);
         var steps = InParallel.Begin(() => Steps(judged, pair, judged.Choices));
         var lagLimit = InParallel.Begin(() => WithLagLimit(judged.Failovers));
@@ -65,12 +66,11 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
         var charts = InParallel.Begin(() => ChartsOf(ResultOf(limits)));
         var choices = InParallel.Begin(() => MapOfChoices(ResultOf(limits)));
         var scores = InParallel.Begin(new ScoreStudy(judged, _runner).Run);
-        Task.WhenAll(limits, map, cluster, steps, lagLimit, effects, charts, choices, scores).GetAwaiter().GetResult();
+        Task.WhenAll(limits, cluster, steps, lagLimit, effects, charts, choices, scores).GetAwaiter().GetResult();
 
         return judged with
         {
             LimitStudy = limits.Result,
-            RegionSample = map.Result,
             ClusterView = cluster.Result,
             Steps = steps.Result,
             Scores = scores.Result,
@@ -127,7 +127,7 @@ internal sealed class ReportStudies(SweepFindings counted, SavedTrials saved, Ca
         return losesWrites ? _runner.Run(Variant.V15WithLagLimit, forLosses) : null;
     }
 
-    internal RegionSample? Map() => RegionSample.Simulate(_done, counted.MainVersion, saved, stop);
+    internal RegionMap? Map() => FirstMap.Of(counted, RegionSample.Simulate(_done, PanelMaps.ShownIn(_config), saved, stop), MapOfCluster);
 
     internal ClusterView MapOfCluster() => ClusterView.Simulate(_config, saved, stop);
 

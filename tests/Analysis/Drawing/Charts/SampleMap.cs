@@ -20,8 +20,8 @@ internal static class SampleMap
 
     private static DeckSlide SlideOf(SweepAccumulator counts, string name, string text)
     {
-        var cells = counts.Maps[0].Kinds.GridOf(0);
-        var texts = MapHoverTexts.Of(new(SyntheticSweep.Protocols[0], cells), "walsweep replay results");
-        return new(name, text, new OutcomeMap(cells.X, cells.Y, (x, y) => OutcomeRegions.Of(cells[x, y])) { Texts = texts }, text);
+        var panel = new RegionPanel(SyntheticSweep.Protocols[0], counts.Maps[0].Kinds.GridOf(0));
+        var texts = MapHoverTexts.Of(panel, retention: null, "walsweep replay results");
+        return new(name, text, new OutcomeMap([new(Retention: null, [panel])]) { TextsOf = (_, _) => texts }, text);
     }
 }

@@ -58,8 +58,9 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         var sentences = ((string)verdict["answer"]!).TrimEnd('.').Split(". ");
         var remarks = verdict["remarks"]!.AsArray().GetValues<string>().Where(remark => !RowOnSafety().IsMatch(remark)).ToList();
-        MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
-        MessageAssert.Names(await page.InnerTextAsync("header") + await page.InnerTextAsync(".opening"), [.. remarks]);
+        var opening = await page.InnerTextAsync("header") + await page.InnerTextAsync(".opening");
+        MessageAssert.InOrder(opening, sentences);
+        MessageAssert.Names(opening, [.. remarks]);
         var printed = Plain(terminal.ToString());
         string[] advice = [.. verdict["recommendations"]!.AsArray().GetValues<string>()];
         var safety = remarks.Single(remark => remark.StartsWith("If the primary fails", StringComparison.Ordinal));
@@ -98,12 +99,12 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         await CheckUnfoldedAsync(opened);
     }
 
-    /// <summary>The headline, the table, the advice and the first slide each take the whole width, with room between them.</summary>
+    /// <summary>The headline, the map, the table, the advice and the first slide each take the whole width, with room between.</summary>
     private static async Task CheckOpeningAsync(OpenPage opened)
     {
         var above = (await opened.Page.Locator("h1").BoundingBoxAsync())!;
         var widthPx = above.Width;
-        string[] parts = [$"#{DecidingSection.Id}", ".recommendation >> nth=0", $"#{SetupSection.Id}"];
+        string[] parts = [$"#{RegionSection.Id}", $"#{DecidingSection.Id}", ".recommendation >> nth=0", $"#{SetupSection.Id}"];
         foreach (var part in parts)
         {
             var box = (await opened.Page.Locator(part).BoundingBoxAsync())!;
@@ -119,13 +120,16 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var page = opened.Page;
         await page.ClickAsync("header summary");
         var links = await page.Locator("header a:visible").EvaluateAllAsync<string[]>("all => all.map(one => one.getAttribute('href'))");
-        Assert.Equal(["review.pdf", "slide-setup.png", "slide-outcomes.png"], links[..3]);
+        Assert.Equal(["review.pdf", "slide-setup.png", "slide-regions.png", "slide-outcomes.png"], links[..4]);
         Assert.Equal(Directory.GetFiles(report, "slide-*.png").Select(Path.GetFileName).ToHashSet(), [.. links[1..]]);
         await page.ClickAsync("header summary");
 
         var slides = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf")));
         var titles = await page.Locator("section.slide>h2:visible").AllInnerTextsAsync();
         Assert.Equal(slides.Count, titles.Count);
+
+        // The page starts with the map, which is the second slide.
+        titles = [titles[1], titles[0], .. titles.Skip(2)];
         Assert.All(slides.Zip(titles), pair => Assert.StartsWith(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
     }
 

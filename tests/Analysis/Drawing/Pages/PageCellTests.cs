@@ -17,13 +17,16 @@ public sealed class PageCellTests
         }
         """);
 
-    [Fact]
+    [Theory]
     [Heavy]
-    public void The_counts_and_the_example_of_each_cell_match_the_trials()
+    [InlineData(0)]
+    [InlineData(1)]
+    public void The_counts_and_the_example_of_each_cell_match_the_trials(int version)
     {
-        var map = RegionSection.Of(new SimulatedFindings(_config, _count).Findings.WithMaps())!.Slide!.Picture;
-        var grid = ((OutcomeMap)map).Texts!;
-        var trials = TrialsOf(ProtocolVersion.V2, grid);
+        var map = RegionSection.Of(new SimulatedFindings(_config, _count).Findings.WithMaps())!.Picture!.Wide;
+        var grid = SvgWriter.ForPage(map).Grids[version];
+        Assert.Equal($" --protocol {_config.Protocols[version].Name}", grid.Fields[^1].After);
+        var trials = TrialsOf(_config.Protocols[version], grid);
         var examples = 0;
         foreach (var cell in trials.GroupBy(trial => (trial.X, trial.Y)))
         {

@@ -29,7 +29,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     [InlineData("v1_5", "missed WAL = retention", 1, 1, _gib / _entry)]
     [InlineData("v1_5", "WAL kept 5 min", 1, 0, 300)]
     [InlineData("patient", "WAL kept 20 min", 1, 0, 1200)]
-    [InlineData("v1_5", "writes = catch-up rate", 0, 1, _replay)]
+    [InlineData("v1_5", "writes = replay rate", 0, 1, _replay)]
     [InlineData("v2", "missed WAL = retention", 1, 1, _gib / _entry)]
     [InlineData("v2", "copy's WAL = device", 0, 1, 64 * _gib / _entry / _copyS)]
     [InlineData("v2_3", "missed WAL = device", 1, 1, 64 * _gib / _entry)]

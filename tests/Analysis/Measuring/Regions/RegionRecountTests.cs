@@ -1,4 +1,5 @@
 using System.Text.Json;
+using WalSweep.Analysis.Regions;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Running;
 
@@ -9,7 +10,7 @@ namespace WalSweep.Tests.Analysis.Regions;
 [Sampled]
 public sealed class RegionRecountTests(ITestOutputHelper output)
 {
-    /// <summary>Five retentions have counts of their own. Any others are found by subtraction.</summary>
+    /// <summary>Up to five retentions have counts of their own.</summary>
     private static readonly string[] _retentions =
     [
         """{ "choice": ["16MiB", "64MiB", "256MiB", "1GiB", "4GiB", "8GiB"] }""",
@@ -33,7 +34,7 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
         ["\"v1\"", "\"v2_amended\"", "\"v1\", \"v2_3\"", """{ "name": "own", "of": "v2", "parameters": { "max_rounds": 64 } }"""];
 
     [NodeFact]
-    public void Each_cell_equals_a_count_of_the_rows_and_together_they_cover_one_retention()
+    public void Each_cell_equals_a_count_of_the_rows_and_together_they_cover_their_retentions()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
         Node.Install(output);
@@ -63,8 +64,9 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
             File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Query(retention, entryBytes) }));
             var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
             Assert.True(exitCode == 0, text);
-            var row = Assert.Single(JsonSerializer.Deserialize<string[][][]>(text)![0][1..]);
-            Assert.Equal(["v2", row[1], "0", row[1]], row);
+            var rows = JsonSerializer.Deserialize<string[][][]>(text)![0][1..];
+            Assert.InRange(rows.Length, 3, 4);
+            Assert.All(rows, row => Assert.Equal([row[0], row[1], "0", row[1]], row));
         }
     }
 
@@ -78,11 +80,20 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
     /// <summary>The cells of the first map as CSV. A panel's scenarios beyond the axes get one more row, without a place.</summary>
     private static IEnumerable<string> CellsOf(SweepFindings findings)
     {
-        static string Line(params object?[] values) =>
-            string.Join(',', values.Select(value => Convert.ToString(value, CultureInfo.InvariantCulture)));
         yield return "protocol,retention_bytes,retention_bytes_to,outage_s_from,outage_s_to,write_bytes_per_s_from,write_bytes_per_s_to,"
             + "caught_up,rebuilt,not_recovered";
-        var (version, cells, kept) = FirstMap.Of(findings)!.Panel;
+        var map = FirstMap.Of(findings, sample: null, () => throw new InvalidOperationException("the counts have no map"))!;
+        foreach (var line in map.Rows.SelectMany(row => row.Panels.SelectMany(panel => CellsOf(panel, row.Retention))))
+        {
+            yield return line;
+        }
+    }
+
+    private static IEnumerable<string> CellsOf(RegionPanel panel, RetentionRange? kept)
+    {
+        static string Line(params object?[] values) =>
+            string.Join(',', values.Select(value => Convert.ToString(value, CultureInfo.InvariantCulture)));
+        var (version, cells) = panel;
         string Row(string place, OutcomeCounts counts) =>
             Line(version.Name, kept?.FromBytes, kept?.ToBytes, place, counts.CaughtUp, counts.Rebuilt, counts.NotRecovered);
         foreach (var (x, y) in PlotArea.CellsOf(cells.X, cells.Y).Where(at => cells[at.Item1, at.Item2].Total > 0))
@@ -121,10 +132,10 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
               group by all)
             select c.protocol, sum(c.caught_up + c.rebuilt + c.not_recovered),
                    count_if((c.caught_up, c.rebuilt, c.not_recovered) is distinct from (r.caught_up, r.rebuilt, r.not_recovered)),
-                   (select sum(caught_up + rebuilt + not_recovered) from recount where kept is not null)
+                   (select sum(caught_up + rebuilt + not_recovered) from recount where kept is not null and protocol = c.protocol)
             from cells c left join recount r on c.protocol = r.protocol and c.kept is not distinct from r.kept
               and c.x is not distinct from r.x and c.y is not distinct from r.y
-            group by all
+            group by c.protocol
             """;
     }
 }

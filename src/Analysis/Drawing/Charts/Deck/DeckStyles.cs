@@ -12,6 +12,7 @@ internal static class DeckStyles
     internal const string OnDark = "deck-on-dark", OnLight = "deck-on-light";
     internal const string Curve = "deck-curve", GoodCurve = "deck-good-curve", Dot = "deck-dot";
     internal const string Edge = "deck-edge", Mark = "deck-mark", MarkGround = "deck-mark-ground";
+    internal const string DashedEdge = "deck-dashed-edge", DottedEdge = "deck-dotted-edge", LongDashedEdge = "deck-long-dashed-edge";
     internal const string Tick = "deck-tick", Cross = "deck-cross", BestGround = "deck-best", WorstGround = "deck-worst";
 
     internal static TextStyle Plain { get; } = new("deck", 15, LinePx);
@@ -47,6 +48,9 @@ internal static class DeckStyles
         .ws .{{BestGround}}{fill:{{Theme.OnGround(Palette.GreenLine(isDark), 18, isDark)}}}
         .ws .{{WorstGround}}{fill:{{Theme.OnGround(OutcomeColours.Harm, isDark ? 35 : 16, isDark)}}}
         .ws .{{Edge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px}
+        .ws .{{DashedEdge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px;stroke-dasharray:6 4}
+        .ws .{{DottedEdge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px;stroke-dasharray:2 2}
+        .ws .{{LongDashedEdge}}{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:2px;stroke-dasharray:14 4}
         .ws .{{MarkGround}}{fill:none;stroke:{{Palette.MapEdge}};stroke-width:3px}
         .ws .{{Mark}}{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px;stroke-dasharray:5 3}
 

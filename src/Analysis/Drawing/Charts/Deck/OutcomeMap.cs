@@ -1,158 +1,135 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>A labelled line on a map. Its points are values of the two axes, and a NaN makes a gap.</summary>
-internal sealed record MapCurve(List<(double X, double Y)> Points, string Label, bool IsDashed);
-
-/// <summary>One map with up to three regions. <c>RegionAt</c> takes a column and a row, and gives null for an empty cell.</summary>
-internal sealed record OutcomeMap(Axis X, Axis Y, Func<int, int, OutcomeRegion?> RegionAt) : IPicture
+/// <summary>Rows of the report's map, with a panel for each version. Several rows are each named after their retention.</summary>
+internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
 {
-    private const double _heightPx = 268;
+    /// <summary>The height of a panel: of a single row, of one among several, and on a phone.</summary>
+    private const double _alonePx = 240, _amongRowsPx = 172, _narrowPx = 112, _leastHeightPx = 110;
 
-    /// <summary>A curve's label stays this close to it.</summary>
-    private const double _reachPx = 14;
+    /// <summary>The labels of the ticks at both ends of a panel reach into the gap between two.</summary>
+    private const double _gapPx = 22, _belowHeadingPx = 5, _betweenRowsPx = 12;
 
-    /// <summary>A name may cover a few cells of other regions, because the cells at an edge are noisy.</summary>
-    private const double _leastOwnShare = 0.95;
+    private const int _mostBesideOnPhone = 3;
 
-    /// <summary>By <see cref="OutcomeRegion"/>.</summary>
-    private static readonly Look[] _looks =
-    [
-        new("catches up", DeckStyles.CatchesUp, DeckStyles.OnDark, DeckStyles.BlueText),
-        new("rebuilds", DeckStyles.Rebuilds, DeckStyles.OnLight, DeckStyles.SandText),
-        new("never recovers", DeckStyles.Harm, DeckStyles.OnDark, DeckStyles.HarmText),
-    ];
+    /// <summary>What a page shows where the reader points at a panel.</summary>
+    internal Func<RetentionRow, RegionPanel, CellGrid?> TextsOf { get; init; } = (_, _) => null;
 
-    internal List<MapCurve> Curves { get; init; } = [];
+    /// <inheritdoc cref="RegionMap.OwnLines"/>
+    internal List<List<PointPx>> OwnLines { get; init; } = [];
 
-    /// <summary>What a page shows where the reader points.</summary>
-    internal CellGrid? Texts { get; init; }
+    /// <summary>A slide's text still has its least size at this width.</summary>
+    public double LeastWidthPx => 750;
 
-    internal List<OutcomeRegion> Regions =>
-        [.. PlotArea.CellsOf(X, Y).Select(at => RegionAt(at.X, at.Y)).OfType<OutcomeRegion>().Distinct().Order()];
+    public string Description
+    {
+        get
+        {
+            static string Describe(RegionPanel panel) => $"{panel.Version.Label}: "
+                + string.Join(", ", panel.Regions.Select(OutcomeRegions.NameOf))
+                + string.Concat(panel.Edges.Select(edge => $"; edge \"{edge.Label}\"").Distinct());
+            static string DescribeRow(RetentionRow row) =>
+                (row.Retention is null ? "" : $"With {row.Retention.Words}. ") + string.Join(". ", row.Panels.Select(Describe));
+            return $"A map over {AxisText.Span(Cells.X)} and {AxisText.Span(Cells.Y)}. {string.Join(". ", Rows.Select(DescribeRow))}.";
+        }
+    }
 
-    internal bool HasEmptyCells => PlotArea.CellsOf(X, Y).Any(at => RegionAt(at.X, at.Y) is null);
+    private OutcomeGrid Cells => Rows[0].Panels[0].Cells;
 
-    public string Description => $"A map over {AxisText.Span(X)} and {AxisText.Span(Y)}, with the regions "
-        + $"{DisplayText.Listed(Regions.Select(region => $"\"{_looks[(int)region].Name}\""))}. "
-        + string.Join(' ', Curves.Select(curve => $"Line: {curve.Label}."));
+    /// <summary>An axis's name, without its scale.</summary>
+    internal static string NameOf(Axis axis) => axis.Column == VolumeParameters.RetentionBytes.Column ? "retention" : axis.Label;
 
     public double Draw(ICanvas canvas, Room room)
     {
-        var panel = new Panel(new(X) { Title = X.Label }, new(Y) { Title = Y.Label }) { IsLarge = true, Texts = Texts };
-        var layout = LayOut(panel.AreaIn(room, _heightPx));
-
-        // What has no room for its label on the map is named in a line above it.
-        if (layout.Unnamed.Count > 0)
+        // What has no room for its label on the map is named in a legend above it. On a slide, that takes room from the map.
+        var (legendPx, placed) = (0.0, Place(room));
+        var labels = new RegionLabels(placed, OwnLines, room.IsNarrow);
+        while (labels.Legend.HeightAt(room.Width) > legendPx)
         {
-            layout = LayOut(panel.AreaIn(room.Below(room.Y + DeckStyles.LinePx), _heightPx - DeckStyles.LinePx));
+            legendPx = labels.Legend.HeightAt(room.Width);
+            placed = Place(room.Below(room.Y + legendPx + _betweenRowsPx));
+            labels = new(placed, OwnLines, room.IsNarrow);
         }
 
-        var area = layout.Area;
-        var leftPx = area.Box.X;
-        foreach (var (text, style) in layout.Unnamed)
+        labels.Legend.Draw(canvas, room);
+        var bottomPx = room.Y;
+        foreach (var (index, one) in placed.Index())
         {
-            style.Draw(canvas, new(leftPx, room.Y + (style.LinePx / 2)), text);
-            leftPx += DeckStyles.Strong.WidthPx(text) + style.SizePx;
+            var box = one.Area.Box;
+            one.Heading.Draw(canvas, box.X, box.Y - _belowHeadingPx - one.Heading.HeightPx);
+            one.RowHeading?.Draw(canvas, room.X, one.TopPx);
+            bottomPx = (one.Axes with { Texts = TextsOf(one.Row, one.Panel) }).Draw(canvas, box, () => labels.Draw(canvas, index));
         }
 
-        return panel.Draw(canvas, area.Box, () =>
-        {
-            canvas.Cells(area, (column, row) => RegionAt(column, row) is { } region ? _looks[(int)region].Fill : null);
-            Curves.ForEach(curve => area.Clip(curve.Points).ForEach(part => DrawLine(canvas, part, curve.IsDashed)));
-            layout.Labels.ForEach(label => label.Text.Draw(canvas, label.Middle, Anchor.Middle));
-        });
+        return bottomPx;
     }
 
-    private static void DrawLine(ICanvas canvas, List<PointPx> line, bool isDashed)
+    /// <summary>On a phone, four versions take two lines of panels.</summary>
+    private List<PlacedPanel> Place(Room room)
     {
-        PointPx[] simplified = [.. Polyline.Simplified([.. line], 0.1)];
-        if (isDashed)
+        var count = Rows[0].Panels.Count;
+        var beside = room.IsNarrow && count > _mostBesideOnPhone ? 2 : count;
+        var (x, y) = (new ChartAxis(Cells.X) { Title = NameOf(Cells.X) }, new ChartAxis(Cells.Y) { Title = NameOf(Cells.Y) });
+        var axes = new Panel(x, y) { IsLarge = !room.IsNarrow, HasNeighbours = true };
+        var style = room.IsNarrow ? TextStyle.Strong : DeckStyles.Strong;
+        var ownHeightPx = Rows.Count == 1 ? _alonePx : _amongRowsPx;
+        var heightPx = room.IsNarrow && count > 1 ? _narrowPx : ownHeightPx;
+        double WidthAt(double leftPx) => (room.Width - leftPx - Panel.RightPx - ((beside - 1) * _gapPx)) / beside;
+        TextBlock HeadingOf(RegionPanel panel, double leftPx) => style.Wrap(panel.Version.Label, WidthAt(leftPx) + (_gapPx / 2), mostLines: 3);
+        double HeadingPx(double leftPx) => Rows[0].Panels.Max(panel => HeadingOf(panel, leftPx).HeightPx) + _belowHeadingPx;
+        if (room.Height is { } roomPx)
         {
-            canvas.Line(simplified, DeckStyles.MarkGround);
+            heightPx = Math.Max(_leastHeightPx, roomPx - HeadingPx(axes.LeftPx(heightPx)) - axes.BelowPx - 1);
         }
 
-        canvas.Line(simplified, isDashed ? DeckStyles.Mark : DeckStyles.Edge);
-    }
-
-    private Layout LayOut(PlotArea area)
-    {
-        var layout = new Layout(area, [], []);
-        var room = new LabelRoom(area.Box);
-        var lines = Curves.ConvertAll(curve => area.Clip(curve.Points));
-        lines.ForEach(parts => parts.ForEach(room.Avoid));
-        foreach (var (curve, parts) in Curves.Zip(lines).Where(pair => pair.Second.Count > 0))
+        var (leftPx, topPx) = (axes.LeftPx(heightPx), room.Y);
+        List<PlacedPanel> placed = [];
+        foreach (var row in Rows)
         {
-            NameCurve(layout, room, curve, parts.MaxBy(part => Polyline.Length(part))!);
-        }
-
-        Regions.ForEach(region => NameRegion(layout, room, region));
-        return layout;
-    }
-
-    private void NameCurve(Layout layout, LabelRoom room, MapCurve curve, List<PointPx> line)
-    {
-        var points = Polyline.Spaced(line, 2);
-        double[] along = [0.5, 0.3, 0.7, 0.15, 0.85];
-        OutcomeRegion[] grounds = [OutcomeRegion.Rebuilds, OutcomeRegion.CatchesUp, OutcomeRegion.NeverRecovers];
-        var tries = from lines in MapLabel.Breaks(curve.Label)
-                    from ground in grounds
-                    from share in along
-                    select (Lines: lines, Ground: ground, Near: points[(int)(share * (points.Count - 1))]);
-        foreach (var (lines, ground, near) in tries)
-        {
-            var text = new TextBlock(lines, DeckStyles.Plain.In(_looks[(int)ground].Ink));
-            if (room.TakeNear(near, text, _reachPx, box => Covers(layout.Area, ground, box)) is { } place)
+            var named = Rows.Count > 1 && row.Retention is { } range ? $"With {range.Words}" : null;
+            var rowHeading = named is null ? null : style.In(Theme.Muted).Wrap(named, room.Width, mostLines: 1);
+            foreach (var line in row.Panels.Chunk(beside))
             {
-                // A region's name keeps its distance, or the label would read as its caption.
-                room.Avoid(place.Grown(DeckStyles.LinePx));
-                layout.Labels.Add((place.Middle, text));
-                return;
+                var plotPx = topPx + (rowHeading?.HeightPx + _belowHeadingPx ?? 0) + HeadingPx(leftPx);
+                var isLast = row == Rows[^1] && line[^1] == row.Panels[^1];
+                var lineAxes = isLast ? axes : axes with { X = x with { Title = "" } };
+                foreach (var (column, panel) in line.Index())
+                {
+                    var box = new BoxPx(room.X + leftPx + (column * (WidthAt(leftPx) + _gapPx)), plotPx, WidthAt(leftPx), heightPx);
+                    var own = column == 0 ? lineAxes : lineAxes with { Y = y.Bare() };
+                    placed.Add(new(row, panel, new(box, panel.Cells.X, panel.Cells.Y), own, HeadingOf(panel, leftPx))
+                    {
+                        TopPx = topPx,
+                        RowHeading = column == 0 ? rowHeading : null,
+                    });
+                }
+
+                (topPx, rowHeading) = (plotPx + heightPx + lineAxes.BelowPx + _betweenRowsPx, null);
             }
         }
 
-        layout.Unnamed.Add(($"{(curve.IsDashed ? "dashed" : "line")}: {curve.Label}", DeckStyles.Plain));
+        return placed;
     }
+}
 
-    /// <summary>The name goes as near the region's centre of gravity as it fits.</summary>
-    private void NameRegion(Layout layout, LabelRoom room, OutcomeRegion region)
+/// <summary>A panel of the report's map at its place in a picture.</summary>
+internal sealed record PlacedPanel(RetentionRow Row, RegionPanel Panel, PlotArea Area, Panel Axes, TextBlock Heading)
+{
+    /// <summary>Only the first panel of a row among several has one.</summary>
+    internal TextBlock? RowHeading { get; init; }
+
+    /// <summary>Where the headings above it begin.</summary>
+    internal double TopPx { get; init; }
+
+    /// <summary>A line whose points are fractions of the axes, in pixels.</summary>
+    internal List<PointPx> InPixels(List<PointPx> line)
     {
-        var (area, look) = (layout.Area, _looks[(int)region]);
-        var middles = area.Cells.Where(at => RegionAt(at.X, at.Y) == region).Select(at => area.CellBox(at.X, at.Y).Middle).ToList();
-        var centre = new PointPx(middles.Average(point => point.X), middles.Average(point => point.Y));
-        var name = new TextBlock([look.Name], DeckStyles.Large.In(look.Ink));
-        var aboveCentre = centre with { Y = centre.Y - (DeckStyles.LinePx / 2) };
-        if (room.TakeNear(aboveCentre, name, area.Box.Width, box => Covers(area, region, box)) is { } place)
-        {
-            layout.Labels.Add((place.Middle, name));
-        }
-        else
-        {
-            layout.Unnamed.Add((look.Name, look.TextAbove));
-        }
+        var box = Area.Box;
+        PointPx PointOf(PointPx at) => new(box.X + (Math.Clamp(at.X, 0, 1) * box.Width), box.Bottom - (Math.Clamp(at.Y, 0, 1) * box.Height));
+        return Polyline.Simplified([.. line.Select(PointOf)], 0.1);
     }
-
-    private bool Covers(PlotArea area, OutcomeRegion region, BoxPx label)
-    {
-        int ColumnAt(double x) => Math.Clamp((int)((x - area.Box.X) / area.Box.Width * X.CellCount), 0, X.CellCount - 1);
-        int RowAt(double y) => Math.Clamp((int)((area.Box.Bottom - y) / area.Box.Height * Y.CellCount), 0, Y.CellCount - 1);
-        var (own, all) = (0, 0);
-        for (var column = ColumnAt(label.X); column <= ColumnAt(label.Right); column++)
-        {
-            for (var row = RowAt(label.Bottom); row <= RowAt(label.Y); row++)
-            {
-                own += RegionAt(column, row) == region ? 1 : 0;
-                all++;
-            }
-        }
-
-        return own >= _leastOwnShare * all;
-    }
-
-    private sealed record Look(string Name, string Fill, string Ink, TextStyle TextAbove);
-
-    private sealed record Layout(PlotArea Area, List<(PointPx Middle, TextBlock Text)> Labels, List<(string, TextStyle)> Unnamed);
 }

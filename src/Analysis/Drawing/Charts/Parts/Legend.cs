@@ -8,6 +8,8 @@ internal sealed class Legend(params IEnumerable<LegendItem> items)
 
     private readonly List<LegendItem> _items = [.. items];
 
+    internal TextStyle Style { get; init; } = TextStyle.Detail;
+
     internal double HeightAt(double widthPx) => Place(widthPx).Select(placed => placed.Box.Bottom).DefaultIfEmpty().Max();
 
     /// <summary>Returns where the legend ends.</summary>
@@ -32,7 +34,7 @@ internal sealed class Legend(params IEnumerable<LegendItem> items)
         var (next, bottomPx) = (default(PointPx), 0.0);
         foreach (var item in _items)
         {
-            var text = TextStyle.Detail.Wrap(item.Text, widthPx - IndentOf(item), _mostTextLines);
+            var text = Style.Wrap(item.Text, widthPx - IndentOf(item), _mostTextLines);
             var itemPx = IndentOf(item) + text.WidthPx;
             var at = next.X + itemPx > widthPx ? new(0, bottomPx) : next;
             var box = new BoxPx(at.X, at.Y, itemPx, text.HeightPx + _lineGapPx);

@@ -18,6 +18,9 @@ internal sealed record Panel(ChartAxis X, ChartAxis Y)
     /// <summary>A panel of the deck has few and large labels, and no frame.</summary>
     internal bool IsLarge { get; init; }
 
+    /// <summary>Whether other panels are close on both sides, so that large labels must not reach far beyond it.</summary>
+    internal bool HasNeighbours { get; init; }
+
     /// <summary>The hover texts of the cells, if any.</summary>
     internal CellGrid? Texts { get; init; }
 
@@ -96,7 +99,9 @@ internal sealed record Panel(ChartAxis X, ChartAxis Y)
         foreach (var tick in ticks)
         {
             var lastPx = plot.Width + RightPx - (TickStyle.WidthPx(tick.Label) / 2);
-            TickStyle.Draw(canvas, new(plot.X + (IsLarge ? Math.Min(tick.AtPx, lastPx) : tick.LabelAtPx), y), tick.Label, Anchor.Middle);
+            var firstPx = HasNeighbours ? (TickStyle.WidthPx(tick.Label) / 2) - RightPx : 0;
+            var atPx = IsLarge ? Math.Min(Math.Max(tick.AtPx, firstPx), lastPx) : tick.LabelAtPx;
+            TickStyle.Draw(canvas, new(plot.X + atPx, y), tick.Label, Anchor.Middle);
         }
 
         TitleStyle.Draw(canvas, new(plot.Middle.X, plot.Bottom + BelowPx - (TitleStyle.LinePx / 2)), X.Title, Anchor.Middle);
@@ -109,13 +114,14 @@ internal sealed record Panel(ChartAxis X, ChartAxis Y)
     /// <summary>Large labels keep their distance, unless a phone would be left with none.</summary>
     private List<Tick> TicksOf(ChartAxis axis, double lengthPx, bool isVertical)
     {
-        const double Roomy = 1.5, LeastRoomyPx = 340;
+        const double Roomy = 1.5, AmongNeighbours = 1.15, LeastRoomyPx = 340;
         if (!IsLarge)
         {
             return axis.TicksAlong(lengthPx, isVertical);
         }
 
-        var spacing = (isVertical || lengthPx >= LeastRoomyPx ? Roomy : 1) * TickStyle.SizePx / TextStyle.Tick.SizePx;
+        var tight = HasNeighbours ? AmongNeighbours : 1;
+        var spacing = (isVertical || lengthPx >= LeastRoomyPx ? Roomy : tight) * TickStyle.SizePx / TextStyle.Tick.SizePx;
         return (axis with { LabelSpacing = spacing }).TicksAlong(lengthPx, isVertical).FindAll(tick => tick.Label.Length > 0);
     }
 }

@@ -1,0 +1,51 @@
+using WalSweep.Analysis.Maps;
+
+namespace WalSweep.Analysis.Regions;
+
+/// <summary>Where the cells of the report's map come from.</summary>
+internal enum MapSource
+{
+    /// <summary>The counts of the whole sweep.</summary>
+    Counts,
+
+    /// <summary>The sweep's first scenarios, simulated again.</summary>
+    Sample,
+
+    /// <summary>One typical cluster, with a single trial in each cell.</summary>
+    Cluster,
+}
+
+/// <summary>
+/// The report's map: a panel for each version, and a row for each retention, from the highest down. The page, the slide and the terminal
+/// all draw this one value.
+/// </summary>
+internal sealed class RegionMap(List<RetentionRow> rows, MapSource source)
+{
+    internal List<RetentionRow> Rows => rows;
+
+    internal MapSource Source => source;
+
+    /// <summary>The row in which the versions differ most. The slide and the terminal show only this one.</summary>
+    internal RetentionRow OnSlide => field ??= rows.MaxBy(row => row.Difference())!;
+
+    /// <summary>Whether the slide has the edge "writes = replay rate".</summary>
+    internal bool ShowsReplayEdge => OnSlide.Panels.Exists(panel => panel.Edges.Exists(edge => edge.Label == RegionEdges.Replay));
+
+    /// <summary>The one durability mode that it shows of a sweep with several. Otherwise null.</summary>
+    internal Durability? Mode { get; init; }
+
+    /// <summary>Null if the sweep cannot be simulated again, and for the map of one cluster.</summary>
+    internal RegionSample? Sample { get; init; }
+
+    internal Axis X => rows[0].Panels[0].Cells.X;
+
+    internal Axis Y => rows[0].Panels[0].Cells.Y;
+
+    internal IEnumerable<RegionPanel> Panels => rows.SelectMany(row => row.Panels);
+
+    /// <summary>For the map of one cluster, the only values that the config has on its axes, such as "write rate 20 MiB/s".</summary>
+    internal string OwnValues { get; init; } = "";
+
+    /// <summary>The lines that mark those values, in fractions of the axes.</summary>
+    internal List<List<Charts.PointPx>> OwnLines { get; init; } = [];
+}

@@ -1,0 +1,138 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The map of the report's slide, in characters.</summary>
+internal static class TerminalMap
+{
+    private const int _rows = 8, _mostColumns = 22, _leastColumns = 10;
+
+    /// <summary>A character shows the commonest region among so many places along each of its sides.</summary>
+    private const int _placesOnSide = 9;
+
+    private const string _gap = "   ", _plainColour = "\e[0m";
+
+    /// <summary>By <see cref="OutcomeRegion"/>. The colours are the page's blue, sand and red in the palette of 256.</summary>
+    private static readonly (char Letter, string Colour)[] _looks = [('█', "\e[38;5;32m"), ('░', "\e[38;5;179m"), ('x', "\e[38;5;166m")];
+
+    /// <summary>
+    /// Empty if the sweep has no map. Panels that do not fit side by side go below each other. The lines have no control characters
+    /// except those of <paramref name="hasColour"/>, so they need no escaping.
+    /// </summary>
+    internal static List<string> Lines(SweepFindings findings, int width, bool hasColour)
+    {
+        if (findings.RegionMap is not { } map)
+        {
+            return [];
+        }
+
+        var (x, y, panels) = (map.X, map.Y, map.OnSlide.Panels);
+        string[] side = [y.Column == VolumeParameters.WriteRate.Column ? "writes" : OutcomeMap.NameOf(y), y.Text(y.Max), y.Text(y.Min)];
+        var (from, to) = (x.Text(x.Min), x.Text(x.Max));
+
+        // A long name of the vertical axis would take the room of the panels.
+        var hasNameOfY = side[0].Length <= Math.Max(_leastColumns, side[1..].Max(text => text.Length));
+        side[0] = hasNameOfY ? side[0] : "";
+        var margin = side.Max(text => text.Length);
+        int ColumnsOf(int beside) => Math.Min(_mostColumns, ((width - margin) / beside) - _gap.Length);
+        var least = Math.Max(_leastColumns, from.Length + 1 + to.Length);
+        var beside = panels.Count;
+        while (beside > 1 && ColumnsOf(beside) < least)
+        {
+            beside = (beside + 1) / 2;
+        }
+
+        var columns = Math.Max(least, ColumnsOf(beside));
+        var hasNameOfX = from.Length + OutcomeMap.NameOf(x).Length + to.Length + 2 <= columns;
+        var below = from + Centred(hasNameOfX ? OutcomeMap.NameOf(x) : "", columns - from.Length - to.Length) + to;
+        var drawn = panels.ConvertAll(panel => (Heading: Heading(panel.Version.Label, columns), Rows: RowsOf(panel, columns)));
+        List<string> lines = [];
+        foreach (var band in drawn.Chunk(beside))
+        {
+            void Add(string left, IEnumerable<string> parts) => lines.Add(string.Join(_gap, parts.Prepend(left)).TrimEnd());
+            Add(side[0].PadRight(margin), band.Select(panel => panel.Heading));
+            for (var row = 0; row < _rows; row++)
+            {
+                var end = row switch { 0 => side[1], _rows - 1 => side[2], _ => "" };
+                Add(end.PadLeft(margin), band.Select(panel => Painted(panel.Rows[row], hasColour)));
+            }
+
+            Add(new(' ', margin), band.Select(_ => below));
+        }
+
+        string?[] axes = [hasNameOfX ? null : $"across: {OutcomeMap.NameOf(x)}", hasNameOfY ? null : $"up: {OutcomeMap.NameOf(y)}"];
+        var regions = drawn.SelectMany(panel => panel.Rows).SelectMany(row => row).Distinct().OrderBy(region => region is null).ThenBy(one => one);
+        lines.AddRange(Legend(regions, [.. Conditions(findings, map).Concat(axes).OfType<string>()], width, hasColour));
+        return lines.ConvertAll(line => line.Replace('\u00a0', ' '));
+    }
+
+    private static string Centred(string text, int length) => text.PadLeft((length + text.Length) / 2).PadRight(length);
+
+    private static string Heading(string label, int columns)
+    {
+        var clean = DisplayText.Clean(label);
+        var kept = string.Concat(clean.EnumerateRunes().Take(columns - 1));
+        return (clean.EnumerateRunes().Count() > columns ? $"{kept}…" : clean).PadRight(columns);
+    }
+
+    /// <summary>From the top down. Of regions that cover as much of a character, the worse one wins.</summary>
+    private static List<OutcomeRegion?[]> RowsOf(RegionPanel panel, int columns)
+    {
+        double[] within = [.. Enumerable.Range(0, _placesOnSide).Select(place => (place + 0.5) / _placesOnSide)];
+        OutcomeRegion? RegionOf(int column, int row) => within
+            .SelectMany(_ => within, (across, up) => panel.RegionAt((column + across) / columns, (row + up) / _rows))
+            .GroupBy(region => region).MaxBy(same => (same.Count(), same.Key))!.Key;
+        OutcomeRegion?[] RowAt(int row) => [.. Enumerable.Range(0, columns).Select(column => RegionOf(column, row))];
+        return [.. Enumerable.Range(0, _rows).Reverse().Select(RowAt)];
+    }
+
+    private static string Painted(OutcomeRegion?[] regions, bool hasColour)
+    {
+        var text = new StringBuilder();
+        foreach (var (column, region) in regions.Index())
+        {
+            var (letter, colour) = region is { } known ? _looks[(int)known] : (' ', "");
+            var startsRun = column == 0 || region != regions[column - 1];
+            text.Append(hasColour && startsRun ? colour : "").Append(letter);
+        }
+
+        return text.Append(hasColour ? _plainColour : "").ToString();
+    }
+
+    /// <summary>Which part of the sweep the map shows.</summary>
+    private static string?[] Conditions(SweepFindings findings, RegionMap map) =>
+    [
+        map.OnSlide.Retention is { } retention ? $"with {retention.Words}" : null,
+        map.Mode is { } mode ? $"under {Spelling.Of(mode)}" : null,
+        map.Mode is null && findings.Config.Durability.Modes.Count > 1 ? "all durability modes together" : null,
+        map is { Source: MapSource.Cluster, OwnValues: "" } ? "one typical cluster" : null,
+        map.OwnValues.Length > 0 ? $"what if; this config has only {map.OwnValues}" : null,
+    ];
+
+    private static List<string> Legend(IEnumerable<OutcomeRegion?> regions, List<string> conditions, int width, bool hasColour)
+    {
+        string EntryOf(OutcomeRegion? region, bool isPainted) =>
+            region is { } known ? $"{Painted([known], isPainted)} {OutcomeRegions.NameOf(known)}" : "blank: no result";
+        var entries = regions.Select(region => (Text: EntryOf(region, hasColour), EntryOf(region, isPainted: false).Length)).ToList();
+        var remark = conditions.Count == 0 ? [] : TerminalLayout.Wrap($"({string.Join(", ", conditions)})", width);
+        List<string> lines = [];
+        var used = 0;
+        foreach (var (text, length) in entries.Concat(remark.Select(line => (line, line.Length))))
+        {
+            if (lines.Count > 0 && used + _gap.Length + length <= width)
+            {
+                (lines[^1], used) = (lines[^1] + _gap + text, used + _gap.Length + length);
+            }
+            else
+            {
+                lines.Add(text);
+                used = length;
+            }
+        }
+
+        return lines;
+    }
+}
