@@ -34,7 +34,7 @@ public sealed class RegionEdgeTests
         }
     }
 
-    /// <summary>At 200 MiB/s, 16 GiB last 82 s. In 5 min, they fill at 54.6 MiB/s. A cell of this small sweep spans a factor of 1.45.</summary>
+    /// <summary>At 200 MiB/s, 16 GiB last 82 s. In 5 min, they fill at 54.6 MiB/s. A cell here spans a factor of 1.45.</summary>
     [Fact]
     public void An_edge_ends_where_it_meets_another()
     {

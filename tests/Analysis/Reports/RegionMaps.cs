@@ -10,8 +10,10 @@ internal static class RegionMaps
 {
     internal const string Outages = """{ "log_uniform": ["5s", "1h"] }""", ThreeVersions = """ "v1", "v1_5", "v2" """;
 
+    private static readonly Lazy<SweepFindings> _proposal = new(() => new SimulatedFindings(ProposalConfig, 24_000).Findings.WithMaps());
+
     /// <summary>The proposal's three examples: writes of 1 to 391 MiB/s, a replay of 200 MiB/s, and a timer of 5 min.</summary>
-    internal static SweepConfig ProposalConfig { get; } = Configs.Parse("""
+    private static SweepConfig ProposalConfig => Configs.Parse("""
         {
           "name": "proposal", "seed": 5, "count": 24000, "protocols": ["v1", "v1_5", "v2"],
           "parameters": {
@@ -23,8 +25,6 @@ internal static class RegionMaps
         """);
 
     internal static SweepFindings Proposal => _proposal.Value;
-
-    private static readonly Lazy<SweepFindings> _proposal = new(() => new SimulatedFindings(ProposalConfig, 24_000).Findings.WithMaps());
 
     /// <summary>A small sweep with writes of 2 to 78 MiB/s.</summary>
     internal static SweepFindings FindingsOf(string parameters, string versions = ThreeVersions, string outage = Outages, string more = "")

@@ -35,7 +35,7 @@ public sealed class RegionSlideTests
             {
                 var byCell = stored.Where(row => row["protocol"] == version.Name)
                     .Where(row => rowCount == 1 || row.Number("retention_bytes") == retention!.ToBytes)
-                    .ToLookup(row => (cells.X.CellOf(row.Number("outage_s")), cells.Y.CellOf(row.Number(VolumeParameters.WriteRate.Column))));
+                    .ToLookup(row => (cells.X.CellOf(row.Number("outage_s")), cells.Y.CellOf(row.Number("write_rate_per_s"))));
                 Assert.All(PlotArea.CellsOf(cells.X, cells.Y), at => AssertCounts(cells[at.X, at.Y], byCell[at]));
             }
         }
@@ -72,9 +72,11 @@ public sealed class RegionSlideTests
     {
         var findings = Proposal.WithRows();
         string NoRebuild(ProtocolVersion version) => findings.Deciding!.ResultOf(version)!.TextOf(Measure.NoRebuild);
+        var patched = findings.Deciding!.ResultOf(findings.Patched!)!;
+        var recovery = patched[Measure.NotRecovered] == 0 ? "always recovers" : $"never recovers in {patched.TextOf(Measure.NotRecovered)}";
         Assert.Equal(
             $"Over all retentions, a patched V1.5 needs no rebuild in {NoRebuild(findings.Patched!)} "
-                + $"(V2: {NoRebuild(ProtocolVersion.V2)}), and always recovers.",
+                + $"(V2: {NoRebuild(ProtocolVersion.V2)}), and {recovery}.",
             RegionSection.Of(findings)!.Slide!.Line);
     }
 
@@ -119,7 +121,7 @@ public sealed class RegionSlideTests
         var findings = FindingsOf(retention, more: _modes);
         var (map, drawn) = (findings.RegionMap!, new ScenarioBuffer(findings.Config.CreateSource()));
         var ofMode = Enumerable.Range(0, 3000).Select(scenario => drawn.Draw(scenario).Parameters)
-            .Where(parameters => parameters.Durability == Durability.SyncQuorum).CountBy(parameters => parameters.RetentionBytes).ToDictionary();
+            .Where(one => one.Durability == Durability.SyncQuorum).CountBy(one => one.RetentionBytes).ToDictionary();
         Assert.Equal((MapSource.Counts, Durability.SyncQuorum), (map.Source, map.Mode));
         Assert.All(map.Rows, row => Assert.All(row.Panels, panel => Assert.Equal(ofMode[row.Retention!.ToBytes], panel.Cells.All.Total)));
         MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "Under sync_quorum.");
@@ -131,7 +133,8 @@ public sealed class RegionSlideTests
         const string Versions = """ { "name": "roomy", "of": "v2", "parameters": { "retention_bytes": "1GiB" } }, "v1_5" """;
         var map = FindingsOf(_fiveRetentions, Versions).RegionMap!;
         Assert.Equal(3, map.Rows.Count);
-        Assert.All(map.Rows, row => Assert.Equal(row.Panels[0].Cells.Each.Select(cell => cell.Total), row.Panels[1].Cells.Each.Select(cell => cell.Total)));
+        static IEnumerable<long> TotalsOf(RegionPanel panel) => panel.Cells.Each.Select(cell => cell.Total);
+        Assert.All(map.Rows, row => Assert.Equal(TotalsOf(row.Panels[0]), TotalsOf(row.Panels[1])));
     }
 
     /// <summary>Releases 3 to 15 counted V1.5 and V2 by retention, and V1 only in large cells.</summary>
@@ -142,8 +145,8 @@ public sealed class RegionSlideTests
     {
         var today = FindingsOf(retention);
         var config = today.Config;
-        var counts = new SweepAccumulator(
-            new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of(config.Protocols), new() { ["fine_maps"] = new FineMaps(config) });
+        Dictionary<string, IBatchCounts?> blocks = new() { ["fine_maps"] = new FineMaps(config) };
+        var counts = new SweepAccumulator(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of(config.Protocols), blocks);
         counts.AddSaved(today.Counts.Save());
         var older = SimulatedFindings.In(counts, config, 3000, hasFailover: false).WithMaps();
         var map = older.RegionMap!;

@@ -36,7 +36,8 @@ public sealed class TerminalMapTests
             for (var place = 0; place < 8 * columns; place++)
             {
                 var (row, column) = Math.DivRem(place, columns);
-                var shown = (OutcomeRegion)_letters.IndexOf(lines[8 - row][12 + (index * (columns + 3)) + column], StringComparison.Ordinal);
+                var letter = lines[8 - row][12 + (index * (columns + 3)) + column];
+                var shown = (OutcomeRegion)_letters.IndexOf(letter, StringComparison.Ordinal);
                 var share = PlotArea.CellsOf(x, y).Where(at => panel.RegionOf(at.X, at.Y) == shown)
                     .Sum(at => Shared(at.X, x.CellCount, column, columns) * Shared(at.Y, y.CellCount, row, 8));
                 Assert.InRange(share, 0.4, 1.001);
@@ -54,8 +55,8 @@ public sealed class TerminalMapTests
         var findings = FindingsOf(""" "retention_bytes": "1GiB" """, $"{ThreeVersions}, \"v2_recommended\"");
         var lines = TerminalMap.Lines(findings, width, hasColour: false);
         Assert.All(lines, line => Assert.InRange(line.Length, 1, width));
-        MessageAssert.InOrder(string.Join('\n', lines), "V1", "V1.5", "V2", "V2 recomm", "1 GiB of retention");
-        Assert.Contains(lines, line => line.Contains("outage", StringComparison.Ordinal));
+        MessageAssert.InOrder(string.Join('\n', lines), "V1", "V1.5", "V2", "1 GiB of retention");
+        MessageAssert.Names(string.Join('\n', lines), "V2 recommended", "outage");
     }
 
     [Fact]

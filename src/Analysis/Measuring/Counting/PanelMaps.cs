@@ -31,8 +31,11 @@ internal sealed class PanelMaps(OutcomeLayers layers) : CountGroup, IBatchCounts
     }
 
     /// <summary>The versions that have a panel in a report, from the oldest to the newest.</summary>
-    internal static List<ProtocolVersion> ShownIn(SweepConfig config) =>
-        [.. VersionsOf(config.Protocols).Select(index => config.Protocols[index]).Intersect(config.Shown).OrderBy(ProtocolList.ReadingPlaceOf)];
+    internal static List<ProtocolVersion> ShownIn(SweepConfig config)
+    {
+        var counted = VersionsOf(config.Protocols).Select(index => config.Protocols[index]);
+        return [.. counted.Intersect(config.Shown).OrderBy(ProtocolList.ReadingPlaceOf)];
+    }
 
     /// <summary><see cref="FineMaps"/> adds each batch, because it has already found the cells.</summary>
     void IBatchCounts.Add(TrialBatch batch)

@@ -19,8 +19,8 @@ internal sealed class RegionEdges
     /// <summary>The median stands for a term if its quartiles are less than this factor apart.</summary>
     private const double _mostSpread = 2.5;
 
-    /// <summary>The sides of a line are tested this many cells from it, because the cell on the line can go either way.</summary>
-    private const double _sideCells = 1.25;
+    /// <summary>The sides of a line are tested this far from it, in cells, because the cell on the line can go either way.</summary>
+    private const double _sideCells = 1;
 
     /// <summary>A shorter stretch, in cells or as a share of the axis, is only where the line crosses another edge.</summary>
     private const double _leastCells = 1.5, _leastShare = 0.06;
@@ -72,7 +72,8 @@ internal sealed class RegionEdges
     /// <summary>The cells at an edge are noisy, so the stations within <paramref name="reach"/> of one decide by majority.</summary>
     private static bool IsOnEdge(List<Station> stations, int index, int reach)
     {
-        var near = stations[Math.Max(0, index - reach)..Math.Min(stations.Count, index + reach + 1)].FindAll(one => one.Point is not null);
+        var (first, end) = (Math.Max(0, index - reach), Math.Min(stations.Count, index + reach + 1));
+        var near = stations[first..end].FindAll(one => one.Point is not null);
         return stations[index].Point is not null && 2 * near.Count(one => one.SidesDiffer) > near.Count;
     }
 
@@ -89,8 +90,7 @@ internal sealed class RegionEdges
         // Each limit ends a catch-up only up to the point where the other comes first. The checkpoint window outlasts the timer.
         var retention = Trace(label, Missed, EndsCatchup, (x, y) => label != Checkpoint && outageS(x, y) > timerS);
         var timer = double.IsFinite(timerS)
-            ? Trace($"WAL kept {NumberText.Duration(timerS).Replace(' ', '\u00a0')}", (x, y) => outageS(x, y) / timerS, EndsCatchup,
-                (x, y) => Missed(x, y) > 1)
+            ? Trace($"WAL kept {NumberText.Duration(timerS)}", (x, y) => outageS(x, y) / timerS, EndsCatchup, (x, y) => Missed(x, y) > 1)
             : [];
         return [.. retention, .. timer, .. Trace(Replay, load, (slower, faster) => faster > slower, (_, _) => false)];
 
@@ -115,10 +115,10 @@ internal sealed class RegionEdges
             return ((_, y) => y >= windowBytes && y <= deviceBytes ? y : double.NaN, Retention);
         }
 
-        static string LabelOf(FormulaTerms terms) => terms.KeptBytes switch
+        static string LabelOf(FormulaTerms terms) => terms switch
         {
-            var bytes when bytes == terms.RetentionBytes => Retention,
-            var bytes when bytes == terms.DeviceBytes => Device,
+            _ when terms.KeptBytes == terms.RetentionBytes => Retention,
+            _ when terms.KeptBytes == terms.DeviceBytes => Device,
             _ => Checkpoint,
         };
         var typicalBytes = Typical(kept);

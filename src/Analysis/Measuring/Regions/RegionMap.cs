@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
 
 namespace WalSweep.Analysis.Regions;
 
@@ -47,5 +48,5 @@ internal sealed class RegionMap(List<RetentionRow> rows, MapSource source)
     internal string OwnValues { get; init; } = "";
 
     /// <summary>The lines that mark those values, in fractions of the axes.</summary>
-    internal List<List<Charts.PointPx>> OwnLines { get; init; } = [];
+    internal List<List<PointPx>> OwnLines { get; init; } = [];
 }

@@ -17,14 +17,13 @@ internal sealed record RetentionRange(double FromBytes, double ToBytes)
 /// <summary>One version's outcomes on the report's map.</summary>
 internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells)
 {
-    /// <summary>Those of its trials that are in the <see cref="RegionSample"/>.</summary>
+    /// <summary>Some of its trials, from the <see cref="RegionSample"/>.</summary>
     internal List<PlacedTrial> Sampled { get; init; } = [];
 
     internal List<RegionEdge> Edges { get; init; } = [];
 
     /// <summary>The regions that it has, in their order.</summary>
-    internal List<OutcomeRegion> Regions =>
-        [.. Cells.Each.Select(OutcomeRegions.Of).OfType<OutcomeRegion>().Distinct().Order()];
+    internal List<OutcomeRegion> Regions => [.. Cells.Each.Select(OutcomeRegions.Of).OfType<OutcomeRegion>().Distinct().Order()];
 
     /// <summary>Null for a cell without scenarios.</summary>
     internal OutcomeRegion? RegionOf(int column, int row) => OutcomeRegions.Of(Cells[column, row]);

@@ -29,7 +29,8 @@ internal sealed record RegionSample(SweepConfig Config, FormulaTerms[] Swept, Li
             return null;
         }
 
-        return new(config, terms, [.. InParallel.Map(known, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop)]);
+        var trials = InParallel.Map(known, version => VersionRegions.Simulate(config, version, terms, saved, stop), stop);
+        return new(config, terms, [.. trials]);
     }
 
     /// <summary>The distinct values in ascending order, or none if there are too many.</summary>
@@ -75,10 +76,10 @@ internal sealed record RegionSample(SweepConfig Config, FormulaTerms[] Swept, Li
         return values;
     }
 
-    /// <summary>Each version's trials on a row of a map.</summary>
-    internal Dictionary<ProtocolVersion, List<PlacedTrial>> Place(RetentionRange? retention, Axis x, Axis y)
+    /// <summary>Each version's first trials on a row of a map.</summary>
+    internal Dictionary<ProtocolVersion, List<PlacedTrial>> Place(RetentionRange? retention, Axis x, Axis y, int most = int.MaxValue)
     {
-        var scenarios = ScenariosWith(retention);
+        int[] scenarios = [.. ScenariosWith(retention).Take(most)];
         var values = ValuesOf(scenarios, [(x.Column, x.Unit), (y.Column, y.Unit)]);
         List<PlacedTrial> TrialsOf(VersionRegions version) =>
             [.. scenarios.Select((scenario, place) => new PlacedTrial(version.TrialOf(scenario), values[0][place], values[1][place]))];

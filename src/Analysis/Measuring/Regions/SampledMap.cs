@@ -29,10 +29,10 @@ internal sealed record SampledMap(Axis X, Axis Y, double ExplainedShare)
     /// <summary>Null if fewer than two quantities vary. A few retentions are no quantity, because they get a row each.</summary>
     internal static SampledMap? OverDecidingAxes(RegionSample sample)
     {
-        var quantities = QuantitiesOf(sample, sample.ScenariosWith(retention: null));
-        var scenarios = sample.ScenariosWith(retention: null).Take(_mostCompared).ToArray();
+        int[] scenarios = [.. sample.ScenariosWith(retention: null).Take(_mostCompared)];
+        var quantities = QuantitiesOf(sample, scenarios);
         var coarse = quantities.ConvertAll(quantity => quantity.Axis.CutEvenly(_comparedCells));
-        var cells = quantities.Zip(coarse, (quantity, axis) => Array.ConvertAll(quantity.Values[..scenarios.Length], axis.CellOf)).ToList();
+        var cells = quantities.Zip(coarse, (quantity, axis) => Array.ConvertAll(quantity.Values, axis.CellOf)).ToList();
         var retentions = RetentionsOf(sample);
         var layers = Array.ConvertAll(scenarios, at => retentions.FindIndex(one => one?.Has(sample.Swept[at].RetentionBytes) != false));
         var outcomes = sample.Versions.ConvertAll(version => Array.ConvertAll(scenarios, at => version.Ends[at].OutcomeKind));
@@ -62,7 +62,7 @@ internal sealed record SampledMap(Axis X, Axis Y, double ExplainedShare)
         return new RetentionRow(retention, sample.Versions.ConvertAll(one => new RegionPanel(one.Version, CellsOf(placed[one.Version]))));
     });
 
-    /// <summary>Only null if the sweep has a range of retentions, or if no version uses them.</summary>
+    /// <summary>A single null if the sweep has a range of retentions, or if no version uses them.</summary>
     private static List<RetentionRange?> RetentionsOf(RegionSample sample)
     {
         var listed = RegionSample.FewValues(sample.Swept.Where(one => one.IsOnMap).Select(one => one.RetentionBytes), _mostListedValues);

@@ -34,8 +34,9 @@ internal sealed record CountedMap(List<RetentionRow> Rows, bool HasOneMode, bool
         ]);
 
         var hasOneMode = config.Durability.Modes.Count == 1 || added is not null;
-        var byRetention = (fine?.Retentions ?? [])
-            .Select((range, layer) => RowOf(range, index => added?.GridOf(layer, index) ?? fine!.ByRetention!.GridOf(layer, index))).ToList();
+        RetentionRow LayerOf(RetentionRange range, int layer) =>
+            RowOf(range, index => added?.GridOf(layer, index) ?? fine!.ByRetention!.GridOf(layer, index));
+        List<RetentionRow> byRetention = [.. fine?.Retentions.Select(LayerOf) ?? []];
 
         // A variant with a retention of its own can have other scenarios in a layer.
         static bool IsOnEqualTerms(RetentionRow row) => row.Panels.DistinctBy(panel => panel.Cells.All.Total).Count() == 1;

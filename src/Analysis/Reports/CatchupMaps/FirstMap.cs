@@ -28,7 +28,8 @@ internal static class FirstMap
         var versions = PanelMaps.ShownIn(findings.Config);
         var counted = CountedMap.Of(findings, versions);
         var rows = counted is null ? [] : Chosen(counted.Rows);
-        var explained = rows.SelectMany(row => row.Panels).Select(panel => OutcomeRegions.ExplainedShare(panel.Cells)).DefaultIfEmpty().Average();
+        var panels = rows.SelectMany(row => row.Panels);
+        var explained = panels.Select(panel => OutcomeRegions.ExplainedShare(panel.Cells)).DefaultIfEmpty().Average();
         var isClean = counted is { IsClean: true } && rows.Count > 0;
 
         // A sample without another program's protocol would hide the version that the sweep is about.
@@ -42,7 +43,11 @@ internal static class FirstMap
         return rows.Count == 0 ? null : Finished(rows, MapSource.Counts, counted!.HasOneMode);
 
         RegionMap Finished(List<RetentionRow> chosen, MapSource source, bool hasOneMode) =>
-            new(chosen.ConvertAll(row => WithSample(row, sample)), source) { Mode = hasOneMode ? ModeOf(findings) : null, Sample = sample };
+            new(chosen.ConvertAll(row => WithSample(row, sample)), source)
+            {
+                Mode = hasOneMode ? ModeOf(findings) : null,
+                Sample = sample,
+            };
     }
 
     private static bool HasOtherAxes(SampledMap sampled, RetentionRow counted) =>
@@ -58,7 +63,7 @@ internal static class FirstMap
     /// <summary>Adds what only single trials can tell.</summary>
     private static RetentionRow WithSample(RetentionRow row, RegionSample? sample)
     {
-        var placed = sample?.Place(row.Retention, row.Panels[0].Cells.X, row.Panels[0].Cells.Y) ?? [];
+        var placed = sample?.Place(row.Retention, row.Panels[0].Cells.X, row.Panels[0].Cells.Y, ReportSample.Usual) ?? [];
         var panels = row.Panels.Select(panel => panel with { Sampled = placed.GetValueOrDefault(panel.Version, []) });
         return row with { Panels = [.. panels.Select(panel => panel with { Edges = RegionEdges.Of(panel) })] };
     }

@@ -20,7 +20,7 @@ internal static class RegionSection
     /// <summary>A smaller share is not worth a sentence.</summary>
     private const double _notableShare = 0.005;
 
-    /// <summary>A row with this share of the sweep's scenarios stands for all of it. The axes leave out the tails of distributions.</summary>
+    /// <summary>A row with this share of the sweep's scenarios stands for all of it, because the axes leave out tails.</summary>
     private const double _wholeShare = 0.99;
 
     /// <summary>Red needs no explanation if this share of its scenarios never recovers.</summary>
@@ -73,7 +73,7 @@ internal static class RegionSection
         // A share of all scenarios has only one number, that of the answer's table.
         var table = IsWhole(findings, map) ? findings.Deciding : null;
         double CaughtUp(RegionPanel panel) =>
-            1 - table?.ShareOf(panel.Version, Measure.CaughtUp) ?? panel.Cells.Inside.ShareOf(OutcomeKind.CaughtUp);
+            (1 - table?.ShareOf(panel.Version, Measure.CaughtUp)) ?? panel.Cells.Inside.ShareOf(OutcomeKind.CaughtUp);
         double Stranded(RegionPanel panel) =>
             table?.ShareOf(panel.Version, Measure.NotRecovered) ?? panel.Cells.Inside.ShareOf(OutcomeKind.NotRecovered);
 
@@ -82,7 +82,8 @@ internal static class RegionSection
             ?? others.MaxBy(panel => Math.Abs(CaughtUp(panel) - CaughtUp(main)) + Math.Abs(Stranded(panel) - Stranded(main)));
         List<RegionPanel> named = rival is null ? [main] : [main, rival];
         var retention = row.Retention is null ? "" : $"With {row.Retention.Words}, ";
-        var catchingUp = SayShares(named, CaughtUp, "catches up", "catch up", $" of {findings.Noun}s");
+        var these = findings.Config.Specs.Support(WeatherParameters.Outages).Min == 0 ? "these " : "";
+        var catchingUp = SayShares(named, CaughtUp, "catches up", "catch up", $" of {these}{findings.Noun}s");
         var red = named.FindAll(panel => panel.Regions.Contains(OutcomeRegion.NeverRecovers));
         return retention + catchingUp + (red.Count == 0 ? "" : $"; {SayShares(red, Stranded, "never recovers", "never recover", "")}");
     }
@@ -143,6 +144,7 @@ internal static class RegionSection
         {
             { Source: not MapSource.Cluster } when IsWhole(findings, map) => "A",
             { Rows.Count: > 1, Mode: null } => "Over all retentions, a",
+            { Rows.Count: 1, Mode: not null } => "Over all durability modes, a",
             _ => $"Over all {findings.Noun}s, a",
         };
         var beside = $"{findings.MainVersion.Label}: {catchingUp.TextOf(findings.MainVersion)}";
@@ -165,12 +167,14 @@ internal static class RegionSection
         var main = MainIn(findings, map.OnSlide);
         var trials = main.Sampled.ConvertAll(placed => placed.Trial);
         var byFit = trials.ToLookup(trial => trial.Terms.WalFits, trial => trial.OutcomeKind == OutcomeKind.CaughtUp ? 1.0 : 0);
-        if (byFit.Count == 2 && main.Edges.Exists(edge => edge.Label is RegionEdges.Retention or RegionEdges.Device or RegionEdges.Checkpoint))
+        var hasLine = main.Edges.Exists(edge => edge.Label is RegionEdges.Retention or RegionEdges.Device or RegionEdges.Checkpoint);
+        if (byFit.Count == 2 && hasLine)
         {
             var retention = map.OnSlide.Retention is { } range ? $" with {range.Words}" : "";
+            string CaughtUp(bool fits) => NumberText.Percent(byFit[fits].Average());
             yield return $"In a sample of {NumberText.Count(trials.Count)}{retention}, {main.Version.Label} catches up in "
-                + $"{NumberText.Percent(byFit[true].Average())} if the missed WAL fits, and in {NumberText.Percent(byFit[false].Average())} "
-                + "if not. The missed WAL is the first outage × the write rate outside bursts.";
+                + $"{CaughtUp(fits: true)} if the missed WAL fits, and in {CaughtUp(fits: false)} if not. "
+                + "The missed WAL is the first outage × the write rate outside bursts.";
         }
 
         var stalled = trials.Select(trial => trial.WritesStopped ? 1.0 : 0).DefaultIfEmpty().Average();

@@ -64,8 +64,9 @@ internal static class TerminalMap
         }
 
         string?[] axes = [hasNameOfX ? null : $"across: {OutcomeMap.NameOf(x)}", hasNameOfY ? null : $"up: {OutcomeMap.NameOf(y)}"];
-        var regions = drawn.SelectMany(panel => panel.Rows).SelectMany(row => row).Distinct().OrderBy(region => region is null).ThenBy(one => one);
-        lines.AddRange(Legend(regions, [.. Conditions(findings, map).Concat(axes).OfType<string>()], width, hasColour));
+        var regions = drawn.SelectMany(panel => panel.Rows).SelectMany(row => row).Distinct();
+        List<string> conditions = [.. Conditions(findings, map).Concat(axes).OfType<string>()];
+        lines.AddRange(Legend(regions.OrderBy(region => (region is null, region)), conditions, width, hasColour));
         return lines.ConvertAll(line => line.Replace('\u00a0', ' '));
     }
 
@@ -109,13 +110,13 @@ internal static class TerminalMap
         map.Mode is { } mode ? $"under {Spelling.Of(mode)}" : null,
         map.Mode is null && findings.Config.Durability.Modes.Count > 1 ? "all durability modes together" : null,
         map is { Source: MapSource.Cluster, OwnValues: "" } ? "one typical cluster" : null,
-        map.OwnValues.Length > 0 ? $"what if; this config has only {map.OwnValues}" : null,
+        map.OwnValues.Length > 0 ? $"what if: the config has {map.OwnValues}" : null,
     ];
 
     private static List<string> Legend(IEnumerable<OutcomeRegion?> regions, List<string> conditions, int width, bool hasColour)
     {
         string EntryOf(OutcomeRegion? region, bool isPainted) =>
-            region is { } known ? $"{Painted([known], isPainted)} {OutcomeRegions.NameOf(known)}" : "blank: no result";
+            region is { } known ? $"{Painted([known], isPainted)} {OutcomeRegions.NameOf(known)}" : "blank: unknown";
         var entries = regions.Select(region => (Text: EntryOf(region, hasColour), EntryOf(region, isPainted: false).Length)).ToList();
         var remark = conditions.Count == 0 ? [] : TerminalLayout.Wrap($"({string.Join(", ", conditions)})", width);
         List<string> lines = [];

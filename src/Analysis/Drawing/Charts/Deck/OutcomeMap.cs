@@ -12,7 +12,7 @@ internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
     private const double _alonePx = 240, _amongRowsPx = 172, _narrowPx = 112, _leastHeightPx = 110;
 
     /// <summary>The labels of the ticks at both ends of a panel reach into the gap between two.</summary>
-    private const double _gapPx = 22, _belowHeadingPx = 5, _betweenRowsPx = 12;
+    private const double _gapPx = 28, _narrowGapPx = 22, _belowHeadingPx = 5, _betweenRowsPx = 12;
 
     private const int _mostBesideOnPhone = 3;
 
@@ -40,8 +40,13 @@ internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
 
     private OutcomeGrid Cells => Rows[0].Panels[0].Cells;
 
-    /// <summary>An axis's name, without its scale.</summary>
-    internal static string NameOf(Axis axis) => axis.Column == VolumeParameters.RetentionBytes.Column ? "retention" : axis.Label;
+    /// <summary>An axis's name, in the words of the edges.</summary>
+    internal static string NameOf(Axis axis) => axis.Column switch
+    {
+        _ when axis.Column == VolumeParameters.RetentionBytes.Column => "retention",
+        _ when axis.Column == VolumeParameters.CatchupRate.Column => "replay rate",
+        _ => axis.Label,
+    };
 
     public double Draw(ICanvas canvas, Room room)
     {
@@ -60,8 +65,8 @@ internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
         foreach (var (index, one) in placed.Index())
         {
             var box = one.Area.Box;
-            one.Heading.Draw(canvas, box.X, box.Y - _belowHeadingPx - one.Heading.HeightPx);
             one.RowHeading?.Draw(canvas, room.X, one.TopPx);
+            one.Heading.Draw(canvas, box.X, box.Y - _belowHeadingPx - one.Heading.HeightPx);
             bottomPx = (one.Axes with { Texts = TextsOf(one.Row, one.Panel) }).Draw(canvas, box, () => labels.Draw(canvas, index));
         }
 
@@ -78,8 +83,10 @@ internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
         var style = room.IsNarrow ? TextStyle.Strong : DeckStyles.Strong;
         var ownHeightPx = Rows.Count == 1 ? _alonePx : _amongRowsPx;
         var heightPx = room.IsNarrow && count > 1 ? _narrowPx : ownHeightPx;
-        double WidthAt(double leftPx) => (room.Width - leftPx - Panel.RightPx - ((beside - 1) * _gapPx)) / beside;
-        TextBlock HeadingOf(RegionPanel panel, double leftPx) => style.Wrap(panel.Version.Label, WidthAt(leftPx) + (_gapPx / 2), mostLines: 3);
+        var gapPx = room.IsNarrow ? _narrowGapPx : _gapPx;
+        double WidthAt(double leftPx) => (room.Width - leftPx - Panel.RightPx - ((beside - 1) * gapPx)) / beside;
+        TextBlock HeadingOf(RegionPanel panel, double leftPx) =>
+            style.Wrap(panel.Version.Label, WidthAt(leftPx) + Panel.RightPx, mostLines: 3);
         double HeadingPx(double leftPx) => Rows[0].Panels.Max(panel => HeadingOf(panel, leftPx).HeightPx) + _belowHeadingPx;
         if (room.Height is { } roomPx)
         {
@@ -94,12 +101,12 @@ internal sealed record OutcomeMap(List<RetentionRow> Rows) : IPicture
             var rowHeading = named is null ? null : style.In(Theme.Muted).Wrap(named, room.Width, mostLines: 1);
             foreach (var line in row.Panels.Chunk(beside))
             {
-                var plotPx = topPx + (rowHeading?.HeightPx + _belowHeadingPx ?? 0) + HeadingPx(leftPx);
+                var plotPx = topPx + (rowHeading is null ? 0 : rowHeading.HeightPx + _belowHeadingPx) + HeadingPx(leftPx);
                 var isLast = row == Rows[^1] && line[^1] == row.Panels[^1];
                 var lineAxes = isLast ? axes : axes with { X = x with { Title = "" } };
                 foreach (var (column, panel) in line.Index())
                 {
-                    var box = new BoxPx(room.X + leftPx + (column * (WidthAt(leftPx) + _gapPx)), plotPx, WidthAt(leftPx), heightPx);
+                    var box = new BoxPx(room.X + leftPx + (column * (WidthAt(leftPx) + gapPx)), plotPx, WidthAt(leftPx), heightPx);
                     var own = column == 0 ? lineAxes : lineAxes with { Y = y.Bare() };
                     placed.Add(new(row, panel, new(box, panel.Cells.X, panel.Cells.Y), own, HeadingOf(panel, leftPx))
                     {
@@ -129,7 +136,8 @@ internal sealed record PlacedPanel(RetentionRow Row, RegionPanel Panel, PlotArea
     internal List<PointPx> InPixels(List<PointPx> line)
     {
         var box = Area.Box;
-        PointPx PointOf(PointPx at) => new(box.X + (Math.Clamp(at.X, 0, 1) * box.Width), box.Bottom - (Math.Clamp(at.Y, 0, 1) * box.Height));
+        PointPx PointOf(PointPx at) =>
+            new(box.X + (Math.Clamp(at.X, 0, 1) * box.Width), box.Bottom - (Math.Clamp(at.Y, 0, 1) * box.Height));
         return Polyline.Simplified([.. line.Select(PointOf)], 0.1);
     }
 }

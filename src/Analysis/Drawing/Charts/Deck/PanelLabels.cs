@@ -3,7 +3,7 @@ using WalSweep.Analysis.Regions;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Finds room for the labels in one panel of the report's map. Name its edges first, because they have the fewest places.</summary>
+/// <summary>Finds room for the labels in one panel of the report's map. Name its edges first, because they have fewer places.</summary>
 internal sealed class PanelLabels
 {
     /// <summary>An edge's label stays this close to it, and this far from any other edge.</summary>
@@ -12,7 +12,7 @@ internal sealed class PanelLabels
     private const double _stepPx = 3;
 
     /// <summary>A label may cover a few cells of other regions, because the cells at an edge are noisy.</summary>
-    private const double _leastOwnShare = 0.95;
+    private const double _leastOwnShare = 0.98;
 
     /// <summary>A label runs along an edge that is nearly this straight, and at least this share as long as the label.</summary>
     private const double _straightPx = 2, _leastLengthShare = 0.6;
@@ -55,8 +55,9 @@ internal sealed class PanelLabels
                     from lines in BreaksOf(edge.Label).Take(2)
                     let text = new TextBlock(lines, style)
                     where lengthPx >= _leastLengthShare * text.WidthPx
+                    from clearPx in (double[])[0, _reachPx]
                     from share in _along
-                    select (Text: text, Middle: MiddleOf(share, side, text.HeightPx));
+                    select (Text: text, Middle: MiddleOf(share, side, text.HeightPx + clearPx));
         var taken = OtherLines(edge).Concat(_edgeLabels.Select(label => label.Box)).ToList();
         return tries.Any(one => TryTurned(one.Text, one.Middle, direction, taken));
     }
@@ -114,12 +115,12 @@ internal sealed class PanelLabels
     {
         var style = text.Style;
         PointPx MiddleOf(int line) => middle.Moved(direction.Turned, ((line + 0.5) * style.LinePx) - (text.HeightPx / 2));
-        List<PointPx> SpineOf(string line, int index) => Polyline.Spaced(
-            [MiddleOf(index).Moved(direction, -style.WidthPx(line) / 2), MiddleOf(index).Moved(direction, style.WidthPx(line) / 2)], _stepPx);
-        var spines = text.Lines.SelectMany(SpineOf).ToList();
-        var boxes = spines.ConvertAll(point => BoxPx.Around(point, style.SizePx / 2));
+        PointPx EndOf(int line, double side) => MiddleOf(line).Moved(direction, side * style.WidthPx(text.Lines[line]) / 2);
+        var spines = text.Lines.SelectMany((_, line) => Polyline.Spaced([EndOf(line, -1), EndOf(line, 1)], _stepPx));
+        var boxes = spines.Select(point => BoxPx.Around(point, style.SizePx / 2)).ToList();
+        var corners = boxes.SelectMany(box => box.Corners).ToList();
         var isFree = boxes.TrueForAll(box => _placed.Area.Box.Contains(box, _stepPx) && !taken.Exists(box.Overlaps));
-        if (!isFree || GroundAt(middle) is not { } ground || spines.Count(at => GroundAt(at) == ground) < _leastOwnShare * spines.Count)
+        if (!isFree || GroundAt(middle) is not { } ground || corners.Count(at => GroundAt(at) == ground) < _leastOwnShare * corners.Count)
         {
             return false;
         }
