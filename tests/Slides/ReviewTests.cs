@@ -15,8 +15,8 @@ public sealed class ReviewTests
         var (pdf, deck) = (ReviewOf(report), ReportSlides.DeckOf(report));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "When should V2 rebuild a replica? If …\nAgainst V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
-                + "V2 catches up while outage × write rate fits its retained WAL (here 1 GiB)\n"
+            "When should V2 rebuild a replica? If …\nWith 48 GiB of retention, V2 catches up in … of scenarios, and V1.5 in …\n"
+                + "Against V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
                 + "V2's limits: raise the retention to …; keep the rule for a full device and the abort of slow replays\n"
                 + "With … of retention, V2 needs no rebuild in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n"

@@ -22,7 +22,7 @@ public sealed class AnswerFormTests
               "parameters": { "volume_bytes": { "choice": ["1GiB", "4TiB"] } } }
             """);
         var (terminal, _) = TestCli.Expect(ExitCode.Done, "run", config, "--out", folder["out"], "--no-slides");
-        var opening = File.ReadAllText(folder["out/report/index.html"]).Split("<header>")[1].Split("</header>")[0];
+        var opening = File.ReadAllText(folder["out/report/index.html"]).Split("<header>")[1].Split("id=\"deciding\"")[0];
         var measures = File.ReadAllText(folder["out/report/index.html"]).Split("id=\"measures\"")[1].Split("</table>")[0];
         var remarks = JsonNode.Parse(File.ReadAllText(folder["out/report/verdict.json"]))!["remarks"]!.AsArray().GetValues<string>();
         var findings = ReportedSweep.Run(ConfigReader.Load(config), folder["out"]).Findings;

@@ -189,7 +189,7 @@ public sealed partial class OpeningTests
         var sections = ReportSections.Build(studies.ForPictures(studies.Answer().Findings, pair: null));
         Assert.Equal(
             [
-                "deciding", "setup", "outcomes", "regions", "v2-boundaries", "boundary-retention", "build", "promises", "cluster",
+                "deciding", "setup", "regions", "outcomes", "v2-boundaries", "boundary-retention", "build", "promises", "cluster",
                 "right-choice", "rare", "recovery-times", "summary", "causes", "safety-test", "v2-chart-points", "reproduce",
             ],
             sections.Select(section => section.Id));

@@ -38,7 +38,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
     [Nightly]
     public async Task The_layout_check_detects_each_kind_of_fault()
     {
-        const string Label = "document.querySelector('#regions-figure .deck-large')";
+        const string Label = "document.querySelector('#regions-figure .deck-strong')";
         using var report = new SweptPage();
         foreach (var (fault, damage) in ((string, string)[])
         [

@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 [Heavy]
 public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
-    private const string MapOfV2 = "#regions svg:visible .grid";
+    private const string MapOfV2 = "#regions svg:visible .grid >> nth=-1";
 
     private static readonly string[] _versions = ["v1", "v1_5", "v2"];
 
@@ -154,7 +154,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.UnfoldAsync();
         string[] figures =
         [
-            "outcomes", "losses", "regions", "limits", "boundary-retention", "boundary-break-even", "boundary-examples",
+            "regions", "outcomes", "losses", "limits", "boundary-retention", "boundary-break-even", "boundary-examples",
             "lost-writes", "steps", "cluster-map", "right-choice", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
@@ -194,7 +194,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task Without_script_maps_and_tables_are_visible_and_controls_are_hidden()
     {
         await using var opened = await browser.OpenAsync(report.Path, withScript: false);
-        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .deck-blue"));
+        Assert.True(await opened.Page.IsVisibleAsync("#regions svg:visible .deck-blue >> nth=0"));
         Assert.True(await opened.Page.IsVisibleAsync("table >> nth=0"));
         Assert.False(await opened.Page.IsVisibleAsync(".controls"));
         Assert.False(await opened.Page.IsVisibleAsync("#tip"));

@@ -60,7 +60,7 @@ public sealed class WriteStopsTests : IDisposable
             ExitCode.Done, "run", Pair("\"v1_5\", \"v2\""), "--no-slides", "--out", _folder["results"]);
 
         MessageAssert.InOrder(output, _fact, "Acknowledged writes");
-        MessageAssert.InOrder(File.ReadAllText(_folder["results/report/index.html"]), "class=\"cautions\"", _fact, "</header>");
+        MessageAssert.InOrder(File.ReadAllText(_folder["results/report/index.html"]), "class=\"cautions\"", _fact, "id=\"deciding\"");
     }
 
     private static WriteStops? Find(string mode, int replicas, double together) => WriteStops.Find(

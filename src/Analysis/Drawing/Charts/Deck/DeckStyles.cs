@@ -19,13 +19,9 @@ internal static class DeckStyles
 
     internal static TextStyle Strong { get; } = Plain with { Name = "deck-strong", IsBold = true };
 
-    internal static TextStyle Large { get; } = new("deck-large", 18, LinePx, IsBold: true);
-
     internal static TextStyle Muted => Plain.In(Theme.Muted);
 
     internal static TextStyle BlueText => Strong.In(Blue);
-
-    internal static TextStyle SandText => Strong.In("deck-sand-text");
 
     internal static TextStyle HarmText => Strong.In("deck-red-text");
 
@@ -36,7 +32,6 @@ internal static class DeckStyles
         .ws .{{Rebuilds}}{fill:{{OutcomeColours.Rebuilt}}}
         .ws .{{Harm}}{fill:{{OutcomeColours.Harm}}}
         .ws .{{Blue}}{fill:{{Palette.BlueLine(isDark)}}}
-        .ws .deck-sand-text{fill:{{Palette.OrangeLine(isDark)}}}
         .ws .deck-red-text{fill:{{(isDark ? Palette.VermillionText(isDark) : OutcomeColours.Harm)}}}
         .ws .{{OnDark}}{fill:{{Palette.Black(isDark: true)}}}
         .ws .{{OnLight}}{fill:{{Palette.Black(isDark: false)}}}

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Charts;

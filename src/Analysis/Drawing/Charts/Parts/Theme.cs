@@ -54,7 +54,7 @@ internal static partial class Theme
         TextStyle[] texts =
         [
             TextStyle.Subtitle, TextStyle.Headline, TextStyle.Axis, TextStyle.Detail, TextStyle.Strong, TextStyle.Note, TextStyle.Tick,
-            TextStyle.Label, DeckStyles.Plain, DeckStyles.Strong, DeckStyles.Large,
+            TextStyle.Label, DeckStyles.Plain, DeckStyles.Strong,
         ];
         static string RuleOf(TextStyle text) =>
             FormattableString.Invariant($".ws .{text.Name}{{font-size:{text.SizePx}px{(text.IsBold ? ";font-weight:600" : "")}}}\n");
