@@ -37,10 +37,11 @@ internal static class RegionSection
         var isCluster = map.Source == MapSource.Cluster;
         var picture = new OutcomeMap([map.OnSlide]) { OwnLines = map.OwnLines };
         var slide = new DeckSlide(Id, isCluster ? TitleOfCluster(findings, map) : TitleOf(findings, map), picture, LineOf(findings, map));
+        RetentionRange? RetentionOf(RetentionRow row) => map.Rows.Count > 1 ? row.Retention : null;
         var allRows = picture with
         {
             Rows = map.Rows,
-            TextsOf = (row, panel) => isCluster ? null : MapHoverTexts.Of(panel, row.Retention, findings.Commands.Replay),
+            TextsOf = (row, panel) => isCluster ? null : MapHoverTexts.Of(panel, RetentionOf(row), findings.Commands.Replay),
         };
         var click = map.Panels.Any(MapHoverTexts.HasExamples) ? " Click it to get the command that replays a scenario from there." : "";
         return ReportSection.Of(Id, slide, slide.Figure with { Picture = allRows, WidthPx = _widthPx }) with
