@@ -62,12 +62,12 @@ public sealed class ReviewTests
         CheckBrevity(report);
     }
 
-    /// <summary>Writes wait for the absent replica, so V1.5 and V2 always catch up.</summary>
+    /// <summary>Writes wait for the absent replica and never outrun the replay, so V1.5 and V2 always catch up.</summary>
     [Fact]
     [Heavy]
     public void A_map_in_one_colour_gets_no_slide()
     {
-        var report = ReportOf("regions", 2000, new ConfigChange("--set", "durability", "sync_all"));
+        var report = ReportOf("regions", 2000, new("--set", "durability", "sync_all"), new("--set", "parameters.catchup_rate", "2GiB/s"));
         Assert.DoesNotContain(ReportSlides.DeckOf(report), slide => slide.Name == RegionSection.Id);
     }
 
