@@ -58,7 +58,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         var sentences = ((string)verdict["answer"]!).TrimEnd('.').Split(". ");
         var remarks = verdict["remarks"]!.AsArray().GetValues<string>().Where(remark => !RowOnSafety().IsMatch(remark)).ToList();
-        var opening = await page.InnerTextAsync("header") + await page.InnerTextAsync(".opening");
+        var opening = await page.InnerTextAsync("header") + " " + await page.InnerTextAsync(".opening");
         MessageAssert.InOrder(opening, sentences);
         MessageAssert.Names(opening, [.. remarks]);
         var printed = Plain(terminal.ToString());
