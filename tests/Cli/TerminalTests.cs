@@ -55,6 +55,7 @@ public sealed partial class TerminalTests
         Directory.Delete(folder["out"], recursive: true);
         string plain = Run("1", config, folder["out"]);
         Assert.Contains(Renditions(coloured), IsColour);
+        Assert.Matches(@"\x1b\[38;5;\d+m█", coloured);
         Assert.DoesNotContain(Renditions(plain), IsColour);
 
         // Only known escape sequences appear: bold, reset, cursor up, show and hide cursor, clear line, links, and the runtime's terminal

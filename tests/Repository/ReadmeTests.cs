@@ -102,24 +102,14 @@ public sealed class ReadmeTests
         string[] arguments = [.. Arguments(_run).Select(word => word == ConfigPath ? Golden.PathOf(word) : word), "--out", folder["out"]];
         using var output = new StringWriter { NewLine = "\n" };
         Assert.Equal(ExitCode.Done, CommandLine.Run(arguments, Streams(output) with { Width = 120 }));
-        foreach (string name in (string[])["cluster-map.svg", "steps.svg", "right-choice.svg"])
+        foreach (string name in (string[])["regions.svg", "cluster-map.svg", "steps.svg", "right-choice.svg"])
         {
             Golden.Check($"docs/gallery/{name}", File.ReadAllText(Path.Combine(folder["out"], "report", name)));
         }
 
         var quoted = Golden.Read(Readme).Split("```text\n")[1].Split("```")[0];
-        Assert.InRange(quoted.Split('\n').Length, 10, 25);
+        Assert.InRange(quoted.Split('\n').Length, 10, 30);
         Assert.Contains(quoted, output.ToString().Replace('\u00a0', ' '), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    [Nightly]
-    public void The_map_in_the_README_is_the_one_that_its_count_draws()
-    {
-        using var folder = new TemporaryFolder();
-        var count = Regex.Match(Golden.Read(Readme), @"`--count (\w+)`").Groups[1].Value;
-        TestCli.Expect(ExitCode.Done, "run", Golden.PathOf(ConfigPath), "--count", count, "--out", folder.Path, "--no-slides");
-        Golden.Check("docs/gallery/regions.svg", File.ReadAllText(folder["report/regions.svg"]));
     }
 
     private static IEnumerable<string> ErrorsOf(params string[] arguments) =>

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
+using WalSweep.Tests.Analysis;
 using WalSweep.Tests.Analysis.Reports;
 
 namespace WalSweep.Tests.Slides;

@@ -61,7 +61,7 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
             SafetyInWords = answer.Flaws,
             Recommendations = answer.Recommendations(),
             Verdict = answer.Json(FolderWarnings),
-            Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
+            Advice = hasFailures ? UnworkableClusters.Warnings(config, findings.RegionMap is { ShowsReplayEdge: true }) : [],
             Warning = warnings.Length > 0 ? warnings : null,
         };
     }

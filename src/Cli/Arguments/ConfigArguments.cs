@@ -109,7 +109,8 @@ internal sealed class ConfigArguments(Argument<string> path)
         streams.Warn(config.Warnings);
 
         // A comparison warns for each of its values instead.
-        streams.Say(question is null ? UnworkableClusters.Warnings(config).Select(warning => $"warning: {warning}") : []);
+        var warnings = question is null ? UnworkableClusters.Warnings(config, UnworkableClusters.PlansReplayOnMap(config)) : [];
+        streams.Say(warnings.Select(warning => $"warning: {warning}"));
         return new(config, root, changes.Any(change => change.Origin != _countOption) ? root : PathIn(call)) { Question = question };
     }
 

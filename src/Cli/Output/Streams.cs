@@ -1,3 +1,4 @@
+using Spectre.Console;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -64,6 +65,10 @@ internal sealed record Streams(
     /// <summary>Files and pipes get UTF-8 in every locale, as SVG and JSON require. Only a terminal gets its own encoding.</summary>
     private static TextWriter Utf8Writer(Stream stream) =>
         TextWriter.Synchronized(new StreamWriter(stream, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false)) { AutoFlush = true });
+
+    /// <summary>Whether a terminal shows colours. A dumb one does not, and NO_COLOR turns them off.</summary>
+    internal bool TakesColours(TextWriter terminal) =>
+        !NoColour && AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(terminal) }).Profile.Capabilities.Ansi;
 
     /// <summary>Prints a message to standard error.</summary>
     public void Say(string text) => Messages.WriteLine(text);

@@ -94,15 +94,23 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
         var root = Path.TrimEndingDirectorySeparator(sweep.Layout.Root);
         var commands = new SweepCommands(sweep.Config, root.EndsWith('.') ? Path.GetFullPath(root) : root);
         var command = answer.AdviceCommand(commands) is [_, .. var words] ? CommandText.Of(request.Typed?.Shorten(words) ?? words) : "";
-        var lines = new TerminalAnswer(answer, streams.Width, streams.OutputIsTerminal).Lines(command);
-        if (request.GivesAnswer)
+        var isTerminal = request.GivesAnswer ? streams.OutputIsTerminal : streams.ErrorsAreTerminal;
+        var unescaped = request.GivesAnswer ? streams.Output : streams.Errors;
+        var hasColour = isTerminal && streams.TakesColours(unescaped);
+        Action<IEnumerable<string>> print = request.GivesAnswer ? streams.Give : streams.Say;
+
+        var terminal = new TerminalAnswer(answer, streams.Width, isTerminal);
+        print(request.GivesAnswer ? terminal.Headline.Prepend("") : terminal.Headline);
+        if (hasColour)
         {
-            streams.Give(lines.Prepend(""));
+            terminal.Map(hasColour).ForEach(unescaped.WriteLine);
         }
         else
         {
-            streams.Say(lines);
+            print(terminal.Map(hasColour));
         }
+
+        print(terminal.Table(command));
     }
 
     /// <summary>Prints the report's path, and returns the exit code. Only then does it throw if printing the answer failed.</summary>

@@ -52,6 +52,10 @@ internal static class Studied
     /// <summary>The answer from the counts alone, which may be made up.</summary>
     public static SweepAnswer Answer(this SweepFindings findings) => SweepAnswer.For(findings.WithChoices());
 
+    /// <summary>All that a terminal without colour shows.</summary>
+    public static List<string> Lines(this TerminalAnswer answer, string command = "") =>
+        [.. answer.Headline, .. answer.Map(hasColour: false), .. answer.Table(command)];
+
     /// <summary>What the verdict decides, such as "V2 over V1.5 for clearly_later, at the price of wal_peak_bytes_mean".</summary>
     public static string Decision(this SweepFindings findings)
     {

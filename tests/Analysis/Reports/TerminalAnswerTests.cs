@@ -14,8 +14,11 @@ public sealed class TerminalAnswerTests
         using var folder = new TemporaryFolder();
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", "regions", "--count", "6000", "--out", folder["out"], "--no-slides");
         var parts = output.Trim('\n').Split("\n\n").Select(part => part.Split('\n')).ToList();
-        var (headline, table, below) = (parts[0], parts[^2], parts[^1]);
+        var (headline, map, table, below) = (parts[0], parts[1], parts[2], parts[3]);
 
+        Assert.DoesNotContain("warning", errors, StringComparison.Ordinal);
+        Assert.Matches("^writes +V1 +V1.5 +V2$", map[0]);
+        Assert.Equal("█ catches up   ░ rebuilds   x never recovers   (with 16 GiB of retention)", map[^1]);
         Assert.Equal(2, headline.Length);
         MessageAssert.Fits("V1.5 never recovers in 11 % of outages. V2 always recovers, and so does a patched V1.5.", headline[0]);
         MessageAssert.Fits("V2 needs no rebuild in 4… %, and V1.5 in 3… %.", headline[1]);
@@ -27,6 +30,25 @@ public sealed class TerminalAnswerTests
         MessageAssert.Fits("More retention helps both: with … GiB, V1.5 patched needs no rebuild in …", below[0]);
         Assert.Equal("If the primary fails too, V1 and V1.5 can lose acknowledged writes. V2 can only if a disk dies.", below[1]);
         MessageAssert.Fits("To try the advice: walsweep run regions …--set retention_bytes=…GiB…", below[2]);
+    }
+
+    /// <summary>With one outage there is no map over the write rate, and nothing else would show that writes outrun the replay.</summary>
+    [Fact]
+    public void Writes_that_outrun_the_replay_get_a_warning_if_no_map_shows_them() => MessageAssert.Names(
+        TestCli.Expect(ExitCode.Done, "plan", "regions", "--count", "6000", "--set", "outage=1min").Errors, "exceeds catchup_rate");
+
+    [Theory]
+    [InlineData("1ms", "none", true)]
+    [InlineData("100us", "100 %", false)]
+    public void The_answer_says_so_if_a_slow_disk_hides_the_losses_of_best_effort(string fsync, string lost, bool isSaid)
+    {
+        using var sweep = new JudgedSweep($$"""
+            { "name": "x", "count": 200, "protocols": ["v2"], "durability": "best_effort", "parameters": { "fsync": "{{fsync}}" },
+              "weather": { "outage": "30s", "primary_losses": 1, "primary_loss_delay": "5min" } }
+            """);
+
+        Assert.Equal(lost, Measure.Lost.Text(sweep.Findings.Deciding!.Rows[0].Result[Measure.Lost]).Replace('\u00a0', ' '));
+        Assert.Equal(isSaid, sweep.Text.Contains("hides the writes that best_effort loses", StringComparison.Ordinal));
     }
 
     [Fact]

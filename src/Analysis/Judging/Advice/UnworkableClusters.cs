@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -21,7 +22,9 @@ internal static class UnworkableClusters
     private const string _liveStream = "Replicas in sync keep up anyway, which is realistic only if catchup_rate is a throttle.";
 
     /// <summary>A warning for each cause that affects many scenarios. Advice is left to the report, which simulates it.</summary>
-    internal static IReadOnlyList<string> Warnings(SweepConfig config)
+    /// <param name="config">The sweep.</param>
+    /// <param name="isReplayOnMap">Whether a map shows where writes outrun the replay. That then needs no warning.</param>
+    internal static IReadOnlyList<string> Warnings(SweepConfig config, bool isReplayOnMap = false)
     {
         var shares = EstimateShares(config);
         List<string> warnings = [];
@@ -35,6 +38,11 @@ internal static class UnworkableClusters
             var keys = isAuto ? "wal_capacity_bytes" : "wal_capacity_bytes and rebuild_reservation_bytes";
             warnings.Add("The WAL written during a copy does not always fit. Such a copy is refused, or holds writes up. "
                 + $"For every copy to fit, {keys} must be {RoundedUp(shares.NeededBytes)}.");
+        }
+
+        if (isReplayOnMap)
+        {
+            return warnings;
         }
 
         if (shares.SlowReplay >= _leastShare)
@@ -55,6 +63,14 @@ internal static class UnworkableClusters
         }
 
         return warnings;
+    }
+
+    /// <summary>Before a sweep has its map: whether it counts one over write rates on both sides of a single replay rate.</summary>
+    internal static bool PlansReplayOnMap(SweepConfig config)
+    {
+        var (slowestPerS, fastestPerS) = config.Specs.Support(VolumeParameters.CatchupRate);
+        var isOneEdge = slowestPerS == fastestPerS && config.Specs.Support(VolumeParameters.WriteRate).Min < slowestPerS;
+        return isOneEdge && new MapPlan(config).Maps.Any(map => map.Name == MapPlan.OutageByWriteRate);
     }
 
     private static string ShareText(double share) => share == 1 ? "all" : $"about {NumberText.Percent(share)}";

@@ -4,6 +4,7 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
@@ -22,6 +23,7 @@ internal static class AnswerWarnings
         string?[] warnings =
         [
             findings.StoppedWrites,
+            HiddenLosses.Warning(findings.Config),
             SayEndedLeases(findings),
             findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
             WarnOfCutOffInSweep(FindCutOffInSweep(findings)),

@@ -16,18 +16,25 @@ internal sealed class TerminalAnswer(SweepAnswer answer, int width, bool isTermi
     private readonly BriefTable? _table =
         answer.Deciding is { } deciding ? new(deciding, answer.Pair?.PatchWorthShowing(answer.Findings)) : null;
 
+    /// <summary>The lines above the map.</summary>
+    internal List<string> Headline => Wrap(answer.Sentences);
+
+    /// <summary>Empty if the sweep has none. Unlike the other lines, these are already safe for a terminal.</summary>
+    internal List<string> Map(bool hasColour) =>
+        TerminalMap.Lines(answer.Findings, width, hasColour) is [_, ..] lines ? ["", .. lines] : [];
+
+    /// <summary>The lines below the map.</summary>
     /// <param name="command">The <see cref="SweepAnswer.AdviceCommand"/> as the user would type it; empty for none.</param>
-    internal List<string> Lines(string command = "")
+    internal List<string> Table(string command)
     {
-        var headline = Wrap(answer.Sentences);
         if (answer.Measures is null)
         {
-            return headline;
+            return [];
         }
 
         var table = _table?.Lines(width, isTerminal) ?? [.. AnswerTable.Lines(answer.Measures, width, isTerminal)];
         List<string> toTry = command.Length > 0 ? [$"To try the advice: {command}"] : [];
-        return [.. headline, "", .. table, "", .. Wrap(Remarks()), .. toTry];
+        return ["", .. table, "", .. Wrap(Remarks()), .. toTry];
     }
 
     private List<string> Wrap(IEnumerable<string?> paragraphs) =>

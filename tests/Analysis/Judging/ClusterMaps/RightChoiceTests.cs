@@ -201,12 +201,16 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         Assert.InRange(drawn, 5, int.MaxValue);
     }
 
-    private static SweepConfig Shipped(string name, string changes = "") => ConfigReader.LoadChanged(
-        ShippedConfigs.PathOf(name),
-        [
-            .. changes.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(change => change.Split('='))
-                .Select(change => new ConfigChange("--set", change[0], change[1])),
-        ]);
+    /// <summary>In <c>regions</c>, it takes a cluster whose break-even gap fits the device, and whose replay always keeps up.</summary>
+    private static SweepConfig Shipped(string name, string changes = "")
+    {
+        const string SmallVolume = """parameters.write_rate={"log_uniform":["100/s","50k/s"]} parameters.catchup_rate=400MiB/s """
+            + "parameters.rebuild_rate=400MiB/s parameters.volume_bytes=100GiB";
+        var pairs = $"{changes} {(name == "regions" ? SmallVolume : "")}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(change => change.Split('=')).DistinctBy(change => change[0]);
+        return ConfigReader.LoadChanged(
+            ShippedConfigs.PathOf(name), [.. pairs.Select(pair => new ConfigChange("--set", pair[0], pair[1]))]);
+    }
 
     private static RightChoice MapOf(SweepConfig config, int advisedGiB = 0)
     {

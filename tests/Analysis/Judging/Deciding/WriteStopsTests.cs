@@ -59,7 +59,7 @@ public sealed class WriteStopsTests : IDisposable
         var (output, _) = TestCli.Expect(
             ExitCode.Done, "run", Pair("\"v1_5\", \"v2\""), "--no-slides", "--out", _folder["results"]);
 
-        MessageAssert.InOrder(output, _fact, "Acknowledged writes");
+        MessageAssert.InOrder(output, _fact, "can lose acknowledged writes");
         MessageAssert.InOrder(File.ReadAllText(_folder["results/report/index.html"]), "class=\"cautions\"", _fact, "id=\"deciding\"");
     }
 
