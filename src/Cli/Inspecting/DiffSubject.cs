@@ -70,7 +70,7 @@ internal sealed record DiffSubject(StoredSweep Before, StoredSweep After, List<V
     /// <summary>A new variant is probably the change under test, so a gate must not pass without it.</summary>
     public void RequireNoNewVariant(DiffGate gate)
     {
-        if (LeftOut.Intersect(After.Config.Protocols).FirstOrDefault(version => !Variant.Named.Contains(version)) is { } added)
+        if (LeftOut.Intersect(After.Config.Protocols).FirstOrDefault(version => !Variant.IsShipped(version)) is { } added)
         {
             var older = Before.Config.Protocols.Contains(added.Origin) ? added.Origin : Before.Config.Protocols[^1];
             var example = CommandText.Of(["diff", Before.Layout.Root, After.Layout.Root, older.Name, added.Name, .. gate.Arguments()]);

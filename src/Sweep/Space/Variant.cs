@@ -37,6 +37,10 @@ internal sealed class Variant(
 
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
 
+    /// <summary>Whether a version is one of <see cref="Named"/>, and not a config's own variant that has taken such a name.</summary>
+    public static bool IsShipped(ProtocolVersion version) => version is not Variant { Settings.Count: > 0 }
+        && Named.Append(V2AmendedWithFourRules).Any(named => named.Equals(version) && named.Rules == version.Rules);
+
     /// <summary>The checksum of its outcomes in a results folder. Null if this program can simulate it.</summary>
     public string? RecordedOutcomes { get; init; }
 

@@ -21,7 +21,9 @@ public sealed class HeadlinePairTests
     [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
         "V1.5 stalls writes for over a minute in 100 % of outages. V2 never does. V2 rebuilds more often than V1.5, but recovers sooner…")]
-    [InlineData(""" "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """, _onlyV2CatchesUp)]
+    [InlineData(
+        """ "retention_bytes": "4GiB", "volume_bytes": "100GiB" """, """ "outage": "10min" """,
+        $"{_onlyV2CatchesUp} A patched V1.5 needs no rebuild in 100 %.")]
     [InlineData(
         """ "volume_bytes": "2TiB", "rebuild_tail": "held" """, """ "outage": "1min" """,
         $"V2 never recovers in 100 % of outages. V1.5 always recovers. {_neitherCatchesUp}", "build V2 recommended")]

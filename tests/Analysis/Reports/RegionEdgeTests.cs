@@ -57,6 +57,15 @@ public sealed class RegionEdgeTests
         Assert.Equal(label, labels.SingleOrDefault(one => one.StartsWith("WAL kept", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public void V1_5_patched_has_no_timer_and_the_edge_of_V2()
+    {
+        var row = FindingsOf(""" "retention_bytes": "8GiB" """, """ "v1_5_patched", "v2" """).RegionMap!.OnSlide;
+
+        Assert.All(row.Panels, panel => Assert.Equal([_retention], panel.Edges.Select(edge => edge.Label)));
+        Assert.All(row.Panels, panel => Assert.InRange(panel.Along(_retention).Max(at => at.X), 2500, 3601));
+    }
+
     [Theory]
     [InlineData("\"5k/s\"", true)]
     [InlineData("\"1M/s\"", false)]

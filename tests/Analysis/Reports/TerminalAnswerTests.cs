@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Analysis.Deciding;
 using WalSweep.Tests.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Running;
 
@@ -29,7 +30,7 @@ public sealed class TerminalAnswerTests
         Assert.Equal(3, below.Length);
         MessageAssert.Fits("More retention helps both: with … GiB, V1.5 patched needs no rebuild in …", below[0]);
         Assert.Equal("If the primary fails too, V1 and V1.5 can lose acknowledged writes. V2 can only if a disk dies.", below[1]);
-        MessageAssert.Fits("To try the advice: walsweep run regions …--set retention_bytes=…GiB…", below[2]);
+        MessageAssert.Fits("To try the advice: walsweep run … --set retention_bytes=…GiB…", below[2]);
     }
 
     /// <summary>With one outage there is no map over the write rate, and nothing else would show that writes outrun the replay.</summary>
@@ -43,7 +44,8 @@ public sealed class TerminalAnswerTests
     public void The_answer_says_so_if_a_slow_disk_hides_the_losses_of_best_effort(string fsync, string lost, bool isSaid)
     {
         using var sweep = new JudgedSweep($$"""
-            { "name": "x", "count": 200, "protocols": ["v2"], "durability": "best_effort", "parameters": { "fsync": "{{fsync}}" },
+            { "name": "x", "count": 200, "protocols": ["v2"], "durability": "best_effort",
+              "parameters": { "fsync": "{{fsync}}", "write_rate": "10MB/s" },
               "weather": { "outage": "30s", "primary_losses": 1, "primary_loss_delay": "5min" } }
             """);
 
@@ -62,25 +64,38 @@ public sealed class TerminalAnswerTests
         var stranded = asConfigured.Average(row => row["ended"] == "completed" ? 0 : 1);
         Assert.InRange(stranded, 0.0001, 0.002);
         MessageAssert.Names(
-            sweep.Text, $"and a patched V1.5 in {NumberText.RarePercent(stranded)}.",
+            sweep.Text, $"and a patched V1.5 in {NumberText.RarePercent(stranded).Replace('\u00a0', ' ')}.",
             $"V1.5 patched needs no rebuild in {NoRebuildIn(asAdvised)}");
         Assert.NotEqual(NoRebuildIn(asConfigured), NoRebuildIn(asAdvised));
     }
 
-    /// <summary>Under sync_all, writes wait for an absent replica, so it misses next to nothing.</summary>
+    /// <summary>Under sync_all, the replica misses next to nothing. Otherwise 10 min of 20 MB/s take 5 min to replay at 60 MB/s.</summary>
     [Fact]
-    public void Advice_that_makes_a_column_clearly_worse_names_the_change_that_does_it()
-    {
-        using var sweep = new JudgedSweep("failover", "--count", "5000", "--protocols", "v1_5,v2");
-        string[] advice = [.. sweep.Json["advised"]!.AsArray().GetValues<string>()];
-        var before = NoRebuildIn(RowsOf("failover", "5000", "v2"));
-        var after = NoRebuildIn(RowsOf("failover", "5000", "v2", advice));
+    public void Advice_that_makes_recovery_slower_names_the_change_that_does_it() => MessageAssert.InOrder(
+        DecidedSweep.Of("""
+            "durability": "sync_all", "weather": { "outage": { "uniform": ["2min", "10min"] } },
+            "parameters": { "write_rate": "20MB/s", "catchup_rate": "60MB/s", "retention_bytes": "32GiB", "volume_bytes": "1TiB" }
+            """).Answer,
+        "\nV2 as advised", "The advice for V2 is durability=sync_quorum.", "The advice has a cost: \"p99 recovery\" rises from 2",
+        " s to 5 min.", "The cause is durability=sync_quorum: writes go on", "In return, \"stalls over 1 min\" falls from 100 % to none.");
 
-        MessageAssert.InOrder(
-            sweep.Text, "V2 as advised", $"The advice for V2 is {string.Join(' ', advice)}.",
-            $"The advice has a cost: \"no rebuild\" falls from {before} to {after}", "The cause is durability=sync_quorum: writes go on",
-            "In return, \"stalls over 1 min\" falls from");
-        MessageAssert.Names(sweep.Words, $"falls from {before} to {after}");
+    /// <summary>A copy takes under a minute, and the longest replay 40 min.</summary>
+    [Fact]
+    public void Advice_that_adds_rebuilds_says_why()
+    {
+        const string Config = """
+            { "name": "x", "count": 400, "protocols": ["v1_5", "v2"], "weather": { "outage": { "log_uniform": ["2s", "20min"] } },
+              "parameters": { "write_rate": "20MB/s", "catchup_rate": "30MB/s", "retention_bytes": "32GiB", "volume_bytes": "10GiB",
+                "reservation_ttl": "none" } }
+            """;
+        using var sweep = new JudgedSweep(Config);
+        var advice = (string)Assert.Single(sweep.Json["advised"]!.AsArray())!;
+        var before = NoRebuildIn(sweep.StoredRowsOf("v2"));
+        var after = NoRebuildIn(RowsOf(Config, "400", "v2", advice));
+
+        Assert.All([sweep.Text, sweep.Words], text => MessageAssert.InOrder(
+            text, $"The advice has a cost: \"no rebuild\" falls from {before} to {after}.",
+            $"The cause is {advice}: it replaces long replays with faster copies.", "In return, \"p99 recovery\" falls from"));
     }
 
     [Theory]
@@ -103,10 +118,31 @@ public sealed class TerminalAnswerTests
     {
         using var sweep = new JudgedSweep("regions", "--count", "2000");
         var output = TestCli.Expect(ExitCode.Done, "analyze", sweep.Layout.Root, "--format", format).Output;
-        string[] leftOut = ["V2 stalls writes mostly when", design, "V1.5 with catchup", "V2 on a shared link", "(our advice)"];
+        string[] leftOut = ["V2 stalls writes mostly when", design, "retention_time=none", "V2 on a shared link", "(our advice)"];
 
-        MessageAssert.InOrder(output, leftOut);
+        MessageAssert.InOrder(output.Replace("\\_", "_", StringComparison.Ordinal), leftOut);
         Assert.All(leftOut, words => Assert.DoesNotContain(words.Trim('\n', '-', ' '), sweep.Text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void V1_5_patched_shares_its_link_if_the_sweeps_V2_does()
+    {
+        var sweep = DecidedSweep.Of(
+            """ "parameters": { "write_rate": "100k/s", "catchup_rate": "50k/s" }, "weather": { "outage": "1min" } """,
+            """ "v1_5", { "name": "ours", "of": "v2", "parameters": { "rebuild_tail": "shared" } } """);
+
+        MessageAssert.InOrder(sweep.Text, "\nV1.5 patched 0 % 100 %", "\nours 0 % 100 %");
+    }
+
+    [Fact]
+    public void A_configs_own_variant_called_v1_5_patched_is_still_its_best_V1_5()
+    {
+        var sweep = DecidedSweep.Of(
+            """ "parameters": { "retention_bytes": "8GiB", "volume_bytes": "1TiB" }, "weather": { "outage": "10min" } """,
+            """ "v1_5", { "name": "v1_5_patched", "of": "v1_5", "parameters": { "retention_time": "1h" } }, "v2" """);
+
+        MessageAssert.Names(sweep.Answer, "V2 and v1_5_patched both need no rebuild in 100 %");
+        Assert.Null(sweep.Table.Patched);
     }
 
     [Fact]
@@ -127,5 +163,5 @@ public sealed class TerminalAnswerTests
     }
 
     private static string NoRebuildIn(List<Dictionary<string, string>> rows) =>
-        NumberText.Percent(rows.Average(row => row["ended"] == "completed" && row["rebuilds"] == "0" ? 1 : 0));
+        NumberText.Percent(rows.Average(row => row["ended"] == "completed" && row["rebuilds"] == "0" ? 1 : 0)).Replace('\u00a0', ' ');
 }

@@ -48,5 +48,5 @@ internal static class LimitText
     }
 
     private static string NameOf(SettingChange change) =>
-        change.Setting == V2Limit.Progress.Setting ? V2Limit.Progress.Label : SettingNames.Of(change.Setting);
+        change.Setting == V2Limit.Progress.Setting ? "progress check" : SettingNames.Of(change.Setting);
 }

@@ -1,23 +1,31 @@
-using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Deciding;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;
 
-/// <summary>Finds <see cref="Variant.V15Patched"/> in a sweep, whose own variants may have taken its name.</summary>
+/// <summary>Finds <see cref="Variant.V15Patched"/> for a sweep, whose own variants may have taken its name.</summary>
 internal static class PatchedV15
 {
-    internal const string Definition =
-        "V1.5 patched has a safe failover, streams writes during a copy, and keeps its retention at all times.";
+    internal const string Definition = "V1.5 patched has a safe failover, copies as V2 does, and keeps its retention at all times.";
 
-    internal static bool Is(ProtocolVersion version) =>
-        version.Equals(Variant.V15Patched) && Design.Of(version) == Design.Of(Variant.V15Patched);
+    /// <summary>On any kind of link.</summary>
+    internal static bool Is(ProtocolVersion version) => version.Equals(Variant.V15Patched) && version.Rules == Variant.V15Patched.Rules
+        && ((Variant)version).Settings.Keys.All(setting => setting == RecoveryParameters.RebuildTail);
 
-    /// <summary>The version, whether the sweep lists it or not. Null if the sweep has another design of that name.</summary>
+    /// <summary>The sweep's own, or else one that copies as its V2 does. Null if the sweep has another design of that name.</summary>
     internal static Variant? In(SweepConfig sweep)
     {
         var patched = Variant.V15Patched;
-        var namesake = sweep.Protocols.FirstOrDefault(version => version.IsCalled(patched.Name) || version.IsCalled(patched.Label));
-        return namesake is null || Is(namesake) ? patched : null;
+        if (sweep.Protocols.FirstOrDefault(version => version.IsCalled(patched.Name) || version.IsCalled(patched.Label)) is { } namesake)
+        {
+            return Is(namesake) ? (Variant)namesake : null;
+        }
+
+        // A variant of V2 can have a link of its own choice. The comparison is fair only on the same one.
+        var advised = DecidingStudy.AdvisedIn(sweep);
+        var tail = sweep.Specs.RebuildTailOf(advised);
+        var differs = advised.Base == ProtocolVersion.V2 && tail != sweep.Specs.RebuildTailOf(patched);
+        return differs ? patched.WithSettings(new SettingChange(RecoveryParameters.RebuildTail, (double)tail).Change.Settings) : patched;
     }
 }

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
@@ -8,10 +7,9 @@ namespace WalSweep.Analysis.Advice;
 
 /// <summary>One of V2's limits: a number, a rule, or a group of them (docs/boundaries.md).</summary>
 /// <param name="Name">Its name in files.</param>
-/// <param name="Label">Its name for people.</param>
 /// <param name="Lift">The change that removes it.</param>
 /// <param name="Causes">A trial that saw none of these has not met it.</param>
-internal sealed record V2Limit(string Name, string Label, Change Lift, params Cause[] Causes)
+internal sealed record V2Limit(string Name, Change Lift, params Cause[] Causes)
 {
     private static readonly ConstantSpec _none = new(double.PositiveInfinity);
 
@@ -26,23 +24,21 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
 
     public static V2Limit Expiry { get; } = Number(ReservationTtl, Cause.ReservationExpired);
 
-    public static V2Limit Progress { get; } =
-        Number(NoProgressRounds, Cause.NotConverging, Cause.NoProgress) with { Label = "progress check" };
+    public static V2Limit Progress { get; } = Number(NoProgressRounds, Cause.NotConverging, Cause.NoProgress);
 
     public static V2Limit Sessions { get; } = Number(MaxSessions, Cause.BudgetSessions);
 
     public static V2Limit Reservation { get; } = Number(ReservationBytes, Cause.ReservationRefused, Cause.ReservationRevoked);
 
     /// <summary>The proposal's "abort on non-convergence". Each of these budgets hides the others, so they are lifted together.</summary>
-    public static V2Limit Abort { get; } = Together("abort_catchup", "abort a catch-up", Rounds, Progress, Sessions, Reservation, Expiry);
+    public static V2Limit Abort { get; } = Together("abort_catchup", Rounds, Progress, Sessions, Reservation, Expiry);
 
     public static V2Limit Grant { get; } = new(
-        Rule.RebuildGrant.Name, "copy must fit", Change.Of(Rule.RebuildGrant, Behaviour.V15), Cause.ReservationRefused, Cause.BaseRefused);
+        Rule.RebuildGrant.Name, Change.Of(Rule.RebuildGrant, Behaviour.V15), Cause.ReservationRefused, Cause.BaseRefused);
 
     /// <summary>Without it, V2 keeps all WAL as V1.5 does, and a full device stalls writes.</summary>
     public static V2Limit FullDevice { get; } = new(
         "full_device",
-        "rule for a full device",
         Change.Tuning(
             "", (RetentionBytes, new ConstantSpec(RetentionBytes.Max)), (RetentionTime, _none), (ReservationTtl, _none),
             (ReservationBytes, _none)) with
@@ -70,13 +66,13 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     /// <summary>Whether a trial that saw these causes may have met this limit.</summary>
     public bool IsAmong(ulong causesSeen) => (causesSeen & _causes) != 0;
 
-    private static V2Limit Together(string name, string label, params V2Limit[] limits)
+    private static V2Limit Together(string name, params V2Limit[] limits)
     {
         var lifts = limits.SelectMany(limit => limit.Lift.Settings).Select(lift => (lift.Key, lift.Value));
-        return new(name, label, Change.Tuning("", [.. lifts]), [.. limits.SelectMany(limit => limit.Causes)]);
+        return new(name, Change.Tuning("", [.. lifts]), [.. limits.SelectMany(limit => limit.Causes)]);
     }
 
     /// <summary>A limit that is the value of a setting.</summary>
     private static V2Limit Number(ParameterDefinition setting, params Cause[] causes) =>
-        new(setting.Key, SettingNames.Of(setting), SettingChange.Lifting(setting).Change, causes) { Setting = setting };
+        new(setting.Key, SettingChange.Lifting(setting).Change, causes) { Setting = setting };
 }

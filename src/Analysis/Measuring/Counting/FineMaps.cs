@@ -61,7 +61,7 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
             Retentions = [.. EvenlySpaced(axis.CellCount).Select(axis.RangeOf).Select(range => new RetentionRange(range.From, range.To))];
         }
 
-        _panelMode = config.Durability.Modes.Count > 1 ? OneCluster.Fixed(config.Durability).Modes[0] : null;
+        _panelMode = PanelMaps.ModeIn(config);
         var (counted, cuts) = Retentions.Count > 0 ? (ByRetention, _retentionCuts) : (First, _firstCuts);
         var lacking = withPanel.FindAll(index => _panelMode is not null || counted?.Versions.Contains(index) != true);
         Panels = Map is null || lacking.Count == 0 ? null : new(new(Map, cuts, lacking, Math.Max(1, Retentions.Count)));
@@ -183,6 +183,7 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
             var (layers, modes) = (_layers, batch.Modes);
             for (var scenario = 0; scenario < batch.ScenarioCount; scenario++)
             {
+                // Layer −1 leaves out the other modes, without a branch.
                 layers[scenario] |= (modes[scenario] == mode ? 1 : 0) - 1;
             }
         }

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 
@@ -29,6 +30,10 @@ internal sealed class PanelMaps(OutcomeLayers layers) : CountGroup, IBatchCounts
         };
         return [.. Enumerable.Range(0, versions.Count).OrderBy(index => RankOf(versions[index])).Take(_mostPanels).Order()];
     }
+
+    /// <summary>The one durability mode that the map shows of a sweep with several. Otherwise null.</summary>
+    internal static Durability? ModeIn(SweepConfig config) =>
+        config.Durability.Modes.Count > 1 ? OneCluster.Fixed(config.Durability).Modes[0] : null;
 
     /// <summary>The versions that have a panel in a report, from the oldest to the newest.</summary>
     internal static List<ProtocolVersion> ShownIn(SweepConfig config)

@@ -22,6 +22,9 @@ internal enum MapSource
 /// </summary>
 internal sealed class RegionMap(List<RetentionRow> rows, MapSource source)
 {
+    /// <summary>Red needs no explanation if this share of its scenarios never recovers.</summary>
+    private const double _plainRedShare = 0.8;
+
     internal List<RetentionRow> Rows => rows;
 
     internal MapSource Source => source;
@@ -37,6 +40,20 @@ internal sealed class RegionMap(List<RetentionRow> rows, MapSource source)
 
     /// <summary>Null if the sweep cannot be simulated again, and for the map of one cluster.</summary>
     internal RegionSample? Sample { get; init; }
+
+    /// <summary>Whether many replicas do recover in the cells of "never recovers". A legend must then say so.</summary>
+    internal bool IsRedMixed
+    {
+        get
+        {
+            var cells = Panels.SelectMany(panel => panel.Cells.Each);
+            var red = cells.Where(cell => OutcomeRegions.Of(cell) == OutcomeRegion.NeverRecovers).ToList();
+            return red.Sum(cell => cell.NotRecovered) < _plainRedShare * red.Sum(cell => cell.Total);
+        }
+    }
+
+    /// <summary>What a cell without an outcome means.</summary>
+    internal string WhyBlank => source == MapSource.Cluster ? "cut off by the simulator" : "no scenario";
 
     internal Axis X => rows[0].Panels[0].Cells.X;
 

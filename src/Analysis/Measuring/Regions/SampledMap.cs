@@ -10,8 +10,10 @@ namespace WalSweep.Analysis.Regions;
 /// <param name="ExplainedShare">The share of trials that have the commonest outcome of their cell, on a coarse grid.</param>
 internal sealed record SampledMap(Axis X, Axis Y, double ExplainedShare)
 {
-    /// <summary>A sweep with more retentions than the most listed values has a range of them.</summary>
-    private const int _columns = 48, _rows = 36, _mostListedValues = 12;
+    private const int _columns = 48, _rows = 36;
+
+    /// <summary>With more distinct values than this, a quantity is a range.</summary>
+    private const int _mostListedValues = 12;
 
     /// <summary>Pairs of axes are compared on this many scenarios, in so many cells a side.</summary>
     private const int _mostCompared = 10_000, _comparedCells = 8;

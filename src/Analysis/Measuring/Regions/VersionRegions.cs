@@ -51,7 +51,7 @@ internal readonly record struct FormulaTerms(
     internal FormulaTerms Under(ProtocolVersion version) => this with
     {
         RetentionBytes = version.Retention == RetentionRule.CheckpointOnly ? 0 : RetentionBytes,
-        TimerS = version.Retention == RetentionRule.Holds ? TimerS : double.PositiveInfinity,
+        TimerS = version.HasWalTimer ? TimerS : double.PositiveInfinity,
     };
 }
 

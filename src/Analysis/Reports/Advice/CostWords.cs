@@ -24,6 +24,8 @@ internal sealed record CostWords(Measure Measure, string Name, string Label)
         new(Measure.MeanSent, "transferred_bytes_mean", "data sent"),
     ];
 
+    public static CostWords Of(Measure measure) => All.Single(words => words.Measure == measure);
+
     /// <summary>One side of the cost, with two digits.</summary>
     public string TextOf(MeanCost side) => side switch
     {

@@ -21,7 +21,7 @@ internal static class LimitFile
         };
         void AddMeans(Measure measure)
         {
-            var cost = CostWords.All.Single(words => words.Measure == measure);
+            var cost = CostWords.Of(measure);
             EstimateCell Mean(MeanCost side) => new(cost.TextOf(side), side.IsEndless ? double.NaN : side.Mean);
             columns.Add($"{cost.Name}_with", measure.Heading, effect => Mean(effect[measure].With));
             columns.Add($"{cost.Name}_without", $"{measure.Heading} without it", effect => Mean(effect[measure].Without));

@@ -17,7 +17,7 @@ internal static class LimitSection
     [
         "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
         "\"Abort a slow replay\" is five budgets together: rounds, the progress check, sessions, and the reservation's size and time.",
-        "Counting replay rounds is only a part of it, and gains less: without that, the reservation still ends a hopeless replay.",
+        "The step \"count replay rounds\" is only one of them. It gains less, because the reservation already ends a hopeless replay.",
     ];
 
     internal static ReportSection Of(SweepFindings findings)
@@ -52,7 +52,8 @@ internal static class LimitSection
 
         foreach (var cost in effect.Costs.Where(cost => cost.Impact == Impact.NotComparable))
         {
-            yield return $"For {limit.Noun}, the {cost.Measure.Heading} is {LimitSlide.NotComparable}: {WhyNotComparable(cost)}.";
+            var row = CostWords.Of(cost.Measure).Label;
+            yield return $"For {limit.Noun}, the {row} is {LimitSlide.NotComparable}: {WhyNotComparable(cost)}.";
         }
 
         if (limit.Verdict == LimitVerdict.NotJudged)

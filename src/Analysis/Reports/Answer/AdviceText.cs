@@ -43,8 +43,8 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
         if (!RowRules.IsClear(advised, patched.Result, gain))
         {
             return RowRules.IsWorse(patched.Result, than: advice.Result, gain)
-                ? $"The same advice does little for {name}: {Quoted(gain)} is {advised.TextOf(gain)} with it."
-                : $"{name} does as well without the advice: {Quoted(gain)} is {patched.Result.TextOf(gain)}.";
+                ? $"The same advice does little for {name}, which is left with {advised.TextOf(gain)} under {Quoted(gain)}."
+                : $"{name} does as well without the advice, with {patched.Result.TextOf(gain)} under {Quoted(gain)}.";
         }
 
         if (Retention is null || gain != Measure.NoRebuild)
@@ -87,9 +87,9 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
 
         if (RowRules.IsWorse(cost.WithoutCause, than: advice.Result, Measure.NoRebuild))
         {
-            return "it replaces copies by long replays";
+            return "it replaces copies with long replays";
         }
 
-        return CheapCopies.Explain(advice.Result, cost.WithoutCause) ? "it replaces long replays by faster copies" : null;
+        return CheapCopies.Explain(advice.Result, cost.WithoutCause) ? "it replaces long replays with faster copies" : null;
     }
 }

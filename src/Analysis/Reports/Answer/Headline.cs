@@ -59,24 +59,24 @@ internal static class Headline
     private static string Lead(Harm harm, HeadlinePair pair)
     {
         const string Patch = "a patched V1.5";
-        var (subject, rival) = (pair.Subject, pair.Rival);
         var patched = pair.IsMadeUpByPatch(harm) ? harm.Findings.Patched : null;
-        var isSpared = harm.ShareOf(subject) == 0 && harm.ShareOf(rival) > 0;
-        if (!isSpared || harm.Absence is not var (absence, likewise))
+        var (better, worse) = harm.ShareOf(pair.Subject) == 0 ? (pair.Subject, pair.Rival) : (pair.Rival, pair.Subject);
+        var isOneSpared = harm.ShareOf(better) == 0 && harm.ShareOf(worse) > 0;
+        if (!isOneSpared || harm.Absence is not var (absence, likewise))
         {
-            var shares = harm.SayShares(subject, rival);
+            var shares = harm.SayShares(pair.Subject, pair.Rival);
             return patched is null ? shares : $"{shares} {DisplayText.Capital(Patch)} {harm.SayOf(patched)}.";
         }
 
-        var ofRival = $"{rival.Label} {harm.Verb} in {harm.TextOf(rival)} of {harm.Findings.Noun}s";
+        var ofWorse = $"{worse.Label} {harm.SayOf(worse)} of {harm.Findings.Noun}s";
         if (patched is null)
         {
-            return $"{ofRival}. {subject.Label} {absence}.";
+            return $"{ofWorse}. {better.Label} {absence}.";
         }
 
         return harm.ShareOf(patched) == 0
-            ? $"{ofRival}. {subject.Label} {absence}, and {likewise} {Patch}."
-            : $"{ofRival}, and {Patch} in {harm.TextOf(patched)}. {subject.Label} {absence}.";
+            ? $"{ofWorse}. {better.Label} {absence}, and {likewise} {Patch}."
+            : $"{ofWorse}, and {Patch} in {harm.TextOf(patched)}. {better.Label} {absence}.";
     }
 
     /// <summary>How often it needs no rebuild, and its worst other harm.</summary>

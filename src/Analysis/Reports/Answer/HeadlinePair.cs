@@ -13,6 +13,9 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
     /// <summary>V1.5 patched is shown if it makes up this share of a difference.</summary>
     private const double _leastPatchedShare = 0.5;
 
+    /// <summary>Below this share, the headline leaves out a harm of the subject if the rival clearly has more of it.</summary>
+    private const double _leastMajorShare = 0.1;
+
     /// <summary>Compares the best V2 with the best V1.5 if the verdict has both, and otherwise its choice with the rivals.</summary>
     internal static HeadlinePair Find(SweepFindings findings, VersionVerdict verdict)
     {
@@ -36,9 +39,9 @@ internal sealed record HeadlinePair(ProtocolVersion Subject, ProtocolVersion Riv
         var harms = Harm.In(findings);
         var own = Array.Find(harms[..^1], harm => Harm.IsNotable(harm.Measure, harm.ShareOf(Subject)));
 
-        // A second gain of the subject would only make the headline longer.
-        var isGain = own is { IsOfLosses: false } && own.Separates(Subject, Rival) && own.ShareOf(Subject) < own.ShareOf(Rival);
-        Harm?[] named = [Harm, isGain ? null : own, harms[^1]];
+        var isMinorGain = own is { IsOfLosses: false } && own.ShareOf(Subject) < Math.Min(_leastMajorShare, own.ShareOf(Rival))
+            && own.Separates(Subject, Rival);
+        Harm?[] named = [Harm, isMinorGain ? null : own, harms[^1]];
         return [.. named.OfType<Harm>().DistinctBy(harm => harm.Measure).OrderByDescending(harm => harm.IsOfLosses)];
     }
 

@@ -28,11 +28,22 @@ internal static class VersionFlaws
         return [.. items.OfType<string>()];
     }
 
-    /// <summary>The same for V2 recommended, if the report adds it to the sweep's versions and finds it safe. Otherwise null.</summary>
-    internal static string? SaySafetyOfAdded(SweepFindings findings) =>
-        findings.Choices is { KeepsWrites: Kept.Yes, Recommended: var added } && !findings.Versions.Contains(added)
-        ? $"{added.Label} keeps acknowledged writes if at most one disk dies."
-        : null;
+    /// <summary>The same for V2 recommended, if the report adds it to the sweep's versions. Otherwise null.</summary>
+    internal static string? SaySafetyOfAdded(SweepFindings findings)
+    {
+        if (findings.Choices is not { Recommended: var added } choices || findings.Versions.Contains(added))
+        {
+            return null;
+        }
+
+        return choices.KeepsWrites switch
+        {
+            Kept.Yes => $"{added.Label} keeps acknowledged writes if at most one disk dies.",
+            Kept.UnlessDiskDies => $"{added.Label} keeps acknowledged writes unless a disk dies.",
+            Kept.No => $"{added.Label} does not always keep acknowledged writes here.",
+            _ => $"Safety is undecided for {added.Label}.",
+        };
+    }
 
     /// <summary>A sentence for each broken promise and for writes that never resume, for readers without the page's tables.</summary>
     internal static IEnumerable<string> SayRowsOnSafety(SweepFindings findings)

@@ -109,7 +109,7 @@ internal sealed class VersionVerdict
     }
 
     /// <summary>The variants that we ship are designs of their own.</summary>
-    private static ProtocolVersion FamilyOf(ProtocolVersion version) => Variant.Named.Contains(version) ? version : version.Origin;
+    private static ProtocolVersion FamilyOf(ProtocolVersion version) => Variant.IsShipped(version) ? version : version.Origin;
 
     /// <summary>A diagnostic version only shows what one of V2's rules is worth.</summary>
     private static bool IsDiagnostic(ProtocolVersion version) =>

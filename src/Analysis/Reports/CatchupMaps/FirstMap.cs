@@ -4,7 +4,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -34,8 +33,10 @@ internal static class FirstMap
 
         // A sample without another program's protocol would hide the version that the sweep is about.
         var canReplace = sample is not null && (rows.Count == 0 || sample.Versions.Count == versions.Count);
-        var sampled = canReplace && !(isClean && explained >= _wellExplained) ? SampledMap.OverDecidingAxes(sample!) : null;
-        if (sampled is not null && (!isClean || (sampled.ExplainedShare >= explained + _leastGain && HasOtherAxes(sampled, rows[0]))))
+        var countsServe = isClean && explained >= _wellExplained;
+        var sampled = canReplace && !countsServe ? SampledMap.OverDecidingAxes(sample!) : null;
+        bool ExplainsMore(SampledMap map) => map.ExplainedShare >= explained + _leastGain && HasOtherAxes(map, rows[0]);
+        if (sampled is not null && (!isClean || ExplainsMore(sampled)))
         {
             return Finished(Chosen(sampled.Count(sample!)), MapSource.Sample, hasOneMode: true);
         }
@@ -45,16 +46,13 @@ internal static class FirstMap
         RegionMap Finished(List<RetentionRow> chosen, MapSource source, bool hasOneMode) =>
             new(chosen.ConvertAll(row => WithSample(row, sample)), source)
             {
-                Mode = hasOneMode ? ModeOf(findings) : null,
+                Mode = hasOneMode ? PanelMaps.ModeIn(findings.Config) : null,
                 Sample = sample,
             };
     }
 
     private static bool HasOtherAxes(SampledMap sampled, RetentionRow counted) =>
         sampled.X.Column != counted.Panels[0].Cells.X.Column || sampled.Y.Column != counted.Panels[0].Cells.Y.Column;
-
-    private static Durability? ModeOf(SweepFindings findings) =>
-        findings.Config.Durability.Modes.Count > 1 ? OneCluster.Fixed(findings.Config.Durability).Modes[0] : null;
 
     /// <summary>Up to three rows, with larger cells in a small sweep.</summary>
     private static List<RetentionRow> Chosen(List<RetentionRow> rows) => RetentionRow.UpToThree(rows)
@@ -79,7 +77,7 @@ internal static class FirstMap
         var (x, y) = (map.Across.Axis.CutEvenly(_clusterColumns), map.Up.Axis.CutEvenly(_clusterRows));
         return new([new(Retention: null, traced.ConvertAll(panel => PanelOf(panel, x, y)))], MapSource.Cluster)
         {
-            Mode = ModeOf(findings),
+            Mode = PanelMaps.ModeIn(findings.Config),
             OwnValues = map.PartName,
             OwnLines = map.Part.Lines.ConvertAll(line => line.ToList()),
         };

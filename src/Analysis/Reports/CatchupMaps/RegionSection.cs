@@ -23,9 +23,6 @@ internal static class RegionSection
     /// <summary>A row with this share of the sweep's scenarios stands for all of it, because the axes leave out tails.</summary>
     private const double _wholeShare = 0.99;
 
-    /// <summary>Red needs no explanation if this share of its scenarios never recovers.</summary>
-    private const double _plainRedShare = 0.8;
-
     /// <summary>Null if the sweep has no map.</summary>
     internal static ReportSection? Of(SweepFindings findings)
     {
@@ -104,13 +101,11 @@ internal static class RegionSection
     private static string LineOf(SweepFindings findings, RegionMap map)
     {
         var cells = map.Panels.SelectMany(panel => panel.Cells.Each).ToList();
-        var red = cells.FindAll(cell => OutcomeRegions.Of(cell) == OutcomeRegion.NeverRecovers);
-        var isRedMixed = red.Sum(cell => cell.NotRecovered) < _plainRedShare * red.Sum(cell => cell.Total);
-        var blank = map.Source == MapSource.Cluster ? "Blank: cut off by the simulator." : "Blank: no scenario.";
         string?[] sentences =
         [
-            SayCluster(map), SayMode(findings, map), SayPatched(findings, map), isRedMixed ? "Red: over one in five never recover." : null,
-            cells.Exists(cell => cell.Total == 0) ? blank : null,
+            SayCluster(map), SayMode(findings, map), SayPatched(findings, map),
+            map.IsRedMixed ? "Red: over one in five never recover." : null,
+            cells.Exists(cell => cell.Total == 0) ? $"Blank: {map.WhyBlank}." : null,
         ];
         var line = string.Join(' ', sentences.OfType<string>());
         return line.Length > 0 ? line : "Colours show the commonest outcome.";
@@ -133,14 +128,13 @@ internal static class RegionSection
     /// <summary>The numbers of its row in the answer's table, which covers more scenarios than most maps.</summary>
     private static string? SayPatched(SweepFindings findings, RegionMap map)
     {
-        if (findings.Patched is not { } patched)
+        if (findings.Patched is not { } patched || patched.Equals(findings.MainVersion))
         {
             return null;
         }
 
         var harms = Harm.In(findings);
         var (stranding, catchingUp) = (harms.Single(harm => harm.Measure == Measure.NotRecovered), harms[^1]);
-        var recovery = stranding.ShareOf(patched) == 0 ? "always recovers" : $"{stranding.Verb} in {stranding.TextOf(patched)}";
         var who = map switch
         {
             { Source: not MapSource.Cluster } when IsWhole(findings, map) => "A",
@@ -149,7 +143,7 @@ internal static class RegionSection
             _ => $"Over all {findings.Noun}s, a",
         };
         var beside = $"{findings.MainVersion.Label}: {catchingUp.TextOf(findings.MainVersion)}";
-        return $"{who} patched V1.5 {catchingUp.Verb} in {catchingUp.TextOf(patched)} ({beside}), and {recovery}.";
+        return $"{who} patched V1.5 {catchingUp.SayOf(patched)} ({beside}), and {stranding.SayOf(patched)}.";
     }
 
     private static IEnumerable<string> Remarks(SweepFindings findings, RegionMap map)
@@ -181,7 +175,7 @@ internal static class RegionSection
         var stalled = trials.Select(trial => trial.WritesStopped ? 1.0 : 0).DefaultIfEmpty().Average();
         if (stalled >= _notableShare)
         {
-            yield return $"Writes are blocked during {NumberText.Percent(stalled)} of outages, so those miss little WAL.";
+            yield return $"Writes stall during {NumberText.Percent(stalled)} of outages, so the replica misses little WAL in those.";
         }
     }
 }

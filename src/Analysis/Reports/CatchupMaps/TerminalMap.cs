@@ -30,22 +30,16 @@ internal static class TerminalMap
         }
 
         var (x, y, panels) = (map.X, map.Y, map.OnSlide.Panels);
-        string[] side = [y.Column == VolumeParameters.WriteRate.Column ? "writes" : OutcomeMap.NameOf(y), y.Text(y.Max), y.Text(y.Min)];
         var (from, to) = (x.Text(x.Min), x.Text(x.Max));
+        var (bottom, top) = (y.Text(y.Min), y.Text(y.Max));
+        var endsLength = Math.Max(bottom.Length, top.Length);
 
         // A long name of the vertical axis would take the room of the panels.
-        var hasNameOfY = side[0].Length <= Math.Max(_leastColumns, side[1..].Max(text => text.Length));
-        side[0] = hasNameOfY ? side[0] : "";
-        var margin = side.Max(text => text.Length);
-        int ColumnsOf(int beside) => Math.Min(_mostColumns, ((width - margin) / beside) - _gap.Length);
-        var least = Math.Max(_leastColumns, from.Length + 1 + to.Length);
-        var beside = panels.Count;
-        while (beside > 1 && ColumnsOf(beside) < least)
-        {
-            beside = (beside + 1) / 2;
-        }
-
-        var columns = Math.Max(least, ColumnsOf(beside));
+        var nameOfY = y.Column == VolumeParameters.WriteRate.Column ? "writes" : OutcomeMap.NameOf(y);
+        var hasNameOfY = nameOfY.Length <= Math.Max(_leastColumns, endsLength);
+        var corner = hasNameOfY ? nameOfY : "";
+        var margin = Math.Max(corner.Length, endsLength);
+        var (beside, columns) = Fit(panels.Count, width - margin, leastColumns: Math.Max(_leastColumns, from.Length + 1 + to.Length));
         var hasNameOfX = from.Length + OutcomeMap.NameOf(x).Length + to.Length + 2 <= columns;
         var below = from + Centred(hasNameOfX ? OutcomeMap.NameOf(x) : "", columns - from.Length - to.Length) + to;
         var drawn = panels.ConvertAll(panel => (Heading: Heading(panel.Version.Label, columns), Rows: RowsOf(panel, columns)));
@@ -53,10 +47,10 @@ internal static class TerminalMap
         foreach (var band in drawn.Chunk(beside))
         {
             void Add(string left, IEnumerable<string> parts) => lines.Add(string.Join(_gap, parts.Prepend(left)).TrimEnd());
-            Add(side[0].PadRight(margin), band.Select(panel => panel.Heading));
+            Add(corner.PadRight(margin), band.Select(panel => panel.Heading));
             for (var row = 0; row < _rows; row++)
             {
-                var end = row switch { 0 => side[1], _rows - 1 => side[2], _ => "" };
+                var end = row switch { 0 => top, _rows - 1 => bottom, _ => "" };
                 Add(end.PadLeft(margin), band.Select(panel => Painted(panel.Rows[row], hasColour)));
             }
 
@@ -66,8 +60,22 @@ internal static class TerminalMap
         string?[] axes = [hasNameOfX ? null : $"across: {OutcomeMap.NameOf(x)}", hasNameOfY ? null : $"up: {OutcomeMap.NameOf(y)}"];
         var regions = drawn.SelectMany(panel => panel.Rows).SelectMany(row => row).Distinct();
         List<string> conditions = [.. Conditions(findings, map).Concat(axes).OfType<string>()];
-        lines.AddRange(Legend(regions.OrderBy(region => (region is null, region)), conditions, width, hasColour));
+        lines.AddRange(Legend(regions.OrderBy(region => (region is null, region)), map.WhyBlank, conditions, width, hasColour));
         return lines.ConvertAll(line => line.Replace('\u00a0', ' '));
+    }
+
+    /// <summary>How many panels stand side by side, and the columns of each.</summary>
+    private static (int Beside, int Columns) Fit(int panels, int room, int leastColumns)
+    {
+        int ColumnsOf(int beside) => Math.Min(_mostColumns, (room / beside) - _gap.Length);
+
+        var beside = panels;
+        while (beside > 1 && ColumnsOf(beside) < leastColumns)
+        {
+            beside = (beside + 1) / 2;
+        }
+
+        return (beside, Math.Max(leastColumns, ColumnsOf(beside)));
     }
 
     private static string Centred(string text, int length) => text.PadLeft((length + text.Length) / 2).PadRight(length);
@@ -111,12 +119,14 @@ internal static class TerminalMap
         map.Mode is null && findings.Config.Durability.Modes.Count > 1 ? "all durability modes together" : null,
         map is { Source: MapSource.Cluster, OwnValues: "" } ? "one typical cluster" : null,
         map.OwnValues.Length > 0 ? $"what if: the config has {map.OwnValues}" : null,
+        map.IsRedMixed ? "x: over one in five" : null,
     ];
 
-    private static List<string> Legend(IEnumerable<OutcomeRegion?> regions, List<string> conditions, int width, bool hasColour)
+    private static List<string> Legend(
+        IEnumerable<OutcomeRegion?> regions, string whyBlank, List<string> conditions, int width, bool hasColour)
     {
         string EntryOf(OutcomeRegion? region, bool isPainted) =>
-            region is { } known ? $"{Painted([known], isPainted)} {OutcomeRegions.NameOf(known)}" : "blank: unknown";
+            region is { } known ? $"{Painted([known], isPainted)} {OutcomeRegions.NameOf(known)}" : $"blank: {whyBlank}";
         var entries = regions.Select(region => (Text: EntryOf(region, hasColour), EntryOf(region, isPainted: false).Length)).ToList();
         var remark = conditions.Count == 0 ? [] : TerminalLayout.Wrap($"({string.Join(", ", conditions)})", width);
         List<string> lines = [];

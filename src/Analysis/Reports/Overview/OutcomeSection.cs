@@ -4,7 +4,6 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -151,7 +150,7 @@ internal static class OutcomeSection
         yield return $"The primary's restart is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
         if (findings.Patched is not null)
         {
-            yield return "A restarted primary can catch up only if its successor has kept the retention all along, as V1.5 patched does.";
+            yield return "Under V1.5, a new primary has not kept the retention for the old one. Under V1.5 patched, it has.";
         }
 
         var stuck = from column in scores.ByVersion

@@ -57,14 +57,14 @@ public sealed class LimitSlideTests
         Assert.Equal(["raise", "keep", "keep"], _limits.Select(limit => FileOf(findings)[limit]["advice"]));
         Assert.Equal(("Between Worst Between Best Worst", "Best Best Between Best Best"), (Signs(0), Signs(2)));
         Assert.Equal(
-            $"V2's limits: raise the retention to {advised}; keep the rule for a full device and the abort of slow replays",
+            $"V2's limits: set the retention to {advised}; keep the rule for a full device and the abort of slow replays",
             Plain(LimitSection.Of(findings).Heading));
 
         var setup = SetupSection.Of(findings).Slide!;
         Assert.Equal(
             $"When should V2 rebuild a replica? If it missed over {advised} of WAL, fills the device, or replays too slowly",
             Plain(setup.Title));
-        MessageAssert.Names(setup.Picture.Description, "raise the WAL limit; keep the device and replay limits");
+        MessageAssert.Names(setup.Picture.Description, "set the WAL limit; keep the device and replay limits");
     }
 
     [Fact]

@@ -38,7 +38,7 @@ internal sealed class PanelLabels
     internal void Draw(ICanvas canvas) => _labels.ForEach(draw => draw(canvas));
 
     /// <summary>Puts the label parallel to a straight edge, on the side of the larger region. False if it has no room.</summary>
-    internal bool NameAlong(RegionEdge edge, TextStyle style)
+    internal bool TryNameAlong(RegionEdge edge, TextStyle style)
     {
         if (Polyline.Simplified([.. edge.Points], _straightPx).Count > 2)
         {
@@ -63,7 +63,7 @@ internal sealed class PanelLabels
     }
 
     /// <summary>Puts a level label next to an edge. False if it has no room.</summary>
-    internal bool NameBeside(RegionEdge edge, TextStyle style)
+    internal bool TryNameBeside(RegionEdge edge, TextStyle style)
     {
         var (line, others) = (Polyline.Spaced(edge.Points, 2), OtherLines(edge).ToList());
         OutcomeRegion[] grounds = [OutcomeRegion.Rebuilds, OutcomeRegion.CatchesUp, OutcomeRegion.NeverRecovers];
@@ -86,7 +86,7 @@ internal sealed class PanelLabels
     }
 
     /// <summary>The name goes as near the region's centre of gravity as it fits. False if it has no room.</summary>
-    internal bool Name(OutcomeRegion region, TextStyle style)
+    internal bool TryName(OutcomeRegion region, TextStyle style)
     {
         var cells = CellsOf(region);
         var centre = new PointPx(cells.Average(cell => cell.Middle.X), cells.Average(cell => cell.Middle.Y) - (style.LinePx / 2));

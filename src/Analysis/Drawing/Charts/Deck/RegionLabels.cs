@@ -25,10 +25,12 @@ internal sealed class RegionLabels
             one => new PanelLabels(one, [.. EdgesOf(one), .. ownLines.Select(line => new RegionEdge("", one.InPixels(line)))]));
 
         // Regions can be thin, so their labels have no space between lines.
-        var unnamedEdges = _names.FindAll(name => !NameEdge(name, plain with { LinePx = plain.SizePx }));
-        var named = panels.Zip(_labels)
-            .SelectMany(one => one.First.Panel.Regions.FindAll(region => one.Second.Name(region, strong with { LinePx = strong.SizePx })))
-            .ToList();
+        var unnamedEdges = _names.FindAll(name => !TryNameEdge(name, plain with { LinePx = plain.SizePx }));
+        List<OutcomeRegion> named = [];
+        foreach (var (one, labels) in panels.Zip(_labels))
+        {
+            named.AddRange(one.Panel.Regions.FindAll(region => labels.TryName(region, strong with { LinePx = strong.SizePx })));
+        }
 
         // A legend of colours has all of them, or none.
         var regions = panels.SelectMany(one => one.Panel.Regions).Distinct().Order().ToList();
@@ -75,14 +77,14 @@ internal sealed class RegionLabels
         [.. one.Panel.Edges.Where(edge => _names.Contains(edge.Label)).Select(edge => edge with { Points = one.InPixels(edge.Points) })];
 
     /// <summary>Tries the rows from the top, and in each the longest stretch first.</summary>
-    private bool NameEdge(string name, TextStyle style)
+    private bool TryNameEdge(string name, TextStyle style)
     {
         var stretches = from one in _panels.Zip(_labels)
                         from edge in EdgesOf(one.First)
                         where edge.Label == name
                         orderby _panels.FindIndex(other => other.Row == one.First.Row), Math.Round(Polyline.Length(edge.Points)) descending
                         select (Labels: one.Second, Edge: edge);
-        return stretches.Any(one => one.Labels.NameAlong(one.Edge, style) || one.Labels.NameBeside(one.Edge, style));
+        return stretches.Any(one => one.Labels.TryNameAlong(one.Edge, style) || one.Labels.TryNameBeside(one.Edge, style));
     }
 }
 

@@ -35,12 +35,17 @@ internal sealed class JudgedLimit(LimitStudy study, LimitEffect effect)
     {
         LimitVerdict.Raise when effect.Limit == V2Limit.Abort => "relax",
         LimitVerdict.Lower when effect.Limit == V2Limit.Abort => "tighten",
+        LimitVerdict.Raise when LowersSome => "set",
         LimitVerdict.TradeOff => "trade-off",
         _ => Spelling.Of(Verdict).Replace('_', ' '),
     };
 
     /// <summary>Such as " to 51 GiB"; empty unless the verdict changes the retention.</summary>
     public string Target => AdvisedSize is { } size ? $" to {size}" : "";
+
+    /// <summary>Whether the advised retention is below some of the config's.</summary>
+    private bool LowersSome => effect.Limit == V2Limit.Retention && study.ChangesOf(effect.Limit) is [var change]
+        && change.Value < study.Config.Specs.For(study.Version).Support(change.Setting).Max;
 
     private string? AdvisedSize => IsWanted && effect.Limit == V2Limit.Retention && study.ChangesOf(effect.Limit) is [var change]
         ? LimitText.ValueOf(change)
