@@ -35,6 +35,16 @@ public sealed class HiddenLossesTests
         Assert.Equal(isHidden, HiddenLosses.Warning(config) is not null);
     }
 
+    /// <summary>Ten writes a second, and the crash comes before the next one is acknowledged.</summary>
+    [Fact]
+    public void A_quiet_volume_gets_a_warning_too()
+    {
+        var config = Config(""" "entry_bytes": "1MB", """);
+
+        Assert.All(LostEntries(config, ProtocolVersion.V2), lost => Assert.Equal(0, lost));
+        MessageAssert.Names(HiddenLosses.Warning(config)!, "writes are so far apart", "best_effort");
+    }
+
     [Theory]
     [InlineData("\"sync_quorum\"", false)]
     [InlineData("""{ "choice": ["sync_all", "best_effort"] }""", true)]
