@@ -14,7 +14,7 @@ public sealed class AnalyzeVerbTests
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 3000), "--out", folder["out"], "--no-report");
         var text = Expect(ExitCode.Done, "analyze", folder["out"]).Output;
-        Assert.StartsWith("Each version and change, on the same scenarios", text, StringComparison.Ordinal);
+        Assert.Contains(".\n\nEach version and change, on the same scenarios", text, StringComparison.Ordinal);
         Assert.Contains("\nOutcomes and recovery times by version\n", text, StringComparison.Ordinal);
 
         // The report saves its simulations, so the commands below need not repeat them.

@@ -169,7 +169,9 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
         {
             var audit = StoredSweep.Find(new ResultsLayout(root)).Audit;
             var exitCode = audit.IsComplete ? ExitCode.Done : ExitCode.Incomplete;
-            TestCli.Expect(exitCode, "plot", root, "--out", _folder["a.png"]);
+
+            // The folder "stall" has no default axis, because nothing in it varies.
+            TestCli.Expect(Path.GetFileName(root) == "stall" ? ExitCode.Usage : exitCode, "plot", root, "--out", _folder["a.png"]);
             var (output, _) = TestCli.Expect(exitCode, "plot", root, "--across", "path", "--out", _folder["a.png"]);
             MessageAssert.Names(output, $"{NumberText.Count(audit.FinishedRows)} rows.");
         });

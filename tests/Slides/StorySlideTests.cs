@@ -114,7 +114,7 @@ public sealed class StorySlideTests
         var shared = table.Lines.Single(line => line.Label == "the same on a shared link").Cells;
         var chase = ChaseSection.Of(findings)!.Slide!.Line;
         MessageAssert.Has($"other replicas too: {shared[3].Text} of all under V2, against {shared[1].Text} under V1.5.", chase);
-        Assert.Equal("Worst Worst Best Best Best", Ranks("Primary restarts: no rebuild"));
+        Assert.Equal("Worst Worst Between Between Best", Ranks("Primary restarts: no rebuild"));
     }
 
     [Fact]

@@ -46,15 +46,15 @@ public sealed class OneNumberTests : IDisposable
 
         // The scorecard has the same shares.
         var stranded = NumberText.RarePercent(Stranded("v1_5"));
-        AssertIn([slides[1]], stranded);
-        Assert.All(versions, version => AssertIn([slides[1]], NumberText.Percent(Of("deciding", version).Number("no_rebuild"))));
+        AssertIn([slides[2]], stranded);
+        Assert.All(versions, version => AssertIn([slides[2]], NumberText.Percent(Of("deciding", version).Number("no_rebuild"))));
 
         // The safety test.
         var lost = Of("safety-test", "v1_5").Number("loss_share");
         Assert.Equal(lost, Step("v1_5", "test_losses"));
         Assert.Equal(lost, Of("scorecard", "v1_5").Number("lost_writes"));
         Assert.Equal(Step("v2", "test_unavailable_s_mean"), Of("scorecard", "v2").Number("unavailable_s_mean"));
-        AssertIn([slides[1], slides[2]], Measure.Lost.Format(lost));
+        AssertIn([slides[2], slides[3]], Measure.Lost.Format(lost));
         AssertIn([page], $"lost if the primary fails too{Measure.Lost.Text(lost)}");
 
         // The first scenarios: the table of changes repeats the steps.

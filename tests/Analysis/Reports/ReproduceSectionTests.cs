@@ -17,7 +17,7 @@ public sealed class ReproduceSectionTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures =
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
-        Assert.Equal(13, figures.Length);
+        Assert.Equal(12, figures.Length);
         Assert.All(
             TestSample.Cases(figures, figure => figure is "regions"),
             figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));

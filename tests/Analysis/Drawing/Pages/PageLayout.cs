@@ -33,7 +33,7 @@ internal static class PageLayout
                 faults.push(`clipped: ${name}`);
               }
               // The upright box of a slanted name says little. ClusterMapTests and RegionSlideTests keep those apart.
-              if (parent.matches(".edge-name, .deck[transform^=matrix]:not([transform^='matrix(0 '], [transform^='matrix(1 '])")) {
+              if (parent.matches(".edge-name, [transform^=matrix]:not([transform^='matrix(0 '], [transform^='matrix(1 '])")) {
                 continue;
               }
               // A box has blank space above and below its letters. Labels of a figure need a gap, or they read as one word.

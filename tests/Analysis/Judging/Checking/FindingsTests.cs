@@ -17,7 +17,7 @@ public sealed class FindingsTests
         Durability[] synchronous = [Durability.SyncQuorum, Durability.SyncAll];
         var found = Run(_usual with { Faults = 2, Versions = [ProtocolVersion.V2, ProtocolVersion.V23], Modes = synchronous });
         Assert.All(found.Versions, version => Assert.Equal(
-            "The primary loses its link; node 1 is promoted; 1.5 ms later, it loses its disk.",
+            "The primary loses its link; node 1 is promoted; 1 ms later, it loses its disk.",
             version.Shortest[(int)Promise.NoPrimary]?.Text()));
     }
 

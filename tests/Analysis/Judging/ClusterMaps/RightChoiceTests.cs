@@ -100,7 +100,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [InlineData("0.5", 0.5)]
     public void Only_V2_recommended_has_the_line_and_it_follows_the_formula(string changed, double fraction)
     {
-        var (plane, panels) = MapOf(Shipped("regions", $"parameters.changed_fraction={changed} parameters.plan_delay=2s")).Rows[0];
+        var (plane, panels) = MapOf(Shipped("fast-replay", $"parameters.changed_fraction={changed} parameters.plan_delay=2s")).Rows[0];
         Assert.All(panels[..2], panel => Assert.Empty(panel.BreakEven.Concat(panel.FullDevice)));
         Assert.All(Assert.Single(panels[2].BreakEven), place =>
         {
@@ -114,7 +114,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [Fact]
     public void A_rebuild_beyond_the_full_device_is_right_and_only_that_edge_has_its_name()
     {
-        var map = MapOf(Shipped("regions"));
+        var map = MapOf(Shipped("fast-replay"));
         var (plane, panels) = map.Rows[1];
         var fullS = 64 * _gib / (_entryBytes * plane.ValueOf(VolumeParameters.WriteRate));
         Assert.All(Assert.Single(panels[2].FullDevice), place => Assert.Equal(1, plane.Across.ValueAt(place.X) / fullS, tolerance: 0.15));
@@ -129,23 +129,24 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     public void A_retention_that_is_advised_for_a_larger_device_is_not_drawn_on_the_configured_one()
     {
         List<SettingChange> advice = [new(VolumeParameters.WalCapacityBytes, 256 * _gib), new(VolumeParameters.RetentionBytes, 200 * _gib)];
-        var map = RightChoice.Of(Shipped("regions"), ProtocolVersion.V2, advice, new(), default)!;
+        var map = RightChoice.Of(Shipped("fast-replay"), ProtocolVersion.V2, advice, new(), default)!;
         Assert.Equal((false, _gib), (map.IsAdvised, map.Rows[1].Plane.KeptBytes));
     }
 
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides and figures are saved there.</summary>
     [Theory]
-    [InlineData("regions", "", 32, "V2 can rebuild too soon for volumes over …, and replay too long for those…by construction…is full.")]
-    [InlineData("regions", "", 0, "V2 rebuilds too soon in … of the area of its maps…")]
-    [InlineData("regions", "parameters.break_even_factor=0.1", 16, "…V2 recommended rebuilds too soon in …")]
-    [InlineData("regions", "parameters.break_even_factor=10", 16, "…V2 recommended replays too long in …")]
-    [InlineData("regions", "parameters.changed_fraction=0.25", 16, "V2 replays too long in … of the area of its maps…")]
-    [InlineData("regions", "durability=sync_all", 0, "V2 always catches up…right here by construction.")]
-    [InlineData("regions", "parameters.replicas=1", 0, "…right here by construction.")]
-    [InlineData("regions", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild too soon…is full.")]
+    [InlineData(
+        "fast-replay", "", 32, "V2 can rebuild too soon for volumes over …, and replay too long for those…by construction…is full.")]
+    [InlineData("fast-replay", "", 0, "V2 rebuilds too soon in … of the area of its maps…")]
+    [InlineData("fast-replay", "parameters.break_even_factor=0.1", 16, "…V2 recommended rebuilds too soon in …")]
+    [InlineData("fast-replay", "parameters.break_even_factor=10", 16, "…V2 recommended replays too long in …")]
+    [InlineData("fast-replay", "parameters.changed_fraction=0.25", 16, "V2 replays too long in … of the area of its maps…")]
+    [InlineData("fast-replay", "durability=sync_all", 0, "V2 always catches up…right here by construction.")]
+    [InlineData("fast-replay", "parameters.replicas=1", 0, "…right here by construction.")]
+    [InlineData("fast-replay", "parameters.catchup_rate=50MiB/s", 4, "V2 can rebuild too soon…is full.")]
     [InlineData("failover", "parameters.rebuild_tail=held", 0, "V2 rebuilds too soon in … and never recovers in …also streams…")]
-    [InlineData("regions", "parameters.rebuild_tail=shared", 16, "V2 can rebuild too soon…")]
-    [InlineData("regions", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
+    [InlineData("fast-replay", "parameters.rebuild_tail=shared", 16, "V2 can rebuild too soon…")]
+    [InlineData("fast-replay", "parameters.wal_slow_bytes=8GiB", 0, "…keeps no WAL that would slow writes.")]
     [InlineData("boundaries", "", 16, "V2 can rebuild too soon…")]
     public void The_texts_say_what_the_map_found_and_can_be_read(string name, string change, int advisedGiB, string finding)
     {
@@ -166,7 +167,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
     [Fact]
     public void The_titles_volumes_lie_on_both_sides_of_the_retention()
     {
-        var title = new RightChoiceText(MapOf(Shipped("regions"), advisedGiB: 32)).Title;
+        var title = new RightChoiceText(MapOf(Shipped("fast-replay"), advisedGiB: 32)).Title;
         var sizes = Regex.Matches(title, @"[\d.]+(?=\sGiB)").Select(size => double.Parse(size.Value, CultureInfo.InvariantCulture));
         Assert.Collection(sizes, over => Assert.InRange(over, 32, 48), under => Assert.InRange(under, 20, 32));
     }
@@ -180,7 +181,7 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
 
     [Fact]
     public void A_version_whose_trials_are_long_is_left_out_with_its_reason() =>
-        MessageAssert.Names(MapOf(Shipped("regions", "parameters.sync_interval=10ms")).Shortfall!, "too many events");
+        MessageAssert.Names(MapOf(Shipped("fast-replay", "parameters.sync_interval=10ms")).Shortfall!, "too many events");
 
     [Fact]
     [Sampled]
@@ -201,16 +202,12 @@ public sealed class RightChoiceTests(ITestOutputHelper output)
         Assert.InRange(drawn, 5, int.MaxValue);
     }
 
-    /// <summary>In <c>regions</c>, it takes a cluster whose break-even gap fits the device, and whose replay always keeps up.</summary>
-    private static SweepConfig Shipped(string name, string changes = "")
-    {
-        const string SmallVolume = """parameters.write_rate={"log_uniform":["100/s","50k/s"]} parameters.catchup_rate=400MiB/s """
-            + "parameters.rebuild_rate=400MiB/s parameters.volume_bytes=100GiB";
-        var pairs = $"{changes} {(name == "regions" ? SmallVolume : "")}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(change => change.Split('=')).DistinctBy(change => change[0]);
-        return ConfigReader.LoadChanged(
-            ShippedConfigs.PathOf(name), [.. pairs.Select(pair => new ConfigChange("--set", pair[0], pair[1]))]);
-    }
+    private static SweepConfig Shipped(string name, string changes = "") => ConfigReader.LoadChanged(
+        ShippedConfigs.PathOf(name),
+        [
+            .. changes.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(change => change.Split('='))
+                .Select(change => new ConfigChange("--set", change[0], change[1])),
+        ]);
 
     private static RightChoice MapOf(SweepConfig config, int advisedGiB = 0)
     {

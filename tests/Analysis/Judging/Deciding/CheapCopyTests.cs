@@ -52,7 +52,7 @@ public sealed class CheapCopyTests
         var sweep = new DecidedSweep(_bitmap);
 
         Assert.DoesNotContain(sweep.ChangesOf("ours"), change => change.Contains("GiB", StringComparison.Ordinal));
-        MessageAssert.InOrder(sweep.Answer, "build ours, which is clearly better than V2 recommended here.");
+        MessageAssert.InOrder(sweep.Words, "build ours, which is clearly better than V2 recommended here.");
     }
 
     /// <summary>A copy takes 23 s, and the replay of even the shortest outage 9 min.</summary>

@@ -49,7 +49,7 @@ public sealed class WriteStopsTests : IDisposable
     {
         var (output, _) = TestCli.Expect(ExitCode.Done, "run", Pair(versions), "--no-slides", "--out", _folder["results"]);
 
-        MessageAssert.InOrder(output, "writes for over a minute in 100 %", "> replicas=2", _fact);
+        MessageAssert.InOrder(output, "writes for over a minute in 100 %", "V2 as advised", _fact, "The advice for V2 is replicas=2");
     }
 
     [Fact]

@@ -17,11 +17,13 @@ public sealed class FleetYearTests
     [Heavy]
     public void The_shipped_fleet_has_the_year_that_was_computed_by_hand()
     {
-        var study = FleetRun.Of(FleetReader.Load(FleetRun.Shipped, []));
+        // The calculation assumes that a crashed primary has no durable write that its replicas lack.
+        // V2 stalls a minute longer, because its promotion_hold adds 1 s to each of 58 failovers.
+        var study = FleetRun.Of(FleetReader.Load(FleetRun.Shipped, [new("--set", "parameters.fsync", "1ms")]));
         (string Version, double Rebuilds, double SentPib, double RecoveringH, double StalledMin, double P99Min, double WalTib)[] expected =
         [
-            ("v1_5", 460_000, 78, 19, 294, 53, 61), ("tuned", 21_000, 11, 2.8, 15, 45, 26), ("v2", 20_000, 11, 2.8, 15, 45, 26),
-            ("v2_recommended", 4_400, 1.7, 28 / 60.0, 15, 1.7, 84),
+            ("v1_5", 460_000, 78, 19, 294, 53, 61), ("tuned", 21_000, 11, 2.8, 15, 45, 26), ("v2", 20_000, 11, 2.8, 16, 45, 26),
+            ("v2_recommended", 4_400, 1.7, 28 / 60.0, 16, 1.7, 84),
         ];
         foreach (var row in expected)
         {

@@ -213,7 +213,7 @@ public sealed class RulesStudyTests
     [Heavy]
     public void A_step_that_later_ones_replace_is_not_planned_and_no_gain_is_given_back()
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/regions.json"));
+        var config = ConfigReader.Load(Golden.PathOf("tests/configs/fast-replay.json"));
         var samples = new DesignJudge(new(config, 3_000), new(default));
         var search = new RouteSearch(config.Specs, samples, flaws: null);
         var start = Design.Of(_safe).With(Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy));
