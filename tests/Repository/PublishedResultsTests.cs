@@ -81,6 +81,7 @@ public sealed class PublishedResultsTests
         AssertSays("README.md", $"rises from {WithoutPrimary("v1_5")} to {WithoutPrimary("v2")}");
         AssertSays("README.md", $"on a shared link it strands {Share("v2", "not_recovered_shared")}");
         AssertSays("README.md", $"writes, strands {Share("v1_5_patched", "not_recovered")}");
+        Assert.Equal(Share("v2", "no_rebuild_restart"), Share("v1_5_patched", "no_rebuild_restart"));
         Assert.All(["v1_5_patched", "v2"], version => AssertSays("README.md", $"in {Share(version, "no_rebuild")}, as V2 does"));
     }
 

@@ -58,8 +58,9 @@ internal static class TerminalMap
         }
 
         string?[] axes = [hasNameOfX ? null : $"across: {OutcomeMap.NameOf(x)}", hasNameOfY ? null : $"up: {OutcomeMap.NameOf(y)}"];
-        var regions = drawn.SelectMany(panel => panel.Rows).SelectMany(row => row).Distinct();
-        List<string> conditions = [.. Conditions(findings, map).Concat(axes).OfType<string>()];
+        var regions = drawn.SelectMany(panel => panel.Rows).SelectMany(row => row).ToHashSet();
+        var meaningOfX = map.IsRedMixed && regions.Contains(OutcomeRegion.NeverRecovers) ? "x: over one in five" : null;
+        List<string> conditions = [.. Conditions(findings, map).Concat(axes).Append(meaningOfX).OfType<string>()];
         lines.AddRange(Legend(regions.OrderBy(region => (region is null, region)), map.WhyBlank, conditions, width, hasColour));
         return lines.ConvertAll(line => line.Replace('\u00a0', ' '));
     }
@@ -119,7 +120,6 @@ internal static class TerminalMap
         map.Mode is null && findings.Config.Durability.Modes.Count > 1 ? "all durability modes together" : null,
         map is { Source: MapSource.Cluster, OwnValues: "" } ? "one typical cluster" : null,
         map.OwnValues.Length > 0 ? $"what if: the config has {map.OwnValues}" : null,
-        map.IsRedMixed ? "x: over one in five" : null,
     ];
 
     private static List<string> Legend(
