@@ -58,6 +58,17 @@ public sealed class RegionEdgeTests
     }
 
     [Fact]
+    public void A_sweep_that_is_too_small_has_no_lines_and_says_that_its_map_is_coarse()
+    {
+        var findings = new SimulatedFindings(Proposal.Config.EndingAt(600), 600).Findings.WithMaps();
+
+        Assert.Empty(findings.RegionMap!.Panels.SelectMany(panel => panel.Edges));
+        MessageAssert.Names(string.Join(' ', TerminalMap.Lines(findings, 200, hasColour: false)), "coarse: raise --count");
+        MessageAssert.Names(RegionSection.Of(findings)!.Slide!.Line, "the cells are coarse");
+        Assert.False(Proposal.RegionMap!.IsCoarse);
+    }
+
+    [Fact]
     public void V1_5_patched_has_no_timer_and_the_edge_of_V2()
     {
         var row = FindingsOf(""" "retention_bytes": "8GiB" """, """ "v1_5_patched", "v2" """).RegionMap!.OnSlide;

@@ -37,8 +37,9 @@ internal sealed class RegionEdges
     /// <summary>A quantity at values of the two axes. It is NaN if it is on neither, and varies too much for one line.</summary>
     private delegate double Term(double x, double y);
 
-    /// <summary>Empty without sampled trials, because only they have the terms of the formulas.</summary>
-    internal static List<RegionEdge> Of(RegionPanel panel) => panel.Sampled.Count == 0 ? [] : new RegionEdges(panel).Find();
+    /// <summary>Empty without sampled trials, because only they have the terms of the formulas, and on a coarse panel.</summary>
+    internal static List<RegionEdge> Of(RegionPanel panel) =>
+        panel.Sampled.Count == 0 || panel.IsCoarse ? [] : new RegionEdges(panel).Find();
 
     /// <summary>The median, or NaN if the values are spread too widely.</summary>
     private static double Typical(List<double> values)

@@ -6,10 +6,11 @@ namespace WalSweep.Analysis.Regions;
 /// <summary>A value of <c>retention_bytes</c>, or a range of them.</summary>
 internal sealed record RetentionRange(double FromBytes, double ToBytes)
 {
+    internal string Size =>
+        FromBytes == ToBytes ? NumberText.Bytes(ToBytes) : $"{NumberText.Bytes(FromBytes)} to {NumberText.Bytes(ToBytes)}";
+
     /// <summary>Such as "16 GiB of retention".</summary>
-    internal string Words => FromBytes == ToBytes
-        ? $"{NumberText.Bytes(ToBytes)} of retention"
-        : $"{NumberText.Bytes(FromBytes)} to {NumberText.Bytes(ToBytes)} of retention";
+    internal string Words => $"{Size} of retention";
 
     internal bool Has(double bytes) => bytes >= FromBytes && bytes <= ToBytes;
 }
@@ -17,6 +18,12 @@ internal sealed record RetentionRange(double FromBytes, double ToBytes)
 /// <summary>One version's outcomes on the report's map.</summary>
 internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells)
 {
+    /// <summary>With fewer cells across a range, a cell's border can lie far from the true edge.</summary>
+    private const int _leastFineCells = 6;
+
+    /// <summary>Whether its few scenarios fill only cells that are too large to show where an edge is.</summary>
+    internal bool IsCoarse => new[] { Cells.X, Cells.Y }.Any(axis => !axis.HasListedValues && axis.CellCount < _leastFineCells);
+
     /// <summary>Some of its trials, from the <see cref="RegionSample"/>.</summary>
     internal List<PlacedTrial> Sampled { get; init; } = [];
 

@@ -27,7 +27,7 @@ internal static class MapHoverTexts
             return cell.Total == 0 ? null : [.. Array.ConvertAll(counts, NumberText.Count), examples.Value[x, y] ?? ""];
         }
 
-        var name = retention is null ? panel.Version.Label : $"{panel.Version.Label} with {retention.Words}";
+        var name = retention is null ? panel.Version.Label : $"{panel.Version.Label}, {retention.Size}";
         return new(name, cells.X, cells.Y, fields, ValuesAt, "no scenario fell here");
     }
 

@@ -104,7 +104,7 @@ internal static class RegionSection
         string?[] sentences =
         [
             SayCluster(map), SayMode(findings, map), SayPatched(findings, map),
-            map.IsRedMixed ? "Red: over one in five never recover." : null,
+            map.IsCoarse ? "Few scenarios: the cells are coarse." : null, map.IsRedMixed ? "Red: over one in five never recover." : null,
             cells.Exists(cell => cell.Total == 0) ? $"Blank: {map.WhyBlank}." : null,
         ];
         var line = string.Join(' ', sentences.OfType<string>());

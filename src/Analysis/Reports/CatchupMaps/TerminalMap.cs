@@ -120,6 +120,7 @@ internal static class TerminalMap
         map.Mode is null && findings.Config.Durability.Modes.Count > 1 ? "all durability modes together" : null,
         map is { Source: MapSource.Cluster, OwnValues: "" } ? "one typical cluster" : null,
         map.OwnValues.Length > 0 ? $"what if: the config has {map.OwnValues}" : null,
+        map.IsCoarse ? "coarse: raise --count" : null,
     ];
 
     private static List<string> Legend(
