@@ -99,18 +99,23 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
         var hasColour = isTerminal && streams.TakesColours(unescaped);
         Action<IEnumerable<string>> print = request.GivesAnswer ? streams.Give : streams.Say;
 
+        // All lines are ready before the first is printed, so that no note on the report's progress lands between them.
         var terminal = new TerminalAnswer(answer, streams.Width, isTerminal);
-        print(request.GivesAnswer ? terminal.Headline.Prepend("") : terminal.Headline);
+        var headline = terminal.Headline;
+        var map = terminal.Map(hasColour);
+        var table = terminal.Table(command);
+
+        print(request.GivesAnswer ? headline.Prepend("") : headline);
         if (hasColour)
         {
-            terminal.Map(hasColour).ForEach(unescaped.WriteLine);
+            map.ForEach(unescaped.WriteLine);
         }
         else
         {
-            print(terminal.Map(hasColour));
+            print(map);
         }
 
-        print(terminal.Table(command));
+        print(table);
     }
 
     /// <summary>Prints the report's path, and returns the exit code. Only then does it throw if printing the answer failed.</summary>

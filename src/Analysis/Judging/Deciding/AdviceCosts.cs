@@ -17,6 +17,10 @@ internal static class AdviceCosts
     internal static List<AdviceCost> Find(DecidingStudy study, DecidingRow advice, ExperimentResult asConfigured)
     {
         List<Measure> worse = [.. Measure.OfAnswer.Where(column => RowRules.LooksWorse(advice.Result, asConfigured, column))];
+
+        // That more retention alone takes more WAL needs no explanation.
+        var isOnlyRetention = advice.Changes.TrueForAll(change => change.Parameter == VolumeParameters.RetentionBytes);
+        worse.RemoveAll(column => isOnlyRetention && column == Measure.PeakWal);
         if (worse.Count == 0)
         {
             return [];
@@ -31,9 +35,6 @@ internal static class AdviceCosts
         }
 
         ComparedValue CauseOf(Measure column) => without.MinBy(rest => rest.Value[column]).Key;
-
-        // That more retention takes more WAL needs no explanation.
-        worse.RemoveAll(column => column == Measure.PeakWal && CauseOf(column).Parameter == VolumeParameters.RetentionBytes);
         return [.. worse.GroupBy(CauseOf).Select(same => new AdviceCost([.. same], same.Key, without[same.Key]))];
     }
 }
