@@ -180,7 +180,7 @@ public sealed class SafetyTestTests : IDisposable
             "--out", _folder["out"], "--no-slides").Output;
         MessageAssert.InOrder(output, "tuned", "needs no rebuild", "89 %", "V2.2 can overwrite the last replica and lose the volume");
         Assert.Equal("v2_2", ChoiceIn("out"));
-        Assert.DoesNotContain("build V2.2", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("build V2.2", output + File.ReadAllText(_folder["out/report/verdict.json"]), StringComparison.Ordinal);
         void Check(string table, string column, double tolerance, params double[] percents) => Assert.All(
             StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"])).Zip(percents),
             pair => Assert.Equal(pair.Second, 100 * pair.First.Number(column) / pair.First.Number("trials"), pair.Second * tolerance));

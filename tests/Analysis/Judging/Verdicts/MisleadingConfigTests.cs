@@ -56,7 +56,7 @@ public sealed class MisleadingConfigTests
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("bigvol_rare"), "--count", "500");
         MessageAssert.InOrder(sweep.Decision, "V2.2");
-        Assert.DoesNotContain("build V2.2", sweep.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("build V2.2", sweep.Words, StringComparison.Ordinal);
         MessageAssert.InOrder(sweep.Text, "can overwrite the last replica");
         Assert.Equal("unless a disk dies", sweep.Cell("v2_2", "safe"));
     }
@@ -66,7 +66,7 @@ public sealed class MisleadingConfigTests
     public void In_a_sweep_of_rules_safety_comes_first()
     {
         using var sweep = new JudgedSweep("ablations-failover", "--count", "4k");
-        MessageAssert.InOrder(sweep.Text, "V2 no lineage loses writes in", "and V2 in");
+        MessageAssert.InOrder(sweep.Text, "V2 no lineage loses writes in", "V2 loses none");
     }
 
     [Fact]
