@@ -28,8 +28,8 @@ public sealed class AblationSweepTests
         File.WriteAllText(folder["two.json"], Regex.Replace(config, "\"protocols\": .*", $"\"protocols\": [{versions}],"));
         var (exitCode, answer, _) = RunAt(400, "run", "--no-slides", folder["two.json"], "--count", $"{Count}", "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
-        Assert.Matches("under V2 and (V2 no budget|mine) unless a disk dies", answer);
-        Assert.DoesNotMatch("build (V2 no budget|mine)", answer);
+        Assert.Matches(@"V2 and (V2 no budget|mine) can .*only if\sa\sdisk\sdies", answer);
+        Assert.DoesNotMatch("build (V2 no budget|mine)", File.ReadAllText(folder["out/report/verdict.json"]));
 
         using var sweep = new JudgedSweep(folder["two.json"], "--count", $"{Count}");
         Assert.DoesNotMatch("(budget|mine) over .* for safety", sweep.Decision);
@@ -55,7 +55,7 @@ public sealed class AblationSweepTests
         }
 
         // The report's search misses this version's loss, which `check` finds.
-        var safe = Regex.Match(table, "safe under (.*?) if at most one disk").Groups[1].Value;
+        var safe = Regex.Match(table.Replace('\n', ' '), @"\. ((?:(?!\. ).)+) keeps? them if at most one disk").Groups[1].Value;
         Assert.Contains(ProtocolVersion.V2Recommended.Label, safe, StringComparison.Ordinal);
         Assert.DoesNotContain(ProtocolVersion.V2WithoutConvergenceBudget.Label, safe, StringComparison.Ordinal);
 
