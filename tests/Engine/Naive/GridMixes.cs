@@ -18,6 +18,13 @@ internal static class GridMixes
         return (RandomMixes.Version(rules), DrawScenario(seed, random, rules, madeFor));
     }
 
+    public static (ProtocolVersion Version, GridScenario Scenario) DrawPatched(ulong seed)
+    {
+        var random = new GridRandom(seed ^ 0x5BE0CD19137E2179);
+        var rules = RandomMixes.DrawPatched(new Random(random.Below(int.MaxValue)));
+        return (RandomMixes.Version(rules), DrawScenario(seed, random, rules, ProtocolVersion.V2));
+    }
+
     public static (ProtocolVersion Version, GridScenario Scenario) DrawRecommended(ulong seed)
     {
         var version = ProtocolVersion.V2Recommended;

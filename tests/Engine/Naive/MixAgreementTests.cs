@@ -28,6 +28,15 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     public void Both_simulators_agree_exactly_on_new_mixes() =>
         RequireAgreement([.. Enumerable.Range(10_000 + TestSample.Seed, TestSample.IsLong ? 90_000 : 10_000)], leastCount: 0);
 
+    [Fact]
+    public void Both_simulators_agree_exactly_on_the_rules_of_V1_5_patched()
+    {
+        int[] seeds = [.. Enumerable.Range(TestSample.Seed, TestSample.Size(300, 6_000))];
+        var results = InParallel.Map(seeds, seed => Compare(GridMixes.DrawPatched((ulong)seed)));
+
+        Assert.InRange(results.Count(result => result.Outcome is not null), seeds.Length / 3, seeds.Length);
+    }
+
     /// <summary>Rare cases beyond the first 10,000 seeds.</summary>
     [Theory]
     [InlineData(38953UL, "the last heartbeat was before the trial")]

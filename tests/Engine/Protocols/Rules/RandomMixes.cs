@@ -13,14 +13,22 @@ internal static class RandomMixes
     /// <summary>A seed keeps its mix when a choice is added.</summary>
     public static RuleSet DrawOldChoices(Random random) => DrawFrom(random, (rule, choice) => IsOld(choice) && !IsHeldV2(rule, choice));
 
-    /// <summary>Any choices but those of <see cref="DrawWithBreakEven"/>, which need other scenarios on the grid.</summary>
+    /// <summary>Any choices but those of V1.5 patched, and of <see cref="DrawWithBreakEven"/>, which need other scenarios.</summary>
     public static RuleSet DrawWithoutBreakEven(Random random) =>
-        WithSome(DrawWithoutPatches(random), random, (_, choice) => IsOfPatch(choice));
+        WithSome(DrawOldChoices(random), random, (rule, choice) => !IsOld(choice) && !IsOfBreakEven(rule, choice) && !IsOfPatch(choice));
+
+    /// <summary>A mix that keeps WAL or copies as V1.5 patched does, or both.</summary>
+    public static RuleSet DrawPatched(Random random)
+    {
+        var (rules, added) = (DrawWithoutBreakEven(random), random.Next(3));
+        rules = added != 0 ? rules.With(Rule.Retention, Behaviour.AlwaysKept) : rules;
+        return added != 1 ? rules.With(Rule.RebuildGrant, Behaviour.Streamed) : rules;
+    }
 
     /// <summary>A mix that reserves, replays or copies as V2 recommended does.</summary>
     public static RuleSet DrawWithBreakEven(Random random)
     {
-        var (rules, added) = (DrawWithoutPatches(random), random.Next(1, 8));
+        var (rules, added) = (DrawWithoutBreakEven(random), random.Next(1, 8));
 
         // Only with both of these do reservations outlast a promotion.
         rules = random.Next(2) == 0 ? rules.With(Rule.Truncation, Behaviour.V2).With(Rule.Fencing, Behaviour.V2) : rules;
@@ -35,9 +43,6 @@ internal static class RandomMixes
     }
 
     public static ProtocolVersion Version(RuleSet rules) => ProtocolVersion.Mix("mix", "Mix", rules);
-
-    private static RuleSet DrawWithoutPatches(Random random) =>
-        WithSome(DrawOldChoices(random), random, (rule, choice) => !IsOld(choice) && !IsOfBreakEven(rule, choice) && !IsOfPatch(choice));
 
     /// <summary>Takes each of some choices one time in three.</summary>
     private static RuleSet WithSome(RuleSet rules, Random random, Func<Rule, Choice, bool> isCandidate)
