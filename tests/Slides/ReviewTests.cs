@@ -18,7 +18,7 @@ public sealed class ReviewTests
         MessageAssert.Fits(
             "When should V2 rebuild a replica? If …\nWith 48 GiB of retention, V2 catches up in … of scenarios, and V1.5 in …\n"
                 + "Against V1.5, V2 cuts lost writes …\nV1.5 loses writes in 3.…\n"
-                + "V2's limits: raise the retention to …; keep the rule for a full device and the abort of slow replays\n"
+                + "V2's limits: set the retention to …; keep the rule for a full device and the abort of slow replays\n"
                 + "With … of retention, V2 needs no rebuild in …\n"
                 + "When writes outrun catch-up, V1.5 never recovers; V2…\n"
                 + "… recovers sooner than the best fixed retention, … GiB\n"

@@ -76,8 +76,9 @@ public sealed class TerminalAnswerTests
             "durability": "sync_all", "weather": { "outage": { "uniform": ["2min", "10min"] } },
             "parameters": { "write_rate": "20MB/s", "catchup_rate": "60MB/s", "retention_bytes": "32GiB", "volume_bytes": "1TiB" }
             """).Answer,
-        "\nV2 as advised", "The advice for V2 is durability=sync_quorum.", "The advice has a cost: \"p99 recovery\" rises from 2",
-        " s to 5 min.", "The cause is durability=sync_quorum: writes go on", "In return, \"stalls over 1 min\" falls from 100 % to none.");
+        "\nV2 as advised", "The advice for V2 is durability=sync_quorum.",
+        "The advice has a cost: \"p99 recovery\" rises from 2.06 s to 5 min.", "The cause is durability=sync_quorum: writes go on",
+        "In return, \"stalls over 1 min\" falls from 100 % to none.");
 
     /// <summary>A copy takes under a minute, and the longest replay 40 min.</summary>
     [Fact]
