@@ -225,7 +225,7 @@ public sealed class StorySlideTests
         var dots = ((CurvePicture)slide.Picture).Dots;
         var advised = Assert.Single(dots, dot => dot.IsGood);
         var row = findings.Deciding!.Rows.Single(one => one.Version == _v2 && one.Kind == RowRole.Settings);
-        Assert.Contains(row.Changes, change => change.Parameter == VolumeParameters.RetentionBytes && change.Number == advised.X);
+        Assert.Contains(row.Changes, change => change.Sets(VolumeParameters.RetentionBytes) && change.Number == advised.X);
         Assert.Equal(row.Result.Shown(Measure.NoRebuild).Value, advised.Y);
         MessageAssert.Names(slide.Title, advised.Label.Split(": "));
         MessageAssert.Fits("8 GiB: today", dots.Single(dot => dot.X == 8L << 30).Label);

@@ -15,6 +15,10 @@ internal static partial class SpecText
         _ => SpecReader.Auto,
     };
 
+    /// <summary>A change for people to read, such as "retention_bytes=1 × checkpoint_window".</summary>
+    public static string Spelled(Change change) =>
+        change is SettingChange value ? $"{value.Key}={value.Spec.Text(value.Setting.Unit)}" : change.ToString();
+
     /// <summary>What follows the words for a multiple if it has a least value; otherwise empty.</summary>
     public static string LeastText(this RelativeSpec multiple, UnitKind unit) =>
         multiple.Least > 0 ? $" (at least {Units.Format(multiple.Least, unit)})" : "";
@@ -32,7 +36,7 @@ internal static partial class SpecText
     public static string AsWritten(double value, UnitKind unit) => Spaced(Units.Format(value, unit));
 
     /// <summary>The same for a value that has its text.</summary>
-    public static string Spaced(ComparedValue value) => Spaced(value.Text);
+    public static string Spaced(Change value) => Spaced(value.Text);
 
     /// <summary>Times and bytes get a space before their unit. Counts, such as 10k and 5k/s, do not.</summary>
     private static string Spaced(string written) => Unit().Replace(written, UnitText.Space);

@@ -76,7 +76,8 @@ internal sealed class CompareOption : Option<string[]>
 
     private ConfigChange ChoiceOf(ComparedKey key)
     {
-        static JsonNode ToJson(ComparedValue value) => ConfigChange.IsNumber(value.Text) ? value.Number : value.Text;
+        static JsonNode ToJson(Change value) =>
+            value is SettingChange setting && ConfigChange.IsNumber(value.Text) ? setting.Number : value.Text;
         return new(Name, key.Parameter?.Path ?? key.Name, $$"""{"{{SpecReader.Choice}}": {{ListOf(key.Values.Select(ToJson))}}}""");
     }
 }

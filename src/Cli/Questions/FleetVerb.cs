@@ -6,6 +6,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
@@ -97,7 +98,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
             .. from goal in study.Goals
                where goal.Version.Equals(study.Main)
                from value in goal.Values
-               where value.Parameter!.SectionKey == ConfigKeys.Parameters
+               where value is DurabilityChange or SettingChange { Setting.SectionKey: ConfigKeys.Parameters }
                from word in new[] { "--set", $"{goal.Class.Name}.{value.Key}={value.Text}" }
                select word,
         ];

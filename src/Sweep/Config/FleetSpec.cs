@@ -86,12 +86,12 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
 
     /// <summary>A class's experiments, with a config in place of its own. The values also overrule an incident's weather.</summary>
     /// <exception cref="ConfigException">An incident cannot run with these values.</exception>
-    public List<FleetExperiment> ExperimentsOf(VolumeClass volumes, SweepConfig config, IReadOnlyList<ComparedValue> values)
+    public List<FleetExperiment> ExperimentsOf(VolumeClass volumes, SweepConfig config, IReadOnlyList<Change> values)
     {
         List<FleetExperiment> experiments = [];
         foreach (var incident in Incidents)
         {
-            var onReplica = ComparedValue.SetAll(config.With(config.Specs.With(incident.Weather), config.Durability), values);
+            var onReplica = Change.SetAll(config.With(config.Specs.With(incident.Weather), config.Durability), values);
             foreach (var role in Roles)
             {
                 var isPrimary = role == FleetRole.Primary;
@@ -113,7 +113,7 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
         return replicas / hitInOneCase;
     }
 
-    private static void RequireValid(SweepConfig sweep, string name, IReadOnlyList<ComparedValue> values)
+    private static void RequireValid(SweepConfig sweep, string name, IReadOnlyList<Change> values)
     {
         // Only one replica loses its disk, so the weight of a case that hits all would be wrong.
         var hitsAll = sweep.Specs.Support(CorrelatedProbability).Max > 0 && sweep.Specs.Support(OutageDiskLossProbability).Max > 0;
@@ -121,7 +121,7 @@ internal sealed record FleetSpec(List<VolumeClass> Classes, List<Incident> Incid
         var ofDisks = new RuleBreach("a disk dies on one node at a time, so give it an incident of its own", CorrelatedProbability);
         if ((hitsAll ? ofDisks : breaches.FirstOrDefault()) is { } breach)
         {
-            var condition = values.Count > 0 ? $" with {ComparedValue.Describe(values)}" : "";
+            var condition = values.Count > 0 ? $" with {Change.Describe(values)}" : "";
             var message = $"cannot run {name}{condition}. {breach.Concerned[0].Key}: {breach.Message}";
             throw new ConfigException([new(new(values.Count > 0 ? CompareTerm.Option : Key), "", message)]);
         }

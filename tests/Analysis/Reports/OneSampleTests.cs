@@ -77,7 +77,7 @@ public sealed class OneSampleTests
                 "weather": { "outage": { "choice": { "values": ["20s", "100s"], "weights": [945, 55] } } }
                 """).EndingAt(16_384);
             var trials = new SearchTrials(new(config, ProtocolVersion.V15), new(config, 16_384), glanced: 1024, default);
-            List<ComparedValue> lifted = [ChangeList.To(VolumeParameters.RetentionTime, double.PositiveInfinity)];
+            List<Change> lifted = [new SettingChange(VolumeParameters.RetentionTime, double.PositiveInfinity)];
             static bool GainsFivePoints(RowPair pair) => RowRules.Gain(pair.Row, pair.Than, Measure.NoRebuild) >= 0.05;
 
             wasInDoubt |= !GainsFivePoints(trials.Glance(lifted, []));

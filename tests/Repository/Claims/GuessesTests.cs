@@ -25,7 +25,7 @@ public sealed class GuessesTests
             Run(disks, version, 40_000).SelectMany(some => some).Average(one => one.LostEntries > 0 ? 100 : 0);
         Assert.Equal(0, Lost(ProtocolVersion.V15));
         AssertSays($"V2 loses writes in {Lost(ProtocolVersion.V2):0.0} %, and V1.5 in none");
-        var beside = Change.Tuning("beside", (RecoveryParameters.RebuildTarget, new ConstantSpec((double)RebuildTarget.Beside)));
+        var beside = new SettingChange(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside);
         Assert.Equal(0, Lost(Design.Of(ProtocolVersion.V2).With(beside).AsVariant()));
     }
 

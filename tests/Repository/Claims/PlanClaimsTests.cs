@@ -45,7 +45,7 @@ public sealed class PlanClaimsTests
         var route = new RulesStudy(
             new(Mix.Draw(_fleet, seed).Config, ProtocolVersion.V15, RulesQuestion.V23Established) { Scenarios = 1500, Faults = 3 },
             new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3);
-        static string Names(IEnumerable<Change>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
+        static string Names(IEnumerable<ChangeSet>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
         var safe = route.Kept == Promises.OfSafety ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";
         var (second, third) = (route.Steps.ElementAtOrDefault(1), route.Steps.ElementAtOrDefault(2));
         return FormattableString.Invariant($"{seed} | {safe} | {Names(second?.Changes)} | {Names(third?.Changes)}");

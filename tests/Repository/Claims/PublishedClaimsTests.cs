@@ -34,7 +34,7 @@ public sealed class PublishedClaimsTests
         new("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
         new("Most of that difference comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
         new("More retention turns rebuilds into catch-ups",
-            mix => mix.Run(V2With(Change.KeepMoreWal))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
+            mix => mix.Run(V2With(ChangeSet.KeepMoreWal.Changes))[Measure.CaughtUp] < mix.Steps.Rows[^1][Measure.CaughtUp]),
         new("V2 recommended keeps all five promises, if its stream does not slow the copy",
             mix => mix.WithDefaultTail.Search(_ours).KeepsAll),
     ];

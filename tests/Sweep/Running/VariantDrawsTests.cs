@@ -20,7 +20,7 @@ public sealed class VariantDrawsTests
         var sweep = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), name == "fleet" ? ties : []);
         Assert.All(VariantReader.Settable, setting =>
         {
-            var variants = SpecsFor(setting).Select(spec => Design.Of(ProtocolVersion.V2).With(Change.Tuning("", (setting, spec))))
+            var variants = SpecsFor(setting).Select(spec => Design.Of(ProtocolVersion.V2).With(new SettingChange(setting, spec)))
                 .Where(design => design.Suits(sweep.Specs)).Select(design => design.AsVariant()).ToList();
             var isRandom = setting == RecoveryParameters.ControlCycle || (setting == RecoveryParameters.MaxRounds && name == "fleet");
             Assert.Equal(!isRandom, variants.Exists(variant => VariantAdjustment.Of(sweep.Specs, variant) is not null));

@@ -47,7 +47,7 @@ internal sealed record BreakEvenStudy(
         SweepConfig config, ProtocolVersion studied, List<SettingChange> limits, SavedTrials saved, CancellationToken stop)
     {
         var recommended = Design.Of(studied) with { Rules = ProtocolV2Recommended.List };
-        var advised = recommended.With(limits.Select(change => change.Change));
+        var advised = recommended.With(limits);
         var key = new SavedKey(Study.BreakEvenGap, config, config.Count, advised.AsVariant());
         return saved.GetOrSimulate(key, () => Simulate(config, advised, stop));
     }
@@ -66,8 +66,10 @@ internal sealed record BreakEvenStudy(
 
     /// <summary>V2 with the other changes, and without the budgets that would end a long replay.</summary>
     private static Design WithRetention(Design recommended, double bytes) => recommended.With(
-        Change.Of(Rule.Retention, Behaviour.V2), Change.Of(Rule.Convergence, Behaviour.V2), V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
-        new SettingChange(VolumeParameters.RetentionBytes, bytes).Change);
+    [
+        new RuleChange(Rule.Retention, Behaviour.V2), new RuleChange(Rule.Convergence, Behaviour.V2),
+        .. V2Limit.Rounds.Lift, .. V2Limit.Expiry.Lift, new SettingChange(VolumeParameters.RetentionBytes, bytes),
+    ]);
 
     private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
     {
@@ -75,7 +77,7 @@ internal sealed record BreakEvenStudy(
         var medianGap = gaps[gaps.Length / 2];
         var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
             .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
-        var scaled = _factors.Select(factor => recommended.With(new SettingChange(RecoveryParameters.BreakEvenFactor, factor).Change));
+        var scaled = _factors.Select(factor => recommended.With(new SettingChange(RecoveryParameters.BreakEvenFactor, factor)));
         Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
         var set = new ScenarioSet(config, (int)config.Count);
         Measure[] kept = [Measure.MeanRecovery, Measure.WalKept];

@@ -46,13 +46,13 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version)
 
     /// <summary>The advised changes of a limit, or of the limits in a group.</summary>
     public List<SettingChange> ChangesOf(V2Limit limit) =>
-        limit == V2Limit.FullDevice ? [] : SettingChanges.FindAll(change => limit.Lift.Settings.ContainsKey(change.Setting));
+        limit == V2Limit.FullDevice ? [] : SettingChanges.FindAll(change => limit.Lift.Any(lift => lift.Sets(change.Setting)));
 
     private static List<SettingChange> AdvisedValues(List<DecidingRow> rows)
     {
         var best = DecidingStudy.BestOf(rows, RowRole.Settings);
-        var hasValues = best is not null && best.Changes.TrueForAll(change => change.Spec is ConstantSpec);
-        return hasValues ? best!.Changes.ConvertAll(change => new SettingChange(change.Parameter!, change.Number)) : [];
+        var hasValues = best is not null && best.Changes.TrueForAll(change => change is SettingChange { Spec: ConstantSpec });
+        return hasValues ? [.. best!.Changes.Cast<SettingChange>().Select(change => new SettingChange(change.Setting, change.Number))] : [];
     }
 
     /// <summary>Whether a setting can get a curve.</summary>
@@ -69,7 +69,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version)
         var (least, most) = specs.Support(setting);
         var movesDevice = specs[WalCapacityBytes] is RelativeSpec device && device.BaseParameter == setting;
         var hasNumber = specs[setting] is not AutoSpec && double.IsFinite(least);
-        bool Suits(double value) => Design.Of(Version).With(new SettingChange(setting, value).Change).Suits(Config.Specs);
+        bool Suits(double value) => Design.Of(Version).With(new SettingChange(setting, value)).Suits(Config.Specs);
         return !movesDevice && hasNumber && Suits(least) && Suits(most);
     }
 }

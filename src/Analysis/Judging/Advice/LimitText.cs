@@ -2,6 +2,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;
@@ -14,11 +15,11 @@ internal static class LimitText
 
     /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
     public static string SettingOf(SettingChange change) =>
-        double.IsInfinity(change.Value) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";
+        double.IsInfinity(change.Number) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";
 
     public static string ValueOf(SettingChange change)
     {
-        if (double.IsInfinity(change.Value))
+        if (double.IsInfinity(change.Number))
         {
             return "none";
         }
@@ -26,19 +27,19 @@ internal static class LimitText
         var unit = change.Setting.Unit;
         if (unit == UnitKind.Count)
         {
-            return NumberText.Count((long)change.Value);
+            return NumberText.Count((long)change.Number);
         }
 
         if (unit == UnitKind.Size)
         {
-            var exact = SpecText.AsWritten(change.Value, UnitKind.Size);
+            var exact = SpecText.AsWritten(change.Number, UnitKind.Size);
             if (exact.Length < _tooLongForExactSize)
             {
                 return exact;
             }
         }
 
-        return NumberText.Value(change.Value, MapPlan.UnitOf(unit));
+        return NumberText.Value(change.Number, MapPlan.UnitOf(unit));
     }
 
     public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
@@ -18,13 +19,14 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     private const int _manyAttempts = 100;
 
     /// <summary>An endless retention would fill the device with WAL that nobody needs.</summary>
-    private static readonly Change _keepWhatIsNeeded =
-        Change.Tuning("", (RetentionBytes, new RelativeSpec(CheckpointWindow, new ConstantSpec(1)))) with
-        { Rules = [(Rule.Retention, Behaviour.V23)] };
+    private static readonly Change[] _keepWhatIsNeeded =
+    [
+        new RuleChange(Rule.Retention, Behaviour.V23),
+        new SettingChange(RetentionBytes, new RelativeSpec(CheckpointWindow, new ConstantSpec(1))),
+    ];
 
     /// <summary>That rule of retention starts every held copy. This grant refuses those that cannot fit, as V2 does.</summary>
-    private static readonly Change _copyMustFit =
-        new SettingChange(MinWriteShare, 1).Change with { Rules = [(Rule.RebuildGrant, Behaviour.V23)] };
+    private static readonly Change[] _copyMustFit = [new RuleChange(Rule.RebuildGrant, Behaviour.V23), new SettingChange(MinWriteShare, 1)];
 
     private readonly SpaceSpecs _specs = study.Config.Specs.For(study.Version);
 
@@ -39,15 +41,15 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
     {
         // Whether V2 streams follows from its grant, so a side with another grant must name the tail.
         var tail = study.Config.Specs.RebuildTailOf(study.Version);
-        var sameTail = new SettingChange(RecoveryParameters.RebuildTail, (double)tail).Change;
+        var sameTail = new SettingChange(RecoveryParameters.RebuildTail, (double)tail);
         var streams = study.Config.Specs.Streams(study.Version);
         return limit switch
         {
-            _ when limit == V2Limit.Retention => ([], streams ? [_keepWhatIsNeeded] : [_keepWhatIsNeeded, _copyMustFit]),
-            _ when limit == V2Limit.FullDevice => ([_keepWhatIsNeeded], [limit.Lift]),
-            _ when limit == V2Limit.Grant => ([], [limit.Lift, sameTail]),
-            _ when limit.Setting == RebuildAttempts => ([], [new SettingChange(RebuildAttempts, _manyAttempts).Change]),
-            _ => ([], [limit.Lift]),
+            _ when limit == V2Limit.Retention => ([], streams ? _keepWhatIsNeeded : [.. _keepWhatIsNeeded, .. _copyMustFit]),
+            _ when limit == V2Limit.FullDevice => (_keepWhatIsNeeded, limit.Lift),
+            _ when limit == V2Limit.Grant => ([], [.. limit.Lift, sameTail]),
+            _ when limit.Setting == RebuildAttempts => ([], [new SettingChange(RebuildAttempts, _manyAttempts)]),
+            _ => ([], limit.Lift),
         };
     }
 
@@ -126,7 +128,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
         var design = Design.Of(study.Version).With(changes);
         var horizon = new SettingChange(Horizon, lengths * Horizon.Max / 2);
         var budget = new SettingChange(EventBudget, lengths * events);
-        return design.With(horizon.Change, budget.Change);
+        return design.With(horizon, budget);
     }
 
     /// <summary>
@@ -148,7 +150,7 @@ internal sealed class LimitTrials(LimitStudy study, int start, int count, Cancel
 
     private Func<int, FinalCosts> PastTheHorizon(Change[] changes, bool retriesForEver)
     {
-        Change[] longer = retriesForEver ? [new SettingChange(RebuildAttempts, 2 * _manyAttempts).Change] : changes;
+        Change[] longer = retriesForEver ? [new SettingChange(RebuildAttempts, 2 * _manyAttempts)] : changes;
         var trials = new VersionTrials(study.Config, Extended(changes, lengths: 1).AsVariant(), stop);
         var twiceAsLong = new VersionTrials(study.Config, Extended(longer, lengths: 2).AsVariant(), stop);
         VersionTrials? longTrials = null;

@@ -33,7 +33,7 @@ internal static class LimitVerdicts
         if (followsAdvice && study.ChangesOf(effect.Limit) is [var change, ..])
         {
             var least = study.Config.Specs.For(study.Version).Support(change.Setting).Min;
-            return change.Value < least ? LimitVerdict.Lower : LimitVerdict.Raise;
+            return change.Number < least ? LimitVerdict.Lower : LimitVerdict.Raise;
         }
 
         // A replica that never recovers is worse than any of the other costs.

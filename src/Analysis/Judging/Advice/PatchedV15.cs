@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Deciding;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -26,6 +27,7 @@ internal static class PatchedV15
         var advised = DecidingStudy.AdvisedIn(sweep);
         var tail = sweep.Specs.RebuildTailOf(advised);
         var differs = advised.Base == ProtocolVersion.V2 && tail != sweep.Specs.RebuildTailOf(patched);
-        return differs ? patched.WithSettings(new SettingChange(RecoveryParameters.RebuildTail, (double)tail).Change.Settings) : patched;
+        var onSameLink = Design.Of(patched).With(new SettingChange(RecoveryParameters.RebuildTail, (double)tail));
+        return differs ? patched.WithSettings(onSameLink.Settings) : patched;
     }
 }

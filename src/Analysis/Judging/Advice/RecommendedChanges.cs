@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Advice;
@@ -14,25 +15,24 @@ internal static class RecommendedChanges
 
     internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
 
-    internal static readonly Change Stream = new SettingChange(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed).Change;
-    internal static readonly Change Beside = new SettingChange(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
-    internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
+    internal static readonly SettingChange Stream = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed);
+    internal static readonly SettingChange Beside = new(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside);
+    internal static readonly RuleChange Establish = new(Rule.Promotion, Behaviour.Established);
 
     /// <summary>Streaming without a link of its own.</summary>
-    internal static readonly Change StreamOnSharedLink =
-        new SettingChange(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
+    internal static readonly SettingChange StreamOnSharedLink = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared);
 
     /// <summary>Streaming and keeping the old data, as one rule. Unlike <see cref="Stream"/>, it keeps a config's shared link.</summary>
-    internal static readonly Change LiveCopy = Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy);
+    internal static readonly RuleChange LiveCopy = new(Rule.RebuildGrant, Behaviour.LiveCopy);
 
-    private static readonly Change _breakEven =
-        new("break-even", ChangeKind.Rule) { Rules = [(Rule.Retention, Behaviour.BreakEven), (Rule.Convergence, Behaviour.BreakEven)] };
+    private static readonly RuleChange[] _breakEven =
+        [new(Rule.Retention, Behaviour.BreakEven), new(Rule.Convergence, Behaviour.BreakEven)];
 
     /// <summary>V2 recommended. It is a variant if the version differs from V2, or the sweep uses that name for another.</summary>
     internal static ProtocolVersion MadeBy(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep)
     {
         var recommended = ProtocolVersion.V2Recommended;
-        var design = Design.Of(version).With(LiveCopy, Establish, _breakEven);
+        var design = Design.Of(version).With([LiveCopy, Establish, .. _breakEven]);
         var isNameTaken = sweep.Except([recommended]).Any(other => other.IsCalled(recommended.Name) || other.IsCalled(recommended.Label));
         return design == Design.Of(recommended) && !isNameTaken
             ? recommended

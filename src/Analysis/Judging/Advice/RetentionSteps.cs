@@ -25,7 +25,7 @@ internal static class RetentionSteps
     {
         var deviceBytes = specs.Support(WalCapacityBytes).Max;
         var unit = deviceBytes >= _leastDeviceForWholeGiB ? GiB : MiB;
-        var largest = unit * Math.Floor(Change.MostOfDevice * deviceBytes / unit);
+        var largest = unit * Math.Floor(ChangeSet.MostOfDevice * deviceBytes / unit);
         var smallest = Math.Min(_leastSize, deviceBytes / _leastSizesPerDevice);
         var round = _round.Where(size => size >= smallest && size < largest).Append(largest);
         var valid = round.Where(size => size >= RetentionBytes.Min && size <= RetentionBytes.Max);

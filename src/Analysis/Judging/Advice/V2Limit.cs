@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
@@ -7,12 +8,10 @@ namespace WalSweep.Analysis.Advice;
 
 /// <summary>One of V2's limits: a number, a rule, or a group of them (docs/boundaries.md).</summary>
 /// <param name="Name">Its name in files.</param>
-/// <param name="Lift">The change that removes it.</param>
+/// <param name="Lift">The changes that remove it.</param>
 /// <param name="Causes">A trial that saw none of these has not met it.</param>
-internal sealed record V2Limit(string Name, Change Lift, params Cause[] Causes)
+internal sealed record V2Limit(string Name, Change[] Lift, params Cause[] Causes)
 {
-    private static readonly ConstantSpec _none = new(double.PositiveInfinity);
-
     /// <summary>The causes as a set of bits, like <see cref="TrialState.CausesSeen"/>.</summary>
     private readonly ulong _causes = Causes.Aggregate(0UL, (set, cause) => set | (1UL << (int)cause));
 
@@ -34,15 +33,15 @@ internal sealed record V2Limit(string Name, Change Lift, params Cause[] Causes)
     public static V2Limit Abort { get; } = Together("abort_catchup", Rounds, Progress, Sessions, Reservation, Expiry);
 
     public static V2Limit Grant { get; } = new(
-        Rule.RebuildGrant.Name, Change.Of(Rule.RebuildGrant, Behaviour.V15), Cause.ReservationRefused, Cause.BaseRefused);
+        Rule.RebuildGrant.Name, [new RuleChange(Rule.RebuildGrant, Behaviour.V15)], Cause.ReservationRefused, Cause.BaseRefused);
 
     /// <summary>Without it, V2 keeps all WAL as V1.5 does, and a full device stalls writes.</summary>
     public static V2Limit FullDevice { get; } = new(
         "full_device",
-        Change.Tuning(
-            "", (RetentionBytes, new ConstantSpec(RetentionBytes.Max)), (RetentionTime, _none), (ReservationTtl, _none),
-            (ReservationBytes, _none)) with
-        { Rules = [(Rule.Retention, Behaviour.V15)] },
+        [
+            new RuleChange(Rule.Retention, Behaviour.V15), SettingChange.Lifting(ReservationBytes), SettingChange.Lifting(ReservationTtl),
+            new SettingChange(RetentionBytes, RetentionBytes.Max), SettingChange.Lifting(RetentionTime),
+        ],
         Cause.WalFull);
 
     /// <summary>What a report leads with.</summary>
@@ -68,11 +67,11 @@ internal sealed record V2Limit(string Name, Change Lift, params Cause[] Causes)
 
     private static V2Limit Together(string name, params V2Limit[] limits)
     {
-        var lifts = limits.SelectMany(limit => limit.Lift.Settings).Select(lift => (lift.Key, lift.Value));
-        return new(name, Change.Tuning("", [.. lifts]), [.. limits.SelectMany(limit => limit.Causes)]);
+        var lifts = limits.SelectMany(limit => limit.Lift).OrderBy(lift => lift.Key, StringComparer.Ordinal);
+        return new(name, [.. lifts], [.. limits.SelectMany(limit => limit.Causes)]);
     }
 
     /// <summary>A limit that is the value of a setting.</summary>
     private static V2Limit Number(ParameterDefinition setting, params Cause[] causes) =>
-        new(setting.Key, SettingChange.Lifting(setting).Change, causes) { Setting = setting };
+        new(setting.Key, [SettingChange.Lifting(setting)], causes) { Setting = setting };
 }

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
@@ -22,9 +23,9 @@ internal sealed record ValueCurve(OwnRange Own, double Value, List<ExperimentRes
     {
         var (setting, specs) = (VolumeParameters.RetentionBytes, scenarios.Config.Specs);
         var (least, most) = specs.For(version).Support(setting);
-        var advisedValue = advice.Find(change => change.Setting == setting)?.Value ?? most;
-        var others = Design.Of(version).With(advice.Where(change => change.Setting != setting).Select(change => change.Change));
-        Design With(double value) => value == least && value == most ? others : others.With(new SettingChange(setting, value).Change);
+        var advisedValue = advice.Find(change => change.Setting == setting)?.Number ?? most;
+        var others = Design.Of(version).With(advice.Where(change => change.Setting != setting));
+        Design With(double value) => value == least && value == most ? others : others.With(new SettingChange(setting, value));
         ExperimentResult PointAt(double value) => runner.Run(new(With(value).AsVariant(), scenarios, Measure.OfReport)).AsPoint(value);
 
         var valid = RetentionSteps.Of(specs.For(version)).Where(value => With(value).Suits(specs));

@@ -134,7 +134,7 @@ internal sealed class CommonLoss(ScenarioSet set, ProtocolVersion loser, IReadOn
             return null;
         }
 
-        int AvoidedBy(Rule rule) => CountAvoided(Design.Of(loser).With(Change.Of(rule, rivalRules[rule])).AsVariant(), losses);
+        int AvoidedBy(Rule rule) => CountAvoided(Design.Of(loser).With(new RuleChange(rule, rivalRules[rule])).AsVariant(), losses);
         var best = rivalRules.DifferencesFrom(loserRules).MaxBy(AvoidedBy);
         return best is not null && AvoidedBy(best) > LossCounts.MostShare * losses.Count ? best : null;
     }

@@ -62,7 +62,7 @@ internal sealed record ChoicePlane(SweepConfig Cluster, MapAxis Across, MapAxis 
             return [];
         }
 
-        advice.ForEach(change => held[change.Setting] = new ConstantSpec(change.Value));
+        advice.ForEach(change => held[change.Setting] = change.Spec);
         var volumes = MapPlan.Range(sweep.Specs, VolumeBytes);
         var smallestBytes = Math.Floor(Math.Min(volumes.Min, _smallVolumeBytes));
         var largestBytes = Math.Ceiling(Math.Max(volumes.Max, _largeVolumeBytes));

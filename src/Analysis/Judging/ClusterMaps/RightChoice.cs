@@ -90,7 +90,7 @@ internal sealed record RightChoice(ProtocolVersion V2, List<ChoiceMaps> Rows)
         }
 
         var versions = Versions.FindAll(version => version != ProtocolVersion.V15 || config.Shown.Contains(version));
-        var tuned = Design.Of(v2).With(limits.Select(limit => limit.Change)).AsVariant();
+        var tuned = Design.Of(v2).With(limits).AsVariant();
         var key = new SavedKey(Study.MapOfChoices, config, Scenarios: 1, [tuned, .. versions]);
         var panels = saved.GetOrSimulate(key, () => Simulate(planes, versions, stop));
         var missing = versions.FindAll(version => !panels.Exists(row => row[0].Version == version.Name));

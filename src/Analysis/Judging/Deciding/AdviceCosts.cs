@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Deciding;
 /// <param name="Columns">In the order of the table.</param>
 /// <param name="Cause">The change without which they recover most.</param>
 /// <param name="WithoutCause">The rest of the advice, on the same scenarios.</param>
-internal sealed record AdviceCost(List<Measure> Columns, ComparedValue Cause, ExperimentResult WithoutCause);
+internal sealed record AdviceCost(List<Measure> Columns, Change Cause, ExperimentResult WithoutCause);
 
 /// <summary>Finds the costs of the advice. It names a cause by simulating the advice without each of its changes.</summary>
 internal static class AdviceCosts
@@ -19,14 +19,14 @@ internal static class AdviceCosts
         List<Measure> worse = [.. Measure.OfAnswer.Where(column => RowRules.LooksWorse(advice.Result, asConfigured, column))];
 
         // That more retention alone takes more WAL needs no explanation.
-        var isOnlyRetention = advice.Changes.TrueForAll(change => change.Parameter == VolumeParameters.RetentionBytes);
+        var isOnlyRetention = advice.Changes.TrueForAll(change => change.Sets(VolumeParameters.RetentionBytes));
         worse.RemoveAll(column => isOnlyRetention && column == Measure.PeakWal);
         if (worse.Count == 0)
         {
             return [];
         }
 
-        Dictionary<ComparedValue, ExperimentResult> without = [];
+        Dictionary<Change, ExperimentResult> without = [];
         foreach (var change in advice.Changes)
         {
             // If the other changes are invalid without this one, they go with it.
@@ -34,7 +34,7 @@ internal static class AdviceCosts
             without[change] = study.TrySimulate(advice.Version, others) ?? asConfigured;
         }
 
-        ComparedValue CauseOf(Measure column) => without.MinBy(rest => rest.Value[column]).Key;
+        Change CauseOf(Measure column) => without.MinBy(rest => rest.Value[column]).Key;
         return [.. worse.GroupBy(CauseOf).Select(same => new AdviceCost([.. same], same.Key, without[same.Key]))];
     }
 }

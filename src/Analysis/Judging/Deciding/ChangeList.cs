@@ -34,22 +34,19 @@ internal sealed class ChangeList
         Version = version;
         Specs = sweep.Specs.For(version);
         var allowances = Allowance.Timers.Concat(Allowance.Budgets).Where(allowance => allowance.IsSetIn(Specs));
-        Lifts = Valid(allowances.Select(allowance => To(allowance.Setting, double.PositiveInfinity)));
+        Lifts = Valid(allowances.Select(allowance => new SettingChange(allowance.Setting, double.PositiveInfinity)));
         Retention = MostRetention();
-        OtherSettings = Valid([sweep.Specs.Streams(version) ? null : StreamingIn(sweep), LongerTimeout(), IfOther(RestartNotice, 0)]);
+        var streaming = sweep.Specs.Streams(version) ? null : StreamingIn(sweep);
+        OtherSettings = Valid<Change>([streaming, LongerTimeout(), IfOther(RestartNotice, 0)]);
         var mayOverwrite = SweepTally.CanLosePrimary(sweep) && !version.CopiesLive;
         Beside = mayOverwrite ? IfOther(RecoveryParameters.RebuildTarget, (double)Engine.RebuildTarget.Beside) : null;
         Hardware = Valid(ListHardware());
         Causes = Valid(ListCauses());
     }
 
-    /// <summary>The retention that follows the device, whatever its size.</summary>
-    public static ComparedValue MostOfDevice { get; } =
-        new("7/8 of the device", RetentionBytes, Change.KeepMoreWal.Settings[RetentionBytes]);
+    public static SettingChange SharedLink { get; } = new(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
 
-    public static ComparedValue SharedLink { get; } = To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Shared);
-
-    public static ComparedValue OwnLink { get; } = To(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Streamed);
+    public static SettingChange OwnLink { get; } = new(RecoveryParameters.RebuildTail, (double)Engine.RebuildTail.Streamed);
 
     /// <summary>The sweep of this version alone.</summary>
     public SweepConfig Sweep { get; }
@@ -60,29 +57,29 @@ internal sealed class ChangeList
     public SpaceSpecs Specs { get; }
 
     /// <summary>Each timer and budget at <c>none</c>.</summary>
-    public List<ComparedValue> Lifts { get; }
+    public List<SettingChange> Lifts { get; }
 
     /// <summary>7/8 of the device. Null if the device is itself a multiple of the retention.</summary>
-    public ComparedValue? Retention { get; }
+    public SettingChange? Retention { get; }
 
-    public List<ComparedValue> OtherSettings { get; }
+    public List<Change> OtherSettings { get; }
 
     /// <summary>Keeps a replica's old data during a copy. Null if the version does that already, or no primary fails.</summary>
-    public ComparedValue? Beside { get; }
+    public SettingChange? Beside { get; }
 
     /// <summary>A quorum, faster links and a larger device: what takes more than an edit of a setting.</summary>
-    public List<ComparedValue> Hardware { get; }
+    public List<Change> Hardware { get; }
 
     /// <summary>Each removes something that nobody chooses: a kind of fault, or the latency.</summary>
-    public List<ComparedValue> Causes { get; }
+    public List<Change> Causes { get; }
 
-    public List<ComparedValue> All => [.. Lifts, .. IfAny(Retention), .. OtherSettings, .. IfAny(Beside), .. Hardware, .. Causes];
+    public List<Change> All => [.. Lifts, .. IfAny(Retention), .. OtherSettings, .. IfAny(Beside), .. Hardware, .. Causes];
 
     /// <summary>
     /// How a row streams if its version does not: on the same kind of link as V2, or else as any version that streams. If none does,
     /// the config has no second link to offer.
     /// </summary>
-    public static ComparedValue StreamingIn(SweepConfig sweep)
+    public static SettingChange StreamingIn(SweepConfig sweep)
     {
         // V2 recommended streams even where V2 does not, and the table has it beside every V2.
         bool SetsLink(ProtocolVersion version) => version.Base == ProtocolVersion.V2 || sweep.Specs.Streams(version);
@@ -92,100 +89,98 @@ internal sealed class ChangeList
     }
 
     /// <summary>Whether a version is a variant with a value of its own for this setting.</summary>
-    public static bool HasOwnValue(ProtocolVersion version, ComparedValue change) =>
-        version is Variant variant && change.Parameter is not null && variant.Settings.ContainsKey(change.Parameter);
+    public static bool HasOwnValue(ProtocolVersion version, Change change) =>
+        version is Variant variant && change is SettingChange value && variant.Settings.ContainsKey(value.Setting);
 
     /// <summary>The sweep of one version. A variant's own value would overrule the config's, so the change replaces it.</summary>
-    public static SweepConfig With(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<ComparedValue> changes)
+    public static SweepConfig With(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<Change> changes)
     {
-        var changed = ComparedValue.SetAll(sweep.With([version]), changes.Where(change => !HasOwnValue(version, change)));
+        var changed = Change.SetAll(sweep.With([version]), changes.Where(change => !HasOwnValue(version, change)));
         if (version is not Variant variant)
         {
             return changed;
         }
 
         var settings = variant.Settings.ToDictionary();
-        foreach (var change in changes.Where(change => HasOwnValue(version, change)))
+        foreach (var change in changes.OfType<SettingChange>().Where(change => HasOwnValue(version, change)))
         {
-            settings[change.Parameter!] = change.Spec;
+            settings[change.Setting] = change.Spec;
         }
 
         return changed.With([variant.WithSettings(settings)]);
     }
 
-    public static ComparedValue To(ParameterDefinition setting, double value) =>
-        new(Units.Format(value, setting.Unit), setting, new ConstantSpec(value));
+    public SweepConfig With(IReadOnlyList<Change> changes) => With(Sweep, Version, changes);
 
-    public SweepConfig With(IReadOnlyList<ComparedValue> changes) => With(Sweep, Version, changes);
-
-    public bool Allows(IReadOnlyList<ComparedValue> changes) => Allows(Sweep, Version, changes);
+    public bool Allows(IReadOnlyList<Change> changes) => Allows(Sweep, Version, changes);
 
     /// <summary>Whether the config is still valid with all these changes.</summary>
-    public static bool Allows(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<ComparedValue> changes)
+    public static bool Allows(SweepConfig sweep, ProtocolVersion version, IReadOnlyList<Change> changes)
     {
         var changed = With(sweep, version, changes);
         return SpaceRules.Check(changed.Specs).Count == 0 && SpaceRules.Check(changed.Specs.For(changed.Protocols[0])).Count == 0;
     }
 
-    private static ComparedValue[] IfAny(ComparedValue? change) => change is null ? [] : [change];
+    private static Change[] IfAny(Change? change) => change is null ? [] : [change];
 
-    private List<ComparedValue> Valid(IEnumerable<ComparedValue?> changes) => [.. changes.OfType<ComparedValue>().Where(IsValid)];
+    private List<TChange> Valid<TChange>(IEnumerable<TChange?> changes)
+        where TChange : Change => [.. changes.OfType<TChange>().Where(IsValid)];
 
     /// <summary>The config must stay valid. And no fault or write rate may be defined as a multiple of the changed setting.</summary>
-    private bool IsValid(ComparedValue change)
+    private bool IsValid(Change change)
     {
-        if (change.Parameter is not { Section: not ParameterSection.Weather } setting)
+        if (change is not SettingChange { Setting: { Section: not ParameterSection.Weather } setting })
         {
             return Allows([change]);
         }
 
-        var alone = new Design(default, []).With(Change.Tuning("", (setting, change.Spec)));
+        var alone = new Design(default, []).With(change);
         var followers = alone.AsVariant().ChangesIn(Specs).Except([setting]);
         return Allows([change]) && followers.All(VariantReader.Settable.Contains);
     }
 
     /// <summary>One size that fits every device. It follows the device instead if that depends on the volume, or is very small.</summary>
-    private ComparedValue? MostRetention()
+    private SettingChange? MostRetention()
     {
-        if (!IsValid(MostOfDevice))
+        if (!IsValid(ChangeSet.LargestRetention))
         {
             return null;
         }
 
-        var (least, most) = Specs.With(RetentionBytes, MostOfDevice.Spec).Support(RetentionBytes);
+        var (least, most) = Specs.With(RetentionBytes, ChangeSet.LargestRetention.Spec).Support(RetentionBytes);
         var fitsAll = Specs[WalCapacityBytes] is not RelativeSpec && least > Specs.Support(RetentionBytes).Min;
-        return least == most || fitsAll ? To(RetentionBytes, least) : MostOfDevice;
+        return least == most || fitsAll ? new SettingChange(RetentionBytes, least) : ChangeSet.LargestRetention;
     }
 
-    private IEnumerable<ComparedValue?> ListHardware()
+    private IEnumerable<Change?> ListHardware()
     {
         if (Sweep.Durability.Modes is not [Durability.SyncQuorum])
         {
-            yield return new(Spelling.Of(Durability.SyncQuorum), Parameter: null, new ConstantSpec((double)Durability.SyncQuorum));
+            yield return new DurabilityChange(Durability.SyncQuorum);
         }
 
         var lacksReplica = Specs.Support(VolumeParameters.Replicas).Min < _replicasForQuorum;
         var writesPerS = Specs.Support(WriteRate).Min;
         var sharesLink = Sweep.Specs.RebuildTailOf(Version) == Engine.RebuildTail.Shared;
-        yield return lacksReplica ? To(VolumeParameters.Replicas, _replicasForQuorum) : null;
+        yield return lacksReplica ? new SettingChange(VolumeParameters.Replicas, _replicasForQuorum) : null;
         yield return Faster(RebuildRate, competing: sharesLink ? writesPerS * Specs.Support(EntryBytes).Min : 0);
         yield return Faster(CatchupRate, competing: writesPerS);
         yield return IfOther(WalCapacityBytes, WalCapacityBytes.Max);
     }
 
-    private IEnumerable<ComparedValue?> ListCauses()
+    private IEnumerable<Change?> ListCauses()
     {
         foreach (var fault in _faults.Where(fault => FaultSwitches.WhyIdle(Specs, fault) is null))
         {
             yield return IfOther(fault, 0);
         }
 
-        yield return Specs.Support(Outages).Max > 1 ? To(Outages, 1) : null;
+        yield return Specs.Support(Outages).Max > 1 ? new SettingChange(Outages, 1) : null;
         yield return Multiplied(Latency, _partOfLatency, "a tenth");
     }
 
     /// <summary>Twice the rate, or twice the writes that compete with it if those are faster.</summary>
-    private ComparedValue? Faster(ParameterDefinition rate, double competing)
+    private SettingChange? Faster(ParameterDefinition rate, double competing)
     {
         var (least, most) = Specs.Support(rate);
         return least == most
@@ -194,7 +189,7 @@ internal sealed class ChangeList
     }
 
     /// <summary>Ten times as long, or longer if it takes that to sit out the longest latency spike. At most 30 s.</summary>
-    private ComparedValue? LongerTimeout()
+    private SettingChange? LongerTimeout()
     {
         var spikeS = Specs.Support(SpikeProbability).Max > 0 ? Specs.Support(SpikeLatency).Max : 0;
         var beyondSpikesS = spikeS > 0 ? Math.Floor(2 * spikeS) + 1 : 0;
@@ -202,21 +197,21 @@ internal sealed class ChangeList
         var tenfoldS = _timesTimeout * ownS;
         if (Math.Max(beyondSpikesS, tenfoldS) > _longestTimeoutS)
         {
-            return ownS < _longestTimeoutS ? To(BarrierTimeout, _longestTimeoutS) : null;
+            return ownS < _longestTimeoutS ? new SettingChange(BarrierTimeout, _longestTimeoutS) : null;
         }
 
         var needsMore = beyondSpikesS > tenfoldS;
-        return needsMore ? To(BarrierTimeout, beyondSpikesS) : Multiplied(BarrierTimeout, _timesTimeout, "ten times as long");
+        return needsMore ? new(BarrierTimeout, beyondSpikesS) : Multiplied(BarrierTimeout, _timesTimeout, "ten times as long");
     }
 
-    private ComparedValue? IfOther(ParameterDefinition setting, double value) =>
-        Specs.Support(setting) == (value, value) ? null : To(setting, value);
+    private SettingChange? IfOther(ParameterDefinition setting, double value) =>
+        Specs.Support(setting) == (value, value) ? null : new SettingChange(setting, value);
 
-    private ComparedValue? Multiplied(ParameterDefinition setting, double factor, string text) =>
+    private SettingChange? Multiplied(ParameterDefinition setting, double factor, string text) =>
         SpecScaling.Times(Specs[setting], factor, setting) switch
         {
             null => null,
-            ConstantSpec constant => To(setting, constant.Value),
-            var spec => new(text, setting, spec),
+            ConstantSpec constant => new SettingChange(setting, constant.Value),
+            var spec => new(setting, spec, text),
         };
 }

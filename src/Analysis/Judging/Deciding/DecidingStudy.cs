@@ -26,10 +26,7 @@ internal enum RowRole
 }
 
 /// <summary>A row of the answer's table: a version with some changes, on the same scenarios as every other row.</summary>
-internal sealed record DecidingRow(ProtocolVersion Version, RowRole Kind, List<ComparedValue> Changes, ExperimentResult Result);
-
-/// <summary>A change in the form that a report saves. Only a constant has a number.</summary>
-internal sealed record SavedChange(string Key, string Text, double? Number);
+internal sealed record DecidingRow(ProtocolVersion Version, RowRole Kind, List<Change> Changes, ExperimentResult Result);
 
 /// <summary>The one study that picks the rows of the answer, and so its advice. It simulates each row on the report's sample.</summary>
 /// <param name="sweep">It ends where the sweep has got to.</param>
@@ -86,11 +83,9 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         var shareAffordable = (double)Scenarios.Count / ReportSample.WantedFor(sweep.Count);
         var glanced = Math.Max(_leastGlanced, (int)(shareAffordable * ReportSample.Glanced));
         var key = new SavedKey(Study.DecidingSettings, sweep, Scenarios.Count, version) { Options = [glanced] };
-        List<List<SavedChange>> Search() =>
-            new RowSearch(list, new(list, Scenarios, glanced, stop), stop).Find().ConvertAll(row => row.ConvertAll(Save));
-
+        List<List<Change>> Search() => new RowSearch(list, new(list, Scenarios, glanced, stop), stop).Find();
         var found = sweep.Count < Sample.Least ? [] : saved.GetOrSimulate(key, Search);
-        List<List<ComparedValue>> listed = [[], .. found.Select(row => row.ConvertAll(change => Restore(change, list)))];
+        List<List<Change>> listed = [[], .. found];
         List<DecidingRow> rows = [.. InParallel.Map(listed, changes => Simulate(version, KindOf(changes, list), changes), stop)];
         if (sweep.Count >= Sample.Least)
         {
@@ -110,40 +105,34 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
         return saved.GetOrSimulate(key, () => search.Find(Scenarios.Count)?.Text ?? "");
     }
 
-    public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<ComparedValue> changes) =>
+    public DecidingRow Simulate(ProtocolVersion version, RowRole kind, params List<Change> changes) =>
         new(version, kind, changes, _runner.Run(ExperimentOn(version, changes)));
 
     /// <summary>A version with some changes. Null if they make the config invalid.</summary>
-    public ExperimentResult? TrySimulate(ProtocolVersion version, List<ComparedValue> changes) =>
+    public ExperimentResult? TrySimulate(ProtocolVersion version, List<Change> changes) =>
         ChangeList.Allows(sweep, version, changes) ? _runner.Run(ExperimentOn(version, changes)) : null;
 
     /// <summary>The changes become a design, as in the steps and the retention's curve. So those find this result.</summary>
-    private Experiment ExperimentOn(ProtocolVersion version, List<ComparedValue> changes)
+    private Experiment ExperimentOn(ProtocolVersion version, List<Change> changes)
     {
         if (changes.Count == 0)
         {
             return new(version, Scenarios, Measure.OfReport);
         }
 
-        if (version.Rules is not null && changes.TrueForAll(change => change.Parameter is not null))
+        if (version.Rules is not null)
         {
-            var settings = Change.Tuning("", [.. changes.Select(change => (change.Parameter!, change.Spec))]);
-            return new(Design.Of(version).With(settings).AsVariant(), Scenarios, Measure.OfReport);
+            var (variant, changed) = Design.Of(version).With(changes).In(Scenarios.Config);
+            return new(variant, Scenarios with { Config = changed }, Measure.OfReport);
         }
 
         var config = ChangeList.With(sweep, version, changes);
         return new(config.Protocols[0], Scenarios with { Config = config }, Measure.OfReport);
     }
 
-    private static SavedChange Save(ComparedValue change) => new(change.Key, change.Text, (change.Spec as ConstantSpec)?.Value);
-
-    private static ComparedValue Restore(SavedChange change, ChangeList list) => change.Number is { } number
-        ? new(change.Text, ParameterSpace.Find(change.Key), new ConstantSpec(number))
-        : list.All.Prepend(ChangeList.MostOfDevice).First(listed => listed.Key == change.Key);
-
-    private static RowRole KindOf(List<ComparedValue> changes, ChangeList list)
+    private static RowRole KindOf(List<Change> changes, ChangeList list)
     {
-        bool HasAnyOf(List<ComparedValue> group) => changes.Exists(change => group.Exists(listed => listed.Key == change.Key));
+        bool HasAnyOf(List<Change> group) => changes.Exists(change => group.Exists(listed => listed.Key == change.Key));
         if (changes.Count == 0)
         {
             return RowRole.AsConfigured;
@@ -167,7 +156,7 @@ internal sealed class DecidingStudy(SweepConfig sweep, SavedTrials saved, Cancel
             return;
         }
 
-        List<ComparedValue> changes = [.. best.Changes, beside];
+        List<Change> changes = [.. best.Changes, beside];
         var safer = Simulate(best.Version, KindOf(changes, list), changes);
         var isNew = !rows.Exists(row => row.Changes.Select(change => change.Key).SequenceEqual(changes.Select(change => change.Key)));
         if (!isNew || !RowRules.LosesLess(safer.Result, best.Result) || RowRules.DoesHarm(safer.Result, best.Result))

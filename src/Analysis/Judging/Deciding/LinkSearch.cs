@@ -17,7 +17,7 @@ internal sealed class LinkSearch(ChangeList shared, long mostStranded, Cancellat
     private readonly SettingSearch _search = new(shared.Sweep, shared.Version, RebuildRate);
 
     /// <summary>Its <c>rebuild_rate</c>, which has passed in all these first scenarios. Null if no link is enough.</summary>
-    public ComparedValue? Find(int scenarios)
+    public SettingChange? Find(int scenarios)
     {
         var configured = shared.Specs.Support(RebuildRate).Min;
         var slowest = _search.Values.Find(value => value.Number >= configured);
@@ -27,7 +27,7 @@ internal sealed class LinkSearch(ChangeList shared, long mostStranded, Cancellat
         return Raise(likely, scenarios);
     }
 
-    private ComparedValue? Raise(ComparedValue? link, int scenarios)
+    private SettingChange? Raise(SettingChange? link, int scenarios)
     {
         while (link is not null)
         {
@@ -44,9 +44,9 @@ internal sealed class LinkSearch(ChangeList shared, long mostStranded, Cancellat
     }
 
     /// <summary>A faster link seldom strands other replicas, so only these scenarios are simulated.</summary>
-    private ComparedValue? SmallestThatSaves(List<long> stranded, ComparedValue tooSlow)
+    private SettingChange? SmallestThatSaves(List<long> stranded, SettingChange tooSlow)
     {
-        bool Saves(ComparedValue link)
+        bool Saves(SettingChange link)
         {
             var trials = TrialsOn(link);
             var stillStranded = stranded.Where(scenario => IsStranded(trials.Finish(scenario)));
@@ -56,7 +56,7 @@ internal sealed class LinkSearch(ChangeList shared, long mostStranded, Cancellat
         return _search.Smallest(link => link.Number > tooSlow.Number && Saves(link));
     }
 
-    private List<long> StrandedOn(ComparedValue link, int scenarios)
+    private List<long> StrandedOn(SettingChange link, int scenarios)
     {
         List<long> InBlock(int start)
         {
@@ -68,7 +68,7 @@ internal sealed class LinkSearch(ChangeList shared, long mostStranded, Cancellat
         return [.. InParallel.Map(starts, InBlock, stop).SelectMany(block => block)];
     }
 
-    private VersionTrials TrialsOn(ComparedValue link)
+    private VersionTrials TrialsOn(SettingChange link)
     {
         var config = shared.With([link]);
         return new(config, config.Protocols[0], stop);

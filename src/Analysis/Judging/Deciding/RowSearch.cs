@@ -16,11 +16,11 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     private const double _leastRetentionBytes = 64 * Units.MiB;
 
     /// <summary>The changes of each row, in the table's order.</summary>
-    public List<List<ComparedValue>> Find()
+    public List<List<Change>> Find()
     {
-        var alone = list.All.ConvertAll(change => new List<ComparedValue> { change });
+        var alone = list.All.ConvertAll(change => new List<Change> { change });
         var isClear = InParallel.Map(alone, row => Holds(row, [], CutsHarm), stop);
-        List<List<ComparedValue>> clear = [.. alone.Where((_, index) => isClear[index])];
+        List<List<Change>> clear = [.. alone.Where((_, index) => isClear[index])];
         var rows = clear.FindAll(row => list.Lifts.Contains(row[0]));
 
         var (settings, fastest) = CombineSettings();
@@ -31,7 +31,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
             rows.AddRange([.. WithLessRetention(settings), settings]);
         }
 
-        var ofLargerDevice = list.Retention is null ? null : ChangeList.MostOfDevice;
+        var ofLargerDevice = list.Retention is null ? null : ChangeSet.LargestRetention;
         rows.AddRange(FindHardware(alone, settings, fastest ?? ofLargerDevice));
 
         var causes = clear.FindAll(row => list.Causes.Contains(row[0]));
@@ -43,14 +43,14 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
         return [.. InParallel.Map(rows, Tighten, stop), .. causes];
     }
 
-    private bool Holds(List<ComparedValue> row, List<ComparedValue> than, Func<ExperimentResult, ExperimentResult, bool> rule) =>
+    private bool Holds(List<Change> row, List<Change> than, Func<ExperimentResult, ExperimentResult, bool> rule) =>
         trials.Holds(row, than, pair => rule(pair.Row, pair.Than));
 
-    private bool ClearlyCuts(List<ComparedValue> row, Measure measure) =>
+    private bool ClearlyCuts(List<Change> row, Measure measure) =>
         Holds(row, [], (result, asConfigured) => IsClear(result, asConfigured, measure) && !trials.HasEndlessWal(result));
 
     /// <summary>With the largest retention, or with a smaller one if that is better. Only then is that one returned too.</summary>
-    private (List<ComparedValue> Settings, ComparedValue? Fastest) CombineSettings()
+    private (List<Change> Settings, SettingChange? Fastest) CombineSettings()
     {
         var withLargest = Combine(hardware: [], list.Retention);
         if (FindFastestRetention() is not { } fastest)
@@ -66,7 +66,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     /// Halves the largest retention for as long as the copies that this adds are cheap. Null if the first ones are not. The limits are
     /// lifted meanwhile, because they would end the replays.
     /// </summary>
-    private ComparedValue? FindFastestRetention()
+    private SettingChange? FindFastestRetention()
     {
         if (list.Retention is not { } largest || !list.Allows([.. list.Lifts, largest]))
         {
@@ -76,11 +76,11 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
         static bool AddsSlowCopies(ExperimentResult result, ExperimentResult than) =>
             !CheapCopies.Explain(result, than) && result[Measure.NoRebuild] > than[Measure.NoRebuild];
 
-        ComparedValue? fastest = null;
-        List<ComparedValue> before = [.. list.Lifts, largest];
+        SettingChange? fastest = null;
+        List<Change> before = [.. list.Lifts, largest];
         foreach (var smaller in RetentionsBelow(largest))
         {
-            List<ComparedValue> row = [.. list.Lifts, smaller];
+            List<Change> row = [.. list.Lifts, smaller];
             if (Holds(row, before, AddsSlowCopies))
             {
                 break;
@@ -94,12 +94,12 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     }
 
     /// <summary>The powers of two that the config allows, in descending order.</summary>
-    private IEnumerable<ComparedValue> RetentionsBelow(ComparedValue largest)
+    private IEnumerable<SettingChange> RetentionsBelow(SettingChange largest)
     {
         var mostBytes = list.Specs.With(RetentionBytes, largest.Spec).Support(RetentionBytes).Min;
         for (var bytes = Math.ScaleB(1, Math.ILogB(Math.BitDecrement(mostBytes))); bytes >= _leastRetentionBytes; bytes /= 2)
         {
-            var retention = ChangeList.To(RetentionBytes, bytes);
+            var retention = new SettingChange(RetentionBytes, bytes);
             if (list.Allows([.. list.Lifts, retention]))
             {
                 yield return retention;
@@ -108,16 +108,16 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     }
 
     /// <summary>A smaller retention cannot save rebuilds, so it is judged by time.</summary>
-    private bool SavesTime(ComparedValue change, ExperimentResult with, ExperimentResult without)
+    private bool SavesTime(Change change, ExperimentResult with, ExperimentResult without)
     {
-        var isSmaller = change is { Spec: ConstantSpec } && change.Number < list.Specs.Support(RetentionBytes).Max;
-        return change.Parameter == RetentionBytes && isSmaller && IsClear(with, without, Time);
+        var isSmaller = change is SettingChange { Spec: ConstantSpec } value && value.Number < list.Specs.Support(RetentionBytes).Max;
+        return change.Sets(RetentionBytes) && isSmaller && IsClear(with, without, Time);
     }
 
     /// <summary>If the row's retention slows the slowest recoveries, the largest one that does not gets a row too, if it helps.</summary>
-    private List<List<ComparedValue>> WithLessRetention(List<ComparedValue> generous)
+    private List<List<Change>> WithLessRetention(List<Change> generous)
     {
-        var others = generous.FindAll(change => change.Parameter != RetentionBytes);
+        var others = generous.FindAll(change => !change.Sets(RetentionBytes));
         if (others.Count == generous.Count || !Holds(generous, [], DoesHarm))
         {
             return [];
@@ -126,7 +126,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
         var most = list.With(generous).Specs.Support(RetentionBytes).Min;
         var search = new SettingSearch(list.Sweep, list.Version, RetentionBytes, most);
         var own = list.Specs.Support(RetentionBytes).Max;
-        bool Harms(ComparedValue value) => value.Number > own && Holds([.. others, value], [], DoesHarm);
+        bool Harms(SettingChange value) => value.Number > own && Holds([.. others, value], [], DoesHarm);
         var harmful = search.Smallest(Harms);
         if (search.Values.FindLast(value => value.Number > own && value.Number < harmful?.Number) is not { } harmless)
         {
@@ -138,7 +138,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     }
 
     /// <summary>The hardware that adds to the settings, and any that alone saves replicas: tuning often only works around it.</summary>
-    private List<List<ComparedValue>> FindHardware(List<List<ComparedValue>> alone, List<ComparedValue> settings, ComparedValue? retention)
+    private List<List<Change>> FindHardware(List<List<Change>> alone, List<Change> settings, SettingChange? retention)
     {
         static bool IsWorthIt(ExperimentResult row, ExperimentResult asConfigured) =>
             CutsSevereHarm(row, asConfigured) || (CutsHarm(row, asConfigured) && !DoesHarm(row, asConfigured));
@@ -153,12 +153,12 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     /// Limits hide each other, so all changes are made at once. Then each is taken back unless it pays: the hardware first, because a
     /// setting is cheaper. Keeping the old data comes last, because other settings may only make its loss rare.
     /// </summary>
-    private List<ComparedValue> Combine(List<ComparedValue> hardware, ComparedValue? retention)
+    private List<Change> Combine(List<Change> hardware, SettingChange? retention)
     {
-        List<ComparedValue> row = [];
+        List<Change> row = [];
         var beside = trials.Glance([])[Measure.Lost] > 0 ? list.Beside : null;
-        List<ComparedValue?> all = [.. hardware, .. list.OtherSettings, .. Enumerable.Reverse(list.Lifts), retention, beside];
-        foreach (var change in all.OfType<ComparedValue>().Where(change => list.Allows([.. row, change])))
+        List<Change?> all = [.. hardware, .. list.OtherSettings, .. Enumerable.Reverse(list.Lifts), retention, beside];
+        foreach (var change in all.OfType<Change>().Where(change => list.Allows([.. row, change])))
         {
             row.Add(change);
         }
@@ -168,14 +168,14 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
         return TakeBack(row, Pays);
     }
 
-    private List<ComparedValue> TakeBack(List<ComparedValue> row, Func<ComparedValue, RowPair, bool> isNeeded)
+    private List<Change> TakeBack(List<Change> row, Func<Change, RowPair, bool> isNeeded)
     {
-        bool IsNeeded(ComparedValue change, List<ComparedValue> others) =>
+        bool IsNeeded(Change change, List<Change> others) =>
             !list.Allows(others) || trials.Holds([.. others, change], others, pair => isNeeded(change, pair));
         return NeededChanges.Among(row, IsNeeded);
     }
 
-    private bool GainsAnything(ComparedValue change, RowPair pair)
+    private bool GainsAnything(Change change, RowPair pair)
     {
         var (with, without, asConfigured) = pair;
         if (change == list.Beside)
@@ -188,12 +188,12 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
         return avertsHarm || SavesTime(change, with, without) || cutsHarm;
     }
 
-    private bool Pays(ComparedValue change, RowPair pair)
+    private bool Pays(Change change, RowPair pair)
     {
         var (with, without, asConfigured) = pair;
 
         // No device is large enough for a replay that never ends. Its gain would only measure the horizon.
-        if (change.Parameter == WalCapacityBytes && trials.HasEndlessWal(with))
+        if (change.Sets(WalCapacityBytes) && trials.HasEndlessWal(with))
         {
             return false;
         }
@@ -208,7 +208,7 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     }
 
     /// <summary>Gives each raised setting its smallest value. The retention comes first, and the hardware that it needs last.</summary>
-    private List<ComparedValue> Tighten(List<ComparedValue> generous)
+    private List<Change> Tighten(List<Change> generous)
     {
         bool IsEnough(RowPair pair)
         {
@@ -219,16 +219,17 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
 
         // If only the whole sample shows that the row helps, only that can tell how much of it is needed.
         var helpsAtAGlance = Helps(trials.Glance(generous), trials.Glance([]));
-        bool Passes(List<ComparedValue> tighter) => list.Allows(tighter) && LeavesRoom(tighter)
+        bool Passes(List<Change> tighter) => list.Allows(tighter) && LeavesRoom(tighter)
             && (helpsAtAGlance ? trials.Holds(tighter, generous, IsEnough) : IsEnough(trials.InFull(tighter, generous)));
 
-        List<ComparedValue> row = [.. Enumerable.Reverse(generous)];
-        foreach (var (place, change) in row.Index().Where(one => IsRaised(one.Item)).ToList())
+        List<Change> row = [.. Enumerable.Reverse(generous)];
+        foreach (var change in row.OfType<SettingChange>().Where(IsRaised).ToList())
         {
-            var setting = change.Parameter!;
+            var place = row.IndexOf(change);
+            var setting = change.Setting;
             var least = list.Specs.Support(setting).Min;
             var most = list.With(row).Specs.With(setting, change.Spec).Support(setting).Min;
-            bool PassesWith(ComparedValue value) => value.Number > least && Passes([.. row[..place], value, .. row[(place + 1)..]]);
+            bool PassesWith(SettingChange value) => value.Number > least && Passes([.. row[..place], value, .. row[(place + 1)..]]);
             row[place] = new SettingSearch(list.Sweep, list.Version, setting, most).Smallest(PassesWith) ?? change;
         }
 
@@ -238,21 +239,23 @@ internal sealed class RowSearch(ChangeList list, SearchTrials trials, Cancellati
     }
 
     /// <summary>Whether a smaller value may do. V1.5's timer needs none, because the retention already bounds the same WAL.</summary>
-    private bool IsRaised(ComparedValue change)
+    private bool IsRaised(SettingChange change)
     {
-        if (change.Parameter is not { } setting || setting == RetentionTime || Units.Words(setting.Unit).Length > 0)
+        var setting = change.Setting;
+        if (setting == RetentionTime || Units.Words(setting.Unit).Length > 0)
         {
             return false;
         }
 
-        return change == ChangeList.MostOfDevice || (change.Spec is ConstantSpec && change.Number > list.Specs.Support(setting).Min);
+        return change == ChangeSet.LargestRetention || (change.Spec is ConstantSpec && change.Number > list.Specs.Support(setting).Min);
     }
 
     /// <summary>A new device must leave an eighth of itself to the writes during a recovery.</summary>
-    private static bool LeavesRoom(List<ComparedValue> row)
+    private static bool LeavesRoom(List<Change> row)
     {
-        var device = row.Find(change => change.Parameter == WalCapacityBytes);
-        var retention = row.Find(change => change.Parameter == RetentionBytes && change.Spec is ConstantSpec);
-        return device is null || retention is null || retention.Number <= Change.MostOfDevice * device.Number;
+        var constants = row.OfType<SettingChange>().Where(change => change.Spec is ConstantSpec).ToList();
+        var device = constants.Find(change => change.Sets(WalCapacityBytes));
+        var retention = constants.Find(change => change.Sets(RetentionBytes));
+        return device is null || retention is null || retention.Number <= ChangeSet.MostOfDevice * device.Number;
     }
 }

@@ -40,17 +40,17 @@ internal sealed class SearchTrials
         _first = missesLoss ? sample : _first;
     }
 
-    public ExperimentResult Glance(List<ComparedValue> row) => Simulate(row, _first);
+    public ExperimentResult Glance(List<Change> row) => Simulate(row, _first);
 
-    public RowPair Glance(List<ComparedValue> row, List<ComparedValue> than) => new(Glance(row), Glance(than), Glance([]));
+    public RowPair Glance(List<Change> row, List<Change> than) => new(Glance(row), Glance(than), Glance([]));
 
-    public RowPair InFull(List<ComparedValue> row, List<ComparedValue> than) =>
+    public RowPair InFull(List<Change> row, List<Change> than) =>
         new(Simulate(row, _sample), Simulate(than, _sample), Simulate([], _sample));
 
     public bool HasEndlessWal(ExperimentResult result) => result[_endlessWal] > 0;
 
     /// <summary>The first scenarios decide a rule only if chance could not have turned their answer.</summary>
-    public bool Holds(List<ComparedValue> row, List<ComparedValue> than, Func<RowPair, bool> rule)
+    public bool Holds(List<Change> row, List<Change> than, Func<RowPair, bool> rule)
     {
         var seen = Glance(row, than);
         var holds = rule(seen);
@@ -82,7 +82,7 @@ internal sealed class SearchTrials
         return pair with { Row = row with { Totals = totals }, Than = than with { Totals = others } };
     }
 
-    private ExperimentResult Simulate(List<ComparedValue> row, ScenarioSet scenarios)
+    private ExperimentResult Simulate(List<Change> row, ScenarioSet scenarios)
     {
         var config = _list.With(row);
         Measure[] measures = [.. RowRules.Harms, RowRules.Time, .. CheapCopies.Measures, _endlessWal];

@@ -33,19 +33,19 @@ internal sealed class SettingSearch
     }
 
     /// <summary>Ascending. The last may be "none".</summary>
-    public List<ComparedValue> Values { get; }
+    public List<SettingChange> Values { get; }
 
     /// <summary>The indexes that <see cref="Find"/> always tries.</summary>
     public List<int> Grid { get; } = [];
 
-    public static bool IsValid(SweepConfig sweep, ProtocolVersion version, ComparedValue value)
+    public static bool IsValid(SweepConfig sweep, ProtocolVersion version, SettingChange value)
     {
-        var specs = sweep.Specs.With(value.Parameter!, value.Spec);
+        var specs = sweep.Specs.With(value.Setting, value.Spec);
         return new[] { specs, specs.For(version) }.Distinct().All(own => SpaceRules.Check(own).Count == 0);
     }
 
     /// <summary>Tries the grid in parallel, and narrows each edge. The ranges ascend.</summary>
-    public List<IndexRange> Find(Func<ComparedValue, bool> passes, CancellationToken stop)
+    public List<IndexRange> Find(Func<SettingChange, bool> passes, CancellationToken stop)
     {
         var passed = InParallel.Map(Grid, index => passes(Values[index]), stop);
         int EdgeToward(int point, int next) => next < 0 || next == Grid.Count ? Grid[point] : Narrow(Grid[point], Grid[next], passes);
@@ -57,14 +57,14 @@ internal sealed class SettingSearch
     }
 
     /// <summary>For a setting of which more never fails: it needs about ten tests, and no grid. Null if the largest value fails.</summary>
-    public ComparedValue? Smallest(Func<ComparedValue, bool> passes) =>
+    public SettingChange? Smallest(Func<SettingChange, bool> passes) =>
         Values.Count > 0 && passes(Values[^1]) ? Values[Narrow(Values.Count - 1, failing: -1, passes)] : null;
 
     /// <summary>
     /// Moves the edges of a range to where a costlier test puts them. That takes few tests if they are nearly right. An end of the valid
     /// values is no edge, and stays. Null if nothing is left.
     /// </summary>
-    public IndexRange? Confirm(IndexRange range, Func<ComparedValue, bool> passes)
+    public IndexRange? Confirm(IndexRange range, Func<SettingChange, bool> passes)
     {
         var end = Values.Count - 1;
         if ((range.First == 0 ? 0 : MoveEdge(range.First, outermost: 0, innermost: range.Last, passes)) is not { } first)
@@ -77,7 +77,7 @@ internal sealed class SettingSearch
     }
 
     /// <summary>Walks in doubling steps: outward while values pass, or inward while they fail.</summary>
-    private int? MoveEdge(int edge, int outermost, int innermost, Func<ComparedValue, bool> passes)
+    private int? MoveEdge(int edge, int outermost, int innermost, Func<SettingChange, bool> passes)
     {
         var isPassing = passes(Values[edge]);
         var limit = isPassing ? outermost : innermost;
@@ -96,7 +96,7 @@ internal sealed class SettingSearch
     }
 
     /// <summary>Bisects until it has a passing value whose neighbour fails.</summary>
-    private int Narrow(int passing, int failing, Func<ComparedValue, bool> passes)
+    private int Narrow(int passing, int failing, Func<SettingChange, bool> passes)
     {
         while (Math.Abs(passing - failing) > 1)
         {

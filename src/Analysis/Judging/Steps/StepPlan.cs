@@ -55,7 +55,7 @@ internal sealed class StepPlan
     public ProtocolVersion To { get; }
 
     /// <summary>In their usual order. Empty if both versions have the same design.</summary>
-    public List<Change> Steps { get; }
+    public List<ChangeSet> Steps { get; }
 
     /// <summary>The first version, and then the design after each step.</summary>
     public List<ProtocolVersion> Versions => [.. Enumerable.Range(0, Steps.Count + 1).Select(count => VersionAfter(Steps[..count]))];
@@ -70,7 +70,7 @@ internal sealed class StepPlan
     public static IEnumerable<Rule> RulesOf(string axisName) => _axes.Where(axis => axis.Name == axisName).SelectMany(axis => axis.Rules);
 
     /// <summary>The first version with some of the steps, which must be in their usual order.</summary>
-    public ProtocolVersion VersionAfter(List<Change> taken)
+    public ProtocolVersion VersionAfter(List<ChangeSet> taken)
     {
         if (taken.Count == 0)
         {
@@ -87,7 +87,7 @@ internal sealed class StepPlan
         if (hasLiftedTimer && !HasTimer(design))
         {
             // The timer no longer matters to the rules, but an automatic horizon depends on it. So it gets the last version's value.
-            design = design.With(Change.Tuning("", (_timer, Specs.For(To)[_timer])));
+            design = design.With(new SettingChange(_timer, Specs.For(To)[_timer]));
         }
 
         var hasChangedTail = taken.Exists(step => step.Settings.ContainsKey(_tail));
@@ -105,13 +105,11 @@ internal sealed class StepPlan
 
     private static bool HasTimer(Design design) => design.Rules[Rule.Retention] == Behaviour.V15;
 
-    private static Change SettingTail(string name, RebuildTail tail) => Change.Tuning(name, (_tail, new ConstantSpec((double)tail)));
-
     /// <summary>Under "auto", a step that changes rules could also start or stop streaming. This keeps it from doing so.</summary>
     private Design WithTail(Design design, RebuildTail tail)
     {
         var unset = design with { Settings = design.Settings.Remove(_tail) };
-        return Specs.RebuildTailOf(unset.AsVariant()) == tail ? unset : unset.With(SettingTail("", tail));
+        return Specs.RebuildTailOf(unset.AsVariant()) == tail ? unset : unset.With(new SettingChange(_tail, (double)tail));
     }
 
     /// <summary>Drops the settings that only repeat the config's values.</summary>
@@ -122,24 +120,24 @@ internal sealed class StepPlan
     }
 
     /// <summary>V2's retention has no timer. V1.5 can do without it too, so lifting it is a step apart from the rules.</summary>
-    private List<Change> TimerSteps()
+    private List<ChangeSet> TimerSteps()
     {
-        var liftTimer = Change.Tuning(NoTimeLimit, (_timer, new ConstantSpec(double.PositiveInfinity)));
+        var liftTimer = new ChangeSet(NoTimeLimit, ChangeKind.Tuning, SettingChange.Lifting(_timer));
         var isTimerSet = double.IsFinite(Specs.For(From).Support(_timer).Min);
         var losesTimer = HasTimer(_fromDesign) && !HasTimer(_toDesign) && _toDesign.Rules.Retention != RetentionRule.CheckpointOnly;
         return isTimerSet && losesTimer && _fromDesign.With(liftTimer).Suits(Specs) ? [liftTimer] : [];
     }
 
     /// <summary>Any version can stream during a copy, so the rules of one that does so by default must not get the credit.</summary>
-    private List<Change> TailSteps()
+    private List<ChangeSet> TailSteps()
     {
         var tail = Specs.RebuildTailOf(To);
         var name = tail == RebuildTail.Streamed ? Streaming : _tail.Key;
-        return Specs.RebuildTailOf(From) == tail ? [] : [SettingTail(name, tail)];
+        return Specs.RebuildTailOf(From) == tail ? [] : [new(name, ChangeKind.Tuning, new SettingChange(_tail, (double)tail))];
     }
 
     /// <summary>A step for each setting that differs. They make one step together if they are many, or depend on each other.</summary>
-    private List<Change> SettingSteps(bool skipsTimer)
+    private List<ChangeSet> SettingSteps(bool skipsTimer)
     {
         var before = Specs.For(From);
         var after = Specs.For(To);
@@ -153,24 +151,25 @@ internal sealed class StepPlan
             differing.Remove(_timer);
         }
 
-        var steps = differing.ConvertAll(setting => Change.Tuning(setting.Key, (setting, after[setting])));
+        var changes = differing.ConvertAll(setting => new SettingChange(setting, after[setting]));
+        var steps = changes.ConvertAll(change => new ChangeSet(change.Key, ChangeKind.Tuning, change));
         if (steps.Count <= 1 || (steps.Count <= _mostSettingSteps && CanBeTakenApart(steps)))
         {
             return steps;
         }
 
-        return [Change.Tuning(AllSettings, [.. differing.Select(setting => (setting, after[setting]))])];
+        return [new(AllSettings, ChangeKind.Tuning, changes)];
     }
 
     /// <summary>
     /// One setting may be valid only together with another. So each step must be valid alone, and so must all the others without it. For up
     /// to three steps, that covers every mix.
     /// </summary>
-    private bool CanBeTakenApart(List<Change> steps) =>
+    private bool CanBeTakenApart(List<ChangeSet> steps) =>
         steps.TrueForAll(step => _fromDesign.With(step).Suits(Specs) && _fromDesign.With(steps.Except([step])).Suits(Specs));
 
     /// <summary>A step for each axis in which any rule differs.</summary>
-    private IEnumerable<Change> RuleSteps()
+    private IEnumerable<ChangeSet> RuleSteps()
     {
         var differing = _toDesign.Rules.DifferencesFrom(_fromDesign.Rules).ToList();
         foreach (var (name, rules) in _axes)
@@ -178,7 +177,7 @@ internal sealed class StepPlan
             var changed = rules.Intersect(differing).ToList();
             if (changed.Count > 0)
             {
-                yield return new(name, ChangeKind.Rule) { Rules = changed.ConvertAll(rule => (rule, _toDesign.Rules[rule])) };
+                yield return ChangeSet.OfRules(name, ChangeKind.Rule, changed, _toDesign);
             }
         }
     }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Steps;
 
@@ -11,7 +12,7 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
 {
     private const string _settingNote = "a setting, not a rule";
 
-    public static StepWords For(StepPlan plan, Change step)
+    public static StepWords For(StepPlan plan, ChangeSet step)
     {
         if (step.Name == StepPlan.NoTimeLimit)
         {
@@ -29,7 +30,7 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
         }
 
         var holdsWithoutRule = plan.Specs.RebuildTailOf(plan.To) is RebuildTail.Held or RebuildTail.Rolling;
-        if (holdsWithoutRule && step.Rules.Contains((Rule.RebuildGrant, Behaviour.LiveCopy)))
+        if (holdsWithoutRule && step.Changes.Contains(new RuleChange(Rule.RebuildGrant, Behaviour.LiveCopy)))
         {
             return ForStreaming(plan.To.Label, changesOtherRules: step.Rules.Count > 1);
         }
@@ -43,7 +44,7 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
         : new("stream during a copy", "streaming during a copy", $"as in {owner}");
 
     /// <summary>Whether a step takes all rules of its axis from V1.5's to V2's.</summary>
-    private static bool LeadsToV2(StepPlan plan, Change step)
+    private static bool LeadsToV2(StepPlan plan, ChangeSet step)
     {
         bool BehavesLike(ProtocolVersion version, ProtocolVersion model) =>
             StepPlan.RulesOf(step.Name).All(rule => version.Rules!.Value[rule] == model.Rules!.Value[rule]);
@@ -74,7 +75,7 @@ internal sealed record StepWords(string Label, string Action = "", string Note =
         return new($"rules for {topic}", $"changing the rules for {topic}", note);
     }
 
-    private static StepWords ForSettings(StepPlan plan, Change step)
+    private static StepWords ForSettings(StepPlan plan, ChangeSet step)
     {
         if (step.Settings.Count > 1)
         {

@@ -10,19 +10,22 @@ internal static class ReplayOrCopy
     private const double _nearlyFull = 63.0 / 64;
 
     /// <summary>Both ways run without limits. A replay still ends, and loses, on a full device or without progress.</summary>
-    private static readonly Change _noLimits = Change.Tuning("",
+    private static readonly Change[] _noLimits =
     [
-        (VolumeParameters.RetentionBytes, new ConstantSpec(VolumeParameters.RetentionBytes.Max)),
+        new SettingChange(VolumeParameters.RetentionBytes, VolumeParameters.RetentionBytes.Max),
         .. new[] { MaxRounds, ReservationTtl, ReservationBytes, MaxSessions, MaxCatchupEntries, MaxCatchupTime, RebuildReservationTtl }
-            .Select(limit => (limit, (ParameterSpec)new ConstantSpec(double.PositiveInfinity))),
-    ]);
+            .Select(SettingChange.Lifting),
+    ];
 
     /// <summary>V1.5 stops writes on a full device, which would let every replay succeed. So it drops the WAL just before that.</summary>
-    private static readonly Change _holdUntilNearlyFull = Change.Tuning(
-        "", (VolumeParameters.RetentionTime, new ConstantSpec(double.PositiveInfinity)),
-        (VolumeParameters.RetentionBytes, new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(_nearlyFull))));
+    private static readonly Change[] _holdUntilNearlyFull =
+    [
+        SettingChange.Lifting(VolumeParameters.RetentionTime),
+        new SettingChange(
+            VolumeParameters.RetentionBytes, new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(_nearlyFull))),
+    ];
 
-    private static readonly Change _noBreakEven = Change.Tuning("", (BreakEvenFactor, new ConstantSpec(BreakEvenFactor.Max)));
+    private static readonly SettingChange _noBreakEven = new(BreakEvenFactor, BreakEvenFactor.Max);
 
     /// <summary>The same design, but it replays whenever its WAL device allows that.</summary>
     public static Design ForcedReplay(Design design)
@@ -39,7 +42,7 @@ internal static class ReplayOrCopy
         }
 
         // V2's other successors choose a copy by a rule that no setting turns off.
-        return design.Rules.JudgesByGain ? unlimited.With(Change.Of(Rule.Convergence, Behaviour.V2)) : unlimited;
+        return design.Rules.JudgesByGain ? unlimited.With(new RuleChange(Rule.Convergence, Behaviour.V2)) : unlimited;
     }
 
     /// <summary>The same design, but it copies after every gap.</summary>

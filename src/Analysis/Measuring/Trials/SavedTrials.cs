@@ -131,7 +131,15 @@ internal sealed class SavedTrials
             return null;
         }
 
-        return new(json.Deserialize(type, _types!), JsonMarshal.GetRawUtf8Value(json).ToArray());
+        try
+        {
+            return new(json.Deserialize(type, _types!), JsonMarshal.GetRawUtf8Value(json).ToArray());
+        }
+        catch (JsonException)
+        {
+            // A search may find a value that no config can spell exactly. It will find the same one again.
+            return null;
+        }
     }
 
     /// <summary>Serialises a result as soon as it is simulated, so that <see cref="Save"/> has little left to do.</summary>

@@ -59,11 +59,11 @@ internal static class ComparedCluster
         || (setting == RecoveryParameters.RebuildTarget && version.CopiesLive);
 
     private static bool HasBestEffort(SweepConfig sweep, ComparisonQuestion question) =>
-        question.Combinations().Exists(values => ComparedValue.SetAll(sweep, values).Durability.Modes.Contains(Durability.BestEffort));
+        question.Combinations().Exists(values => Change.SetAll(sweep, values).Durability.Modes.Contains(Durability.BestEffort));
 
     private static IEnumerable<ParameterDefinition> Named(SweepConfig sweep, ComparisonQuestion question)
     {
-        var ofRows = question.Combinations().ConvertAll(values => ComparedValue.SetAll(sweep, values).Specs);
+        var ofRows = question.Combinations().ConvertAll(values => Change.SetAll(sweep, values).Specs);
         bool IsUsed(ParameterDefinition key) => ofRows.Exists(specs => FaultSwitches.WhyIdle(specs, key) is null);
         var ofFaults = _ofFaults.Where(IsUsed).ToList();
         var changesAddresses = ofRows.Exists(specs => specs.Support(WeatherParameters.AddressChangeProbability).Max > 0);

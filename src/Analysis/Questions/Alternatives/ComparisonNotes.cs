@@ -59,7 +59,7 @@ internal static class ComparisonNotes
         var combinations = question.Combinations();
         List<string> OfKind(Func<SweepConfig, IEnumerable<string>> warningsOf)
         {
-            var byText = from values in combinations from text in warningsOf(ComparedValue.SetAll(sweep, values)) group values by text;
+            var byText = from values in combinations from text in warningsOf(Change.SetAll(sweep, values)) group values by text;
             return [.. byText.Select(same => same.Count() == combinations.Count ? same.Key : $"{Condition([.. same])}: {same.Key}")];
         }
 
@@ -75,7 +75,7 @@ internal static class ComparisonNotes
         var all = kinds.SelectMany(kind => kind.Index()).OrderBy(warning => warning.Index).Select(warning => warning.Item).ToList();
 
         // A value that switches a fault off is meant to, so these count only if every row has them.
-        var idle = combinations.SelectMany(values => FaultSwitches.Warnings(ComparedValue.SetAll(sweep, values).Specs));
+        var idle = combinations.SelectMany(values => FaultSwitches.Warnings(Change.SetAll(sweep, values).Specs));
         all.AddRange(idle.GroupBy(breach => breach.Message).Where(same => same.Count() == combinations.Count).Select(same => same.Key));
         var others = $"Other values have {NumberText.Counted(all.Count - MostWarnings, "more warning")} like these.";
         return all.Count <= MostWarnings ? all : [.. all.Take(MostWarnings), others];
@@ -89,9 +89,9 @@ internal static class ComparisonNotes
         from text in Futile(row.Specs.For(variant)).Except(Futile(row.Specs)).Except(Futile(sweep.Specs.For(variant)))
         select $"under {variant.Label}, {text}";
 
-    private static string Condition(List<ComparedValue[]> combinations) => combinations[0].Length == 1
+    private static string Condition(List<Change[]> combinations) => combinations[0].Length == 1
         ? $"{combinations[0][0].Key} {string.Join(" or ", combinations.Select(values => values[0].Text))}"
-        : string.Join(", or ", combinations.Select(ComparedValue.Describe));
+        : string.Join(", or ", combinations.Select(Change.Describe));
 
     /// <summary>Equal rows would read as "it does not matter", even if the scenarios just lack the fault that a key is about.</summary>
     private static IEnumerable<string> OnIdleKeys(ValueComparison comparison)
@@ -99,7 +99,7 @@ internal static class ComparisonNotes
         static bool AreEqual(IEnumerable<ComparedRow> rows) =>
             ComparedColumn.All.All(measure => rows.DistinctBy(row => row[measure.Shown]).Count() == 1);
         bool IsIdle(ComparedKey key) =>
-            comparison.Rows.GroupBy(row => $"{row.Version.Name} {ComparedValue.Describe(row.Values.Except(key.Values))}").All(AreEqual);
+            comparison.Rows.GroupBy(row => $"{row.Version.Name} {Change.Describe(row.Values.Except(key.Values))}").All(AreEqual);
 
         foreach (var key in comparison.Question.Keys.Where(key => key.Values.Count > 1))
         {
@@ -116,7 +116,7 @@ internal static class ComparisonNotes
     }
 
     private static SpaceSpecs SpecsOf(ValueComparison comparison, ComparedRow row) =>
-        ComparedValue.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
+        Change.SetAll(comparison.Sweep, row.Values).Specs.For(row.Version);
 
     private static bool ExceedsDevice(ValueComparison comparison, ComparedRow row)
     {
@@ -170,7 +170,7 @@ internal static class ComparisonNotes
         }
 
         var hidden = comparison.Question.Combinations()
-            .Select(values => HiddenLosses.Warning(ComparedValue.SetAll(comparison.Sweep, values)));
+            .Select(values => HiddenLosses.Warning(Change.SetAll(comparison.Sweep, values)));
         if (hidden.OfType<string>().FirstOrDefault() is { } warning)
         {
             yield return warning;
@@ -299,14 +299,14 @@ internal static class ComparisonNotes
     }
 
     /// <summary>The settings that change together with a key, and the variants that ignore it.</summary>
-    public static IEnumerable<string> OnTiedSettings(SweepConfig sweep, ComparedValue[] values, ParameterDefinition? compared)
+    public static IEnumerable<string> OnTiedSettings(SweepConfig sweep, Change[] values, ParameterDefinition? compared)
     {
         if (compared is null)
         {
             yield break;
         }
 
-        var specs = ComparedValue.SetAll(sweep, values).Specs;
+        var specs = Change.SetAll(sweep, values).Specs;
         bool Follows(ParameterDefinition one) =>
             specs[one] is RelativeSpec multiple && (multiple.BaseParameter == compared || Follows(multiple.BaseParameter));
         foreach (var tied in ParameterSpace.All.Where(Follows))

@@ -179,8 +179,8 @@ internal sealed class DecidingDefaults(SweepConfig sweep, ComparisonQuestion que
 
     private SweepConfig ConfigOf(ComparedRow row, List<Lift> lifts)
     {
-        var lifted = lifts.Select(lift => new ComparedValue("", lift.Parameter, new ConstantSpec(lift.Value)));
-        return ComparedValue.SetAll(sweep.With([row.Version]), row.Values.Concat(lifted));
+        var lifted = lifts.Select(lift => new SettingChange(lift.Parameter, lift.Value));
+        return Change.SetAll(sweep.With([row.Version]), row.Values.Concat(lifted));
     }
 
     private List<ComparedRow> Simulate(List<ComparedRow> rows, List<Lift> lifts)

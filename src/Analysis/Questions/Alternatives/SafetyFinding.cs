@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Alternatives;
 /// <param name="Version">The version or variant.</param>
 /// <param name="Values">The compared values for which it holds. For any other key, it is the worst answer among the values.</param>
 /// <param name="Kept">The answer.</param>
-internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Values, Kept Kept)
+internal sealed record SafetyFinding(ProtocolVersion Version, Change[] Values, Kept Kept)
 {
     public static List<SafetyFinding> SearchAll(SweepConfig sweep, ComparisonQuestion question, CancellationToken stop)
     {
@@ -31,7 +31,7 @@ internal sealed record SafetyFinding(ProtocolVersion Version, ComparedValue[] Va
         List<SafetyFinding> findings = [];
         foreach (var values in (question with { Keys = apart }).Combinations())
         {
-            var config = ComparedValue.SetAll(sweep, values);
+            var config = Change.SetAll(sweep, values);
             var searched = Search(config, stop);
             foreach (var version in sweep.Protocols)
             {

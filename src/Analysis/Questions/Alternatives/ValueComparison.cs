@@ -148,10 +148,10 @@ internal sealed record ValueComparison(
         var combinations = question.Combinations();
 
         // All rows count their losses in the same way, even if a primary fails in only some of them.
-        var losesPrimary = combinations.Exists(values => SweepTally.CanLosePrimary(ComparedValue.SetAll(sweep, values)));
-        PlannedRow RowOf(ProtocolVersion version, ComparedValue[] values)
+        var losesPrimary = combinations.Exists(values => SweepTally.CanLosePrimary(Change.SetAll(sweep, values)));
+        PlannedRow RowOf(ProtocolVersion version, Change[] values)
         {
-            var config = ComparedValue.SetAll(sweep.With([version]), values);
+            var config = Change.SetAll(sweep.With([version]), values);
             var own = new Experiment(version, new(config, scenarios), ComparedColumn.OfTrials);
             return new(values, own, losesPrimary ? own : SafetyTestOf(config, values, tested));
         }
@@ -160,7 +160,7 @@ internal sealed record ValueComparison(
     }
 
     /// <summary>For a config of one version that has the values set. Null if the test cannot run.</summary>
-    public static Experiment? SafetyTestOf(SweepConfig config, ComparedValue[] values, int scenarios)
+    public static Experiment? SafetyTestOf(SweepConfig config, Change[] values, int scenarios)
     {
         if (SafetyTest.ObstacleOf(config) is not null)
         {
@@ -169,13 +169,13 @@ internal sealed record ValueComparison(
 
         // The test has weather of its own, but a row must have the value that it shows.
         var usual = SafetyTest.ConfigOf(config);
-        var test = ComparedValue.SetAll(usual, values.Where(value => value.Parameter?.Section == ParameterSection.Weather));
+        var test = Change.SetAll(usual, values.Where(value => value is SettingChange { Setting.Section: ParameterSection.Weather }));
         var version = test.Protocols[0];
         var isValid = SpaceRules.Check(test.Specs.For(version)).Count == 0;
         return isValid ? new(version, new(test, scenarios), ComparedColumn.OfSafetyTest) : null;
     }
 
-    private sealed record PlannedRow(ComparedValue[] Values, Experiment Own, Experiment? WithFailingPrimary);
+    private sealed record PlannedRow(Change[] Values, Experiment Own, Experiment? WithFailingPrimary);
 }
 
 /// <summary>One version with one value for each key.</summary>
@@ -185,7 +185,7 @@ internal sealed record ValueComparison(
 /// <param name="WithFailingPrimary">The same result if primaries fail there, or else the safety test's. Null if that cannot run.</param>
 /// <param name="CutOff">The part of the unrecovered trials that a limit of the simulator ended.</param>
 internal sealed record ComparedRow(
-    ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result, ExperimentResult? WithFailingPrimary, CutOffTrials CutOff)
+    ProtocolVersion Version, Change[] Values, ExperimentResult Result, ExperimentResult? WithFailingPrimary, CutOffTrials CutOff)
 {
     /// <summary>The commonest reason for a rebuild or for no recovery, in words; empty if there is none.</summary>
     public string Reason { get; init; } = "";

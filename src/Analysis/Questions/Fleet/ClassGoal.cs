@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Fleet;
 /// <param name="Class">The class.</param>
 /// <param name="Rows">The version's own row, and then those that say more.</param>
 /// <param name="Values">What the year's table uses: the edge of the answer, and any larger device. Empty keeps the config's.</param>
-internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, ComparedValue[] Values)
+internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Change[] Values)
 {
     /// <summary>
     /// An experiment gets this fraction of the scenarios that the search asks for. A year has several experiments, and each has so few
@@ -38,7 +38,7 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Compared
     public static ClassGoal Find(
         FleetSpec fleet, VolumeClass volumes, ProtocolVersion version, GoalQuestion question, ExperimentRunner runner)
     {
-        ExperimentResult YearOf(ScenarioSet asked, ComparedValue[] values)
+        ExperimentResult YearOf(ScenarioSet asked, Change[] values)
         {
             var planned = fleet.ExperimentsOf(volumes, asked.Config, values).Select(experiment => (experiment, values));
             return FleetYear.Simulate(planned, version, asked with { Count = asked.Count / _askedPerSimulated }, runner).Result;
@@ -52,16 +52,16 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Compared
     }
 
     /// <summary>Empty if any value will do, or none.</summary>
-    private static ComparedValue[] EdgeOf(GoalRow row) => row is { IsMet: true, SearchesKey: true } ? [.. row.Search.Edges.Take(1)] : [];
+    private static Change[] EdgeOf(GoalRow row) => row is { IsMet: true, SearchesKey: true } ? [.. row.Search.Edges.Take(1)] : [];
 
     /// <summary>
     /// Finds the key's value on the largest device, with any limit lifted that then stands in the way. Then it finds the smallest device
     /// for that. Null if no device helps, or if the class's own is large enough.
     /// </summary>
-    private static (GoalRow Row, ComparedValue[] Values)? WithLargerDevice(GoalTrials trials)
+    private static (GoalRow Row, Change[] Values)? WithLargerDevice(GoalTrials trials)
     {
         var (question, list) = (trials.Question, new ChangeList(trials.Sweep, trials.Version));
-        var largest = list.Hardware.Find(change => change.Parameter == WalCapacityBytes);
+        var largest = list.Hardware.Find(change => change.Sets(WalCapacityBytes));
         if (largest is null || question.Setting == WalCapacityBytes)
         {
             return null;
@@ -73,9 +73,10 @@ internal sealed record ClassGoal(VolumeClass Class, List<GoalRow> Rows, Compared
             return null;
         }
 
-        ComparedValue[] values = [.. EdgeOf(row), .. row.Changes];
+        Change[] values = [.. EdgeOf(row), .. row.Changes];
         var devices = new GoalSearch(trials.For(trials.Sweep, values), WalCapacityBytes, question.WithChange).Run();
-        var leastBytes = (Array.Find(values, value => value.Parameter == RetentionBytes)?.Number ?? 0) / Change.MostOfDevice;
+        var retention = values.OfType<SettingChange>().FirstOrDefault(value => value.Sets(RetentionBytes));
+        var leastBytes = (retention?.Number ?? 0) / ChangeSet.MostOfDevice;
         var device = devices.Values.Find(value => value.Number >= leastBytes && devices.Includes(value));
         return device?.Number > list.Specs.Support(WalCapacityBytes).Min
             ? (row with { Changes = [device, .. row.Changes] }, [.. values, device])

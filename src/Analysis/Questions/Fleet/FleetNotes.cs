@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Measures;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
@@ -45,7 +46,7 @@ internal static class FleetNotes
             .. ComparisonNotes.OnSafety(study.Safety),
             .. study.Safety.Count > 0 ? [_onSafety] : Array.Empty<string>(),
             .. parts.Exists(part => part.StreamsOnOwnLink) ? [link] : Array.Empty<string>(),
-            .. values.SelectMany(value => ComparisonNotes.OnTiedSettings(sweep, values, value.Parameter)),
+            .. values.OfType<SettingChange>().SelectMany(value => ComparisonNotes.OnTiedSettings(sweep, values, value.Setting)),
             _leftOut,
         ];
     }

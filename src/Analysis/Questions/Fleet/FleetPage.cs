@@ -106,7 +106,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             { Words("class", "class"), line => ReportCell.Of(line.Experiment.Class.Name) },
             { Words("incident", "incident"), line => ReportCell.Of(line.Experiment.Incident.Name) },
             { Words("role", "on"), line => ReportCell.Of(Spelling.Of(line.Experiment.Role)) },
-            { Words("values", "with"), line => ReportCell.Of(ComparedValue.Describe(line.Part.Values)) },
+            { Words("values", "with"), line => ReportCell.Of(Change.Describe(line.Part.Values)) },
             { "volumes", null, line => TableCells.Count(line.Experiment.Class.Volumes) },
             { "cases_per_year", "cases a year", line => Count(line.Experiment.PerYear) },
             { "rebuilds_per_year", "rebuilds a year", line => Count(line.Part.Sum(Measure.MeanRebuilds)) },
@@ -134,7 +134,7 @@ internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFo
             get
             {
                 var version = Year.FileTag == Part.Version.Name ? $", under {Part.Version.Label}" : "";
-                var values = Part.Values.Length == 0 ? "" : $", with {ComparedValue.Describe(Part.Values)}";
+                var values = Part.Values.Length == 0 ? "" : $", with {Change.Describe(Part.Values)}";
                 return $"{Experiment.Class.Name}: {Experiment.Incident.Name} on {FleetText.NodeOf(Experiment.Role)}{version}{values}";
             }
         }

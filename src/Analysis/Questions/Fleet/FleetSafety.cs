@@ -19,12 +19,12 @@ internal sealed record FleetSafety(List<SafetyFinding> Findings)
     public static FleetSafety Search(IEnumerable<FleetExperiment> experiments, CancellationToken stop)
     {
         var designs = experiments.Select(experiment => experiment.Config)
-            .GroupBy(config => ComparedValue.Describe(DesignOf(config))).ToList();
+            .GroupBy(config => Change.Describe(DesignOf(config))).ToList();
         var shared = designs.Select(same => DesignOf(same.First()).Select(TextOf)).Aggregate((some, more) => some.Intersect(more)).ToList();
         List<SafetyFinding> SearchIn(IGrouping<string, SweepConfig> same)
         {
             var config = same.First().With([.. same.SelectMany(one => one.Protocols).Distinct()]);
-            ComparedValue[] values = [.. DesignOf(config).ExceptBy(shared, TextOf)];
+            Change[] values = [.. DesignOf(config).ExceptBy(shared, TextOf)];
             return SafetyFinding.SearchAll(config, new("", []), stop).ConvertAll(finding => finding with { Values = values });
         }
 
@@ -43,11 +43,11 @@ internal sealed record FleetSafety(List<SafetyFinding> Findings)
         ]));
     }
 
-    private static string TextOf(ComparedValue value) => ComparedValue.Describe([value]);
+    private static string TextOf(Change value) => Change.Describe([value]);
 
-    private static List<ComparedValue> DesignOf(SweepConfig config) =>
+    private static List<Change> DesignOf(SweepConfig config) =>
     [
-        new(string.Join(" or ", config.Durability.Modes.Select(mode => Spelling.Of(mode))), Parameter: null, AutoSpec.Instance),
-        .. _keys.Select(key => new ComparedValue(Units.Format(config.Specs.Support(key).Min, key.Unit), key, config.Specs[key])),
+        new DurabilityChange(config.Durability),
+        .. _keys.Select(key => new SettingChange(key, config.Specs[key], Units.Format(config.Specs.Support(key).Min, key.Unit))),
     ];
 }

@@ -48,7 +48,7 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         FleetYear YearOf(ProtocolVersion version, int index) =>
             FleetYear.Simulate(plans[index], version, new(fleet.Common, (int)fleet.Common.Count), runner).WithSharedLink(runner) with
             {
-                Condition = ComparedValue.Describe(combinations[0][index]),
+                Condition = Change.Describe(combinations[0][index]),
                 FileTag = plans.Count == 1 ? "" : FormattableString.Invariant($"{index + 1}"),
             };
         List<FleetYear> years = [.. fleet.Common.Protocols.SelectMany(version => plans.Select((_, index) => YearOf(version, index)))];
@@ -60,7 +60,7 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         var scenarios = ClassGoal.ScenariosFor(questions[0], fleet.Common.Count);
         var asked = fleet.Common.Protocols.SelectMany(version => fleet.Classes.Zip(questions, (one, question) => (one, question, version)));
         var goals = InParallel.Map([.. asked], ask => ClassGoal.Find(fleet, ask.one, ask.version, ask.question, runner), runner.Stop);
-        FleetYear YearOf(ProtocolVersion version, IEnumerable<ComparedValue[]> valuesOfClasses)
+        FleetYear YearOf(ProtocolVersion version, IEnumerable<Change[]> valuesOfClasses)
         {
             var alone = fleet.Classes.ConvertAll(one => one with { Config = ClassGoal.Alone(one.Config, version).EndingAt(scenarios) });
             var plan = PlanOf(fleet with { Classes = alone }, valuesOfClasses);
@@ -69,13 +69,13 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         }
 
         List<FleetYear> years = [.. goals.GroupBy(goal => goal.Version, goal => goal.Values, YearOf)];
-        var asConfigured = YearOf(DecidingStudy.AdvisedIn(fleet.Common), fleet.Classes.Select(_ => Array.Empty<ComparedValue>()));
+        var asConfigured = YearOf(DecidingStudy.AdvisedIn(fleet.Common), fleet.Classes.Select(_ => Array.Empty<Change>()));
         var safety = FleetSafety.Search(years.SelectMany(year => year.Parts, (_, part) => part.Experiment), runner.Stop);
         return new(fleet, years, [.. goals]) { Safety = safety.WithLossesIn(years), AsConfigured = asConfigured };
     }
 
-    private static List<(FleetExperiment Experiment, ComparedValue[] Values)> PlanOf(
-        FleetSpec fleet, IEnumerable<ComparedValue[]> valuesOfClasses) =>
+    private static List<(FleetExperiment Experiment, Change[] Values)> PlanOf(
+        FleetSpec fleet, IEnumerable<Change[]> valuesOfClasses) =>
     [
         .. from pair in fleet.Classes.Zip(valuesOfClasses)
            from experiment in fleet.ExperimentsOf(pair.First, pair.First.Config, pair.Second)
@@ -87,14 +87,14 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
 
     private static void RequireSuitable(FleetSpec fleet, List<ComparisonQuestion> questions)
     {
-        static IEnumerable<string> TextsOf(ComparisonQuestion question) => question.Combinations().Select(ComparedValue.Describe);
+        static IEnumerable<string> TextsOf(ComparisonQuestion question) => question.Combinations().Select(Change.Describe);
 
         var first = questions[0];
         ConfigException Refusal(string message) => new([new(first.Terms[0].Place, "", message)]);
-        foreach (var value in first.Keys.SelectMany(key => key.Values).Where(value => value.Parameter is not null))
+        foreach (var value in first.Keys.SelectMany(key => key.Values).OfType<SettingChange>())
         {
-            var isSearchedOutages = first is GoalQuestion && value.Parameter == WeatherParameters.Outages;
-            if (FleetSpec.WhyNot(value.Parameter!, isSearchedOutages ? AutoSpec.Instance : value.Spec) is { } reason)
+            var isSearchedOutages = first is GoalQuestion && value.Sets(WeatherParameters.Outages);
+            if (FleetSpec.WhyNot(value.Setting, isSearchedOutages ? AutoSpec.Instance : value.Spec) is { } reason)
             {
                 throw Refusal($"{value.Key}: {reason}");
             }

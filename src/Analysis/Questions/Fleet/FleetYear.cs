@@ -8,7 +8,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Fleet;
 
 /// <summary>An experiment under one version. <paramref name="Values"/> are those that were compared, or that a goal found.</summary>
-internal sealed record FleetPart(FleetExperiment Experiment, ProtocolVersion Version, ComparedValue[] Values, ExperimentResult Result)
+internal sealed record FleetPart(FleetExperiment Experiment, ProtocolVersion Version, Change[] Values, ExperimentResult Result)
 {
     public SpaceSpecs Specs => Experiment.Config.Specs.For(OwnVersion);
 
@@ -57,7 +57,7 @@ internal sealed record FleetYear(List<FleetPart> Parts)
 
     /// <summary>Simulates one version. The experiments take their size and their start from <paramref name="scenarios"/>.</summary>
     public static FleetYear Simulate(
-        IEnumerable<(FleetExperiment Experiment, ComparedValue[] Values)> planned, ProtocolVersion version, ScenarioSet scenarios,
+        IEnumerable<(FleetExperiment Experiment, Change[] Values)> planned, ProtocolVersion version, ScenarioSet scenarios,
         ExperimentRunner runner)
     {
         // Each class has a variant of its own, which is equal to the others' by name.

@@ -70,7 +70,8 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
 
             string ChangesOf(ComparedRow tried) => string.Join(' ', owners[tried].Changes.Select(change => $"{change.Key}={change.Text}"));
             columns.Add("changes", null, tried => EstimateCell.Of(ChangesOf(tried)));
-            columns.Add("meets_goal", null, tried => EstimateCell.Of(owners[tried].Search.Includes(tried.Values[0]) ? "true" : "false"));
+            bool MeetsGoal(ComparedRow tried) => owners[tried].Search.Includes(GoalTrials.ValueOf(tried));
+        columns.Add("meets_goal", null, tried => EstimateCell.Of(MeetsGoal(tried) ? "true" : "false"));
             return columns.Of(owners.Keys, tried => tried.Version).ToReport(ValueComparison.Name, "");
         }
     }
@@ -115,7 +116,7 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
             yield return $"! worse than as configured{howToAccept}";
         }
 
-        static bool MeetsByStranding(GoalTrials trials) => trials.Tried.Exists(tried => trials.MeetsOnlyGoals(tried.Values[0]));
+        static bool MeetsByStranding(GoalTrials trials) => trials.Tried.Exists(tried => trials.MeetsOnlyGoals(GoalTrials.ValueOf(tried)));
         if (Rows.Exists(row => row.Kind != GoalRowKind.Changed && MeetsByStranding(row.Search.Trials)))
         {
             yield return "Values are left out if more replicas never recover with them than as configured.";
@@ -135,9 +136,9 @@ internal sealed record GoalAnswer(SweepConfig Sweep, GoalQuestion Question, int 
     private IEnumerable<string> OnSlowReplay()
     {
         var (catchup, writes) = (VolumeParameters.CatchupRate, VolumeParameters.WriteRate);
-        bool IsTooSlow(GoalRow row, ComparedValue value)
+        bool IsTooSlow(GoalRow row, SettingChange value)
         {
-            var specs = ComparedValue.SetAll(row.Search.Trials.Sweep, [value]).Specs.For(row.Version);
+            var specs = Change.SetAll(row.Search.Trials.Sweep, [value]).Specs.For(row.Version);
             return specs.Support(catchup).Max < specs.Support(writes).Min;
         }
 

@@ -24,42 +24,42 @@ internal sealed class GoalChanges(GoalSearch own)
     public GoalRow? Find()
     {
         // Nobody can switch a fault off.
-        var all = _list.All.FindAll(change => change.Parameter != own.Setting && !_list.Causes.Contains(change));
+        var all = _list.All.FindAll(change => !change.Sets(own.Setting) && !_list.Causes.Contains(change));
         var limits = all.FindAll(IsLimit).ConvertAll(Rounded);
 
         // Limits hide each other, so they are lifted together first.
         var alone = own.IsMet ? limits : limits.UnionBy(all, change => change.Key);
-        var candidates = alone.Select(change => new List<ComparedValue> { change }).Prepend(limits).Where(_list.Allows);
-        Func<List<ComparedValue>, GoalRow?> rowWith = own.IsMet ? MoveEdge : Rescue;
+        var candidates = alone.Select(change => new List<Change> { change }).Prepend(limits).Where(_list.Allows);
+        Func<List<Change>, GoalRow?> rowWith = own.IsMet ? MoveEdge : Rescue;
         return candidates.Where(changes => changes.Count > 0).Select(rowWith).FirstOrDefault(row => row is not null);
     }
 
     /// <summary>Of course a size decides an edge, so it is news only if it is a default.</summary>
-    private bool IsLimit(ComparedValue change)
+    private bool IsLimit(Change change)
     {
-        var isDefaultSize = _sizes.Contains(change.Parameter) && ConfigLock.IsDefault(_list.Specs, change.Parameter!);
+        var isDefaultSize = _sizes.Any(size => change.Sets(size) && ConfigLock.IsDefault(_list.Specs, size));
         return _list.Lifts.Contains(change) || isDefaultSize || (change == _list.Retention && !own.IsMet);
     }
 
     /// <summary>A retention of 7/8 of the device gets two digits, like every value of the answer.</summary>
-    private ComparedValue Rounded(ComparedValue change) => change == _list.Retention && change.Spec is ConstantSpec
-        ? ValueLadder.Of(change.Parameter!, _list.Specs).FindLast(value => value.Number <= change.Number) ?? change
+    private Change Rounded(Change change) => change == _list.Retention && _list.Retention is { Spec: ConstantSpec } most
+        ? ValueLadder.Of(most.Setting, _list.Specs).FindLast(value => value.Number <= most.Number) ?? change
         : change;
 
     /// <summary>It names every limit that stands between the edge and the furthest value.</summary>
-    private GoalRow? MoveEdge(List<ComparedValue> lifts)
+    private GoalRow? MoveEdge(List<Change> lifts)
     {
         var far = own.Values.FindAll(IsFar);
         var probes = own.Edges.SelectMany(edge =>
             new[] { far.FindLast(value => value.Number < edge.Number), far.Find(value => value.Number > edge.Number) });
-        if (!probes.OfType<ComparedValue>().Any(value => SeemsToMeet(lifts, value, _question.WithChange)))
+        if (!probes.OfType<SettingChange>().Any(value => SeemsToMeet(lifts, value, _question.WithChange)))
         {
             return null;
         }
 
         var lifted = SearchWith(lifts, own.Setting);
         var furthest = lifted.EndsOf(lifted.Scanned).Select(end => end.Value).Where(IsFar).ToList();
-        bool GetsAsFar(List<ComparedValue> some) => furthest.TrueForAll(end => SeemsToMeet(some, end, _question.WithChange));
+        bool GetsAsFar(List<Change> some) => furthest.TrueForAll(end => SeemsToMeet(some, end, _question.WithChange));
         var needed = NeededChanges.Among(lifts, (_, others) => !GetsAsFar(others));
         var search = needed.Count > 0 ? SearchWith(needed, own.Setting).Run() : null;
         var hasMoved = search?.EndsOf(search.Ranges).Any(end => IsFar(end.Value)) ?? false;
@@ -67,10 +67,10 @@ internal sealed class GoalChanges(GoalSearch own)
     }
 
     /// <summary>The key is tried as configured and at its best. Other values may do less harm, so only the search judges that.</summary>
-    private GoalRow? Rescue(List<ComparedValue> changes)
+    private GoalRow? Rescue(List<Change> changes)
     {
-        List<ComparedValue?> probes = [null, .. own.Shown.Union(own.EndsOf([own.Best!.Value]).Select(end => end.Value))];
-        bool Works(List<ComparedValue> some) => some.Count > 0 && probes.Exists(value => SeemsToMeet(some, value, _question.Conditions));
+        List<SettingChange?> probes = [null, .. own.Shown.Union(own.EndsOf([own.Best!.Value]).Select(end => end.Value))];
+        bool Works(List<Change> some) => some.Count > 0 && probes.Exists(value => SeemsToMeet(some, value, _question.Conditions));
         if (!Works(changes))
         {
             return null;
@@ -78,9 +78,9 @@ internal sealed class GoalChanges(GoalSearch own)
 
         var needed = NeededChanges.Among(changes, (_, others) => !Works(others));
         var worksAsConfigured = SeemsToMeet(needed, value: null, _question.Conditions);
-        var size = worksAsConfigured ? needed.Find(change => _sizes.Contains(change.Parameter)) : null;
+        var size = worksAsConfigured ? needed.OfType<SettingChange>().FirstOrDefault(change => _sizes.Contains(change.Setting)) : null;
         var rest = needed.FindAll(change => change != size);
-        var search = SearchWith(rest, size?.Parameter ?? own.Setting);
+        var search = SearchWith(rest, size?.Setting ?? own.Setting);
         if (search.Scanned.Count == 0 || !search.Run().IsMet)
         {
             return null;
@@ -89,18 +89,18 @@ internal sealed class GoalChanges(GoalSearch own)
         return new(GoalRowKind.Changed, search, size is null ? rest : [search.Values[search.Ranges[0].First], .. rest]);
     }
 
-    private bool IsFar(ComparedValue value) => !own.Ranges.Exists(range =>
+    private bool IsFar(SettingChange value) => !own.Ranges.Exists(range =>
         _clearFactor * value.Number >= own.Values[range.First].Number && value.Number <= _clearFactor * own.Values[range.Last].Number);
 
-    private bool SeemsToMeet(List<ComparedValue> changes, ComparedValue? value, List<ICondition> conditions) =>
+    private bool SeemsToMeet(List<Change> changes, SettingChange? value, List<ICondition> conditions) =>
         _list.Allows(value is null ? changes : [.. changes, value]) && TrialsWith(changes).Meets(value, conditions, GoalTrials.Scan);
 
-    private GoalSearch SearchWith(List<ComparedValue> changes, ParameterDefinition setting) =>
+    private GoalSearch SearchWith(List<Change> changes, ParameterDefinition setting) =>
         new(TrialsWith(changes), setting, setting == own.Setting ? _question.WithChange : _question.Harmless);
 
-    private GoalTrials TrialsWith(List<ComparedValue> changes)
+    private GoalTrials TrialsWith(List<Change> changes)
     {
-        var name = ComparedValue.Describe(changes);
+        var name = Change.Describe(changes);
         return _trials[name] = _trials.GetValueOrDefault(name) ?? own.Trials.For(_list.With(changes));
     }
 }

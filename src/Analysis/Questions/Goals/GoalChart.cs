@@ -112,8 +112,8 @@ internal sealed class GoalChart
 
         // The failing neighbour of an edge shows whether the curve jumps there.
         var ends = search.Ranges.SelectMany(range => new[] { range.First - 1, range.Last + 1 });
-        List<ComparedValue> nearEdges = [.. search.Edges, .. ends.Select(search.Values.ElementAtOrDefault).OfType<ComparedValue>()];
-        ChartPoint PointOf(ComparedValue value)
+        List<SettingChange> nearEdges = [.. search.Edges, .. ends.Select(search.Values.ElementAtOrDefault).OfType<SettingChange>()];
+        ChartPoint PointOf(SettingChange value)
         {
             var measured = trials.RowOf(value, nearEdges.Contains(value) ? trials.Full : GoalTrials.Scan)[goal.Measure];
             var y = double.IsNaN(measured) ? axis.Max : Math.Clamp(measured, axis.Min, axis.Max);

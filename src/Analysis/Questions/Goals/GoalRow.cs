@@ -25,7 +25,7 @@ internal enum GoalRowKind
 /// <param name="Kind">What was searched.</param>
 /// <param name="Search">Its ranges and numbers.</param>
 /// <param name="Changes">What differs from the config, besides the searched key.</param>
-internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<ComparedValue> Changes)
+internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<Change> Changes)
 {
     public ProtocolVersion Version => Search.Trials.Version;
 
@@ -127,14 +127,14 @@ internal sealed record GoalRow(GoalRowKind Kind, GoalSearch Search, params List<
     public double WorstIn(Measure measure) => Shown.Select(shown => shown[measure]).MaxBy(value => measure.IsMoreBetter ? -value : value);
 
     /// <summary>If one of the changes was searched, the row has only the value that it names.</summary>
-    private static List<ComparedValue> ValuesOf(GoalSearch search, List<ComparedValue> changes) =>
-        search.Setting == search.Trials.Question.Setting ? search.Shown : [changes[0]];
+    private static List<SettingChange> ValuesOf(GoalSearch search, List<Change> changes) =>
+        search.Setting == search.Trials.Question.Setting ? search.Shown : [(SettingChange)changes[0]];
 
     /// <summary>Leaves out the values of a setting that do harm. A fact is no choice, so it keeps them.</summary>
-    private static GoalRow Offer(GoalRowKind kind, GoalSearch meeting, params List<ComparedValue> changes)
+    private static GoalRow Offer(GoalRowKind kind, GoalSearch meeting, params List<Change> changes)
     {
         var (trials, question) = (meeting.Trials, meeting.Trials.Question);
-        bool IsHarmless(ComparedValue value) => trials.Meets(value, question.Harmless, trials.Full);
+        bool IsHarmless(SettingChange value) => trials.Meets(value, question.Harmless, trials.Full);
         if (question.IsAboutFact || !meeting.IsMet || meeting.Shown.TrueForAll(IsHarmless))
         {
             return new(kind, meeting, changes);

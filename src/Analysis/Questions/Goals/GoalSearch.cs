@@ -16,9 +16,9 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
 
     public ParameterDefinition Setting => setting;
 
-    public List<ComparedValue> Values => _search.Values;
+    public List<SettingChange> Values => _search.Values;
 
-    public IEnumerable<ComparedValue> Grid => _search.Grid.Select(index => Values[index]);
+    public IEnumerable<SettingChange> Grid => _search.Grid.Select(index => Values[index]);
 
     /// <summary>The rough ranges, which <see cref="Run"/> confirms. They leave out no value that comes close.</summary>
     public List<IndexRange> Scanned => field ??= Scan(GoalTrials.Scan);
@@ -32,19 +32,19 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
     public IndexRange? Best { get; private set; }
 
     /// <summary>The ends of the ranges, or else of the best values. Where the valid values end is no edge.</summary>
-    public List<ComparedValue> Edges =>
+    public List<SettingChange> Edges =>
         [.. EndsOf(Best is { } best ? [best] : Ranges).Where(end => end.IsEdge).Select(end => end.Value).Distinct()];
 
     /// <summary>The values that stand for the answer: its edges, and the worst between them. Or else the best, and their edges.</summary>
-    public List<ComparedValue> Shown { get; private set; } = [];
+    public List<SettingChange> Shown { get; private set; } = [];
 
-    public bool Includes(ComparedValue value) => Includes(Ranges, value);
+    public bool Includes(SettingChange value) => Includes(Ranges, value);
 
-    public IEnumerable<(ComparedValue Value, bool IsEdge)> EndsOf(List<IndexRange> ranges) => ranges.SelectMany(range =>
+    public IEnumerable<(SettingChange Value, bool IsEdge)> EndsOf(List<IndexRange> ranges) => ranges.SelectMany(range =>
         new[] { (Values[range.First], range.First > 0), (Values[range.Last], range.Last < Values.Count - 1) });
 
     /// <summary>Whether the value meets all conditions on a sample, and is clearly missed on no smaller one.</summary>
-    public bool Meets(ComparedValue value, int sample) => trials.Meets(value, conditions, sample);
+    public bool Meets(SettingChange value, int sample) => trials.Meets(value, conditions, sample);
 
     /// <summary>Every answer is confirmed on all scenarios and on fresh ones: an edge, "any" and "no value" alike.</summary>
     public GoalSearch Run()
@@ -72,11 +72,11 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
         return this;
     }
 
-    private bool Holds(ComparedValue value) => Meets(value, trials.Fresh);
+    private bool Holds(SettingChange value) => Meets(value, trials.Fresh);
 
-    private IndexRange RangeOf(ComparedValue value) => new(Values.IndexOf(value), Values.IndexOf(value));
+    private IndexRange RangeOf(SettingChange value) => new(Values.IndexOf(value), Values.IndexOf(value));
 
-    private bool Includes(List<IndexRange> ranges, ComparedValue value) =>
+    private bool Includes(List<IndexRange> ranges, SettingChange value) =>
         ranges.Exists(range => value.Number >= Values[range.First].Number && value.Number <= Values[range.Last].Number);
 
     /// <summary>Each condition gets a search of its own, because together they may leave only a narrow window.</summary>
@@ -122,20 +122,20 @@ internal sealed class GoalSearch(GoalTrials trials, ParameterDefinition setting,
     {
         List<ICondition> limits = [.. conditions.OfType<HarmLimit>()];
         limits = Grid.Any(value => trials.Meets(value, limits, GoalTrials.First)) ? limits : [];
-        bool IsAllowed(ComparedValue value) => trials.Meets(value, limits, GoalTrials.First);
+        bool IsAllowed(SettingChange value) => trials.Meets(value, limits, GoalTrials.First);
 
         var allowed = Grid.Where(IsAllowed).ToList();
         var roughMiss = allowed.Min(value => trials.MissOf(value, GoalTrials.First));
         var likely = allowed.Where(value => trials.MissOf(value, GoalTrials.First) <= _equalMiss * roughMiss);
         var closest = likely.OrderBy(DistanceFromConfig).MinBy(value => trials.MissOf(value, GoalTrials.Scan))!;
         var mostMiss = _equalMiss * trials.MissOf(closest, GoalTrials.Scan);
-        bool IsAsGood(ComparedValue value) => value == closest || (trials.MissOf(value, GoalTrials.Scan) <= mostMiss && IsAllowed(value));
+        bool IsAsGood(SettingChange value) => value == closest || (trials.MissOf(value, GoalTrials.Scan) <= mostMiss && IsAllowed(value));
         Best = _search.Confirm(RangeOf(closest), IsAsGood);
         Shown = [.. Edges.Append(closest).Distinct()];
     }
 
     /// <summary>A ratio, which is at most 1 within the config's own range.</summary>
-    private double DistanceFromConfig(ComparedValue value)
+    private double DistanceFromConfig(SettingChange value)
     {
         var (least, most) = trials.Sweep.Specs.Support(setting);
         return value.Number >= least && value.Number <= most ? 1 : Math.Max(least / value.Number, value.Number / most);

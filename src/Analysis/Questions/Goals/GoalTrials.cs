@@ -22,7 +22,7 @@ internal sealed class GoalTrials
 
     private readonly ConcurrentDictionary<(string Value, int Sample), Lazy<ComparedRow>> _rows = [];
     private readonly ExperimentRunner _runner;
-    private readonly Func<ScenarioSet, ComparedValue[], ExperimentResult> _simulate;
+    private readonly Func<ScenarioSet, Change[], ExperimentResult> _simulate;
 
     /// <summary>The trials of the config itself, against which a value's harm is measured.</summary>
     private readonly GoalTrials _asConfigured;
@@ -33,7 +33,7 @@ internal sealed class GoalTrials
     /// </summary>
     public GoalTrials(
         SweepConfig sweep, GoalQuestion question, int scenarios, ExperimentRunner runner,
-        Func<ScenarioSet, ComparedValue[], ExperimentResult>? simulate = null)
+        Func<ScenarioSet, Change[], ExperimentResult>? simulate = null)
     {
         (Sweep, Question, _runner, _asConfigured) = (sweep, question, runner, this);
         _simulate = simulate ?? ((sample, _) => runner.SimulateAll([new(sample.Config.Protocols[0], sample, _measures)])[0]);
@@ -46,9 +46,9 @@ internal sealed class GoalTrials
         }
     }
 
-    private GoalTrials(GoalTrials usual, SweepConfig changed, ComparedValue[] besides)
+    private GoalTrials(GoalTrials usual, SweepConfig changed, Change[] besides)
     {
-        (Sweep, Question, Sizes, Besides) = (ComparedValue.SetAll(changed, besides), usual.Question, usual.Sizes, besides);
+        (Sweep, Question, Sizes, Besides) = (Change.SetAll(changed, besides), usual.Question, usual.Sizes, besides);
         (_runner, _simulate, _asConfigured) = (usual._runner, usual._simulate, usual._asConfigured);
     }
 
@@ -76,59 +76,62 @@ internal sealed class GoalTrials
     /// <summary>Each value that was tried, on its largest sample. They ascend.</summary>
     public List<ComparedRow> Tried =>
     [
-        .. _rows.Values.SelectMany(row => row.Value.Values).DistinctBy(value => value.Text).OrderBy(value => value.Number)
-            .Select(value => RowOf(value, LargestSampleOf(value))),
+        .. _rows.Values.SelectMany(row => row.Value.Values).Cast<SettingChange>().DistinctBy(value => value.Text)
+            .OrderBy(value => value.Number).Select(value => RowOf(value, LargestSampleOf(value))),
     ];
 
     private List<int> Sizes { get; }
 
     /// <summary>Values that every trial has, besides the one that is tested.</summary>
-    private ComparedValue[] Besides { get; } = [];
+    private Change[] Besides { get; } = [];
+
+    /// <summary>The value of a row that was <see cref="Tried"/>.</summary>
+    public static SettingChange ValueOf(ComparedRow tried) => (SettingChange)tried.Values[0];
 
     /// <summary>The same goals and scenarios for a changed config, or with some values set.</summary>
-    public GoalTrials For(SweepConfig changed, params ComparedValue[] besides) => new(this, changed, besides);
+    public GoalTrials For(SweepConfig changed, params Change[] besides) => new(this, changed, besides);
 
     /// <summary>A null value leaves the config as it is.</summary>
-    public ComparedRow RowOf(ComparedValue? value, int sample) =>
+    public ComparedRow RowOf(SettingChange? value, int sample) =>
         _rows.GetOrAdd((value?.Text ?? "", sample), _ => new(() => Simulate(value is null ? [] : [value], sample))).Value;
 
     public SettingSearch SearchOf(ParameterDefinition setting) => new(Sweep, Version, setting, typed: Question.TypedRates);
 
     /// <summary>Whether all conditions hold up to the trusted sample. The cheap tests of all come before the costly ones.</summary>
-    public bool Meets(ComparedValue? value, List<ICondition> conditions, int trusted) =>
+    public bool Meets(SettingChange? value, List<ICondition> conditions, int trusted) =>
         (trusted <= Scan || Meets(value, conditions, Scan)) && conditions.TrueForAll(condition => Meets(value, condition, trusted));
 
     /// <summary>Tests a value on all scenarios and on fresh ones, even if a smaller sample has ruled it out.</summary>
-    public bool Recheck(ComparedValue value, List<ICondition> conditions)
+    public bool Recheck(SettingChange value, List<ICondition> conditions)
     {
         RowOf(value, Full);
         return Meets(value, conditions, Fresh);
     }
 
-    public double MissOf(ComparedValue value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
+    public double MissOf(SettingChange value, int sample) => Question.Goals.Max(goal => goal.MissOf(RowOf(value, sample)));
 
     /// <summary>The worst of these values for each goal, and for each harm that any does. An earlier value wins a tie.</summary>
-    public IEnumerable<ComparedValue> WorstOf(List<ComparedValue> values)
+    public IEnumerable<SettingChange> WorstOf(List<SettingChange> values)
     {
-        ComparedValue? WorstForGoal(Goal goal) => values.MaxBy(value => goal.MissOf(RowOf(value, Scan)));
-        ComparedValue? WorstForHarm(HarmLimit harm) =>
+        SettingChange? WorstForGoal(Goal goal) => values.MaxBy(value => goal.MissOf(RowOf(value, Scan)));
+        SettingChange? WorstForHarm(HarmLimit harm) =>
             values.Where(value => !IsMet(value, harm, Scan)).MaxBy(value => RowOf(value, Scan).Result[harm.Measure]);
-        return Question.Goals.Select(WorstForGoal).Concat(Question.Costs.Select(WorstForHarm)).OfType<ComparedValue>();
+        return Question.Goals.Select(WorstForGoal).Concat(Question.Costs.Select(WorstForHarm)).OfType<SettingChange>();
     }
 
     /// <summary>What any of these values makes clearly worse in all scenarios, unless a goal limits it.</summary>
-    public List<Measure> CostsOf(List<ComparedValue> values) =>
+    public List<Measure> CostsOf(List<SettingChange> values) =>
         [.. Question.Costs.Where(harm => values.Exists(value => !IsMet(value, harm, Full))).Select(harm => harm.Measure)];
 
     /// <summary>Whether a value that was tried meets the goals, and misses only another of the question's conditions.</summary>
-    public bool MeetsOnlyGoals(ComparedValue value)
+    public bool MeetsOnlyGoals(SettingChange value)
     {
         var missed = Question.Conditions.FindAll(condition => !IsMet(value, condition, LargestSampleOf(value)));
         return missed.Count > 0 && !missed.OfType<Goal>().Any();
     }
 
     /// <summary>A value fails on a part of the scenarios only if it clearly fails. Otherwise the sample grows.</summary>
-    private bool Meets(ComparedValue? value, ICondition condition, int trusted)
+    private bool Meets(SettingChange? value, ICondition condition, int trusted)
     {
         for (var sample = LargestSampleOf(value); ; sample++)
         {
@@ -145,28 +148,28 @@ internal sealed class GoalTrials
         }
     }
 
-    private bool IsMet(ComparedValue? value, ICondition condition, int sample) =>
+    private bool IsMet(SettingChange? value, ICondition condition, int sample) =>
         condition.IsMetBy(RowOf(value, sample), BaselineOf(value, condition, sample));
 
-    private ComparedRow BaselineOf(ComparedValue? value, ICondition condition, int sample)
+    private ComparedRow BaselineOf(SettingChange? value, ICondition condition, int sample)
     {
         var takesValue = condition is HarmLimit { IsAtSameValue: true } && value is not null
             && SettingSearch.IsValid(_asConfigured.Sweep, _asConfigured.Version, value);
         return _asConfigured.RowOf(takesValue ? value : null, sample);
     }
 
-    private int LargestSampleOf(ComparedValue? value) =>
+    private int LargestSampleOf(SettingChange? value) =>
         Enumerable.Range(0, Sizes.Count).LastOrDefault(sample => _rows.ContainsKey((value?.Text ?? "", sample)));
 
-    private ComparedRow Simulate(ComparedValue[] values, int sample)
+    private ComparedRow Simulate(Change[] values, int sample)
     {
         // A version with its own value ignores the config's, so one simulation serves all values.
-        if (values is [{ Parameter: { } key }] && ComparedCluster.HasOwn(Version, key))
+        if (values is [SettingChange { Setting: var key }] && ComparedCluster.HasOwn(Version, key))
         {
             return RowOf(value: null, sample) with { Values = values };
         }
 
-        var config = ComparedValue.SetAll(Sweep, values);
+        var config = Change.SetAll(Sweep, values);
         var count = Sizes[Math.Min(sample, Full)];
         var start = sample == Fresh ? SobolSequence.NextRunAfter(count) : 0;
         var result = _simulate(new(config, count) { Start = start }, [.. Besides, .. values]);

@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.RuleOrder;
 /// <param name="Effect">What it would do to the final design, on the config's scenarios.</param>
 /// <param name="InScenario">The shipped scenario in which it helps most; null if there is none.</param>
 /// <param name="InExtremes">What it does on the clusters of <c>extremes</c>, if it is worth it there.</param>
-internal sealed record LeftOut(Change Rule, Effect Effect, ScenarioGain? InScenario, ExtremesGain? InExtremes)
+internal sealed record LeftOut(ChangeSet Rule, Effect Effect, ScenarioGain? InScenario, ExtremesGain? InExtremes)
 {
     /// <summary>Why it would make the final design unsafe; null if no quick check shows that.</summary>
     public Flaw? Flaw { get; init; }

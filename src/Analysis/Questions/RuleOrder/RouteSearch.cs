@@ -4,13 +4,13 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.RuleOrder;
 
 /// <summary>Changes that are made together, and the design after them.</summary>
-internal sealed record RouteStep(IReadOnlyList<Change> Changes, Design Design);
+internal sealed record RouteStep(IReadOnlyList<ChangeSet> Changes, Design Design);
 
 /// <summary>The way from a design towards a target.</summary>
 /// <param name="Kept">The promises that the first step secures, and that every later one keeps; 0 if no set of rules secures any.</param>
 /// <param name="Smallest">Every smallest set that secures them, the best first. It has one empty set if the start is safe already.</param>
 /// <param name="Steps">The best of these sets unless it is empty, and then each step that gains clearly.</param>
-internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteStep> Steps)
+internal sealed record Route(int Kept, List<List<ChangeSet>> Smallest, List<RouteStep> Steps)
 {
     /// <summary>Whether the promises are kept only while no disk dies.</summary>
     public bool NeedsAllDisks { get; init; }
@@ -27,12 +27,12 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
         [Promises.OfSafety, Promises.OfData, Promises.OfWrites | Promises.Only(Promise.NoPrimary), Promises.OfWrites];
 
     /// <summary>All subsets of a size, in the order of the items.</summary>
-    public static IEnumerable<List<Change>> Subsets(List<Change> items, int size) => size == 0 ? [[]]
+    public static IEnumerable<List<ChangeSet>> Subsets(List<ChangeSet> items, int size) => size == 0 ? [[]]
         : from first in items.Index()
           from rest in Subsets(items[(first.Index + 1)..], size - 1)
-          select (List<Change>)[first.Item, .. rest];
+          select (List<ChangeSet>)[first.Item, .. rest];
 
-    public Route Run(Design start, List<Change> changes, int mostSteps = int.MaxValue)
+    public Route Run(Design start, List<ChangeSet> changes, int mostSteps = int.MaxValue)
     {
         var (kept, smallest) = SmallestSafe(start, changes.FindAll(change => change.Kind != ChangeKind.Tuning));
         List<RouteStep> forSafety = smallest is [[_, ..] best, ..] ? [new(best, start.With(best))] : [];
@@ -50,7 +50,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     }
 
     /// <summary>Nobody should build what later steps replace. So it starts over without such a step, unless it then ends worse.</summary>
-    private List<RouteStep> LastingStepsFrom(Design start, List<Change> changes, int kept, int mostSteps)
+    private List<RouteStep> LastingStepsFrom(Design start, List<ChangeSet> changes, int kept, int mostSteps)
     {
         var steps = StepsFrom(start, changes, kept, mostSteps);
         while (FirstReplaced(start, steps, kept) is { } replaced)
@@ -68,7 +68,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
         return steps;
     }
 
-    private List<RouteStep> StepsFrom(Design design, List<Change> changes, int kept, int mostSteps)
+    private List<RouteStep> StepsFrom(Design design, List<ChangeSet> changes, int kept, int mostSteps)
     {
         List<RouteStep> steps = [];
         while (steps.Count < mostSteps && NextStep(design, changes.FindAll(change => design.With(change) != design), kept) is { } next)
@@ -90,13 +90,13 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     });
 
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>
-    private (int Kept, List<List<Change>> Sets) SmallestSafe(Design start, List<Change> rules)
+    private (int Kept, List<List<ChangeSet>> Sets) SmallestSafe(Design start, List<ChangeSet> rules)
     {
         foreach (var promises in flaws is null ? [] : _aims)
         {
             for (var size = 0; size <= rules.Count; size++)
             {
-                List<List<Change>> safe = [.. Subsets(rules, size).Where(some => flaws!.IsProven(start.With(some), promises))];
+                List<List<ChangeSet>> safe = [.. Subsets(rules, size).Where(some => flaws!.IsProven(start.With(some), promises))];
                 if (safe.Count > 0)
                 {
                     var best = safe[samples.BestOf(safe.ConvertAll(some => start.With(some)))];
@@ -109,7 +109,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     }
 
     /// <summary>Settings come first. Rules that gain only together are one step: every such pair is tried, and then all at once.</summary>
-    private List<Change>? NextStep(Design design, List<Change> changes, int kept)
+    private List<ChangeSet>? NextStep(Design design, List<ChangeSet> changes, int kept)
     {
         var tunings = changes.FindAll(change => change.Kind == ChangeKind.Tuning && design.With(change).Suits(specs));
         if (BestSafe(design, Gaining(design, Subsets(tunings, 1)), kept, cures: []) is { } tuning)
@@ -119,20 +119,20 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
 
         var singles = Gaining(design, Subsets(changes.FindAll(change => change.Kind != ChangeKind.Tuning), 1));
         var rules = changes.FindAll(change => change.Kind == ChangeKind.Rule);
-        List<Change> idle = [.. rules.Except(singles.SelectMany(single => single))];
+        List<ChangeSet> idle = [.. rules.Except(singles.SelectMany(single => single))];
         return BestSafe(design, [.. singles, .. Gaining(design, Subsets(idle, 2))], kept, idle)
             ?? BestSafe(design, Gaining(design, [rules]).ConvertAll(all => Pruned(design, all)), kept, idle);
     }
 
-    private List<List<Change>> Gaining(Design design, IEnumerable<List<Change>> steps)
+    private List<List<ChangeSet>> Gaining(Design design, IEnumerable<List<ChangeSet>> steps)
     {
-        List<List<Change>> all = [.. steps];
+        List<List<ChangeSet>> all = [.. steps];
         samples.Prepare([design, .. all.Select(step => design.With(step))]);
         return all.FindAll(step => samples.EffectOf(design.With(step), design).IsWorthIt);
     }
 
     /// <summary>For rules that help only in threes or more: drops each rule without which the step is as good.</summary>
-    private List<Change> Pruned(Design design, List<Change> all) => all.Aggregate(all, (step, rule) =>
+    private List<ChangeSet> Pruned(Design design, List<ChangeSet> all) => all.Aggregate(all, (step, rule) =>
     {
         var fewer = step.FindAll(other => other != rule);
         var isNeeded = samples.EffectOf(design.With(step), design.With(fewer)).IsWorthIt;
@@ -140,7 +140,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
     });
 
     /// <summary>If the best step is unsafe, one of the <paramref name="cures"/> may join it to make it safe.</summary>
-    private List<Change>? BestSafe(Design design, List<List<Change>> steps, int kept, List<Change> cures)
+    private List<ChangeSet>? BestSafe(Design design, List<List<ChangeSet>> steps, int kept, List<ChangeSet> cures)
     {
         while (steps.Count > 0)
         {
@@ -153,7 +153,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, DesignJudge samples, DesignF
             var cured = from cure in best.TrueForAll(change => change.Kind == ChangeKind.Rule) ? cures.Except(best) : []
                         let next = design.With([.. best, cure])
                         where flaws.IsProven(next, kept) && samples.EffectOf(next, design).IsWorthIt
-                        select (List<Change>)[.. best, cure];
+                        select (List<ChangeSet>)[.. best, cure];
             steps.Remove(best);
             steps.AddRange(cured.Take(1));
         }

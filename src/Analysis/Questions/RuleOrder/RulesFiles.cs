@@ -71,7 +71,7 @@ internal static class RulesFiles
         {
             ["setting"] = limit.Setting.Key,
             ["best"] = limit.Best is { } best
-                ? JsonNode.Parse(ConfigLock.Write(new ConstantSpec(best.Value), best.Setting.Unit))
+                ? JsonNode.Parse(best.Canonical)
                 : null,
             ["effect"] = Of(limit.Effect),
         }),
@@ -124,7 +124,7 @@ internal static class RulesFiles
     /// <summary>JSON has no number for "never".</summary>
     private static JsonNode? Number(double value) => double.IsFinite(value) ? value : null;
 
-    private static JsonArray NamesOf(IEnumerable<Change> changes) => List(changes, change => change.Name);
+    private static JsonArray NamesOf(IEnumerable<ChangeSet> changes) => List(changes, change => change.Name);
 
     private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> toJson) => [.. items.Select(toJson)];
 

@@ -33,7 +33,7 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
     /// <summary>Only the JSON has the best values of V2's limits. People get them from a report.</summary>
     public bool AsksForLimits { get; init; }
 
-    public List<Change> Changes { get; init; } = Design.Of(From) == Design.Of(To) ? [] : Change.Between(From, To);
+    public List<ChangeSet> Changes { get; init; } = Design.Of(From) == Design.Of(To) ? [] : CandidateChanges.Between(From, To);
 
     public bool CanBeSafe => Config.Durability.Modes.Any(mode => mode != Durability.BestEffort);
 }
@@ -44,7 +44,7 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
 /// <param name="Sample">Its numbers.</param>
 /// <param name="Effect">Against the row before; null for the start.</param>
 /// <param name="IsSafe">Whether it keeps the promises of safety.</param>
-internal sealed record RouteRow(IReadOnlyList<Change> Changes, Design Design, BothResults Sample, Effect? Effect, bool IsSafe);
+internal sealed record RouteRow(IReadOnlyList<ChangeSet> Changes, Design Design, BothResults Sample, Effect? Effect, bool IsSafe);
 
 internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<RouteRow> Rows)
 {
@@ -134,7 +134,7 @@ internal sealed class RulesStudy
         var study = LimitStudy.For(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
 
         var advised = study.SettingChanges;
-        var effect = advised.Count == 0 ? null : _reporting.EffectOf(v2.With(advised.Select(change => change.Change)), v2);
+        var effect = advised.Count == 0 ? null : _reporting.EffectOf(v2.With(advised), v2);
         ParameterDefinition[] listed =
         [
             VolumeParameters.RetentionBytes, RecoveryParameters.MaxRounds, RecoveryParameters.ReservationTtl,
@@ -154,9 +154,9 @@ internal sealed class RulesStudy
             (final, null), (Design.Of(_question.To), _question.To.Label), (start, _question.From.Label),
             (Design.Of(ProtocolVersion.V2), ProtocolVersion.V2.Label),
         ];
-        IEnumerable<DesignPair> PairsOf(Change rule)
+        IEnumerable<DesignPair> PairsOf(ChangeSet rule)
         {
-            var undone = rule with { Rules = [.. rule.Rules.Select(own => (own.Rule, start.Rules[own.Rule]))] };
+            var undone = ChangeSet.OfRules(rule.Name, rule.Kind, rule.Rules.Select(own => own.Rule), start);
             return hosts.Select(host => new DesignPair(host.Design.With(rule), host.Design.With(undone), host.Name).RulesOnly);
         }
 

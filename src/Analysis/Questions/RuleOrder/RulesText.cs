@@ -122,12 +122,12 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         ];
     }
 
-    private static string Names(IEnumerable<Change> changes) => DisplayText.Listed(changes.Select(change => change.Name));
+    private static string Names(IEnumerable<ChangeSet> changes) => DisplayText.Listed(changes.Select(change => change.Name));
 
     private static string HarmOf(Promise promise) => $"can {CheckText.Harm(promise)}";
 
     /// <summary>As a config spells it.</summary>
-    private static string Spelled(Change change) => string.Join(", ", change.Rules
+    private static string Spelled(ChangeSet change) => string.Join(", ", change.Rules
         .Select(one => $"{one.Rule} = {one.Rule.NameOf(one.Choice)}")
         .Concat(ParameterSpace.All.Where(change.Settings.ContainsKey).Select(one => $"{one.Key} = {change.Settings[one].Text(one.Unit)}")));
 
@@ -143,7 +143,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         if (answer.SafetySteps > 0)
         {
             var rules = answer.Route.Smallest[0].SelectMany(change => change.Rules);
-            lines.AddRange(List(rules.Select(one => (Spelled(new("", default) { Rules = [one] }), one.Rule.PhraseOf(one.Choice)))));
+            lines.AddRange(List(rules.Select(one => (Spelled(new("", default, one)), one.Rule.PhraseOf(one.Choice)))));
         }
 
         return lines;

@@ -11,13 +11,14 @@ namespace WalSweep.Analysis.RuleOrder;
 /// <param name="Harm">How much more often in the sample; null if only a sequence shows it.</param>
 /// <param name="Cures">Each of these prevents the harm. The first does so best.</param>
 /// <param name="Sequence">The shortest that shows it; null if no short one does.</param>
-internal sealed record Trap(Change Rule, int AfterSteps, Promise Promise, Contrast? Harm, List<Change> Cures, Counterexample? Sequence);
+internal sealed record Trap(
+    ChangeSet Rule, int AfterSteps, Promise Promise, Contrast? Harm, List<ChangeSet> Cures, Counterexample? Sequence);
 
 /// <summary>Adds each rule alone to a design, and looks for the rule that undoes its harm.</summary>
 internal sealed class Traps(DesignJudge samples, DesignFlaws? flaws, CancellationToken stop)
 {
     /// <summary>The traps of one design. <paramref name="kept"/> are the promises that it is known to keep.</summary>
-    public IEnumerable<Trap> Of(Design design, int afterSteps, int kept, List<Change> changes)
+    public IEnumerable<Trap> Of(Design design, int afterSteps, int kept, List<ChangeSet> changes)
     {
         var open = changes.FindAll(change => change.Kind != ChangeKind.Tuning && design.With(change) != design);
         samples.Prepare([design, .. open.Select(change => design.With(change))]);
@@ -30,7 +31,7 @@ internal sealed class Traps(DesignJudge samples, DesignFlaws? flaws, Cancellatio
             }
 
             samples.Prepare(open.Select(other => harmed.With(other)));
-            List<Change> cures =
+            List<ChangeSet> cures =
             [
                 .. open.Where(other => !HarmsOf(harmed.With(other), design, kept).Exists(left => left.Promise == promise))
                     .OrderBy(other => samples.ShareThatBreaks(harmed.With(other), promise)),

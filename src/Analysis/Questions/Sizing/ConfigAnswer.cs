@@ -83,7 +83,7 @@ internal sealed class ConfigAnswer(
 
     private static string With(SizePlan plan) => plan.Mode switch
     {
-        null => plan.Lifts.Count > 0 ? $" with {ComparedValue.Describe(plan.Lifts)}" : "",
+        null => plan.Lifts.Count > 0 ? $" with {Change.Describe(plan.Lifts)}" : "",
         _ when plan.Settings.Exists(setting => setting.Name == VolumeParameters.Replicas.Key) => " with a second replica",
         var mode => $" with {Spelling.Of(mode.Value)}",
     };

@@ -19,7 +19,7 @@ internal sealed record SizePlan(
     Measure? Harm)
 {
     /// <summary>The limits that it removes, because no size is enough with them.</summary>
-    public List<ComparedValue> Lifts { get; init; } = [];
+    public List<SettingChange> Lifts { get; init; } = [];
 
     /// <summary>Only the user can decide to risk acknowledged writes.</summary>
     public bool IsAdvised => Harm is null && Settings.Count > 0 && Mode != Durability.BestEffort;
@@ -113,11 +113,11 @@ internal sealed class SizePlanner
     private SizePlan? Unblock(SweepConfig config)
     {
         var list = new ChangeList(config, config.Protocols[0]);
-        RetentionCurve CurveWith(List<ComparedValue> lifts, int scenarios) => SizingStudy.OfConfig(list.With(lifts), scenarios, _stop)[0];
+        RetentionCurve CurveWith(List<SettingChange> lifts, int scenarios) => SizingStudy.OfConfig(list.With(lifts), scenarios, _stop)[0];
 
-        var budgets = list.Lifts.FindAll(lift => !_limits.Contains(lift.Parameter));
+        var budgets = list.Lifts.FindAll(lift => !_limits.Contains(lift.Setting));
         var mostShare = CurveWith(budgets, _probedScenarios).MostShare;
-        bool FallsShort(List<ComparedValue> lifts) => CurveWith(lifts, _probedScenarios).MostShare < mostShare - _leastBlockedShare;
+        bool FallsShort(List<SettingChange> lifts) => CurveWith(lifts, _probedScenarios).MostShare < mostShare - _leastBlockedShare;
         if (!FallsShort([]))
         {
             return null;
@@ -163,7 +163,7 @@ internal sealed class SizePlanner
         foreach (var limit in _limits)
         {
             var leastValue = limit == device ? bytes : 0;
-            bool IsEnough(ComparedValue value) => value.Number >= leastValue && doesAsWell(With(planned, limit, value.Spec));
+            bool IsEnough(SettingChange value) => value.Number >= leastValue && doesAsWell(With(planned, limit, value.Spec));
             var search = Search(planned, limit);
             var raised = OwnIsEnough(limit) ? null : search.Smallest(IsEnough) ?? search.Values[^1];
             planned = With(planned, limit, raised?.Spec ?? config.Specs[limit]);

@@ -2,7 +2,9 @@ using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -11,7 +13,7 @@ internal static class LimitFile
 {
     internal static ReportTable Of(LimitStudy study, List<LimitEffect> effects)
     {
-        static EstimateCell Spelled(Change[] changes) => EstimateCell.Of(string.Join(' ', changes.Select(change => change.Spelled)));
+        static EstimateCell Spelled(Change[] changes) => EstimateCell.Of(string.Join(' ', changes.Select(SpecText.Spelled)));
         var columns = new EstimateColumns<LimitEffect>
         {
             { "limit", "limit", ColumnRole.Key, effect => EstimateCell.Of(effect.Limit.Name) },

@@ -30,8 +30,7 @@ internal static class LimitSection
         }
 
         var study = findings.LimitStudy!;
-        var budgets = V2Limit.Abort.Lift.Settings.Keys.Select(setting => setting.Key).Order(StringComparer.Ordinal);
-        string[] lifts = [.. budgets.SelectMany(key => new[] { "--set", $"{key}=none" })];
+        string[] lifts = [.. V2Limit.Abort.Lift.SelectMany(lift => new[] { "--set", lift.ToString() })];
         var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{study.Scenarios}"]);
         return ReportSection.Of(Id, new LimitSlide(findings, limits).Build()) with
         {

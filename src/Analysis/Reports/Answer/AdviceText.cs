@@ -2,6 +2,7 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -54,7 +55,7 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
 
         var too = advised.TextOf(gain) == advice.Result.TextOf(gain) ? " too" : "";
         var mostBytes = deciding.Scenarios.Config.Specs.For(patched.Version).Support(VolumeParameters.RetentionBytes).Max;
-        var subject = advice.Changes[0].Number > mostBytes ? "More retention" : "The advised retention";
+        var subject = ((SettingChange)advice.Changes[0]).Number > mostBytes ? "More retention" : "The advised retention";
         return $"{subject} helps both: with {Retention}, {name} needs no rebuild in {advised.TextOf(gain)}{too}.";
     }
 
@@ -79,7 +80,7 @@ internal sealed class AdviceText(DecidingFindings deciding, DecidingRow advice)
     /// <summary>Read from what else the change does in the same trials. Null if that explains nothing.</summary>
     private string? MechanismOf(AdviceCost cost)
     {
-        var makesQuorum = cost.Cause.Parameter is null || cost.Cause.Parameter == VolumeParameters.Replicas;
+        var makesQuorum = cost.Cause is DurabilityChange || cost.Cause.Sets(VolumeParameters.Replicas);
         if (makesQuorum && RowRules.IsWorse(cost.WithoutCause, than: advice.Result, Measure.WriteStall))
         {
             return "writes go on during an outage, so the replica misses more WAL";

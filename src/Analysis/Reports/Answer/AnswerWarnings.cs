@@ -107,7 +107,7 @@ internal static class AnswerWarnings
         }
 
         bool EndsStalls(DecidingRow row) => row.Version.Equals(deciding.Advised)
-            && row.Changes is [var only] && only.Parameter == WeatherParameters.ControlOutageProbability
+            && row.Changes is [var only] && only.Sets(WeatherParameters.ControlOutageProbability)
             && RowRules.IsClear(row.Result, deciding.ResultOf(row.Version)!, Measure.WriteStall);
 
         var endsLeases = findings.Config.Specs.For(deciding.Advised).LosesControlPlaneWith(LeaseRenewal.Required);

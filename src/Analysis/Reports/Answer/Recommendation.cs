@@ -2,6 +2,7 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -45,7 +46,7 @@ internal sealed record Recommendation(ProtocolVersion Design, string Text)
     /// <summary>Null unless the advice gives up sync_all. No column shows that cost, because the model does not know sites.</summary>
     internal static string? NameWeakerPromise(DecidingFindings deciding)
     {
-        var changesMode = deciding.Advice?.Changes.Exists(change => change.Parameter is null) == true;
+        var changesMode = deciding.Advice?.Changes.Exists(change => change is DurabilityChange) == true;
         return changesMode && deciding.Scenarios.Config.Durability.Modes.Contains(Durability.SyncAll)
             ? "Under sync_quorum, a replica may lack acknowledged writes. "
                 + "If it is your only copy at another site, losing this site loses them."

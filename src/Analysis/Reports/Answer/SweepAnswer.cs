@@ -121,7 +121,7 @@ internal sealed class SweepAnswer
             ["rows"] = new JsonArray([.. rows.Select(row => JsonNode.Parse(row))]),
             ["verdict"] = Verdict?.Json(),
             ["recommendations"] = List(Present(ToBuild?.Text, ToSet)),
-            ["advised"] = List(Deciding?.Advice?.Changes.Select(RowText.Spelled) ?? []),
+            ["advised"] = List(Deciding?.Advice?.Changes.Select(change => change.ToString()) ?? []),
         };
     }
 

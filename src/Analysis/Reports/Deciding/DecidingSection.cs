@@ -119,7 +119,7 @@ internal static class DecidingSection
     {
         var indent = row.Changes.Count > 0 ? "  " : "";
         var role = row == deciding.Advice ? " (our\u00a0advice)" : "";
-        var spelled = string.Join(' ', row.Changes.Select(RowText.Spelled));
+        var spelled = string.Join(' ', row.Changes);
         return new(RowText.Description(row) + role, spelled) { Lines = [indent + RowText.Label(row) + role] };
     }
 

@@ -26,10 +26,6 @@ internal static class RowText
         _ => $"{row.Version.Label} with {Label(row)}",
     };
 
-    /// <summary>As <c>--set</c> takes it.</summary>
-    internal static string Spelled(ComparedValue change) =>
-        $"{change.Key}={(change.Spec is ConstantSpec ? change.Text : change.Canonical)}";
-
     /// <summary>Sweeps the row's changes on the table's scenarios. Empty if only another program can simulate its version.</summary>
     internal static string[] Command(DecidingRow row, SweepCommands commands, int scenarios)
     {
@@ -41,7 +37,7 @@ internal static class RowText
 
         var ofVariant = row.Changes.FindAll(change => ChangeList.HasOwnValue(version, change));
         var isListed = sweep.Protocols.Contains(version);
-        List<string> words = [.. row.Changes.Except(ofVariant).SelectMany(change => new[] { "--set", Spelled(change) })];
+        List<string> words = [.. row.Changes.Except(ofVariant).SelectMany(change => new[] { "--set", change.ToString() })];
         if (version is Variant && (ofVariant.Count > 0 || !isListed))
         {
             words.AddRange(SweepCommands.OnlyVariant((Variant)ChangeList.With(sweep, version, ofVariant).Protocols[0]));
@@ -59,6 +55,6 @@ internal static class RowText
         return (commands with { TagBytes = _tagBytes }).RunChanged("changed", [.. words]);
     }
 
-    internal static string InWords(ComparedValue change) =>
-        change.Spec is ConstantSpec ? Spelled(change) : $"{change.Key} ({change.Text})".Replace(' ', '\u00a0');
+    internal static string InWords(Change change) =>
+        change is SettingChange { Spec: not ConstantSpec } ? $"{change.Key} ({change.Text})".Replace(' ', '\u00a0') : change.ToString();
 }

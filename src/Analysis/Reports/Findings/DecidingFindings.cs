@@ -3,6 +3,7 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -69,7 +70,9 @@ internal sealed record DecidingFindings(ScenarioSet Scenarios, List<DecidingRow>
 
     /// <summary>The retention that a row sets, such as "17 GiB". Null unless that is its only change.</summary>
     internal static string? RetentionIn(DecidingRow row) =>
-        row.Changes is [{ Spec: ConstantSpec } only] && only.Parameter == VolumeParameters.RetentionBytes ? SpecText.Spaced(only) : null;
+        row.Changes is [SettingChange { Spec: ConstantSpec } only] && only.Sets(VolumeParameters.RetentionBytes)
+            ? SpecText.Spaced(only)
+            : null;
 
     /// <summary>The numbers that are worse than those of the row's version as configured.</summary>
     internal IEnumerable<Measure> WorseIn(DecidingRow row) => Measure.OfAnswer

@@ -45,7 +45,7 @@ internal sealed class JudgedLimit(LimitStudy study, LimitEffect effect)
 
     /// <summary>Whether the advised retention is below some of the config's.</summary>
     private bool LowersSome => effect.Limit == V2Limit.Retention && study.ChangesOf(effect.Limit) is [var change]
-        && change.Value < study.Config.Specs.For(study.Version).Support(change.Setting).Max;
+        && change.Number < study.Config.Specs.For(study.Version).Support(change.Setting).Max;
 
     private string? AdvisedSize => IsWanted && effect.Limit == V2Limit.Retention && study.ChangesOf(effect.Limit) is [var change]
         ? LimitText.ValueOf(change)

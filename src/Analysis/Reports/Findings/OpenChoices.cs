@@ -4,6 +4,7 @@ using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -54,7 +55,7 @@ internal sealed record OpenChoices(
 
     /// <summary>V2 recommended with its break-even out of reach. It keeps the missed WAL, and replays whenever that can end.</summary>
     internal static Variant KeepingWal(ProtocolVersion recommended) => Design.Of(recommended)
-        .With(SettingChange.Lifting(RecoveryParameters.BreakEvenFactor).Change)
+        .With(SettingChange.Lifting(RecoveryParameters.BreakEvenFactor))
         .AsVariant("step_keep_wal", "WAL step", ProtocolVersion.V2Recommended);
 
     /// <summary>The rows that follow V2 in the table of steps.</summary>

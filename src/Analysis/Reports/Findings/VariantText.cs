@@ -43,7 +43,7 @@ internal static class VariantText
         }
 
         var rules = variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}");
-        var moreWal = Change.KeepMoreWal;
+        var moreWal = ChangeSet.KeepMoreWal;
         var ownRetention = variant.Settings.Where(setting => moreWal.Settings.ContainsKey(setting.Key)).ToDictionary();
         var keepsMoreWal = Design.KeyOf(ownRetention) == Design.KeyOf(moreWal.Settings);
         var settings = ParameterSpace.All.Where(variant.Settings.ContainsKey).Except(keepsMoreWal ? moreWal.Settings.Keys : [])

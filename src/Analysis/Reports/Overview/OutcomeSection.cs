@@ -4,6 +4,7 @@ using WalSweep.Analysis.Deciding;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -104,7 +105,7 @@ internal static class OutcomeSection
         string Change(Measure measure) => $"{measure.Heading} {today.TextOf(measure)}\u00a0→\u00a0{advice.Result.TextOf(measure)}";
         var gain = RowRules.MainGain(advice.Result, today);
         var cost = deciding.WorseIn(advice).FirstOrDefault();
-        var setup = advice.Changes.Exists(change => change.Parameter is null) ? "setup, under sync_quorum" : "hardware";
+        var setup = advice.Changes.Exists(change => change is DurabilityChange) ? "setup, under sync_quorum" : "hardware";
         return $"{advice.Version.Label} with the advised {setup}: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
     }
 

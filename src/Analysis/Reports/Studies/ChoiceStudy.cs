@@ -4,6 +4,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
@@ -119,10 +120,12 @@ internal sealed class ChoiceStudy(SweepFindings findings, SafetyCase safety, Ver
     private static int BrokenBy(Counterexample example, Design changed)
     {
         var parameters = example.Space.Parameters;
-        var ofLiveCopy = RecommendedChanges.Stream.Settings.Concat(RecommendedChanges.Beside.Settings);
-        foreach (var (setting, spec) in ofLiveCopy.Where(changed.Settings.Contains))
+        foreach (var setting in (ParameterDefinition[])[RecommendedChanges.Stream.Setting, RecommendedChanges.Beside.Setting])
         {
-            setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
+            if (changed.Settings.GetValueOrDefault(setting) is ConstantSpec constant)
+            {
+                setting.Field!.Value.Set(ref parameters, constant.Value);
+            }
         }
 
         var end = new TrialState();

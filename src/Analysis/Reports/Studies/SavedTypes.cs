@@ -10,6 +10,7 @@ using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -20,7 +21,7 @@ namespace WalSweep.Analysis.Reports;
     NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
     Converters =
     [
-        typeof(CostAsIndex), typeof(LimitAsIndex), typeof(ParameterAsIndex),
+        typeof(ChangeAsLocked), typeof(CostAsIndex), typeof(LimitAsIndex), typeof(ParameterAsIndex),
         typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
         typeof(ArrayAsBytes<Total>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
         typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>),
@@ -34,7 +35,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(PointerTexts))]
 [JsonSerializable(typeof(List<byte[]>))]
 [JsonSerializable(typeof(List<List<long>>))]
-[JsonSerializable(typeof(List<List<SavedChange>>))]
+[JsonSerializable(typeof(List<List<Change>>))]
 [JsonSerializable(typeof(string))]
 [JsonSerializable(typeof(List<ExperimentResult>))]
 [JsonSerializable(typeof(List<List<ChoicePanel>>))]

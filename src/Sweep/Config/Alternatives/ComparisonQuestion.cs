@@ -15,12 +15,12 @@ internal record ComparisonQuestion(string Title, IReadOnlyList<ComparedKey> Keys
     public bool GivesTimeLimit { get; init; }
 
     /// <summary>Every way to pick a value for each key. The last key changes fastest.</summary>
-    public List<ComparedValue[]> Combinations()
+    public List<Change[]> Combinations()
     {
-        List<ComparedValue[]> combinations = [[]];
+        List<Change[]> combinations = [[]];
         foreach (var key in Keys)
         {
-            combinations = [.. combinations.SelectMany(start => key.Values.Select(value => (ComparedValue[])[.. start, value]))];
+            combinations = [.. combinations.SelectMany(start => key.Values.Select(value => (Change[])[.. start, value]))];
         }
 
         return combinations;
@@ -28,10 +28,10 @@ internal record ComparisonQuestion(string Title, IReadOnlyList<ComparedKey> Keys
 }
 
 /// <summary>A parameter, a kind of weather or the durability, with the values to compare.</summary>
-internal sealed record ComparedKey(string Name, IReadOnlyList<ComparedValue> Values)
+internal sealed record ComparedKey(string Name, IReadOnlyList<Change> Values)
 {
-    /// <summary>Null for the durability.</summary>
-    public ParameterDefinition? Parameter => Values[0].Parameter;
+    /// <summary>The setting that it varies, if it is not the durability.</summary>
+    public ParameterDefinition? Parameter => (Values[0] as SettingChange)?.Setting;
 
     /// <summary>Whether the user listed the values after the key. Otherwise they come from the config.</summary>
     public bool IsListed { get; init; }
@@ -39,38 +39,12 @@ internal sealed record ComparedKey(string Name, IReadOnlyList<ComparedValue> Val
     /// <summary>The values as one spec. Null unless all are numbers, because a "choice" takes neither words nor multiples.</summary>
     public ChoiceSpec? AsChoice()
     {
-        if (Parameter is null || Units.Words(Parameter.Unit).Length > 0 || Values.Any(value => value.Spec is not ConstantSpec))
+        var constants = Values.OfType<SettingChange>().Where(value => value.Spec is ConstantSpec).ToList();
+        if (Parameter is null || Units.Words(Parameter.Unit).Length > 0 || constants.Count < Values.Count)
         {
             return null;
         }
 
-        return new([.. Values.Select(value => value.Number)], [], Parameter.IsWhole);
+        return new([.. constants.Select(value => value.Number)], [], Parameter.IsWhole);
     }
-}
-
-/// <summary>One value of a key.</summary>
-/// <param name="Text">As the user typed it.</param>
-/// <param name="Parameter">Null for the durability.</param>
-/// <param name="Spec">For the durability, a constant with the number of the mode.</param>
-internal sealed record ComparedValue(string Text, ParameterDefinition? Parameter, ParameterSpec Spec)
-{
-    public string Key => Parameter?.Key ?? ConfigKeys.Durability;
-
-    /// <summary>In base units. Only a constant has one.</summary>
-    public double Number => ((ConstantSpec)Spec).Value;
-
-    /// <summary>The same for all spellings of a value, such as 60s and 1min.</summary>
-    public string Canonical => Parameter is null ? Text : ConfigLock.Write(Spec, Parameter.Unit);
-
-    /// <summary>The sweep with these values set. Each parameter has its own random numbers, so all others are drawn as before.</summary>
-    public static SweepConfig SetAll(SweepConfig sweep, IEnumerable<ComparedValue> values) =>
-        values.Aggregate(sweep, (changed, value) => value.SetIn(changed));
-
-    /// <summary>Such as "replicas 2 and durability sync_all".</summary>
-    public static string Describe(IEnumerable<ComparedValue> values) =>
-        string.Join(" and ", values.Select(value => $"{value.Key} {value.Text}"));
-
-    private SweepConfig SetIn(SweepConfig sweep) => Parameter is null
-        ? sweep.With(sweep.Specs, new((Durability)Number))
-        : sweep.With(sweep.Specs.With(Parameter, Spec), sweep.Durability);
 }

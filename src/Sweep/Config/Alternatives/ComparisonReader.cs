@@ -109,13 +109,13 @@ internal sealed class ComparisonReader
         var versions = question.Versions.Count > 0 ? question.Versions : _sweep.Protocols;
         foreach (var values in question.Combinations())
         {
-            var specs = ComparedValue.SetAll(_sweep, values).Specs;
+            var specs = Change.SetAll(_sweep, values).Specs;
             var allSpecs = versions.Select(specs.For).Prepend(specs).Distinct();
             if (allSpecs.SelectMany(own => SpaceRules.Check(own)).FirstOrDefault() is { } breach)
             {
                 var key = breach.Concerned[0].Key;
                 var message = breach.Message.StartsWith(key, StringComparison.Ordinal) ? breach.Message : $"{key} {breach.Message}";
-                return $"cannot run with {ComparedValue.Describe(values)}: {message}";
+                return $"cannot run with {Change.Describe(values)}: {message}";
             }
         }
 
@@ -163,8 +163,8 @@ internal sealed class ComparisonReader
     {
         var parameter = ParameterSpace.Find(term.Key);
         var listed = ListedFor(term);
-        List<ComparedValue> values = listed.Count > 0
-            ? [.. listed.Select(text => ReadValue(term, parameter, text)).OfType<ComparedValue>()]
+        List<Change> values = listed.Count > 0
+            ? [.. listed.Select(text => ReadValue(term, parameter, text)).OfType<Change>()]
             : [.. parameter is null ? ModesInConfig() : ValuesInConfig(parameter)];
         if (values.GroupBy(value => value.Canonical).FirstOrDefault(same => same.Count() > 1) is { } repeated)
         {
@@ -174,38 +174,36 @@ internal sealed class ComparisonReader
         return new(term.Key, values) { IsListed = term.Values.Count > 0 };
     }
 
-    private ComparedValue? ReadValue(CompareTerm term, ParameterDefinition? parameter, string text)
+    private Change? ReadValue(CompareTerm term, ParameterDefinition? parameter, string text)
     {
         var given = new LocatedValue(ConfigChange.IsNumber(text) ? JsonKind.Number : JsonKind.Text, term.Place, text) { Path = term.Key };
         if (parameter is null)
         {
-            return _errors.ReadDurability(given) is { } mode ? ValueOf(mode) : null;
+            return _errors.ReadDurability(given) is { } mode ? new DurabilityChange(mode) : null;
         }
 
         // A reader remembers the entry size, and would convert the other key's rates with the last one.
         var reader = parameter == VolumeParameters.EntryBytes ? new(_errors, new(_errors), folder: "") : _specs;
-        return reader.Read(parameter, given) is { } spec ? new(text, parameter, spec) : null;
+        return reader.Read(parameter, given) is { } spec ? new SettingChange(parameter, spec, text) : null;
     }
 
-    private static ComparedValue ValueOf(Durability mode) => new(Spelling.Of(mode), Parameter: null, new ConstantSpec((double)mode));
-
-    private IEnumerable<ComparedValue> ModesInConfig()
+    private IEnumerable<Change> ModesInConfig()
     {
         Durability[] weakestFirst = [Durability.BestEffort, Durability.SyncQuorum, Durability.SyncAll];
-        return (_sweep.Durability.Modes.Count > 1 ? _sweep.Durability.Modes : weakestFirst).Select(ValueOf);
+        return (_sweep.Durability.Modes.Count > 1 ? _sweep.Durability.Modes : weakestFirst).Select(mode => new DurabilityChange(mode));
     }
 
-    private IEnumerable<ComparedValue> ValuesInConfig(ParameterDefinition parameter)
+    private IEnumerable<SettingChange> ValuesInConfig(ParameterDefinition parameter)
     {
-        ComparedValue Constant(string text, double value) => new(text, parameter, new ConstantSpec(value));
-        ComparedValue Multiple(RelativeSpec multiple, string text, double ratio) =>
-            new($"{text} × {multiple.BaseParameter.Key}", parameter, multiple.With(new ConstantSpec(ratio)));
+        SettingChange Constant(string text, double value) => new(parameter, new ConstantSpec(value), text);
+        SettingChange Multiple(RelativeSpec multiple, string text, double ratio) =>
+            new(parameter, multiple.With(new ConstantSpec(ratio)), $"{text} × {multiple.BaseParameter.Key}");
 
         var words = Units.ResolvedWords(parameter.Unit);
         return _sweep.Specs[parameter] switch
         {
             _ when words.Length > 0 => words.Select((word, number) => Constant(word, number)),
-            AutoSpec auto => [new(SpecReader.Auto, parameter, auto)],
+            AutoSpec auto => [new(parameter, auto, SpecReader.Auto)],
             ChoiceSpec choice when _sweep.TypedChoices.TryGetValue(parameter, out var typed) => typed.Zip(choice.Values, Constant),
             RelativeSpec multiple => RoundValues.Of(multiple.Ratio, UnitKind.Ratio, _entryBytes)
                 .Select(ratio => Multiple(multiple, ratio.Text, ratio.Value)),

@@ -15,7 +15,7 @@ internal static class ValueLadder
     /// <param name="setting">The key.</param>
     /// <param name="specs">The config. The unit is the one in which its values are shortest.</param>
     /// <param name="typed">The <see cref="SpaceSpecs.TypedRates"/>, which overrule that.</param>
-    public static List<ComparedValue> Of(
+    public static List<SettingChange> Of(
         ParameterDefinition setting, SpaceSpecs specs, IReadOnlyDictionary<ParameterDefinition, string>? typed = null)
     {
         var entryBytes = specs[VolumeParameters.EntryBytes] is ConstantSpec entry ? entry.Value : double.NaN;
@@ -26,18 +26,18 @@ internal static class ValueLadder
             AutoSpec => "",
             var spec => string.Concat(RoundValues.Of(spec, key.Unit, entryBytes).Select(value => value.Text)),
         };
-        List<ComparedValue> ladder = [];
+        List<SettingChange> ladder = [];
         foreach (var text in TextsFor(setting, InConfig(setting)))
         {
             var located = new LocatedValue(ConfigChange.IsNumber(text) ? JsonKind.Number : JsonKind.Text, default, text) { Path = "" };
             var value = reader.Read(setting, located)!.Value;
             if (value >= setting.Min && value <= setting.Max && (!setting.IsWhole || double.IsInteger(value)))
             {
-                ladder.Add(new(text, setting, new ConstantSpec(value)));
+                ladder.Add(new(setting, new ConstantSpec(value), text));
             }
         }
 
-        return setting.AllowsNone ? [.. ladder, new(Units.None, setting, new ConstantSpec(double.PositiveInfinity))] : ladder;
+        return setting.AllowsNone ? [.. ladder, SettingChange.Lifting(setting)] : ladder;
     }
 
     private static IEnumerable<string> TextsFor(ParameterDefinition setting, string inConfig)

@@ -68,11 +68,11 @@ public sealed class LimitStudyTests
         var config = Shipped("boundaries", "seed=170");
         int Stranded(params Change[] changes) => new VersionTrials(config, Design.Of(ProtocolVersion.V2).With(changes).AsVariant(), default)
             .FinishRange(0, 30_000).Count(trial => trial.Outcome.Ended != Ending.Completed);
-        var noRounds = Change.Of(Rule.Convergence, Behaviour.V15);
+        var noRounds = new RuleChange(Rule.Convergence, Behaviour.V15);
         var withoutAbort = Stranded(V2Limit.Abort.Lift);
         Assert.InRange(withoutAbort, 5, 50);
         Assert.Equal((0, 0), (Stranded(), Stranded(noRounds)));
-        Assert.Equal(withoutAbort, Stranded(noRounds, V2Limit.Expiry.Lift, V2Limit.Reservation.Lift));
+        Assert.Equal(withoutAbort, Stranded([noRounds, .. V2Limit.Expiry.Lift, .. V2Limit.Reservation.Lift]));
     }
 
     /// <summary>Each round leaves nine tenths of the backlog of 6,500 entries, and 64 may remain. That takes 44 rounds.</summary>
@@ -81,7 +81,7 @@ public sealed class LimitStudyTests
     public void A_harmful_limit_gets_the_value_of_the_answers_row()
     {
         var study = StudyOf(""" "catchup_rate": "1111/s", "max_rounds": 3, "volume_bytes": "300GiB" """, "\"6s\"");
-        Assert.InRange(Assert.Single(study.SettingChanges, change => change.Setting.Key == "max_rounds").Value, 43, 45);
+        Assert.InRange(Assert.Single(study.SettingChanges, change => change.Setting.Key == "max_rounds").Number, 43, 45);
     }
 
     /// <summary>A burst outruns the replay for 20 min. Each of three limits would end that replay, and a copy takes hours.</summary>
@@ -117,7 +117,7 @@ public sealed class LimitStudyTests
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """).EndingAt(200);
-        Assert.InRange(Assert.Single(LimitStudy.For(config, new(), default)!.ChangesOf(V2Limit.Rounds)).Value, 4, 10);
+        Assert.InRange(Assert.Single(LimitStudy.For(config, new(), default)!.ChangesOf(V2Limit.Rounds)).Number, 4, 10);
     }
 
     private static string Advice(LimitStudy study) => string.Join(' ', study.SettingChanges);

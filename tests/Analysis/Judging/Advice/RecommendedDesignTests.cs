@@ -57,7 +57,7 @@ public sealed class RecommendedDesignTests(ITestOutputHelper output)
             "max_catchup_entries", "max_catchup_time",
         ];
         var tightest = replaced.Select(key => ParameterSpace.Find(key)!)
-            .Select(setting => new SettingChange(setting, setting.Unit == UnitKind.Size ? 4096 : 1).Change);
+            .Select(setting => new SettingChange(setting, setting.Unit == UnitKind.Size ? 4096 : 1));
         var tightened = Design.Of(ProtocolVersion.V2Recommended).With(tightest).AsVariant();
         Assert.Equal(Rivalry.Simulate(config, ProtocolVersion.V2Recommended), Rivalry.Simulate(config.With([tightened]), tightened));
     }

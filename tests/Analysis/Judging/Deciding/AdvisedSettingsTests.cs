@@ -78,7 +78,7 @@ public sealed class AdvisedSettingsTests
         var table = AnswerStudy.Run(disks, new(), default)!;
 
         Assert.True(table.Rows[0].Result[Measure.Lost] > 0);
-        Assert.Contains("rebuild_target=beside", table.Advice!.Changes.Select(RowText.Spelled));
+        Assert.Contains("rebuild_target=beside", table.Advice!.Changes.Select(change => change.ToString()));
         Assert.Equal(0, table.Advice.Result[Measure.Lost]);
     }
 

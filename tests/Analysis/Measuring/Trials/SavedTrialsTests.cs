@@ -67,16 +67,42 @@ public sealed class SavedTrialsTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void Special_numbers_survive()
     {
         double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
-        List<List<SavedChange>> rows = [[.. numbers.Select(number => new SavedChange("max_rounds", "", number))]];
-        Assert.Same(rows, GetAndSave(rows));
+        Assert.Same(numbers, GetAndSave(numbers));
 
-        var loaded = Assert.Single(GetAndSave<List<List<SavedChange>>>([]));
-        Assert.Equal(rows[0], loaded);
-        Assert.True(double.IsNegative(loaded[3].Number!.Value));
+        var loaded = GetAndSave<double[]>([]);
+        Assert.Equal(numbers.Select(BitConverter.DoubleToInt64Bits).Skip(1), loaded.Select(BitConverter.DoubleToInt64Bits).Skip(1));
+        Assert.True(double.IsNaN(loaded[0]));
+    }
+
+    [Theory]
+    [InlineData("regions")]
+    [InlineData("boundaries")]
+    [InlineData("extremes")]
+    [InlineData("my-cluster")]
+    public void Every_change_that_a_report_tries_survives(string name)
+    {
+        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var tried = new ChangeList(config, ProtocolVersion.V15).All;
+        List<Change> changes = [.. tried, ChangeSet.LargestRetention, .. ValueLadder.Of(RecoveryParameters.RebuildRate, config.Specs)];
+        changes.Add(new SettingChange(VolumeParameters.Latency, (0.1 + 0.2) / 7));
+        GetAndSave<List<List<Change>>>([changes]);
+
+        var loaded = Assert.Single(GetAndSave<List<List<Change>>>([]));
+        static object[] PartsOf(Change change) =>
+            [change.Key, change.Text, change.Canonical, change is SettingChange { Spec: ConstantSpec } ? change.Number : ""];
+        Assert.Equal(changes.Select(PartsOf), loaded.Select(PartsOf));
+    }
+
+    /// <summary>A config rounds a size to whole bytes.</summary>
+    [Fact]
+    public void A_change_that_cannot_be_read_back_exactly_is_searched_again()
+    {
+        GetAndSave<List<List<Change>>>([[new SettingChange(VolumeParameters.RetentionBytes, 1e9 / 3)]]);
+
+        Assert.Empty(GetAndSave<List<List<Change>>>([]));
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public sealed class SharedTrialsTests
     [Fact]
     public void The_rows_of_a_variant_have_its_own_setting_when_its_trials_are_shared()
     {
-        var change = Change.Tuning("", (VolumeParameters.RetentionBytes, new ConstantSpec(1 << 27)));
+        var change = new SettingChange(VolumeParameters.RetentionBytes, 1 << 27);
         var config = _regions.With([Design.Of(ProtocolVersion.V2).With(change).AsVariant()]).EndingAt(10);
         static void AddRetentions(List<double> found, TrialBatch batch) => found.AddRange(batch.Own[0][..batch.TrialCount]);
 
@@ -70,7 +70,7 @@ public sealed class SharedTrialsTests
     public void Another_design_or_other_scenarios_get_their_own_trials()
     {
         var shared = new SharedTrials();
-        var keepsMore = Design.Of(ProtocolVersion.V15).With(Change.KeepMoreWal).AsVariant("keeps_more");
+        var keepsMore = Design.Of(ProtocolVersion.V15).With(ChangeSet.KeepMoreWal).AsVariant("keeps_more");
         var sweep = _regions.With([ProtocolVersion.V15, ProtocolVersion.V2, keepsMore]);
 
         foreach (var config in new[] { sweep, SafetyTest.ConfigOf(sweep) })
@@ -83,7 +83,7 @@ public sealed class SharedTrialsTests
     [Fact]
     public void A_mix_that_the_config_lacks_has_its_own_outcomes()
     {
-        var mix = Design.Of(ProtocolVersion.V2).With(Change.Of(Rule.Promotion, Behaviour.V1)).AsVariant();
+        var mix = Design.Of(ProtocolVersion.V2).With(new RuleChange(Rule.Promotion, Behaviour.V1)).AsVariant();
 
         AssertEqualToSingleTrials(new(), _regions, mix, count: 200);
         AssertEqualToSingleTrials(new(), SafetyTest.ConfigOf(_regions), mix, count: 200);

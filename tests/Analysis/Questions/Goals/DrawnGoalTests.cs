@@ -121,7 +121,7 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         var numbers = Enumerable.Range(0, 100).Select(step => question.Least / 2 * Math.Pow(2, (double)step / StepsPerDoubling))
             .TakeWhile(number => number <= Math.Min(2 * question.Most, question.Setting.Max));
         var scan = numbers.Select(question.ValueOf).Where(value => SettingSearch.IsValid(question.Config, rows[0].Version, value))
-            .Select(value => (Value: value, Trials: Sweep(ComparedValue.SetAll(question.Config, [value]), _scannedScenarios))).ToList();
+            .Select(value => (Value: value, Trials: Sweep(Change.SetAll(question.Config, [value]), _scannedScenarios))).ToList();
 
         // The scan's sample is small, so it counts only values that meet the goal with room to spare.
         bool Meets(List<Outcome> trials) => question.IsClearlyMetBy(trials) && Stranded(trials) <= Stranded(asConfigured);
@@ -133,10 +133,10 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
         Measure[] accepted = question.Goal.Measure == Measure.RecoveryP99 ? [Measure.NoRebuild] : [question.Goal.Measure];
         foreach (var row in rows.Where(row => row is { Kind: not GoalRowKind.SharedLink, SearchesKey: true }))
         {
-            var changed = ComparedValue.SetAll(question.Config, row.Changes);
+            var changed = Change.SetAll(question.Config, row.Changes);
             foreach (var (value, unchanged) in scan.Where(one => row.Search.Includes(one.Value)))
             {
-                var trials = row.Changes.Count == 0 ? unchanged : Sweep(ComparedValue.SetAll(changed, [value]), _scannedScenarios);
+                var trials = row.Changes.Count == 0 ? unchanged : Sweep(Change.SetAll(changed, [value]), _scannedScenarios);
                 var harms = ClearHarms(trials, asConfigured).Except([question.Goal.Measure]).ToList();
                 hasHarm |= harms.Count > 0;
                 Assert.True(harms.TrueForAll(row.Costs.Contains), $"{row.Name} hides a harm at {value.Text} for {context}");
@@ -173,14 +173,14 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
 
             var isLower = row.Search.Ranges.Exists(range => range.First > 0 && row.Search.Values[range.First] == edge);
             var number = Math.Round(edge.Number * (isLower ? 0.9 : 1.1), setting.IsWhole ? 0 : 9);
-            var worse = new ComparedValue("", setting, new ConstantSpec(number));
+            var worse = new SettingChange(setting, number);
 
             // A tenth can step over a gap that is only one two-digit value wide.
-            var further = new ComparedValue("", setting, new ConstantSpec(edge.Number * (isLower ? 0.8 : 1.2)));
+            var further = new SettingChange(setting, edge.Number * (isLower ? 0.8 : 1.2));
             if (!row.Search.Includes(worse) && !row.Search.Includes(further) && SettingSearch.IsValid(sweep, row.Version, worse))
             {
                 // An edge must also hold in as many scenarios of the next run.
-                var changed = ComparedValue.SetAll(sweep, [worse]);
+                var changed = Change.SetAll(sweep, [worse]);
                 List<Outcome> beyond = [.. Sweep(changed, _scenarios), .. Sweep(changed, _scenarios, SobolSequence.RunLength)];
                 var strandsMore = Stranded(beyond) > Math.Max(0, mostStranded - ErrorOf(mostStranded));
                 var overBeyond = question.ShareOver(beyond);
@@ -223,7 +223,7 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             var json = DrawConfig(random, scenarios, losesPrimary: measure == "lost_writes");
             var question = new Question(json, ParameterSpace.Find(key)!, least, most, measure);
             var value = question.ValueOf(least * Math.Pow(most / least, random.NextDouble()));
-            var probe = Sweep(ComparedValue.SetAll(question.Config, [value]), 512).Select(one => HarmOf(one, measure)).Order().ToList();
+            var probe = Sweep(Change.SetAll(question.Config, [value]), 512).Select(one => HarmOf(one, measure)).Order().ToList();
             var limit = question.IsShare ? Math.Round(probe.Average(), 2) : Math.Ceiling(1.05 * probe[measure == "peak_wal" ? ^1 : ^6]);
             return limit == 0 || double.IsInfinity(limit) || (question.IsShare && limit == 1) ? null : question with { Limit = limit };
         }
@@ -233,7 +233,7 @@ public sealed class DrawnGoalTests(ITestOutputHelper output)
             ? this with { Limit = Math.Min(0.99, Limit + (0.01 * random.Next(20))) }
             : this with { Limit = Math.Ceiling(Limit * (1 + random.NextDouble())) };
 
-        public ComparedValue ValueOf(double number) => ChangeList.To(Setting, Setting.IsWhole ? Math.Round(number) : number);
+        public SettingChange ValueOf(double number) => new SettingChange(Setting, Setting.IsWhole ? Math.Round(number) : number);
 
         public double ShareOver(List<Outcome> trials) => trials.Average(one => HarmOf(one, MeasureKey) >= (IsShare ? 1 : Limit) ? 1.0 : 0);
 

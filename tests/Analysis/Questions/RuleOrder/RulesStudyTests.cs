@@ -20,7 +20,7 @@ public sealed class RulesStudyTests
     public void The_smallest_safe_change_is_the_one_that_trying_every_subset_finds()
     {
         var question = _usual with { Faults = 3, Changes = Only("promotion", "epoch_on_restart", "truncation", "fencing", "retention") };
-        bool IsSafe(List<Change> rules)
+        bool IsSafe(List<ChangeSet> rules)
         {
             var variant = Design.Of(question.From).With(rules).AsVariant();
             var counts = new SafetyJudge(CheckPlan.Of(_fleet, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
@@ -106,13 +106,13 @@ public sealed class RulesStudyTests
     [Nightly]
     public void A_planted_pair_is_one_step_and_a_planted_useless_rule_is_left_out()
     {
-        static Change Planted(string name, ParameterDefinition setting, double value) =>
-            Change.Tuning(name, (setting, new ConstantSpec(value))) with { Kind = ChangeKind.Rule };
+        static ChangeSet Planted(string name, ParameterDefinition setting, double value) =>
+            new(name, ChangeKind.Rule, new SettingChange(setting, value));
         var config = Parse("""
             "parameters": { "write_rate": "100/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "1TiB" },
             "weather": { "outage": "1h" }
             """);
-        List<Change> changes =
+        List<ChangeSet> changes =
         [
             Planted("far", VolumeParameters.RetentionBytes, 1e11), Planted("useless", RecoveryParameters.HeartbeatInterval, 1),
             Planted("long", VolumeParameters.RetentionTime, 1e5),
@@ -216,21 +216,21 @@ public sealed class RulesStudyTests
         var config = ConfigReader.Load(Golden.PathOf("tests/configs/fast-replay.json"));
         var samples = new DesignJudge(new(config, 3_000), new(default));
         var search = new RouteSearch(config.Specs, samples, flaws: null);
-        var start = Design.Of(_safe).With(Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy));
-        var changes = Change.Between(start.AsVariant(), ProtocolVersion.V2Recommended);
+        var start = Design.Of(_safe).With(new RuleChange(Rule.RebuildGrant, Behaviour.LiveCopy));
+        var changes = CandidateChanges.Between(start.AsVariant(), ProtocolVersion.V2Recommended);
 
         var first = Assert.Single(search.Run(start, changes, mostSteps: 1).Steps);
         var steps = search.Run(start, changes).Steps;
 
-        Assert.Equal([Change.KeepMoreWal], first.Changes);
-        Assert.DoesNotContain(steps, step => step.Changes.Contains(Change.KeepMoreWal));
+        Assert.Equal([ChangeSet.KeepMoreWal], first.Changes);
+        Assert.DoesNotContain(steps, step => step.Changes.Contains(ChangeSet.KeepMoreWal));
         Assert.True(steps[^1].Design.Rules.ReservesToBreakEven);
         Assert.InRange(samples[steps[^1].Design][Measure.CaughtUp], 0, samples[start][Measure.CaughtUp] / 2);
     }
 
-    private static List<Change> Only(params string[] names) => _usual.Changes.FindAll(change => names.Contains(change.Name));
+    private static List<ChangeSet> Only(params string[] names) => _usual.Changes.FindAll(change => names.Contains(change.Name));
 
-    private static string Names(IEnumerable<Change> changes) => string.Join(' ', changes);
+    private static string Names(IEnumerable<ChangeSet> changes) => string.Join(' ', changes);
 
     private static RulesAnswer Answer(RulesQuestion question) => new RulesStudy(question, _threads).Run();
 

@@ -1,0 +1,87 @@
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Sweep.Config;
+
+/// <summary>One "what if?": another value for a setting, another durability, or another choice for a rule.</summary>
+internal closed record Change
+{
+    /// <summary>Its name in a config.</summary>
+    public abstract string Key { get; }
+
+    /// <summary>The new value as the user typed it, or else in a few words.</summary>
+    public abstract string Text { get; }
+
+    /// <summary>The same for all spellings of a value, such as 60s and 1min.</summary>
+    public virtual string Canonical => Text;
+
+    /// <summary>The sweep with these changes. Each parameter has its own random numbers, so all others are drawn as before.</summary>
+    public static SweepConfig SetAll(SweepConfig sweep, IEnumerable<Change> changes) => changes.Aggregate(sweep, SetOne);
+
+    /// <summary>Such as "replicas 2 and durability sync_all".</summary>
+    public static string Describe(IEnumerable<Change> changes) =>
+        string.Join(" and ", changes.Select(change => $"{change.Key} {change.Text}"));
+
+    public bool Sets(ParameterDefinition? setting) => this is SettingChange change && change.Setting == setting;
+
+    private static SweepConfig SetOne(SweepConfig sweep, Change change) => change switch
+    {
+        SettingChange value => sweep.With(sweep.Specs.With(value.Setting, value.Spec), sweep.Durability),
+        DurabilityChange durability => sweep.With(sweep.Specs, durability.Spec),
+        RuleChange => throw new ArgumentException($"{change.Key} is a rule, so it changes one design and not a sweep", nameof(change)),
+    };
+}
+
+/// <summary>Another value for a parameter or a kind of weather. If a list has two for one setting, the later counts.</summary>
+internal sealed record SettingChange(ParameterDefinition Setting, ParameterSpec Spec, string Text) : Change
+{
+    public SettingChange(ParameterDefinition setting, double number)
+        : this(setting, new ConstantSpec(number), Units.Format(number, setting.Unit))
+    {
+    }
+
+    public SettingChange(ParameterDefinition setting, ParameterSpec spec)
+        : this(setting, spec, ConfigLock.Write(spec, setting.Unit))
+    {
+    }
+
+    public override string Key => Setting.Key;
+
+    public override string Text { get; } = Text;
+
+    public override string Canonical => ConfigLock.Write(Spec, Setting.Unit);
+
+    /// <summary>The value in base units. Only a constant has one.</summary>
+    public double Number => ((ConstantSpec)Spec).Value;
+
+    /// <summary>Removes a limit, or raises it to its maximum if it cannot be removed.</summary>
+    public static SettingChange Lifting(ParameterDefinition setting) =>
+        new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
+
+    /// <summary>As <c>--set</c> takes it, without the section.</summary>
+    public override string ToString() => $"{Key}={(Spec is ConstantSpec ? Text : Canonical)}";
+}
+
+/// <summary>Another durability: one mode, or several that scenarios draw from.</summary>
+internal sealed record DurabilityChange(DurabilitySpec Spec) : Change
+{
+    public DurabilityChange(Durability mode)
+        : this(new DurabilitySpec(mode))
+    {
+    }
+
+    public override string Key => ConfigKeys.Durability;
+
+    public override string Text => string.Join(" or ", Spec.Modes.Select(mode => Spelling.Of(mode)));
+
+    public override string ToString() => $"{Key}={Text}";
+}
+
+/// <summary>Another choice for one of a design's rules.</summary>
+internal sealed record RuleChange(Rule Rule, string Choice) : Change
+{
+    public override string Key => Rule.Name;
+
+    public override string Text => Choice;
+
+    public override string ToString() => $"{Key}={Text}";
+}
