@@ -29,7 +29,7 @@ internal static class ReportSlides
         List<SlideFile> files = [.. deck.Select(slide => new SlideFile($"slide-{slide.Name}.png", Of(slide).ToPng))];
         if (deck.Count > 0)
         {
-            files.Insert(0, new(ReviewFile, () => Slide.ToPdf(report.Findings().Config.Title, deck.Select(Of))));
+            files.Insert(0, new(ReviewFile, () => Slide.ToPdf(report.Findings.Config.Title, deck.Select(Of))));
         }
 
         return InParallel.Map(files, file => (file.Name, file.Draw()));

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using WalSweep.Tests.Analysis.Verdicts;
+using WalSweep.Tests.Analysis.Studies;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;

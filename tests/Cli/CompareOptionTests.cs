@@ -1,4 +1,4 @@
-using WalSweep.Tests.Analysis.Alternatives;
+using WalSweep.Tests.Questions.Alternatives;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;

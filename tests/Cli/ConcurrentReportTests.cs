@@ -97,7 +97,7 @@ public sealed class ConcurrentReportTests : IDisposable
         TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 100), "--out", _folder["out"], "--no-report");
         using var stop = new CancellationTokenSource();
         var (sweep, counted) = StoredSweep.Count(Layout, new Streams(streams, streams, false, false, 80, true), stop.Token);
-        var page = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Page();
+        var page = TestReport.Of(sweep.Config, counted.Scenarios, counted.Counts).Page();
         stop.Cancel();
         Assert.Throws<OperationCanceledException>(() => ReportFiles.Write(Layout.ReportFolder, page, stop.Token));
         Assert.Equal([OwnFiles.ListName], TemporaryFolder.HashesOf(Layout.ReportFolder).Keys);

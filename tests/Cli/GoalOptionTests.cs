@@ -1,4 +1,4 @@
-using WalSweep.Tests.Analysis.Goals;
+using WalSweep.Tests.Questions.Goals;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;

@@ -39,7 +39,7 @@ public sealed class OneJudgeTests : IDisposable
     public void The_safety_test_lets_replicas_drop_out_apart()
     {
         var config = Sweep.Config.Configs.With(""" "weather": { "outage": "2min", "correlated_probability": 1 } """).EndingAt(500);
-        var test = SafetyTest.Of(config, default)!;
+        var test = new Lab(default).Get(new SafetyTestStudy(config))!;
         Assert.InRange(test.CountsOf(ProtocolVersion.V15, Durability.SyncQuorum)[Measure.Lost].Count, 25, 500);
         Assert.Equal(0, test.CountsOf(ProtocolVersion.V2, Durability.SyncQuorum)[Measure.Lost].Count);
     }

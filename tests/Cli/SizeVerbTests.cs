@@ -1,4 +1,4 @@
-using WalSweep.Tests.Analysis.Sizing;
+using WalSweep.Tests.Questions.Sizing;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Web;
-using WalSweep.Analysis.Explore;
+using WalSweep.Questions.Explore;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 

@@ -1,5 +1,5 @@
 using WalSweep.Tests.Sweep.Running;
-using static WalSweep.Tests.Analysis.Sizing.SizeCalls;
+using static WalSweep.Tests.Questions.Sizing.SizeCalls;
 
 namespace WalSweep.Tests.Readers;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Experiments;
 
 namespace WalSweep.Tests.Repository;
 
@@ -8,7 +7,7 @@ public sealed partial class FolderTests
 {
     private const string Page = "docs/architecture.md";
 
-    public static TheoryData<string> Projects => ["Sweep", "Analysis"];
+    public static TheoryData<string> Projects => ["Sweep", "Analysis", "Questions"];
 
     [Theory]
     [MemberData(nameof(Projects))]
@@ -30,7 +29,9 @@ public sealed partial class FolderTests
             // A few released types keep their namespaces.
             var files = Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories)
                 .Where(file => Path.GetFileName(file) is not ("Interval.cs" or "AxisUnit.cs" or "Geometry.cs"));
-            Assert.All(files, file => Assert.Contains($"namespace WalSweep.{project}.{Path.GetFileName(folder)};", File.ReadLines(file)));
+            var isShared = folder.StartsWith("Studies/", StringComparison.Ordinal) && folder is not ("Studies/Checking" or "Studies/Why");
+            var name = isShared ? "Studies" : Path.GetFileName(folder);
+            Assert.All(files, file => Assert.Contains($"namespace WalSweep.{project}.{name};", File.ReadLines(file)));
         }
     }
 
@@ -42,18 +43,25 @@ public sealed partial class FolderTests
 
     [Fact]
     [Heavy]
-    public void Each_folder_of_Reports_uses_only_the_types_of_earlier_ones() =>
-        AssertOrder("src/Analysis/Reports", FirstCells(Golden.Read("src/Analysis/Reports/README.md").Split("\n## ")[0]));
+    public void Nothing_that_draws_simulates()
+    {
+        string[] simulating = [nameof(Lab), nameof(VersionTrials), nameof(BatchSimulator)];
+        string[] drawing = ["src/Analysis/Drawing", "src/Slides"];
+        TypeUses.AssertNone((user, used) => drawing.Any(user.IsIn) && simulating.Contains(used.Name));
+    }
 
-    /// <summary>Without these types, no study can be started.</summary>
     [Fact]
     [Heavy]
-    public void Findings_sections_and_pictures_do_not_simulate()
+    public void Drawing_knows_no_study() =>
+        TypeUses.AssertNone((user, used) => user.IsIn("src/Analysis/Drawing") && used.IsIn("src/Analysis/Studies"));
+
+    /// <summary>The search of <c>check</c> alters single scenarios, and runs without a report.</summary>
+    [Fact]
+    public void Only_the_lab_and_the_search_for_faults_create_the_trials_of_a_version()
     {
-        string[] simulating = [nameof(ExperimentRunner), nameof(SavedTrials), nameof(VersionTrials), nameof(BatchSimulator)];
-        var sections = FoldersOf("src/Analysis/Reports").Except(["Studies", "Answer"]).Select(folder => $"src/Analysis/Reports/{folder}");
-        string[] readers = ["src/Analysis/Drawing", "src/Slides", .. sections];
-        TypeUses.AssertNone((user, used) => readers.Any(user.IsIn) && simulating.Contains(used.Name));
+        var files = Directory.GetFiles(Golden.PathOf("src"), "*.cs", SearchOption.AllDirectories)
+            .Where(file => File.ReadAllText(file).Contains($"new {nameof(VersionTrials)}(", StringComparison.Ordinal));
+        Assert.Equal(["ExperimentTrials.cs", "SharedTrials.cs", "SweepSearch.cs"], files.Select(Path.GetFileName).Order());
     }
 
     [Theory]
@@ -68,7 +76,7 @@ public sealed partial class FolderTests
     [Fact]
     public void The_top_folders_of_Analysis_run_one_way_as_the_diagram_shows()
     {
-        List<string> order = ["Text", "Measuring", "Judging", "Drawing", "Reports", "Questions"];
+        List<string> order = ["Text", "Lab", "Counts", "Drawing", "Plotting", "Studies", "Reports"];
         var places = ListedFolders("Analysis").Select(folder => order.IndexOf(folder.Split('/')[0])).ToList();
 
         Assert.DoesNotContain(-1, places);

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
 using ArchUnitNET.Loader;
 
@@ -14,7 +13,7 @@ internal sealed record SourceType(string Namespace, string Name, string Folder, 
     public override string ToString() => $"{Name} ({Folder})";
 }
 
-/// <summary>Which types of Sweep, Analysis, Slides and Cli use which, also in lambdas, iterators and local functions.</summary>
+/// <summary>Which types of Sweep, Analysis, Questions, Slides and Cli use which, also in lambdas, iterators and local functions.</summary>
 internal static partial class TypeUses
 {
     private static readonly Lazy<List<(SourceType User, SourceType Used)>> _all = new(() => [.. Find()]);
@@ -31,8 +30,8 @@ internal static partial class TypeUses
 
     private static IEnumerable<(SourceType, SourceType)> Find()
     {
-        Assembly[] assemblies =
-            [typeof(SweepConfig).Assembly, typeof(SweepTally).Assembly, typeof(ReportSlides).Assembly, typeof(Verb).Assembly];
+        System.Type[] ofEachProject = [typeof(SweepConfig), typeof(Lab), typeof(ReportSlides), typeof(TrialStory), typeof(Verb)];
+        var assemblies = Array.ConvertAll(ofEachProject, type => type.Assembly);
         var sources = Directory.GetFiles(Golden.PathOf("src"), "*.cs", SearchOption.AllDirectories)
             .SelectMany(TypesIn).ToLookup(type => type.FullName);
         IEnumerable<SourceType> SourcesOf(string fullName) => sources[fullName.Split('+', '`')[0]];

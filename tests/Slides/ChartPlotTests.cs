@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using SkiaSharp;
-using WalSweep.Analysis.Regions;
 
 namespace WalSweep.Tests.Slides;
 

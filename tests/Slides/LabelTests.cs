@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using WalSweep.Tests.Analysis.Charts;
-using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Analysis.Studies;
 
 namespace WalSweep.Tests.Slides;
 
@@ -20,7 +20,7 @@ public sealed class LabelTests
     public void Every_slide_and_figure_has_legible_labels_and_the_versions_of_its_title(string name, int count)
     {
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}")]);
-        var report = new SweepReport(config, count, new SimulatedFindings(config, count).Findings.Counts);
+        var report = TestReport.Of(config, count, new SimulatedFindings(config, count).Findings.Counts);
         var slides = ReviewTests.SlidesOf(report);
         if (Environment.GetEnvironmentVariable("WALSWEEP_MAPS") is { } folder)
         {

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using UglyToad.PdfPig;
 using WalSweep.Tests.Analysis;
-using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Analysis.Studies;
 
 namespace WalSweep.Tests.Slides;
 
@@ -87,7 +87,7 @@ public sealed class ReviewTests
         var report = ReportOf("my-cluster", 300, changes);
         MessageAssert.Names(report.Answer().Sentences[^1], "V2 rebuilds more often than patient, but recovers sooner");
         var tailsS =
-            report.Findings().Versions.ConvertAll(version => report.Findings().Deciding!.ResultOf(version)![Measure.RecoveryP99]);
+            report.Findings.Versions.ConvertAll(version => report.Findings.Deciding!.ResultOf(version)![Measure.RecoveryP99]);
         Assert.True(tailsS[1] > 2 * tailsS[0]);
         MessageAssert.Names(
             Packed(string.Concat(new TerminalAnswer(report.Answer(), 300, isTerminal: false).Lines())),
@@ -112,7 +112,7 @@ public sealed class ReviewTests
     internal static SweepReport ReportOf(string name, int count, params ConfigChange[] changes)
     {
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}"), .. changes]);
-        return new(config, count, new SimulatedFindings(config, count).Findings.Counts);
+        return new(config, count, new SimulatedFindings(config, count).Findings.Counts, Lab.OfReport(null, default));
     }
 
     internal static List<Slide> SlidesOf(SweepReport report) => ReportSlides.DeckOf(report).ConvertAll(ReportSlides.Of);

@@ -1,6 +1,5 @@
-using WalSweep.Analysis.Deciding;
 using WalSweep.Tests.Analysis;
-using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Analysis.Studies;
 using WalSweep.Tests.Sweep.Config;
 using static WalSweep.Tests.Slides.ReviewTests;
 
@@ -42,7 +41,7 @@ public sealed class StorySlideTests
         }
         """));
 
-    private static readonly Lazy<SweepFindings> _failover = new(() => ReportOf("failover", 4096).Findings());
+    private static readonly Lazy<SweepFindings> _failover = new(() => ReportOf("failover", 4096).Findings);
 
     private static readonly ProtocolVersion _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
@@ -50,7 +49,7 @@ public sealed class StorySlideTests
     public void The_scorecard_has_the_shares_of_the_trials()
     {
         var (report, simulated) = _rounds.Value;
-        var card = new Scorecard(report.Findings()).Rows.ToDictionary(row => row.Name);
+        var card = new Scorecard(report.Findings).Rows.ToDictionary(row => row.Name);
         foreach (var version in new[] { _v15, _v2 })
         {
             var outcomes = simulated.Trials.Where(trial => trial.Version == version).Select(trial => trial.Outcome).ToList();
@@ -72,8 +71,8 @@ public sealed class StorySlideTests
             "no_rebuild", "not_recovered", "not_recovered_shared", "write_stall", "peak_wal", "no_rebuild_restart", "lost_writes",
             "unavailable_s_mean", "without_writes_s_mean", "safe",
         ];
-        Assert.All([_rounds, _nvme, _wan], swept => Assert.Equal(all, RowsOf(swept.Value.Report.Findings())));
-        Assert.Equal(all.Except(["not_recovered_shared"]), RowsOf(ReportOf("regions", 300, ConfigChange.OfVersions("v1,v1_5")).Findings()));
+        Assert.All([_rounds, _nvme, _wan], swept => Assert.Equal(all, RowsOf(swept.Value.Report.Findings)));
+        Assert.Equal(all.Except(["not_recovered_shared"]), RowsOf(ReportOf("regions", 300, ConfigChange.OfVersions("v1,v1_5")).Findings));
     }
 
     /// <summary>The rows that no other table has are held against sweeps that a user would write for them.</summary>
@@ -81,7 +80,7 @@ public sealed class StorySlideTests
     public void The_scorecard_of_boundaries_shows_the_costs_of_V2_beside_its_gains()
     {
         const int Scenarios = 4096;
-        var findings = ReportOf("boundaries", Scenarios).Findings();
+        var findings = ReportOf("boundaries", Scenarios).Findings;
         var card = new Scorecard(findings).Rows.ToDictionary(row => row.Name);
         double Share(ProtocolVersion version, Func<Outcome, bool> has, params ConfigChange[] changes)
         {
@@ -132,7 +131,7 @@ public sealed class StorySlideTests
               "write_rate": "30MiB/s", "catchup_rate": "200MiB/s", "volume_bytes": "400GiB", "wal_capacity_bytes": "128GiB",
               "retention_bytes": "4GiB", "rebuild_rate": { "log_uniform": ["20MiB/s", "500MiB/s"] }
             }
-            """).Report.Findings();
+            """).Report.Findings;
         MessageAssert.Has("but raises stranded replicas on a shared link from none to", OutcomeSection.Of(findings)!.Heading);
         var row = ((WordTable)ChangeSection.Of(findings)!.Slide!.Picture).Rows[^1];
         MessageAssert.Fits("Rebuild only if faster, not at … GiB|no retention to tune|…", string.Join('|', row));
@@ -157,7 +156,7 @@ public sealed class StorySlideTests
             ["v1", "v1_5", "v1_5_built", "v2_amended", { "name": "ours", "label": "Ours", "of": "v2", "parameters": { "max_rounds": 99 } }]
             """;
         var report = ReportOf("regions", 1000, new ConfigChange("--set", "protocols", Versions));
-        var section = OutcomeSection.Of(report.Findings())!;
+        var section = OutcomeSection.Of(report.Findings)!;
         var (onSlide, onPage) = ((ScoreTable)section.Slide!.Picture, (ScoreTable)section.Picture!.File.Picture);
         Assert.Equal((5, 7), (onSlide.Columns.Count, onPage.Columns.Count));
         Assert.Subset(onSlide.Columns.ToHashSet(), new HashSet<string> { "V1.5", "V1.5 patched", "Ours" });
@@ -167,8 +166,8 @@ public sealed class StorySlideTests
     [Fact]
     public void V1_5_leads_the_lost_writes_and_the_lag_limit_is_one_bar_with_its_cost_and_date()
     {
-        var findings = ReportOf("regions", 3000).Findings();
-        var test = SafetyTest.ConfigOf(findings.Config.With([ProtocolVersion.V15, Variant.V15WithLagLimit]));
+        var findings = ReportOf("regions", 3000).Findings;
+        var test = SafetyTestConfig.Of(findings.Config.With([ProtocolVersion.V15, Variant.V15WithLagLimit]));
         double Share(ProtocolVersion version, Func<FinishedTrial, bool> isHarmed) =>
             new VersionTrials(test, version, default).FinishRange(0, 3000).Average(trial => isHarmed(trial) ? 1 : 0);
         double Lost(ProtocolVersion version) => Share(version, trial => trial.Outcome.LostEntries > 0);
@@ -186,7 +185,7 @@ public sealed class StorySlideTests
 
     [Fact]
     public void Lost_writes_under_best_effort_are_named_as_such() =>
-        MessageAssert.Names(LossSection.Of(_wan.Value.Report.Findings())!.Slide!.Line, "Under best effort");
+        MessageAssert.Names(LossSection.Of(_wan.Value.Report.Findings)!.Slide!.Line, "Under best effort");
 
     [Fact]
     public void Losses_that_the_bars_leave_out_get_their_share_in_the_line()
@@ -200,7 +199,7 @@ public sealed class StorySlideTests
     [Fact]
     public void The_title_of_the_steps_quotes_the_two_versions_and_no_design_between_them()
     {
-        var chart = _nvme.Value.Report.Findings().Steps!;
+        var chart = _nvme.Value.Report.Findings.Steps!;
         var ofV2 = chart.Table.PlannedRows[^1][Measure.NeverResumes];
         Assert.True(chart.Table.PlannedRows.Max(row => row[Measure.NeverResumes]) > 2 * ofV2);
         MessageAssert.Names(chart.Title, $"Against V1.5, V2 raises permanent write stops* from none to {NumberText.Percent(ofV2)}");
@@ -220,7 +219,7 @@ public sealed class StorySlideTests
     [Fact]
     public void The_advised_retention_is_green_and_has_the_share_of_its_row()
     {
-        var findings = _wan.Value.Report.Findings();
+        var findings = _wan.Value.Report.Findings;
         var slide = RetentionSection.Of(findings)!.Slide!;
         var dots = ((CurvePicture)slide.Picture).Dots;
         var advised = Assert.Single(dots, dot => dot.IsGood);
@@ -257,13 +256,13 @@ public sealed class StorySlideTests
     public void A_curve_that_the_WAL_device_cuts_off_does_not_say_that_more_buys_little()
     {
         ConfigChange[] small = [Parameter("retention_bytes", "64MiB"), Parameter("wal_capacity_bytes", "4GiB")];
-        MessageAssert.Names(RetentionSection.Of(ReportOf("my-cluster", 1000, small).Findings())!.Heading, "needs a larger WAL device");
+        MessageAssert.Names(RetentionSection.Of(ReportOf("my-cluster", 1000, small).Findings)!.Heading, "needs a larger WAL device");
     }
 
     [Fact]
     public void More_retention_buys_nothing_only_if_the_curve_is_level_from_there_on()
     {
-        var slide = RetentionSection.Of(ReportOf("my-cluster", 4096).Findings())!.Slide!;
+        var slide = RetentionSection.Of(ReportOf("my-cluster", 4096).Findings)!.Slide!;
         MessageAssert.Fits("With … of retention, V2 needs no rebuild in 99.… % of outages; more buys little", slide.Title);
     }
 
@@ -273,7 +272,7 @@ public sealed class StorySlideTests
         var findings = _failover.Value;
         var drawn = new ScenarioBuffer(findings.Config.CreateSource());
         Assert.Equal(4, findings.RegionMap!.Panels.Count());
-        foreach (var panel in findings.RegionMap.Panels)
+        foreach (var panel in findings.RegionMap!.Panels)
         {
             Assert.All(panel.Sampled, one => Assert.Equal(Durability.SyncQuorum, drawn.Draw(one.Trial.Scenario).Parameters.Durability));
             Assert.Equal(panel.Sampled.Count, panel.Cells.Inside.Total);
@@ -286,7 +285,7 @@ public sealed class StorySlideTests
     [Fact]
     public void The_line_of_the_retention_ends_where_another_limit_cuts_a_corner_off()
     {
-        var map = ReportOf("my-cluster", 16_384, Parameter("reservation_ttl", "2min")).Findings().RegionMap!;
+        var map = ReportOf("my-cluster", 16_384, Parameter("reservation_ttl", "2min")).Findings.RegionMap!;
         Assert.InRange(map.OnSlide.Of(ProtocolVersion.V2).Along("missed WAL = retention").Max(at => at.X), 240, 600);
     }
 
@@ -294,23 +293,23 @@ public sealed class StorySlideTests
     public void If_every_version_streams_the_title_of_the_chase_is_about_the_shared_link()
     {
         ConfigChange[] fast = [Parameter("write_rate", """{"log_uniform":["5k/s","100k/s"]}"""), Parameter("rebuild_tail", "streamed")];
-        var title = ChaseSection.Of(ReportOf("my-cluster", 1000, fast).Findings())!.Heading;
+        var title = ChaseSection.Of(ReportOf("my-cluster", 1000, fast).Findings)!.Heading;
         MessageAssert.Names(title, "only V2 on a shared link never recovers in");
     }
 
     [Fact]
     public void Without_V2_the_slides_are_about_the_newest_version() => MessageAssert.Names(
-        OutcomeSection.Of(ReportOf("regions", 1000, ConfigChange.OfVersions("v1,v2_recommended")).Findings())!.Heading, "V2 recommended");
+        OutcomeSection.Of(ReportOf("regions", 1000, ConfigChange.OfVersions("v1,v2_recommended")).Findings)!.Heading, "V2 recommended");
 
     private static ConfigChange Parameter(string key, string value) => new("--set", $"parameters.{key}", value);
 
-    private static DeckSlide ChangesOf(SweepReport report) => ChangeSection.Of(report.Findings())!.Slide!;
+    private static DeckSlide ChangesOf(SweepReport report) => ChangeSection.Of(report.Findings)!.Slide!;
 
     private static Swept Sweep(string members)
     {
         var config = Configs.Parse($$"""{ "name": "x", "count": {{_scenarios}}, "protocols": ["v1_5", "v2"], {{members}} }""");
         var simulated = new SimulatedFindings(config, _scenarios);
-        return new(new(config, _scenarios, simulated.Findings.Counts), simulated);
+        return new(new(config, _scenarios, simulated.Findings.Counts, Lab.OfReport(null, default)), simulated);
     }
 
     private sealed record Swept(SweepReport Report, SimulatedFindings Simulated);

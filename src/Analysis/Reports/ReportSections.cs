@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Studies;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Reports;
@@ -6,32 +7,37 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The sections of the report, in order. The page, the deck, the files and <c>analyze</c> all follow this one list.</summary>
 internal static class ReportSections
 {
-    /// <summary>A section's builder gives null if the sweep has no such section.</summary>
-    private static readonly Entry[] _all =
+    /// <summary>Each asks the findings for the studies that it shows, and gives null if the sweep has no such section.</summary>
+    private static readonly Builder[] _all =
     [
-        new(DecidingSection.Of),
-        new(SetupSection.Of),
-        new(RegionSection.Of),
-        new(OutcomeSection.Of),
-        new(LossSection.Of),
-        new(LimitSection.Of),
-        new(RetentionSection.Of),
-        new(ChaseSection.Of),
-        new(BreakEvenSection.Of),
-        new(ChangeSection.Of),
-        new(ExampleSection.Of),
-        new(PromiseSection.Of),
-        new(StepSection.Of),
-        new(ClusterSection.Of),
-        new(RightChoiceSection.Of),
-        new(RareSection.Of),
-        new(RecoverySection.Of),
-        new(SummarySection.Of, NeedsOnlyCounts: true),
-        new(CauseSection.Of, NeedsOnlyCounts: true),
-        new(SafetySection.Of, NeedsOnlyCounts: true),
-        new(SafetyTestSection.Of),
-        new(ChartNumbers.FileSection),
+        DecidingSection.Of,
+        SetupSection.Of,
+        RegionSection.Of,
+        OutcomeSection.Of,
+        LossSection.Of,
+        LimitSection.Of,
+        RetentionSection.Of,
+        ChaseSection.Of,
+        BreakEvenSection.Of,
+        ChangeSection.Of,
+        ExampleSection.Of,
+        PromiseSection.Of,
+        StepSection.Of,
+        ClusterSection.Of,
+        RightChoiceSection.Of,
+        RareSection.Of,
+        RecoverySection.Of,
+        SummarySection.Of,
+        CauseSection.Of,
+        SafetySection.Of,
+        SafetyTestSection.Of,
+        ChartPointSection.Of,
     ];
+
+    /// <summary>The sections whose tables need no study, so that <c>analyze</c> can print them at once.</summary>
+    private static readonly Builder[] _ofCounts = [SummarySection.OfCounts, CauseSection.Of, SafetySection.Of];
+
+    private delegate ReportSection? Builder(SweepFindings findings);
 
     /// <summary>
     /// Questions that this sweep cannot answer share one section, which names sweeps that can. Without results there is only the
@@ -50,12 +56,19 @@ internal static class ReportSections
         return [.. sections, RepeatSection.Of(findings)];
     }
 
-    /// <summary>The sections that need no study.</summary>
-    internal static List<ReportSection> FromCounts(SweepFindings findings) =>
-        Build(findings, Array.FindAll(_all, entry => entry.NeedsOnlyCounts));
+    internal static List<ReportSection> FromCounts(SweepFindings findings) => Build(findings, _ofCounts);
 
-    private static List<ReportSection> Build(SweepFindings findings, Entry[] entries) =>
-        findings.Scenarios == 0 ? [] : [.. InParallel.Map(entries, entry => entry.Build(findings)).OfType<ReportSection>()];
+    /// <summary>Each section gets a thread, because it may wait for a study that another has begun.</summary>
+    private static List<ReportSection> Build(SweepFindings findings, Builder[] builders)
+    {
+        if (findings.Scenarios == 0)
+        {
+            return [];
+        }
+
+        var sections = Array.ConvertAll(builders, build => InParallel.Begin(() => build(findings)));
+        return [.. Task.WhenAll(sections).GetAwaiter().GetResult().OfType<ReportSection>()];
+    }
 
     private static ReportSection Others(List<MissingData> missing) => new("others", "What other sweeps answer")
     {
@@ -65,6 +78,4 @@ internal static class ReportSections
                 .Select(sweep => new ReportCommand(string.Join(' ', sweep.Select(data => data.Question)), $"walsweep run {sweep.Key}")),
         ],
     };
-
-    private sealed record Entry(Func<SweepFindings, ReportSection?> Build, bool NeedsOnlyCounts = false);
 }

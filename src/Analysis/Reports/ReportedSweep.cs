@@ -1,5 +1,6 @@
 using WalSweep.Analysis.CellTables;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -76,7 +77,7 @@ public sealed class ReportedSweep
             var counted = new ReceiptCounts(folder.Config, folder.Layout);
             counted.AuditAndAdd(runner.Audit);
             CellFiles.Write(folder.Layout.CellsFolder, folder.Config, counted.Counts, counted.Scenarios, stop);
-            var page = new SweepReport(folder.Config, counted.Scenarios, counted.Counts) { Stop = stop }.Page();
+            var page = new SweepReport(folder.Config, counted.Scenarios, counted.Counts, Lab.OfReport(folder: null, stop)).Page();
             return new ReportedSweep(page, ReportFiles.Write(folder.Layout.ReportFolder, page, stop).Paths[^1], earlierResults);
         }
     }

@@ -1,7 +1,8 @@
-using WalSweep.Analysis.Advice;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -13,41 +14,24 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="config">The sweep.</param>
 /// <param name="scenarios">Scenarios simulated so far.</param>
 /// <param name="counts">Their counts, as from <see cref="SweepTally.CountsOf"/>.</param>
-internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
+/// <param name="lab">Runs the studies, and may know their results already.</param>
+internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts, Lab lab)
 {
-    private SweepFindings? _counted;
-    private Lazy<(SweepFindings Findings, SweepAnswer Answer)>? _answered;
-    private Lazy<SweepFindings>? _studied;
-    private Lazy<List<ReportSection>>? _sections;
-
-    /// <summary>Cancels the trials that the report simulates itself.</summary>
-    internal CancellationToken Stop { get; init; }
-
-    internal HeadStart Start { get; init; } = new();
+    internal SweepFindings Findings { get; } =
+        new(config, scenarios, counts.Summarize(config.Protocols, config.CanLosePrimary), counts, lab);
 
     /// <summary>What the counts cannot show about the folder that they come from.</summary>
     internal IReadOnlyList<string> FolderWarnings { get; init; } = [];
-
-    /// <summary>The findings without any study.</summary>
-    internal SweepFindings Counted => LazyInitializer.EnsureInitialized(ref _counted, () => new(config, scenarios, Summarize(), counts));
-
-    private ReportStudies Studies => new(Counted, Start.Saved, Stop);
-
-    /// <summary>The first use runs the answer's studies, and other threads wait for it.</summary>
-    private (SweepFindings Findings, SweepAnswer Answer) Answered =>
-        LazyInitializer.EnsureInitialized(ref _answered, () => new(() => Studies.Answer())).Value;
 
     private string Origin => $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, "
         + (config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version")
         + $" · seed {config.Seed} · config {ConfigLock.ShortDigest(config)}";
 
-    /// <summary>Totals for each protocol.</summary>
-    public SweepSummary Summarize() => counts.Summarize(config.Protocols, SweepTally.CanLosePrimary(config));
-
     /// <summary>The page. If the sweep is unfinished, it says so.</summary>
     public ReportPage Page()
     {
-        var (findings, answer) = (Findings(), Answer());
+        var findings = Findings;
+        var answer = Answer();
         var sections = Sections();
         var hasFailures = findings.Summary.Protocols.Any(line => line.Totals.CountOf(OutcomeKind.NotRecovered) > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
@@ -66,16 +50,31 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
         };
     }
 
-    /// <inheritdoc cref="Answered"/>
-    internal SweepAnswer Answer() => Answered.Answer;
+    /// <summary>The studies that need no counts, and take longest. They can begin while the sweep still runs.</summary>
+    internal static IStudy<object?>[] HeadStart(SweepConfig sweep) =>
+    [
+        SequenceStudy.ExpectedFor(sweep), new SafetyTestStudy(sweep), new TableStudy(sweep), new RetentionStudy(sweep),
+        new ClusterStudy(sweep),
+    ];
+
+    /// <summary>
+    /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.
+    /// </summary>
+    internal static double EstimateS(SweepConfig sweep, double trialsPerS, int threads)
+    {
+        const double DrawingS = 3, TrialsOfSearches = 900_000, LeastTrialsPerS = 50_000;
+
+        // About how many designs run on the sample as it is, and with a failing primary, which takes three times as long.
+        const int AsSwept = 80, InFailovers = 12, FailoverCost = 3;
+        var tested = sweep.CanLosePrimary ? 0 : InFailovers + sweep.Protocols.Count;
+        var onSample = (double)ReportSample.WantedFor(sweep.Count) * (AsSwept + (FailoverCost * tested));
+        return DrawingS + ((TrialsOfSearches + (onSample / threads)) / Math.Max(trialsPerS, LeastTrialsPerS));
+    }
+
+    internal SweepAnswer Answer() => lab.Get(new AnswerStudy(Findings));
 
     /// <summary>The page and the slides share them.</summary>
-    internal List<ReportSection> Sections() =>
-        LazyInitializer.EnsureInitialized(ref _sections, () => new(() => ReportSections.Build(Findings()))).Value;
-
-    /// <summary>The first use runs all studies.</summary>
-    internal SweepFindings Findings() =>
-        LazyInitializer.EnsureInitialized(ref _studied, () => new(() => Studies.ForPictures(Answered.Findings, Answer().Pair))).Value;
+    internal List<ReportSection> Sections() => lab.Get(new AllSections(Findings));
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {
@@ -93,6 +92,16 @@ internal sealed class SweepReport(SweepConfig config, long scenarios, SweepAccum
             yield return "An earlier release counted this sweep, so the report lacks the causes of \"never recovers\", "
                 + $"the time without a primary and the finer map.{choices}{times} "
                 + "To get all of it, run the sweep again with another --out.";
+        }
+    }
+
+    private sealed record AllSections(SweepFindings Findings) : IStudy<List<ReportSection>>
+    {
+        public List<ReportSection> Run(Lab lab)
+        {
+            // People wait for the answer, so its studies get the processors first.
+            lab.Get(new AnswerStudy(Findings));
+            return ReportSections.Build(Findings);
         }
     }
 }

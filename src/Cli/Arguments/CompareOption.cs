@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Goals;
 using WalSweep.Analysis.Measures;
+using WalSweep.Questions.Goals;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using WalSweep.Analysis.Advice;
+using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;

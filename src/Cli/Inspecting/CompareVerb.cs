@@ -1,6 +1,6 @@
 using System.CommandLine;
-using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Pages;
+using WalSweep.Questions.Comparison;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Comparison;
 
 namespace WalSweep.Cli;
 

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Comparison;
+using WalSweep.Questions.Comparison;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Space;

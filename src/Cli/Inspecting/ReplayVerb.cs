@@ -1,8 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Comparison;
-using WalSweep.Analysis.Timeline;
-using WalSweep.Analysis.Verdicts;
+using WalSweep.Questions.Comparison;
+using WalSweep.Questions.Timeline;
 using WalSweep.Slides;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Replay;

@@ -1,8 +1,8 @@
-using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Comparison;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Space;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Timeline;
+using WalSweep.Questions.Timeline;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Scenarios;

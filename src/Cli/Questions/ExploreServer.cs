@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using WalSweep.Analysis.Explore;
+using WalSweep.Questions.Explore;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;

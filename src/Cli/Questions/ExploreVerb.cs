@@ -1,5 +1,5 @@
 using System.CommandLine;
-using WalSweep.Analysis.Explore;
+using WalSweep.Questions.Explore;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;

@@ -1,12 +1,11 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Fleet;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Fleet;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
@@ -71,7 +70,7 @@ internal sealed class FleetVerb() : Verb(FleetSpec.Key, $"walsweep fleet {Shippe
     private static FleetStudy Run(FleetSpec fleet, Func<SweepConfig, ComparisonQuestion?> questionOf, int threads, Streams streams)
     {
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => ["the fleet's experiments"]);
-        return Interruption.Run(stop => InParallel.Within(threads, () => FleetStudy.Run(fleet, questionOf, new ExperimentRunner(stop))));
+        return Interruption.Run(stop => InParallel.Within(threads, () => FleetStudy.Run(fleet, questionOf, new Lab(stop))));
     }
 
     private static void Give(FleetStudy study, Streams streams)

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.RuleOrder;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Questions.RuleOrder;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using static WalSweep.Cli.CommandSyntax;
@@ -70,7 +70,7 @@ internal sealed class RulesVerb() : Verb("rules", "walsweep rules boundaries --f
             Scripted = ShippedConfigs.Scenarios([.. scripted.Select(one => one.Path)]),
             Extremes = ConfigReader.Load(ShippedConfigs.All().First(one => one is { Group: ShippedConfigs.Sweeps, Name: "extremes" }).Path),
         };
-        return SafetyTest.ObstacleOf(config.With([.. new[] { question.From, question.To }.Distinct()])) is { } obstacle
+        return SafetyTestConfig.ObstacleOf(config.With([.. new[] { question.From, question.To }.Distinct()])) is { } obstacle
             ? throw new UsageException($"{config.Name} cannot be tested for safety: {obstacle}")
             : question;
     }

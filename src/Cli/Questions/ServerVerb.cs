@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.Diagnostics;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Server;
 using WalSweep.Analysis.Text;
-using WalSweep.Slides;
+using WalSweep.Questions.Server;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;

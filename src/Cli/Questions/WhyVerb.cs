@@ -1,7 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Timeline;
 using WalSweep.Analysis.Why;
+using WalSweep.Questions.Timeline;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;

@@ -1,8 +1,10 @@
 using System.CommandLine;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -117,8 +119,8 @@ internal sealed class AnalyzeVerb() : Verb("analyze", "walsweep analyze results/
                 WarnOfMissingRows(config);
             }
 
-            var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
-            var counted = TablesOf(ReportSections.FromCounts(report.Counted));
+            var report = new SweepReport(config, scenarios, counts, Lab.OfReport(Layout, stop));
+            var counted = TablesOf(ReportSections.FromCounts(report.Findings));
             var suffices = Array.Exists(counted, table => table.Name == wanted);
             return (sweep, report, suffices ? counted : TablesOf(report.Sections()), isEqual);
         }

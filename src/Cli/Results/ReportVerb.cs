@@ -1,7 +1,8 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Studies;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
@@ -92,7 +93,7 @@ internal sealed class ReportVerb() : Verb("report", "walsweep report results/reg
     private static int Draw(ResultsLayout layout, string name, ConfigChange[] map, Streams streams)
     {
         var (sweep, counted) = StoredSweep.Count(layout, streams, CancellationToken.None, map);
-        var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(layout) };
+        var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts, Lab.OfReport(layout, CancellationToken.None));
         Figure[] figures = [.. report.Sections().SelectMany(section => section.AllFigures).Select(figure => figure.File)];
         var figure = Array.Find(figures, figure => figure.Name == name) ?? throw new UsageException(figures.Length == 0
             ? $"--figure: the report of {layout.Root} has no figures, found \"{name}\""

@@ -1,9 +1,9 @@
-using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Goals;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Alternatives;
+using WalSweep.Questions.Goals;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -19,7 +19,7 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
 
     private static readonly string[] _pictureNames = [ComparisonPage.PngName, ComparisonPage.SvgName];
 
-    private ExperimentRunner? _runner;
+    private Lab? _lab;
     private Task<IComparison>? _simulation;
 
     /// <summary>Whether <c>--set</c> can be added to the command: it is a <c>run</c> that names no folder.</summary>
@@ -86,17 +86,19 @@ internal sealed class WrittenComparison(ResultsLayout layout, ComparisonQuestion
         var search = question as GoalQuestion;
         var scenarios = search?.SizeFor(sweep.Config, swept) ?? ValueComparison.SizeFor(sweep.Config, swept);
         streams.Say($"{(search is null ? "Comparing" : "Searching")} on the first {NumberText.Counted(scenarios, "scenario")}");
-        string Work() => _runner?.DoneShare < 1 ? $"the comparison ({NumberText.Percent(_runner.DoneShare)})" : "short sequences of faults";
+        string Work() => _lab?.Progress.DoneShare is < 1 and var share
+            ? $"the comparison ({NumberText.Percent(share)})"
+            : "short sequences of faults";
         using var progress = ProgressDisplay.SayWhileWaiting(streams, () => [search is null ? Work() : $"values of {search.Setting.Key}"]);
         return _simulation?.GetAwaiter().GetResult() ?? Simulate(sweep.Config, swept, stop);
     }
 
     private IComparison Simulate(SweepConfig config, long swept, CancellationToken stop)
     {
-        _runner = new(stop);
+        _lab = new(stop);
         return InParallel.Within<IComparison>(request.Threads, () => question is GoalQuestion search
-            ? GoalAnswer.Run(config, search, swept, _runner)
-            : ValueComparison.Run(config, question, swept, _runner, stop));
+            ? GoalAnswer.Run(config, search, swept, _lab)
+            : ValueComparison.Run(config, question, swept, _lab, stop));
     }
 
     private void Give(IComparison comparison)

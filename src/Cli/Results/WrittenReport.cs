@@ -1,7 +1,8 @@
 using WalSweep.Analysis.CellTables;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -45,10 +46,12 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
 
         var mixed = request.Report ? MixedResults.WarningsOn(sweep, stop) : [];
         streams.Say(mixed.Select(warning => $"warning: {warning}"));
-        var start = request.Start ?? (request.Report ? HeadStart.In(layout) : new());
-        var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts)
-        { Stop = stop, Start = start, FolderWarnings = [.. mixed.Select(DisplayText.Capital)] };
-        using var progress = ProgressDisplay.SayWhileWaiting(streams, () => start.Saved.Running);
+        var lab = request.Lab ?? Lab.OfReport(request.Report ? layout : null, stop);
+        var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts, lab)
+        {
+            FolderWarnings = [.. mixed.Select(DisplayText.Capital)],
+        };
+        using var progress = ProgressDisplay.SayWhileWaiting(streams, () => lab.Progress.Running);
 
         // The answer comes first. Page and slides wait for it, and are built while the cells are written.
         var answered = request.Report ? InParallel.Begin(() => PrintAnswer(report.Answer(), sweep, request, streams)) : Task.CompletedTask;
@@ -62,7 +65,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
         answered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
         List<string> WriteSlides(OwnFiles folder) => slides is null ? [] : PngPictures.WriteSlides(folder, slides, streams, stop);
         var files = written is null ? null : ReportFiles.WriteWithSlides(layout.ReportFolder, written, WriteSlides, stop);
-        Save(start.Saved, layout, streams);
+        Save(lab, layout, streams);
         if (request.Verbose)
         {
             streams.Say(cells.Concat(files?.Paths ?? []).Where(path => !SkippedFiles.Contains(path)).Select(path => $"wrote {path}"));
@@ -76,11 +79,11 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Task
         return new WrittenReport(sweep, files, answered);
     }
 
-    private static void Save(SavedTrials saved, ResultsLayout layout, Streams streams)
+    private static void Save(Lab lab, ResultsLayout layout, Streams streams)
     {
         try
         {
-            saved.Save(layout);
+            lab.Saved?.Save(layout);
         }
         catch (StorageException failure)
         {
@@ -146,8 +149,8 @@ internal readonly record struct ReportRequest(bool Report, bool Slides, bool Png
 
     public int Threads { get; init; } = SweepArguments.OrAllProcessors(null);
 
-    /// <summary>What was found while the sweep ran; null if it did not run.</summary>
-    public HeadStart? Start { get; init; }
+    /// <summary>The lab whose studies began while the sweep ran, if it did.</summary>
+    public Lab? Lab { get; init; }
 
     /// <summary>Whether the answer is the command's output. Otherwise it is a message.</summary>
     public bool GivesAnswer { get; init; }

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using WalSweep.Analysis.Alternatives;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Alternatives;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
@@ -52,7 +52,7 @@ internal sealed class PlanVerb() : Verb("plan", "walsweep plan boundaries --thre
         string disk = free == DiskSpace.Unknown ? $"; the disk of {root} reports no size" : $" of {there} free on the disk of {root}";
         string threadCount = NumberText.Counted(estimate.Threads, "thread");
         double trialsPerS = estimate.ScenariosPerS * config.Protocols.Count / estimate.Threads;
-        double reportS = ComparisonS() ?? Math.Ceiling(ReportStudies.EstimateS(config, trialsPerS, estimate.Threads));
+        double reportS = ComparisonS() ?? Math.Ceiling(SweepReport.EstimateS(config, trialsPerS, estimate.Threads));
         streams.GiveFacts(
         [
             ("scenarios", $"{NumberText.Count(estimate.Scenarios)} × {string.Join(", ", config.Protocols)}"),

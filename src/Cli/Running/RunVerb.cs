@@ -2,7 +2,9 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using WalSweep.Analysis.CellTables;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Studies;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -137,7 +139,8 @@ internal sealed class RunVerb() : Verb("run", "walsweep run regions")
     {
         var (config, root, origin) = sweep;
         using var interruption = new Interruption();
-        var headStart = request.Report.Report && sweep.Question is null ? HeadStart.In(new(root)) : null;
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
+        var lab = request.Report.Report && sweep.Question is null ? Lab.OfReport(new(root), ending.Token) : null;
         var options = new RunOptions
         {
             Origin = origin,
@@ -150,7 +153,7 @@ internal sealed class RunVerb() : Verb("run", "walsweep run regions")
             MostSingleReceipts = request.Duration is null ? PartPlan.ManyParts : int.MaxValue,
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request, streams));
-        request = request with { Report = request.Report with { Threads = request.Threads, Start = headStart } };
+        request = request with { Report = request.Report with { Threads = request.Threads, Lab = lab } };
         if (request.Report.Report && sweep.Question is not null)
         {
             var comparison = new WrittenComparison(new(root), sweep.Question, request.Report, streams) { TakesSettings = canStartOver };
@@ -158,8 +161,7 @@ internal sealed class RunVerb() : Verb("run", "walsweep run regions")
             request.Comparison.Reserve();
         }
 
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
-        Task? Begin(SweepConfig final) => request.Comparison?.Begin(final, ending.Token) ?? headStart?.Begin(final, ending.Token);
+        Task? Begin(SweepConfig final) => request.Comparison?.Begin(final, ending.Token) ?? lab?.Begin(SweepReport.HeadStart(final));
 
         // The report begins beside the sweep only if threads are not limited, and the final count is known. It waits for a folder that
         // exists, which can change the config, and for a long sweep, which the disk may be too small for.

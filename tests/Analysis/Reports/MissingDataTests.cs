@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using WalSweep.Tests.Analysis.Counting;
+using WalSweep.Tests.Analysis.Studies;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Reports;
@@ -8,7 +9,7 @@ namespace WalSweep.Tests.Analysis.Reports;
 public sealed partial class MissingDataTests
 {
     private static readonly string[] _sources =
-        Directory.GetFiles(Golden.PathOf("src/Analysis/Reports"), "*.cs", SearchOption.AllDirectories);
+        Directory.GetFiles(Golden.PathOf("src/Analysis/Studies"), "*.cs", SearchOption.AllDirectories);
 
     /// <summary>Each section class, with each config that it suggests.</summary>
     public static TheoryData<string, string> Named
@@ -33,7 +34,7 @@ public sealed partial class MissingDataTests
     {
         var sweep = ConfigReader.Load(ShippedConfigs.PathOf(config));
         var findings = section == nameof(LimitSection)
-            ? WithEffects(new SimulatedFindings(sweep, 2000).Findings.WithLimits())
+            ? new SimulatedFindings(sweep, 2000).Findings.WithLimits()
             : new SimulatedFindings(sweep, 400).Findings.WithMaps();
         var built = section == nameof(LimitSection) ? LimitSection.Of(findings) : RecoverySection.Of(findings);
         Assert.Null(built.Missing);
@@ -74,7 +75,4 @@ public sealed partial class MissingDataTests
 
     [GeneratedRegex("new MissingData\\(")]
     private static partial Regex MadeMissing();
-
-    private static SweepFindings WithEffects(SweepFindings findings) =>
-        findings with { LimitEffects = findings.Studies().EffectsOf(findings.LimitStudy) };
 }

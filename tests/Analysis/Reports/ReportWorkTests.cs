@@ -29,9 +29,10 @@ public sealed class ReportWorkTests : IDisposable
     public void One_table_waits_for_no_simulation_that_it_does_not_show()
     {
         Run("\"count\": 200", "--no-report");
-        var report = ReportOfFolder();
-        Assert.Contains(ReportSections.FromCounts(report.Counted), section => section.Id == "summary");
-        Assert.Equal(0, report.Start.Saved.Simulated);
+        var lab = Lab.OfReport(Layout, default);
+        var report = ReportOfFolder(lab);
+        Assert.Contains(ReportSections.FromCounts(report.Findings), section => section.Id == "summary");
+        Assert.Equal(0, lab.Progress.Simulated);
     }
 
     [Fact]
@@ -46,7 +47,7 @@ public sealed class ReportWorkTests : IDisposable
     public void The_safety_test_shrinks_to_fit_its_budget()
     {
         var config = SmallSweep.LongTrials(count: 50_000);
-        var findings = new SweepReport(config, config.Count, SweepTally.CountsOf(config)).Counted.WithSafetyTest();
+        var findings = TestReport.Of(config, config.Count, SweepTally.CountsOf(config)).Findings.CountsOnly().WithSafetyTest();
         Assert.Equal((128, 128), (findings.First.Count, findings.SafetyTest!.Config.Count));
     }
 
@@ -72,24 +73,24 @@ public sealed class ReportWorkTests : IDisposable
     public void A_long_simulation_is_named_with_its_progress_while_it_runs()
     {
         using var errors = new StringWriter();
-        var (saved, streams) = (new SavedTrials(), new Streams(TextWriter.Null, TextWriter.Synchronized(errors), false, false, 80, true));
-        saved.NoteProgress(Study.SafetyTest, 0.4);
+        var (work, streams) = (new LabProgress(), new Streams(TextWriter.Null, TextWriter.Synchronized(errors), false, false, 80, true));
+        work.NoteShare("the safety test", 0.4);
         bool HasSaid() => errors.GetStringBuilder().Length > 0;
-        using (ProgressDisplay.SayWhileWaiting(streams, () => saved.Running, TimeSpan.FromMilliseconds(20)))
+        using (ProgressDisplay.SayWhileWaiting(streams, () => work.Running, TimeSpan.FromMilliseconds(20)))
         {
-            saved.GetOrSimulate(new(Study.SafetyTest, SmallSweep.Config(1), 1), () => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)));
+            work.While("the safety test", () => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)));
         }
 
         Assert.Contains("simulating the safety test (40 %)", errors.ToString(), StringComparison.Ordinal);
-        Assert.Empty(saved.Running);
+        Assert.Empty(work.Running);
     }
 
     private void Run(string keys, string option = "--no-slides") =>
         TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Write(_folder, $$"""{ "name": "x", {{keys}} }"""), "--out", Layout.Root, option);
 
-    private SweepReport ReportOfFolder()
+    private SweepReport ReportOfFolder(Lab lab)
     {
         var (sweep, counted) = StoredSweep.Count(Layout, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default, []);
-        return new(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(Layout) };
+        return new(sweep.Config, counted.Scenarios, counted.Counts, lab);
     }
 }

@@ -11,7 +11,7 @@ public sealed class GuessesTests
     [Fact]
     public void Most_losses_of_V1_5_need_an_outage_of_both_replicas()
     {
-        var trials = Run(SafetyTest.ConfigOf(_sweep), ProtocolVersion.V15, ResultTablesTests.Sample);
+        var trials = Run(SafetyTestConfig.Of(_sweep), ProtocolVersion.V15, ResultTablesTests.Sample);
         int Losses(bool hitsBoth) => trials[hitsBoth].Count(trial => trial.LostEntries > 0);
         AssertSays($"Of its {Losses(true) + Losses(false)} losses, {Losses(true)} come from");
         AssertSays($"In the others it loses writes in {100.0 * Losses(false) / trials[false].Count():0.0} %");

@@ -1,6 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Experiments;
-using WalSweep.Analysis.Steps;
 
 namespace WalSweep.Tests.Repository.Claims;
 
@@ -40,7 +38,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
     }
 
     public ExperimentResult Run(ProtocolVersion version) =>
-        new ExperimentRunner(default).Run(version, ScenarioSet.FirstOf(Config.With([version]), default));
+        new Lab(default).Run(version, new Lab(default).Get(new SampleStudy(Config.With([version]))));
 
     /// <summary>What a report's search for harmful sequences finds.</summary>
     public VersionResult Search(ProtocolVersion version)

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.RuleOrder;
+using WalSweep.Questions.RuleOrder;
 
 namespace WalSweep.Tests.Repository.Claims;
 

@@ -1,5 +1,4 @@
 using UglyToad.PdfPig;
-using WalSweep.Analysis.Steps;
 
 namespace WalSweep.Tests.Repository.Claims;
 

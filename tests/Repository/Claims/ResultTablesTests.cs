@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Experiments;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
@@ -19,12 +18,12 @@ public sealed class ResultTablesTests
     internal static SweepConfig Sweep { get; } = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"));
 
     /// <summary>How many scenarios the scorecard has.</summary>
-    internal static int Sample => ScenarioSet.FirstOf(Sweep, default).Count;
+    internal static int Sample => new Lab(default).Get(new SampleStudy(Sweep)).Count;
 
     [Fact]
     public void With_a_lag_limit_V15_loses_writes_and_stops_as_often_as_the_page_says()
     {
-        var sweep = SafetyTest.ConfigOf(SweepOf("['v1_5_built']"));
+        var sweep = SafetyTestConfig.Of(SweepOf("['v1_5_built']"));
         var trials = new VersionTrials(sweep, sweep.Protocols[0], default).FinishRange(0, Sample)
             .Select(trial => (Loses: trial.Outcome.LostEntries > 0, Stops: trial.HeldBackAtEnd == 1)).ToList();
 
@@ -146,7 +145,7 @@ public sealed class ResultTablesTests
         var sweep = SweepOf(protocols, changes);
         Measure[] measures = [Measure.NotRecovered, _time, Measure.WalKept];
         var experiments = sweep.Protocols.Select(version => new Experiment(version, new(sweep, _scenarios), measures));
-        var results = new ExperimentRunner(default).SimulateAll([.. experiments]);
+        var results = new Lab(default).SimulateAll([.. experiments]);
         return sweep.Protocols.Select(version => version.Label).Zip(results).ToDictionary();
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Analysis.Studies;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;

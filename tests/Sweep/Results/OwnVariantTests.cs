@@ -102,7 +102,7 @@ public sealed class OwnVariantTests
 
         var tuned = Load(folder, _roomy.Replace("77", "1", StringComparison.Ordinal));
         Assert.Equal(["max_rounds of roomy was 77 and is now 1"], ConfigDifference.Between(stored, tuned).Changes);
-        string KeyOf(SweepConfig config) => new SavedKey(Study.Designs, stored, 1, config.Protocols[0]).ToString();
+        string KeyOf(SweepConfig config) => StudyKey.Of(new Experiment(config.Protocols[0], new(stored, 1), []));
         Assert.NotEqual(KeyOf(stored), KeyOf(tuned));
     }
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using WalSweep.Tests.Analysis.Timeline;
+using WalSweep.Tests.Questions.Timeline;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
 

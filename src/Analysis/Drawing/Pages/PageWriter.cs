@@ -128,10 +128,10 @@ internal static class PageWriter
         }
     }
 
-    /// <summary>An embedded page, style sheet or script.</summary>
-    internal static string Read(string name)
+    /// <summary>A page, style sheet or script that is embedded in this project, or in that of another type.</summary>
+    internal static string Read(string name, Type? owner = null)
     {
-        using var stream = typeof(PageWriter).Assembly.GetManifestResourceStream(name)!;
+        using var stream = (owner ?? typeof(PageWriter)).Assembly.GetManifestResourceStream(name)!;
         using var reader = new StreamReader(stream, Encoding.UTF8);
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Sizing;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;

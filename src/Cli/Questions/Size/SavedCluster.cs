@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Sizing;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;

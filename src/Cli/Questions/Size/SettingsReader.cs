@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using WalSweep.Analysis.Sizing;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
 

@@ -1,5 +1,5 @@
-using WalSweep.Analysis.Sizing;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;

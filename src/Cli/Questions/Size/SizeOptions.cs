@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using WalSweep.Analysis.Sizing;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers;
 using static WalSweep.Cli.CommandSyntax;
 

@@ -1,5 +1,5 @@
-using WalSweep.Analysis.Sizing;
 using WalSweep.Analysis.Text;
+using WalSweep.Questions.Sizing;
 using WalSweep.Slides;
 
 namespace WalSweep.Cli;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using WalSweep.Analysis.Sizing;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Sizing;
+using WalSweep.Questions.Sizing;
 using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;

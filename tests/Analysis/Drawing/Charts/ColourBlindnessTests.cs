@@ -1,5 +1,3 @@
-using WalSweep.Analysis.ClusterMaps;
-
 namespace WalSweep.Tests.Analysis.Charts;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Regions;
 using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Charts;

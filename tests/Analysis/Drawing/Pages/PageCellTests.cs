@@ -1,4 +1,4 @@
-using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Analysis.Studies;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Pages;

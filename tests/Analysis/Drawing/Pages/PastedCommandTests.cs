@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Analysis.Studies;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;

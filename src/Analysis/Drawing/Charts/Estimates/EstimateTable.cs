@@ -4,7 +4,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// What each of some alternatives costs: a row for each, with its keys and its estimates. <see cref="EstimateChart"/> draws it, and
+/// What each of some alternatives costs: a row for each, with its keys and its estimates. <c>EstimateChart</c> draws it, and
 /// <c>EstimateWriter</c> writes it for a file, a page or a terminal.
 /// </summary>
 internal sealed record EstimateTable(IReadOnlyList<EstimateColumn> Columns, IReadOnlyList<EstimateRow> Rows)

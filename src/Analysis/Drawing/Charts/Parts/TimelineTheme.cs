@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 

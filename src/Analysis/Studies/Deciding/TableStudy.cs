@@ -1,0 +1,104 @@
+using System.Text.Json.Serialization.Metadata;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Why;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>
+/// Puts the answer's table together: every version, the changes that help V1.5 and V2, and the rows for comparison. It needs no counts.
+/// There is no table if this program cannot simulate one of the versions.
+/// </summary>
+/// <param name="Sweep">It ends where the sweep has got to.</param>
+internal sealed record TableStudy(SweepConfig Sweep) : IStudy<DecidingFindings?>
+{
+    public DecidingFindings? Run(Lab lab)
+    {
+        var advised = Sweep.AdvisedVersion;
+        List<ProtocolVersion> versions = [.. Sweep.Shown.Union([advised]).OrderBy(ProtocolList.ReadingPlaceOf)];
+        if (!versions.TrueForAll(Sweep.CanRepeat))
+        {
+            return null;
+        }
+
+        var study = new DecidingRows(Sweep, lab);
+        var isV2 = advised.Base == ProtocolVersion.V2;
+        if (isV2 && !versions.Exists(version => version.Origin == ProtocolVersion.V2Recommended))
+        {
+            versions.Add(RecommendedChanges.MadeBy(advised, Sweep.Protocols));
+        }
+
+        List<DecidingRow> RowsOf(ProtocolVersion version)
+        {
+            if (version.Equals(advised))
+            {
+                var rows = study.RowsOf(version);
+                rows.InsertRange(1, OnSharedLink(study, version));
+                return rows;
+            }
+
+            return version == ProtocolVersion.V15
+                ? [.. study.RowsOf(version), .. isV2 ? Patched(study) : []]
+                : [study.Simulate(version, RowRole.AsConfigured)];
+        }
+
+        var byVersion = lab.Map(versions, RowsOf);
+        var ofAdvised = byVersion[versions.IndexOf(advised)];
+        var shared = ofAdvised.Find(row => row.Kind == RowRole.SharedLink);
+        var strandsMore = shared is not null && RowRules.StrandsMore(shared.Result, ofAdvised[0].Result);
+        var table = new DecidingFindings(study.Scenarios, [.. byVersion.SelectMany(rows => rows)], advised)
+        {
+            SharedLink = strandsMore ? study.FindSharedLink(ofAdvised[0]) : null,
+            Where = FindWhere(study.Scenarios, ofAdvised[0], lab),
+        };
+        return DecidingRows.AdviceAmong(ofAdvised) is { } advice ? WithAdvice(table, advice, study) : table;
+    }
+
+    /// <summary>Empty unless the version streams on a link of its own.</summary>
+    private static List<DecidingRow> OnSharedLink(DecidingRows study, ProtocolVersion version) =>
+        study.Scenarios.Config.Specs.StreamsOnOwnLink(version) ? [study.Simulate(version, RowRole.SharedLink, ChangeList.SharedLink)] : [];
+
+    /// <summary>Empty if the sweep lists V1.5 patched itself, or has taken its name.</summary>
+    private static List<DecidingRow> Patched(DecidingRows study)
+    {
+        var sweep = study.Scenarios.Config;
+        return PatchedV15.In(sweep) is { } patched && !sweep.Shown.Contains(patched) ? [study.Simulate(patched, RowRole.Reference)] : [];
+    }
+
+    /// <summary>V1.5 patched gets the same advice, so that V2 gets no credit for what a setting achieves.</summary>
+    private static DecidingFindings WithAdvice(DecidingFindings table, DecidingRow advice, DecidingRows study)
+    {
+        var patched = table.Patched?.Version;
+        var isRival = patched is not null && !patched.Equals(advice.Version);
+        return table with
+        {
+            Advice = advice,
+            AdviceCosts = AdviceCosts.Find(study, advice, table.ResultOf(advice.Version)!),
+            PatchedAsAdvised = isRival ? study.TrySimulate(patched!, advice.Changes) : null,
+        };
+    }
+
+    private static string? FindWhere(ScenarioSet scenarios, DecidingRow row, Lab lab)
+    {
+        var worst = Array.Find(RowRules.Harms, harm => RowRules.IsNotable(harm, row.Result[harm]));
+        if (worst is null || scenarios.Count < Statistics.Sample.Least)
+        {
+            return null;
+        }
+
+        var sentence = lab.Get(new BoundaryStudy(scenarios.Take(ReportSample.Usual), row.Version, row.Version.Label, worst));
+        return sentence.Length > 0 ? sentence : null;
+    }
+
+    /// <summary>The label is in the sentence, so it must be in the key too.</summary>
+    private sealed record BoundaryStudy(ScenarioSet Scenarios, ProtocolVersion Version, string Label, Measure Harm) : ISavedStudy<string>
+    {
+        public string Name => "the boundary of the harm";
+
+        public JsonTypeInfo Format => PlainFormats.Default.String;
+
+        public string Run(Lab lab) => HarmBoundary.Find(Scenarios, Version, Harm, lab.Stop);
+    }
+}

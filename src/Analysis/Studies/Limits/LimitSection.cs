@@ -1,0 +1,82 @@
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>The slide on what V2's limits save and cost, with its caveats and its file.</summary>
+internal static class LimitSection
+{
+    internal const string Id = "v2-boundaries";
+
+    /// <summary>A mean must not hide that this share of the recoveries is delayed.</summary>
+    private const double _leastLaterShare = 0.1;
+
+    private static readonly string[] _guide =
+    [
+        "A limit affects an outage if lifting it changes the ending, the rebuilds or the aborts, or a time or the traffic by over 15 %.",
+        "\"Abort a slow replay\" is five budgets together: rounds, the progress check, sessions, and the reservation's size and time.",
+        "The step \"count replay rounds\" is only one of them. It gains less, because the reservation already ends a hopeless replay.",
+    ];
+
+    internal static ReportSection Of(SweepFindings findings)
+    {
+        const string Question = "What do V2's limits save and cost?";
+        var limits = JudgedLimit.Of(findings);
+        if (limits.Count == 0)
+        {
+            return new(Id, Question) { Missing = new MissingData(Question, "boundaries") };
+        }
+
+        var study = findings.Limits!;
+        string[] lifts = [.. V2Limit.Abort.Lift.SelectMany(lift => new[] { "--set", lift.ToString() })];
+        var withoutAbort = findings.Commands.RunChanged("unlimited", [.. lifts, "--count", $"{study.Scenarios}"]);
+        return ReportSection.Of(Id, new LimitSlide(findings, limits).Build()) with
+        {
+            Tables = [LimitFile.Of(study, findings.LimitEffects)],
+            Remarks = [.. limits.SelectMany(CaveatsOf), .. CaveatsOf(study)],
+            Guide = _guide,
+            Commands = findings.CanRunAgain ? [new("Sweep without aborting slow replays", SweepCommands.LineOf(withoutAbort))] : [],
+        };
+    }
+
+    private static IEnumerable<string> CaveatsOf(JudgedLimit limit)
+    {
+        var effect = limit.Effect;
+        if (effect.LaterShare >= _leastLaterShare && effect[Measure.CompletedRecovery].Impact != Impact.Worse)
+        {
+            yield return $"With {limit.Noun}, {NumberText.Percent(effect.LaterShare)} of those affected recover at least a quarter later.";
+        }
+
+        foreach (var cost in effect.Costs.Where(cost => cost.Impact == Impact.NotComparable))
+        {
+            var row = CostWords.Of(cost.Measure).Label;
+            yield return $"For {limit.Noun}, the {row} is {LimitSlide.NotComparable}: {WhyNotComparable(cost)}.";
+        }
+
+        if (limit.Verdict == LimitVerdict.NotJudged)
+        {
+            yield return $"This config does not allow lifting {limit.Noun} alone, for example because its device depends on the retention.";
+        }
+    }
+
+    private static IEnumerable<string> CaveatsOf(AdvisedLimits study)
+    {
+        if (TableCaveats.For(study.Config.Specs) is { } caveats)
+        {
+            yield return caveats;
+        }
+
+        if (study.Config.ModelVersion != Simulation.ModelVersion)
+        {
+            yield return "These experiments ran with today's model.";
+        }
+    }
+
+    private static string WhyNotComparable(PairedCost cost) => cost switch
+    {
+        _ when cost.With.IsEndless || cost.Without.IsEndless => "it often has no end on both sides",
+        _ when cost.Measure == Measure.CompletedRecovery => $"over {NumberText.Percent(LimitEffect.MostStrandedShare)} do not recover",
+        _ => "the two sides refuse different copies",
+    };
+}

@@ -1,0 +1,53 @@
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>A <see cref="AdvisedLimits"/> in words, for the terminal, the page and the slides.</summary>
+internal static class LimitText
+{
+    /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
+    private const int _tooLongForExactSize = 8;
+
+    /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
+    public static string SettingOf(SettingChange change) =>
+        double.IsInfinity(change.Number) ? $"no {NameOf(change)}" : $"a {SettingNames.Of(change.Setting)} of {ValueOf(change)}";
+
+    public static string ValueOf(SettingChange change)
+    {
+        if (double.IsInfinity(change.Number))
+        {
+            return "none";
+        }
+
+        var unit = change.Setting.Unit;
+        if (unit == UnitKind.Count)
+        {
+            return NumberText.Count((long)change.Number);
+        }
+
+        if (unit == UnitKind.Size)
+        {
+            var exact = SpecText.AsWritten(change.Number, UnitKind.Size);
+            if (exact.Length < _tooLongForExactSize)
+            {
+                return exact;
+            }
+        }
+
+        return NumberText.Value(change.Number, MapPlan.UnitOf(unit));
+    }
+
+    public static string Changes(ExperimentResult before, ExperimentResult after, IEnumerable<Measure> measures)
+    {
+        var changes = measures.Select(measure => $"{measure.Heading} {before.TextOf(measure)} → {after.TextOf(measure)}");
+        return string.Join(", ", changes);
+    }
+
+    private static string NameOf(SettingChange change) =>
+        change.Setting == V2Limit.Progress.Setting ? "progress check" : SettingNames.Of(change.Setting);
+}

@@ -1,0 +1,49 @@
+using WalSweep.Analysis.Measures;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>What to do with a limit, or why the sweep cannot tell. The names are the <c>advice</c> of limits.csv.</summary>
+internal enum LimitVerdict
+{
+    Raise,
+    Lower,
+    Keep,
+    TradeOff,
+    OnlyCosts,
+    NoClearEffect,
+    TooRare,
+    NotReached,
+
+    /// <summary>The config allows no fair comparison without the limit.</summary>
+    NotJudged,
+}
+
+/// <summary>Gives each limit its verdict (docs/boundaries.md).</summary>
+internal static class LimitVerdicts
+{
+    public static LimitVerdict VerdictOn(this AdvisedLimits study, LimitEffect effect)
+    {
+        if (effect.Unjudged is { } reason)
+        {
+            return reason;
+        }
+
+        // The advice may change one budget of a group that does no harm as a whole.
+        var followsAdvice = effect.Limit.Setting is not null || effect.Has(Impact.Worse);
+        if (followsAdvice && study.ChangesOf(effect.Limit) is [var change, ..])
+        {
+            var least = study.Config.Specs.For(study.Version).Support(change.Setting).Min;
+            return change.Number < least ? LimitVerdict.Lower : LimitVerdict.Raise;
+        }
+
+        // A replica that never recovers is worse than any of the other costs.
+        var strandsFewer = effect[Measure.NotRecovered].Impact == Impact.Better;
+        return (effect.Has(Impact.Better), effect.Has(Impact.Worse)) switch
+        {
+            (true, false) => LimitVerdict.Keep,
+            (true, true) => strandsFewer ? LimitVerdict.Keep : LimitVerdict.TradeOff,
+            (false, true) => LimitVerdict.OnlyCosts,
+            (false, false) => LimitVerdict.NoClearEffect,
+        };
+    }
+}

@@ -1,0 +1,195 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+using PointPx = WalSweep.Analysis.Charts.PointPx;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>A stretch of a named edge. Its points are fractions of the axes, with Y upwards.</summary>
+internal sealed record RegionEdge(string Label, List<PointPx> Points);
+
+/// <summary>
+/// Finds the named edges of a panel. A formula says where each can be, and it is drawn only where the cells on its two sides differ.
+/// </summary>
+internal sealed class RegionEdges
+{
+    /// <summary>The median stands for a term if its quartiles are less than this factor apart.</summary>
+    private const double _mostSpread = 2.5;
+
+    /// <summary>The sides of a line are tested this far from it, in cells, because the cell on the line can go either way.</summary>
+    private const double _sideCells = 1;
+
+    /// <summary>A shorter stretch, in cells or as a share of the axis, is only where the line crosses another edge.</summary>
+    private const double _leastCells = 1.5, _leastShare = 0.06;
+
+    private const int _segments = 192, _bisections = 64;
+
+    private readonly RegionPanel _panel;
+    private readonly List<FormulaTerms> _terms;
+    private readonly Axis _x, _y;
+
+    private RegionEdges(RegionPanel panel) =>
+        (_panel, _terms, _x, _y) = (panel, panel.Sampled.ConvertAll(placed => placed.Trial.Terms), panel.Cells.X, panel.Cells.Y);
+
+    /// <summary>A quantity at values of the two axes. It is NaN if it is on neither, and varies too much for one line.</summary>
+    private delegate double Term(double x, double y);
+
+    /// <summary>Empty without sampled trials, because only they have the terms of the formulas, and on a coarse panel.</summary>
+    internal static List<RegionEdge> Of(RegionPanel panel) =>
+        panel.Sampled.Count == 0 || panel.IsCoarse ? [] : new RegionEdges(panel).Find();
+
+    /// <summary>The median, or NaN if the values are spread too widely.</summary>
+    private static double Typical(List<double> values)
+    {
+        values.Sort();
+        var quarter = values.Count / 4;
+        return values[^(quarter + 1)] < _mostSpread * values[quarter] ? values[values.Count / 2] : double.NaN;
+    }
+
+    private static double OnlyValue(List<double> values) => values.TrueForAll(value => value == values[0]) ? values[0] : double.NaN;
+
+    /// <summary>The value of an axis at which a ratio is 1; NaN if it has none.</summary>
+    private static double Solve(Axis axis, Func<double, double> ratioAt, out bool isRising)
+    {
+        var (low, high) = (axis.Min, double.IsFinite(axis.Max) ? axis.Max : axis.EdgeAt(axis.CellCount - 2));
+        isRising = ratioAt(low) < 1 && ratioAt(high) > 1;
+        if (!isRising && !(ratioAt(low) > 1 && ratioAt(high) < 1))
+        {
+            return double.NaN;
+        }
+
+        for (var step = 0; step < _bisections; step++)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = ratioAt(middle) < 1 == isRising ? (middle, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    /// <summary>The cells at an edge are noisy, so the stations within <paramref name="reach"/> of one decide by majority.</summary>
+    private static bool IsOnEdge(List<Station> stations, int index, int reach)
+    {
+        var (first, end) = (Math.Max(0, index - reach), Math.Min(stations.Count, index + reach + 1));
+        var near = stations[first..end].FindAll(one => one.Point is not null);
+        return stations[index].Point is not null && 2 * near.Count(one => one.SidesDiffer) > near.Count;
+    }
+
+    private List<RegionEdge> Find()
+    {
+        var outageS = TermOf(WeatherParameters.Outage, terms => terms.OutageS, Typical);
+        var writes = TermOf(VolumeParameters.WriteRate, terms => terms.WriteBytesPerS, Typical);
+        var replay = TermOf(VolumeParameters.CatchupRate, terms => terms.ReplayBytesPerS, OnlyValue);
+        Term load = _y.Column == MapPlan.LoadColumn ? (_, y) => y : (x, y) => writes(x, y) / replay(x, y);
+        var (kept, label) = KeptWal();
+        var timerS = OnlyValue(_terms.ConvertAll(terms => terms.TimerS));
+        double Missed(double x, double y) => outageS(x, y) * writes(x, y) / kept(x, y);
+
+        // Each limit ends a catch-up only up to the point where the other comes first. The checkpoint window outlasts the timer.
+        var retention = Trace(label, Missed, EndsCatchup, (x, y) => label != EdgeNames.Checkpoint && outageS(x, y) > timerS);
+        var timer = double.IsFinite(timerS)
+            ? Trace($"WAL kept {NumberText.Duration(timerS)}", (x, y) => outageS(x, y) / timerS, EndsCatchup, (x, y) => Missed(x, y) > 1)
+            : [];
+        return [.. retention, .. timer, .. Trace(EdgeNames.Replay, load, (slower, faster) => faster > slower, (_, _) => false)];
+
+        static bool EndsCatchup(OutcomeRegion? within, OutcomeRegion? beyond) => within == OutcomeRegion.CatchesUp && beyond > within;
+    }
+
+    /// <summary>The WAL that the version keeps, and the name of the edge where the missed WAL reaches it.</summary>
+    private (Term Bytes, string Label) KeptWal()
+    {
+        var version = _panel.Version;
+        if (version.ReservesToBreakEven || version.Retention == RetentionRule.ReservationsFromBreak)
+        {
+            // These reserve more WAL than the retention.
+            return ((_, _) => double.NaN, EdgeNames.Retention);
+        }
+
+        var kept = _terms.ConvertAll(terms => terms.KeptBytes);
+        if (_y.Column == VolumeParameters.RetentionBytes.Column && RetainedWal.UsesSweptRetention(version))
+        {
+            var windowBytes = RegionSample.Median(_terms.ConvertAll(terms => terms.WindowBytes));
+            var deviceBytes = RegionSample.Median(_terms.ConvertAll(terms => terms.DeviceBytes));
+            return ((_, y) => y >= windowBytes && y <= deviceBytes ? y : double.NaN, EdgeNames.Retention);
+        }
+
+        static string LabelOf(FormulaTerms terms) => terms switch
+        {
+            _ when terms.KeptBytes == terms.RetentionBytes => EdgeNames.Retention,
+            _ when terms.KeptBytes == terms.DeviceBytes => EdgeNames.Device,
+            _ => EdgeNames.Checkpoint,
+        };
+        var typicalBytes = Typical(kept);
+        return ((_, _) => typicalBytes, _terms.CountBy(LabelOf).MaxBy(count => count.Value).Key);
+    }
+
+    /// <summary>Rates are in bytes. <paramref name="standIn"/> gives one value for a parameter that is on neither axis.</summary>
+    private Term TermOf(ParameterDefinition parameter, Converter<FormulaTerms, double> valueOf, Func<List<double>, double> standIn)
+    {
+        static double ScaleOf(Axis axis) => axis.Unit == AxisUnit.PerSecond ? axis.EntryBytes ?? double.NaN : 1;
+        var isOwn = _panel.Version is Variant variant && variant.Settings.ContainsKey(parameter);
+        if (_x.Column == parameter.Column && !isOwn)
+        {
+            return (x, _) => x * ScaleOf(_x);
+        }
+
+        if (_y.Column == parameter.Column && !isOwn)
+        {
+            return (_, y) => y * ScaleOf(_y);
+        }
+
+        var value = standIn(_terms.ConvertAll(valueOf));
+        return (_, _) => value;
+    }
+
+    /// <summary>
+    /// The stretches where a ratio is 1, and where <paramref name="differ"/> holds for the regions on the sides of the lower and the
+    /// higher ratio. <paramref name="isHidden"/> leaves out places.
+    /// </summary>
+    private List<RegionEdge> Trace(
+        string label, Term ratio, Func<OutcomeRegion?, OutcomeRegion?, bool> differ, Func<double, double, bool> isHidden)
+    {
+        // A line is followed upwards, unless it is level.
+        var isLevel = !_y.CurveValues(_segments).Any(at => double.IsFinite(Solve(_x, x => ratio(x, at.Value), out _)));
+        var (along, across) = isLevel ? (_x, _y) : (_y, _x);
+        (double X, double Y) Pair(double onAlong, double onAcross) => isLevel ? (onAlong, onAcross) : (onAcross, onAlong);
+        Station StationAt((double Value, double DrawnAt) at)
+        {
+            var solved = Solve(across, value => isLevel ? ratio(at.Value, value) : ratio(value, at.Value), out var isRising);
+            var (x, y) = Pair(at.Value, solved);
+            if (double.IsNaN(solved) || isHidden(x, y))
+            {
+                return default;
+            }
+
+            var place = across.DrawnAt(solved);
+            var step = (isRising ? 1 : -1) * (across.HasListedValues ? 0.5 : _sideCells) / across.CellCount;
+            var (lower, higher) = (Pair(along.DrawnAt(at.Value), place - step), Pair(along.DrawnAt(at.Value), place + step));
+            var drawn = Pair(along.DrawnAt(at.DrawnAt), place);
+            return new(new(drawn.X, drawn.Y), differ(_panel.RegionAt(lower.X, lower.Y), _panel.RegionAt(higher.X, higher.Y)));
+        }
+
+        List<Station> stations = [.. along.CurveValues(_segments).Select(StationAt)];
+        var perCell = (double)_segments / along.CellCount;
+        var reach = along.HasListedValues ? 0 : (int)(_leastCells * perCell);
+        var least = along.HasListedValues ? 2 : Math.Max(_leastCells * perCell, _leastShare * _segments);
+        List<List<PointPx>> stretches = [[]];
+        foreach (var (index, station) in stations.Index())
+        {
+            if (IsOnEdge(stations, index, reach))
+            {
+                stretches[^1].Add(station.Point!.Value);
+            }
+            else if (stretches[^1].Count > 0)
+            {
+                stretches.Add([]);
+            }
+        }
+
+        return [.. stretches.Where(points => points.Count >= least).Select(points => new RegionEdge(label, points))];
+    }
+
+    /// <summary>A place along a line. <c>Point</c> is null where the map does not have the line.</summary>
+    private readonly record struct Station(PointPx? Point, bool SidesDiffer);
+}

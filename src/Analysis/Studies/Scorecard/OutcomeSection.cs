@@ -1,0 +1,174 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>The slide of the <see cref="Scorecard"/>. Its title names V2's main gain over V1.5, and its main cost.</summary>
+internal static class OutcomeSection
+{
+    internal const string Id = "outcomes";
+
+    private const int _mostColumns = 5;
+
+    /// <summary>The rows from which a title picks, the most important first. Of two with one measure, the wider gap wins.</summary>
+    private static readonly Measure[] _byImportance =
+    [
+        Measure.Lost, Measure.NotRecovered, Measure.WriteStall, Measure.WithoutPrimary, Measure.WithoutWrites, Measure.NoRebuild,
+        Measure.CaughtUp, Measure.PeakWal,
+    ];
+
+    /// <summary>Null if no replica ever falls behind.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
+    {
+        if (findings.Versions.TrueForAll(version => findings.IsCalm(version)))
+        {
+            return null;
+        }
+
+        var (card, all, main) = (new Scorecard(findings), findings.Compared, findings.MainVersion);
+        var rival = all.Where(version => !version.Equals(main)).OrderBy(version => version != ProtocolVersion.V15).FirstOrDefault();
+        ProtocolVersion?[] first = [main, rival, findings.ToBuild, findings.Patched, findings.Choices?.Recommended];
+        var onSlide = all.Intersect(first.OfType<ProtocolVersion>().Union(all).Intersect(all).Take(_mostColumns)).ToList();
+        var slide = new DeckSlide(Id, TitleOf(findings, card, rival), card.PictureOf(onSlide), LineOf(findings));
+        return ReportSection.Of(Id, slide with { Picture = card.PictureOf(all) }) with
+        {
+            Slide = slide,
+            Remarks = [.. Remarks(findings)],
+            Tables = [FileOf(card, all)],
+            Commands = [findings.Commands.Of("Print the totals and their causes", "analyze", findings.Commands.Folder)],
+        };
+    }
+
+    private static string TitleOf(SweepFindings findings, Scorecard card, ProtocolVersion? rival)
+    {
+        var main = findings.MainVersion;
+        if (rival is null)
+        {
+            return $"{main.Label} {card.Rows[0].Label} in {card.Rows[0].TextOf(main)} of {findings.Noun}s";
+        }
+
+        var rows = card.Rows.Where(row => row.Noun.Length > 0)
+            .OrderBy(row => Array.IndexOf(_byImportance, row.Measure))
+            .ThenByDescending(row => Math.Abs(row.Of(main).Value - row.Of(rival).Value))
+            .ToList();
+        string? Say(ScoreRow? row, string ofHarm, string ofGoodShare) => row is null ? null
+            : $"{(row.Measure!.IsMoreBetter ? ofGoodShare : ofHarm)} {row.Noun} from {row.TextOf(rival)} to {row.TextOf(main)}";
+
+        var gaining = rows.Find(row => card.IsWorse(row, rival, main));
+        var endsLosses = gaining?.Measure == Measure.Lost && gaining.Of(main).Value == 0;
+        var gain = endsLosses ? $"{Say(gaining, "cuts", "lifts")}{SayExceptions(findings)}" : Say(gaining, "cuts", "lifts");
+        var cost = Say(rows.Find(row => card.IsWorse(row, main, rival)), "raises", "lowers");
+        return (gain, cost) switch
+        {
+            (null, null) => $"{main.Label} and {rival.Label} differ clearly in none of these numbers",
+            (null, _) => $"Against {rival.Label}, {main.Label} gains nothing clear, and {cost}",
+            (_, null) => $"Against {rival.Label}, {main.Label} {gain}, at no clear cost here",
+            _ => $"Against {rival.Label}, {main.Label} {gain}, but {cost}",
+        };
+    }
+
+    /// <summary>"None" must not read as "safe" if the search for faults found a loss.</summary>
+    private static string SayExceptions(SweepFindings findings) => findings.Keeps(findings.MainVersion, Promise.Lost) switch
+    {
+        Kept.Yes => "",
+        Kept.UnlessDiskDies => " unless a disk dies",
+        _ => " in these failovers",
+    };
+
+    private static string LineOf(SweepFindings findings)
+    {
+        string?[] sentences =
+        [
+            findings.Patched is null ? null : "Patched: safe failover, streaming, retention always kept.",
+            findings.Deciding is { } deciding ? SayHardware(deciding) ?? SayTuning(findings, deciding) : null,
+            VersionMeasure.LeavesOutBestEffort(findings) ? "The last four rows omit best effort, which can lose writes." : null,
+            findings.Deciding?.BeyondSample.Count > 0 ? "†\u00a0Too rare for the sample." : null,
+        ];
+        var line = string.Join(' ', sentences.OfType<string>());
+        return line.Length > 0 ? line : "A replica catches up by replaying WAL. A rebuild copies the volume.";
+    }
+
+    /// <summary>The main gain and cost of advice that needs hardware. Null for any other advice.</summary>
+    private static string? SayHardware(DecidingFindings deciding)
+    {
+        if (deciding.Advice is not { Kind: RowRole.Hardware } advice)
+        {
+            return null;
+        }
+
+        var today = deciding.ResultOf(advice.Version)!;
+        string Change(Measure measure) => $"{measure.Heading} {today.TextOf(measure)}\u00a0→\u00a0{advice.Result.TextOf(measure)}";
+        var gain = RowRules.MainGain(advice.Result, today);
+        var cost = deciding.WorseIn(advice).FirstOrDefault();
+        var setup = advice.Changes.Exists(change => change is DurabilityChange) ? "setup, under sync_quorum" : "hardware";
+        return $"{advice.Version.Label} with the advised {setup}: {Change(gain)}{(cost is null ? "" : $", but {Change(cost)}")}.";
+    }
+
+    /// <summary>The picture has the config's settings, so this gives the main version and V1.5 with better ones, if any.</summary>
+    private static string? SayTuning(SweepFindings findings, DecidingFindings deciding)
+    {
+        var tuned = deciding.Tuned(findings.MainVersion);
+        if (tuned.Changes.Count == 0)
+        {
+            return null;
+        }
+
+        var retention = DecidingFindings.RetentionIn(tuned);
+        var subject = retention is null ? deciding.NameOf(tuned) : $"With {retention} of retention, {tuned.Version.Label}";
+        var ofMain = $"{subject} needs no rebuild in {tuned.Result.TextOf(Measure.NoRebuild)}.";
+        var hasOlder = findings.MainVersion != ProtocolVersion.V15 && deciding.ResultOf(ProtocolVersion.V15) is not null;
+        if (!hasOlder || deciding.Tuned(ProtocolVersion.V15) is not { Changes: [_, ..] } older)
+        {
+            return ofMain;
+        }
+
+        var stall = Measure.WriteStall;
+        var stallsLess = RowRules.IsWorse(tuned.Result, than: older.Result, stall)
+            ? $", and stalls less often: {older.Result.TextOf(stall)} against {tuned.Result.TextOf(stall)}"
+            : "";
+        return $"{ofMain} V1.5 reaches {older.Result.TextOf(Measure.NoRebuild)} with its best settings{stallsLess}.";
+    }
+
+    private static IEnumerable<string> Remarks(SweepFindings findings)
+    {
+        var source = findings.Deciding is { } table ? $"{DisplayText.Capital(table.Scenarios.Name)}, as in the table" : "The whole sweep";
+        yield return $"{source}. A row marks its best and its worst only if they clearly differ.";
+        foreach (var remark in findings.BeyondSample)
+        {
+            yield return remark;
+        }
+
+        var scores = findings.Scores;
+        yield return $"The primary's restart is a crash of {NumberText.Duration(scores.RestartS)}, with no other fault.";
+        if (findings.Patched is not null)
+        {
+            yield return "Under V1.5, a new primary has not kept the retention for the old one. Under V1.5 patched, it has.";
+        }
+
+        var stuck = from column in scores.ByVersion
+                    let share = column.Value.InFailovers[Measure.LeftWithoutPrimary]
+                    where share > 0
+                    select $"{NumberText.RarePercent(share)} under {column.Key.Label}";
+        var forGood = stuck.Any() ? $" A volume stays without a primary for good in {DisplayText.Listed(stuck)}." : "";
+        yield return $"Failovers are under {VersionMeasure.ModesText(findings)}. Their means leave out endless trials.{forGood}";
+        yield return "\"Safe\" means that neither these failovers nor the search of \"Is it safe?\" lost an acknowledged write.";
+    }
+
+    private static ReportTable FileOf(Scorecard card, List<ProtocolVersion> versions)
+    {
+        var columns = new TableColumns<ProtocolVersion>();
+        columns.Add(new ReportColumn("protocol", "version", IsNumber: false), TableCells.Version);
+        foreach (var row in card.Rows)
+        {
+            double ValueOf(ProtocolVersion version) => row.Measure?.Shown(row.Of(version).Value) ?? 1 - row.Of(version).Value;
+            var heading = row.Group.Length > 0 ? $"{row.Group}: {row.Label}" : row.Label;
+            columns.Add(row.Name, heading, version => TableCells.Number(ValueOf(version), row.TextOf(version)));
+        }
+
+        return columns.Of("scorecard", "The scorecard", versions, version => version.Name) with { IsFileOnly = true, IsTurned = true };
+    }
+}

@@ -1,0 +1,86 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+using static WalSweep.Sweep.Space.WeatherParameters;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>Simulates the scorecard: the same experiments for every column, on the report's sample.</summary>
+internal sealed record ScoreStudy(SweepFindings Findings) : IStudy<Scores>
+{
+    /// <summary>A restart lasts at least this long, and at least two leases, so that every version has replaced the primary.</summary>
+    private const double _leastRestartS = 60, _leasesPerRestart = 2;
+
+    private SpaceSpecs Specs => Findings.Config.Specs;
+
+    public Scores Run(Lab lab)
+    {
+        var versions = Findings.Compared;
+        var leaseS = versions.Max(version => Specs.For(version).Support(RecoveryParameters.LeaseTimeout).Max);
+        var restartS = Math.Min(Math.Max(_leastRestartS, _leasesPerRestart * leaseS), Outage.Max);
+        var restarts = RestartsOf(restartS);
+        VersionScores ScoresOf(ProtocolVersion version)
+        {
+            var inFailovers = lab.Run(version, Findings.Failovers);
+            return new(OnSharedLink(version, lab), RunIfValid(version, restarts, lab), inFailovers, KeepsWrites(version, inFailovers, lab));
+        }
+
+        var scores = lab.Map(versions, ScoresOf);
+        return new(versions.Zip(scores).ToDictionary(), restartS);
+    }
+
+    /// <summary>The sample's clusters, with no fault but a crash of the primary.</summary>
+    private ScenarioSet RestartsOf(double restartS)
+    {
+        var weather = WeatherParameters.All.ToDictionary(key => key, key => key.Default);
+        weather[Outage] = new ConstantSpec(restartS);
+        weather[RestartProbability] = new ConstantSpec(1);
+        var sample = Findings.First;
+        return sample with { Config = sample.Config.With(PrimaryOutage.Of(Specs.With(weather)), sample.Config.Durability) };
+    }
+
+    private static ExperimentResult RunIfValid(ProtocolVersion version, ScenarioSet scenarios, Lab lab) =>
+        scenarios.Config.CanRepeat(version) && SpaceRules.Check(scenarios.Config.Specs.For(version)).Count == 0
+            ? lab.Get(new Experiment(version, scenarios, [Measure.NoRebuild]))
+            : ExperimentResult.Empty;
+
+    private ExperimentResult? OnSharedLink(ProtocolVersion version, Lab lab)
+    {
+        if (!Specs.StreamsOnOwnLink(version))
+        {
+            return null;
+        }
+
+        // The answer's table has simulated this design for its advised version.
+        var shared = version.Rules is null ? null : Design.Of(version).With(RecommendedChanges.StreamOnSharedLink).AsVariant();
+        return shared is null || !Findings.Config.CanRepeat(version) ? ExperimentResult.Empty : lab.Run(shared, Findings.First);
+    }
+
+    /// <summary>A version that the sweep lacks gets the same search as the others.</summary>
+    private Kept KeepsWrites(ProtocolVersion version, ExperimentResult inFailovers, Lab lab)
+    {
+        if (Findings.Versions.Contains(version))
+        {
+            return Findings.HasOnlyKnownLoss(version) ? Kept.No : Findings.Keeps(version, Promise.Lost);
+        }
+
+        if (Findings.Safety.Check is not { } check)
+        {
+            return Kept.Undecided;
+        }
+
+        var found = lab.Get(new SequenceStudy(Findings.Config, [version], check.Plan.Modes[0])).Versions[0];
+        var isLost = inFailovers[Measure.Lost] > 0 || LossTimeline.LossesOf(version, Specs).Count > 0;
+        return isLost ? Kept.No : found.Keeps(Promise.Lost);
+    }
+}
+
+internal static class ScoreFindings
+{
+    extension(SweepFindings findings)
+    {
+        internal Scores Scores => findings.Get(new ScoreStudy(findings));
+    }
+}

@@ -1,0 +1,157 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Studies;
+
+/// <summary>A number of the scorecard. Less is better, and NaN was not measured.</summary>
+/// <param name="Value">For the row on safety, 0 or 1.</param>
+/// <param name="IsOfWholeSweep">Whether it is a failure that is too rare for the sample.</param>
+internal readonly record struct Score(double Value, bool IsOfWholeSweep = false);
+
+/// <summary>A row of the scorecard.</summary>
+/// <param name="Name">Its name in the file.</param>
+/// <param name="Group">The heading above it; empty if it is a heading itself.</param>
+/// <param name="Label">Its name in the picture.</param>
+/// <param name="Noun">Its name in a title, which says that it rises or falls. Empty if it is never there.</param>
+/// <param name="Measure">Null for the row on safety.</param>
+/// <param name="Of">Its number for a column.</param>
+internal sealed record ScoreRow(string Name, string Group, string Label, string Noun, Measure? Measure, Func<ProtocolVersion, Score> Of)
+{
+    internal string TextOf(ProtocolVersion version) => (Of(version), Measure) switch
+    {
+        ({ Value: double.NaN }, null) => "undecided",
+        (var kept, null) => kept.Value == 0 ? "yes" : "no",
+        (var score, { } measure) => measure.Text(score.Value) + (score.IsOfWholeSweep ? "†" : ""),
+    };
+}
+
+/// <summary>The same rows for every sweep, whoever wins. So no rule can leave out a cost.</summary>
+internal sealed class Scorecard(SweepFindings findings)
+{
+    internal const string SharedLinkRow = "not_recovered_shared";
+
+    /// <summary>A rare share is clearly larger than another if it is this many times as large, and if that is no chance.</summary>
+    private const double _timesRare = 1.5, _standardErrors = 2;
+
+    /// <summary>A peak rests on one scenario, so it takes this factor to differ clearly.</summary>
+    private const double _timesPeak = 1.25;
+
+    /// <summary>In the order of the picture.</summary>
+    internal List<ScoreRow> Rows => field ??= [.. ListRows()];
+
+    /// <summary>Whether the first version is clearly worse than the second in a row.</summary>
+    internal bool IsWorse(ScoreRow row, ProtocolVersion version, ProtocolVersion than)
+    {
+        var (high, low) = (row.Of(version).Value, row.Of(than).Value);
+        var isRealGap = high - low >= _standardErrors * Math.Sqrt((high + low) / Math.Max(1, findings.First.Count));
+        return row.Measure switch
+        {
+            null => high > low,
+            { Unit: AxisUnit.Seconds } => Margins.IsLonger(high, low),
+            { Unit: AxisUnit.Bytes } => high > (_timesPeak * low) + Margins.InVerdict.OfWalBytes.Least,
+
+            // No loss of writes is too rare to matter.
+            { IsLostWrites: true } when low == 0 => high > 0,
+            var share => isRealGap && (high - low >= Margins.InPicture.LeastChange || (!share.IsMoreBetter && high > _timesRare * low)),
+        };
+    }
+
+    /// <summary>A cell is the best if no column is clearly better, and one is clearly worse. The worst is the other way round.</summary>
+    internal ScoreTable PictureOf(List<ProtocolVersion> versions)
+    {
+        ScoreCell CellOf(ScoreRow row, ProtocolVersion version)
+        {
+            var beatsOne = versions.Exists(other => IsWorse(row, other, version));
+            var isBeaten = versions.Exists(other => IsWorse(row, version, other));
+            return new(row.TextOf(version), beatsOne == isBeaten ? Rank.Between : beatsOne ? Rank.Best : Rank.Worst);
+        }
+
+        List<ScoreLine> lines = [];
+        foreach (var row in Rows)
+        {
+            var isInGroup = row.Group.Length > 0;
+            if (isInGroup && !lines.Exists(line => line.Label == row.Group))
+            {
+                lines.Add(new(row.Group, IsHeading: true, Cells: []));
+            }
+
+            lines.Add(new(row.Label, IsHeading: !isInGroup, versions.ConvertAll(one => CellOf(row, one))));
+        }
+
+        return new(versions.ConvertAll(version => version.Label), lines);
+    }
+
+    private IEnumerable<ScoreRow> ListRows()
+    {
+        var (specs, hasFailovers) = (findings.Config.Specs, findings.SafetyTest is null);
+        var hasOutages = specs.Support(WeatherParameters.Outages).Max > 0;
+        var swept = !hasFailovers ? "A replica drops out" : hasOutages ? "Outages and failovers" : "The primary fails";
+        var rebuilds = findings.RebuildMeasure;
+        var label = rebuilds == Measure.NoRebuild ? "needs no rebuild" : "catches up";
+        ScoreRow Swept(Measure measure, string name, string noun) =>
+            new(measure.Key, swept, name, noun, measure, one => InSweep(measure, one));
+
+        yield return Swept(rebuilds, label, rebuilds == Measure.NoRebuild ? "recoveries without a rebuild" : "catch-ups");
+        yield return Swept(Measure.NotRecovered, "never recovers", "stranded replicas");
+        if (findings.Compared.Exists(specs.Streams))
+        {
+            yield return new(
+                SharedLinkRow, swept, "the same on a shared link", "stranded replicas on a shared link", Measure.NotRecovered,
+                OnSharedLink);
+        }
+
+        yield return Swept(Measure.WriteStall, "stalls writes over a minute", "write stalls");
+        yield return Swept(Measure.PeakWal, $"{Measure.PeakWal.Heading}, at worst", Measure.PeakWal.Heading);
+        yield return new(
+            "no_rebuild_restart", Group: "", "Primary restarts: no rebuild", "restarts without a rebuild", Measure.NoRebuild,
+            version => In(version, scores => scores.AfterRestart, Measure.NoRebuild));
+
+        var failing = hasFailovers ? "In this sweep's failovers" : "It fails while a replica is away";
+        Score InFailovers(ProtocolVersion version, Measure measure) => In(version, scores => scores.InFailovers, measure);
+        yield return new(
+            Measure.Lost.Key, failing, "loses writes", "lost writes", Measure.Lost,
+            version => hasFailovers ? InSweep(Measure.Lost, version) : InFailovers(version, Measure.Lost));
+        yield return new(
+            Measure.WithoutPrimary.Key, failing, "no primary, on average", "the time without a primary", Measure.WithoutPrimary,
+            version => InFailovers(version, Measure.WithoutPrimary));
+
+        // A primary that is promoted early may be unable to commit, so the row above is not the downtime.
+        yield return new(
+            Measure.WithoutWrites.Key, failing, "no writes, on average", "write downtime in a failover", Measure.WithoutWrites,
+            version => InFailovers(version, Measure.WithoutWrites));
+        yield return new("safe", Group: "", "Safe in our search, if a disk dies", Noun: "", Measure: null, Unsafe);
+    }
+
+    private Score InSweep(Measure measure, ProtocolVersion version)
+    {
+        if (findings.Deciding is not { } deciding)
+        {
+            return new(VersionMeasure.Of(findings, measure, version).Value);
+        }
+
+        return new(deciding.ShareOf(version, measure) ?? double.NaN, deciding.BeyondSample.ContainsKey((version, measure)));
+    }
+
+    private Score In(ProtocolVersion version, Func<VersionScores, ExperimentResult> resultOf, Measure measure) =>
+        new(resultOf(findings.Scores.ByVersion[version])[measure]);
+
+    /// <summary>A version that does not stream has its usual share. So has one whose sample would hide a failure.</summary>
+    private Score OnSharedLink(ProtocolVersion version)
+    {
+        var usual = InSweep(Measure.NotRecovered, version);
+        var share = findings.Scores.ByVersion[version].OnSharedLink?[Measure.NotRecovered];
+        return share is null || (share == 0 && usual.IsOfWholeSweep) ? usual : new(share.Value);
+    }
+
+    private Score Unsafe(ProtocolVersion version) => findings.Scores.ByVersion[version].KeepsWrites switch
+    {
+        Kept.Yes => new(0),
+        Kept.No or Kept.UnlessDiskDies => new(1),
+        _ => new(double.NaN),
+    };
+}

@@ -1,0 +1,154 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Questions.Fleet;
+
+/// <summary>A fleet's page, its slide, and its experiments as a table and as configs.</summary>
+/// <param name="study">What to show.</param>
+/// <param name="commandFor">Gives the command that runs one of <see cref="Configs"/>, by its name.</param>
+internal sealed class FleetPage(FleetStudy study, Func<string, string> commandFor)
+{
+    public const string Name = "fleet";
+
+    /// <summary>A slide with more rows could not be read from the back of a room.</summary>
+    private const int _mostSlideRows = 8;
+
+    /// <summary>The measures of an experiment, each with its name in the file.</summary>
+    private static readonly (string Name, Measure Measure, bool IsOnPage)[] _measures =
+    [
+        ("no_rebuild", Measure.NoRebuild, true), ("not_recovered", Measure.NotRecovered, false), ("lost_writes", Measure.Lost, false),
+        ("writes_stuck", Measure.Stuck, false), ("sent_bytes_mean", Measure.MeanSent, false),
+        ("slowest_s_mean", Measure.MeanRecovery, true), ("recovered_s_mean", Measure.CompletedRecovery, false),
+        ("slowest_s_p99", Measure.RecoveryP99, true), ("without_writes_s_mean", Measure.MeanStall, true),
+        ("wal_bytes_max", Measure.PeakWal, true),
+    ];
+
+    private readonly List<Line> _lines = [.. study.Years.SelectMany(year => year.Parts, (year, part) => new Line(year, part))];
+
+    /// <summary>Each experiment as a sweep, by the name of its file.</summary>
+    public IEnumerable<(string Name, byte[] Content)> Configs =>
+        _lines.DistinctBy(line => line.FileName).Select(line => (line.FileName, ConfigLock.WriteBriefly(line.AsSweep())));
+
+    public ReportTable Experiments => field ??= ExperimentTable();
+
+    public DeckSlide Slide => field ??= DrawSlide();
+
+    public ReportPage ToPage()
+    {
+        var (common, hasGoal) = (study.Fleet.Common, study.Goals.Count > 0);
+        static ReportTable Stacked(ReportTable table) => table with { IsStackedOnPhones = true };
+        var goal = !hasGoal ? null : new ReportSection("goal", "Each class's value")
+        {
+            Display = SectionDisplay.AsAnswer,
+            Tables = [FleetTables.Goals(study)],
+            Remarks = FleetText.GoalNotes(study),
+        };
+        var year = new ReportSection("year", hasGoal ? "A year with these values" : "A year")
+        {
+            Display = SectionDisplay.AsAnswer,
+            Tables = [Stacked(FleetTables.Year(study))],
+            Remarks = [FleetTables.Footnote, .. FleetNotes.Of(study)],
+        };
+        var classes = new ReportSection("classes", "Each class under each version")
+        {
+            Tables = [FleetTables.Year(study, hasAllClasses: true), FleetTables.Incidents(study, hasAllClasses: true)],
+        };
+        var commands = _lines.DistinctBy(line => line.FileName).Select(line => new ReportCommand(line.Title, commandFor(line.FileName)));
+        var experiments = new ReportSection("experiments", "Each experiment, and the command for its report")
+        {
+            Tables = [Experiments],
+            Commands = [.. commands],
+        };
+        ReportSection?[] sections = [goal, year, ReportSection.Of("rebuilds", Slide), classes, experiments];
+        var title = hasGoal ? FleetText.GoalTitle(study) : common.Title;
+        var origin = $"Each class, incident and role is an experiment of {NumberText.Counted(study.Scenarios, "scenario")}.";
+        return new(title, common.Note, origin, Opening: [], common.Protocols, [.. sections.OfType<ReportSection>()])
+        {
+            Finding = hasGoal ? FleetText.GoalAnswer(study) : FleetText.Headline(study),
+            Cautions = FleetText.Opening(study),
+        };
+    }
+
+    /// <summary>All bars have one scale. The WAL stands beside them, because that is what fewer rebuilds cost.</summary>
+    private DeckSlide DrawSlide()
+    {
+        var years = study.Years.Intersect(FleetText.Featured(study).Union(study.Years).Take(_mostSlideRows)).ToList();
+        var (incidents, harms) = (FleetTables.IncidentsOf(study), FleetTables.RareHarmsIn(study));
+        var most = years.Max(year => incidents.Max(incident => incident.Rebuilds(year)));
+        CellLine[] Bar(double rebuilds) => rebuilds == 0
+            ? [new(FleetText.Count(rebuilds), TextStyle.Detail)]
+            : [new(FleetText.Count(rebuilds), TextStyle.Detail), CellLine.Bar(rebuilds / most, DeckStyles.Rebuilds)];
+        BarRow RowOf(FleetYear year) => new(
+        [
+            [new(year.Name, TextStyle.Strong)],
+            .. incidents.Select(incident => Bar(incident.Rebuilds(year))),
+            [new(FleetText.Count(year.Rebuilds), TextStyle.Strong)],
+            .. harms.Select(harm => new CellLine[] { new(FleetText.Count(year.Sum(harm.Measure)), TextStyle.Detail) }),
+            [new(NumberText.RoughBytes(year.WalBytes), TextStyle.Detail)],
+        ]);
+        List<string> headings =
+            ["rebuilds after", .. incidents.Select(one => one.Heading), "in all", .. harms.Select(one => one.Heading), "WAL"];
+        var tuned = study.Goals is [var goal, ..] ? $", with each class's {goal.Own.Search.Setting.Key} set for the goal" : "";
+        string[] line = [$"A year of {NumberText.Counted(years[0].Volumes, "volume")}{tuned}.", .. FleetText.Opening(study)];
+        return new(Name, FleetText.Headline(study), new BarTable(headings, years.ConvertAll(RowOf)), string.Join(' ', line));
+    }
+
+    private ReportTable ExperimentTable()
+    {
+        static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
+        static ReportCell Count(double count) => TableCells.Number(count, FleetText.Count(count));
+        var columns = new TableColumns<Line>
+        {
+            { Words("protocol", "version"), line => TableCells.Version(line.Part.Version) },
+            { Words("class", "class"), line => ReportCell.Of(line.Experiment.Class.Name) },
+            { Words("incident", "incident"), line => ReportCell.Of(line.Experiment.Incident.Name) },
+            { Words("role", "on"), line => ReportCell.Of(Spelling.Of(line.Experiment.Role)) },
+            { Words("values", "with"), line => ReportCell.Of(Change.Describe(line.Part.Values)) },
+            { "volumes", null, line => TableCells.Count(line.Experiment.Class.Volumes) },
+            { "cases_per_year", "cases a year", line => Count(line.Experiment.PerYear) },
+            { "rebuilds_per_year", "rebuilds a year", line => Count(line.Part.Sum(Measure.MeanRebuilds)) },
+            { "scenarios", null, line => TableCells.Count(line.Part.Result.Scenarios) },
+        };
+        foreach (var (name, measure, isOnPage) in _measures)
+        {
+            columns.Add(name, isOnPage ? measure.Heading : null, line =>
+                TableCells.Number(line.Part.Result.Shown(measure).Value, line.Part.Result.TextOf(measure)));
+        }
+
+        columns.Add(Words("command", null), line => ReportCell.Of(commandFor(line.FileName)));
+        return columns.Of(Name, "Every experiment", _lines, line => line.Part.Version.Name);
+    }
+
+    private sealed record Line(FleetYear Year, FleetPart Part)
+    {
+        public FleetExperiment Experiment => Part.Experiment;
+
+        /// <summary>Names have no dots, so no two experiments share a file.</summary>
+        public string FileName => $"{string.Join('.', Words.Append(Year.FileTag).Where(word => word.Length > 0))}.json";
+
+        public string Title
+        {
+            get
+            {
+                var version = Year.FileTag == Part.Version.Name ? $", under {Part.Version.Label}" : "";
+                var values = Part.Values.Length == 0 ? "" : $", with {Change.Describe(Part.Values)}";
+                return $"{Experiment.Class.Name}: {Experiment.Incident.Name} on {FleetText.NodeOf(Experiment.Role)}{version}{values}";
+            }
+        }
+
+        private string[] Words => [Experiment.Class.Name, Experiment.Incident.Name, Spelling.Of(Experiment.Role)];
+
+        /// <summary>Its name ends in a digest, so that a changed fleet does not meet the results folder of the old one.</summary>
+        public SweepConfig AsSweep()
+        {
+            var config = Experiment.Config;
+            var digest = $"-{ConfigLock.ShortDigest(config)[..8]}";
+            var words = string.Join('-', Words);
+            var name = words[..Math.Min(words.Length, FieldRules.LongestName - digest.Length)] + digest;
+            return config.Named(name, Title, config.Count, config.Protocols);
+        }
+    }
+}

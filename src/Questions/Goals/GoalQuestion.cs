@@ -1,0 +1,121 @@
+using System.Numerics;
+using WalSweep.Analysis.Measures;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Questions.Alternatives;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Questions.Goals;
+
+/// <summary>Which values of one key meet all the goals?</summary>
+internal sealed record GoalQuestion : ComparisonQuestion
+{
+    /// <summary>No verdict rests on fewer, whatever the config's count.</summary>
+    public const int LeastScenarios = 2_048;
+
+    /// <summary>With this many expected cases, a share is known to a fifth. With the least, a sample that has none confirms it.</summary>
+    private const double _wantedCases = 100, _leastCases = 3;
+
+    /// <summary>A rare share gets more scenarios than the config has, but not more than this.</summary>
+    private const int _mostAddedScenarios = 1 << 20, _mostScenarios = 1_000_000_000;
+
+    /// <summary>The parameters that nobody chooses, besides the weather.</summary>
+    private static readonly ParameterDefinition[] _facts =
+    [
+        VolumeParameters.WriteRate, VolumeParameters.EntryBytes, VolumeParameters.Latency, VolumeParameters.Fsync,
+        VolumeParameters.ExtentFraction, RecoveryParameters.VolumeBytes, RecoveryParameters.ChangedFraction,
+        RecoveryParameters.StaleClientShare, RecoveryParameters.RateEstimate,
+    ];
+
+    private GoalQuestion(ComparisonQuestion question, List<Goal> goals)
+        : base(question)
+    {
+        Goals = goals;
+        Costs = HarmLimit.All.FindAll(harm => !goals.Exists(goal => goal.Measure == harm.Measure));
+        var limits = Costs.FindAll(harm => !goals.Exists(goal => goal.Covers(harm.Measure)));
+        var mayStrand = goals.Exists(goal => goal.IgnoresStranding);
+        Conditions = [.. goals, .. limits.Where(harm => mayStrand && harm.Measure == Measure.NotRecovered)];
+        Harmless = [.. goals, .. limits];
+        WithChange = IsAboutFact ? [.. Conditions, .. limits.Select(harm => harm with { IsAtSameValue = true })] : Harmless;
+    }
+
+    public List<Goal> Goals { get; }
+
+    /// <summary>The goals, and a limit on stranded replicas if those could meet one.</summary>
+    public List<ICondition> Conditions { get; }
+
+    /// <summary>The goals, and a limit on each harm that they do not cover. Only such settings are offered.</summary>
+    public List<ICondition> Harmless { get; }
+
+    /// <summary>What the key's values must meet in a changed config. The harm of a fact is not the change's fault.</summary>
+    public List<ICondition> WithChange { get; }
+
+    /// <summary>The harms that get a mark.</summary>
+    public List<HarmLimit> Costs { get; }
+
+    /// <inheritdoc cref="SpaceSpecs.TypedRates"/>
+    public IReadOnlyDictionary<ParameterDefinition, string>? TypedRates { get; private init; }
+
+    /// <summary>Whether the key is given to the user, and is no setting to choose.</summary>
+    public bool IsAboutFact => Setting.Section == ParameterSection.Weather || _facts.Contains(Setting);
+
+    public ParameterDefinition Setting => Keys[0].Parameter!;
+
+    /// <summary>The smallest share that a goal allows, other than 0. It is 1 if there is none.</summary>
+    public double RarestShare => Goals.Select(goal => goal.AllowedShare).Where(share => share > 0).Append(1).Min();
+
+    /// <summary>A power of two, because that many scenarios are spread most evenly.</summary>
+    public double WantedScenarios => BitOperations.RoundUpToPowerOf2((ulong)Math.Round(_wantedCases / RarestShare));
+
+    /// <summary>What <c>--compare</c> and <c>--goal</c> ask. Without goals, that is a plain comparison or nothing.</summary>
+    /// <exception cref="ConfigException">A goal or a key is invalid.</exception>
+    public static ComparisonQuestion? Read(SweepConfig sweep, IReadOnlyList<string> compared, IReadOnlyList<string> goalTexts)
+    {
+        List<Goal> goals = [.. goalTexts.Select(Goal.Parse)];
+        var question = ComparisonReader.Read(sweep, compared, isSearch: goals.Count > 0);
+        if (goals.Count == 0)
+        {
+            return question;
+        }
+
+        var problem = question?.Keys switch
+        {
+            [] => $"it searches a number, and answers for each version anyway. Name one, as in {CompareTerm.Option} retention_bytes",
+            null => $"name the key to search, as in {CompareTerm.Option} retention_bytes",
+            [_, _, ..] => "it searches one key at a time. Give the other a value with --set",
+            [var key] when key.Parameter is null || Units.Words(key.Parameter.Unit).Length > 0 =>
+                $"it searches numbers, and {key.Name} takes words. Leave out {Goal.Option} to compare them",
+            [{ IsListed: true } key] when compared.Count > 0 =>
+                $"it finds the values itself, so write {CompareTerm.Option} {key.Name} alone",
+            _ when goals.CountBy(goal => goal.Measure).FirstOrDefault(same => same.Value > 1).Key is { } twice =>
+                $"{twice.Heading} has two goals. Keep the stricter one",
+            _ => null,
+        };
+        if (problem is not null)
+        {
+            throw Goal.Refusal(problem);
+        }
+
+        var search = new GoalQuestion(question!, goals) { TypedRates = sweep.Specs.TypedRates };
+        return search.WhyTooRare(sweep) is { } tooRare ? throw Goal.Refusal(tooRare) : search;
+    }
+
+    /// <summary>How many scenarios confirm an edge: those of a comparison, or more for a small config or a rare share.</summary>
+    public int SizeFor(SweepConfig sweep, long swept) =>
+        (int)Math.Max(ValueComparison.SizeFor(sweep, swept), Math.Clamp(WantedScenarios, LeastScenarios, MostFor(sweep)));
+
+    /// <summary>How many of these the safety test takes, whose trials are slower.</summary>
+    public int TestSizeFor(int scenarios) => (int)Math.Min(scenarios, Math.Max(WorkBudget.Scenarios, WantedScenarios));
+
+    private static long MostFor(SweepConfig sweep) => Math.Clamp(sweep.Count, _mostAddedScenarios, _mostScenarios);
+
+    private string? WhyTooRare(SweepConfig sweep)
+    {
+        var needed = Math.Round(_leastCases / RarestShare);
+        var count = Units.Format(needed, UnitKind.Count);
+        return needed <= MostFor(sweep) ? null
+            : $"{NumberText.Counted(MostFor(sweep), "scenario")} cannot confirm a share of {NumberText.ExactPercent(RarestShare)}. "
+                + $"Allow a larger share{(needed <= _mostScenarios ? $", or run with --count {count}" : "")}";
+    }
+}
