@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Experiments;
 using WalSweep.Analysis.Measures;
 using WalSweep.Analysis.Studies;
+using WalSweep.Analysis.Trials;
 using WalSweep.Questions.Alternatives;
 using WalSweep.Questions.Goals;
 using WalSweep.Sweep.Config;
@@ -22,7 +23,7 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
     public FleetYear? AsConfigured { get; private init; }
 
     /// <summary>The version whose classes are shown first: V2, if it is there.</summary>
-    public ProtocolVersion Main => Fleet.Common.AdvisedVersion;
+    public ProtocolVersion Main => Fleet.Common.MainVersion;
 
     public int Scenarios => Years[0].Parts[0].Result.Scenarios;
 
@@ -69,7 +70,7 @@ internal sealed record FleetStudy(FleetSpec Fleet, List<FleetYear> Years, List<C
         }
 
         List<FleetYear> years = [.. goals.GroupBy(goal => goal.Version, goal => goal.Values, YearOf)];
-        var asConfigured = YearOf(fleet.Common.AdvisedVersion, fleet.Classes.Select(_ => Array.Empty<Change>()));
+        var asConfigured = YearOf(fleet.Common.MainVersion, fleet.Classes.Select(_ => Array.Empty<Change>()));
         var safety = FleetSafety.Search(years.SelectMany(year => year.Parts, (_, part) => part.Experiment), lab.Stop);
         return new(fleet, years, [.. goals]) { Safety = safety.WithLossesIn(years), AsConfigured = asConfigured };
     }

@@ -39,7 +39,7 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
     {
         var (maps, protocols) = (new MapPlan(config).Maps, config.Protocols);
         Map = maps.FirstOrDefault(map => !map.IsOfKnobs && map.Name != MapPlan.Plane);
-        var (main, older) = (MainVersion(protocols), protocols.ToList().IndexOf(ProtocolVersion.V15));
+        var (main, older) = (SplitVersion(protocols), protocols.ToList().IndexOf(ProtocolVersion.V15));
 
         // V1 has no catch-up limit worth the space in every receipt.
         int[] versions = [.. VersionsShown(protocols).Where(index => index == main || protocols[index] != ProtocolVersion.V1)];
@@ -110,8 +110,8 @@ internal sealed class FineMaps : CountGroup, IBatchCounts
         return [.. shown.OrderBy(ProtocolList.ReadingPlaceOf).Select(version => versions.IndexOf(version))];
     }
 
-    /// <summary>The version whose counts are split by retention: V2, or else the last one shown.</summary>
-    internal static int MainVersion(IReadOnlyList<ProtocolVersion> versions)
+    /// <summary>The version whose counts are split by retention: V2, or else the last one shown. Saved counts depend on it.</summary>
+    private static int SplitVersion(IReadOnlyList<ProtocolVersion> versions)
     {
         var indexOfV2 = versions.ToList().IndexOf(ProtocolVersion.V2);
         return indexOfV2 >= 0 ? indexOfV2 : VersionsShown(versions)[^1];

@@ -80,8 +80,7 @@ internal static class AnswerWarnings
         }
 
         yield return "We assume that catchup_rate is a throttle on replay, not the limit of a replica's disk.";
-        var reference = findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)];
-        var rebuildRisk = RebuildRisk.Sentence(findings, reference);
+        var rebuildRisk = RebuildRisk.Sentence(findings, findings.MainVersion);
         if (rebuildRisk is not null)
         {
             yield return rebuildRisk;

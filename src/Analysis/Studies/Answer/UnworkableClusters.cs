@@ -2,6 +2,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -98,7 +99,7 @@ internal static class UnworkableClusters
     {
         var drawn = new ScenarioBuffer(config.CreateSource());
         var count = Math.Min(config.Count, _sampleScenarios);
-        var main = config.Protocols[ProtocolPair.ReferenceOf(config.Protocols)];
+        var main = config.MainVersion;
         var slow = 0.0;
         var tooLong = 0.0;
         var outrun = 0.0;

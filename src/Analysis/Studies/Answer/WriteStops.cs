@@ -48,16 +48,15 @@ internal sealed class WriteStops
 
     private double MostReplicas => _specs.Support(VolumeParameters.Replicas).Max;
 
-    /// <summary>Simulates the newest version. Null if writes mostly go on, or if this program cannot simulate the config.</summary>
+    /// <summary>Simulates the main version. Null if writes mostly go on, or if this program cannot simulate the config.</summary>
     public static WriteStops? Find(SweepConfig config, Lab lab)
     {
-        var newest = config.Shown.Where(config.CanRepeat).MaxBy(ProtocolList.ReadingPlaceOf);
-        if (newest is null)
+        if (MainVersions.Among(config.Shown.Where(config.CanRepeat)) is not { } version)
         {
             return null;
         }
 
-        var found = new WriteStops(config, newest, lab);
+        var found = new WriteStops(config, version, lab);
         return found.Share > _leastStoppedShare ? found : null;
     }
 

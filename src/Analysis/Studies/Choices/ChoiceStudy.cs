@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Experiments;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Studies;
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Studies;

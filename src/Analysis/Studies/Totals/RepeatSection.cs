@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
@@ -26,6 +27,7 @@ internal static class RepeatSection
             ("program_version", HostFacts.ProgramVersion.Replace("+", ", commit ", StringComparison.Ordinal), HostFacts.ProgramVersion),
         ];
         string[] ofOthers = [.. config.Protocols.Where(version => !version.IsBuiltIn).Select(version => version.Label)];
+        var followed = MainVersions.Among(config.Shown.Where(version => version.IsBuiltIn));
         return new ReportSection("reproduce", "Repeat it")
         {
             Display = findings.Scenarios == 0 ? SectionDisplay.AsAnswer : SectionDisplay.Folded,
@@ -56,9 +58,8 @@ internal static class RepeatSection
                     : [new("Run the sweep again", SweepCommands.LineOf(commands.RunChanged("again")))],
                 commands.Of("Write this report again, with all figures as PNG too", "report", commands.Folder, "--png"),
                 commands.Of("Print the tables", "analyze", commands.Folder),
-                .. config.Protocols.Where(version => version.IsBuiltIn).OrderBy(ProtocolList.ReadingPlaceOf).TakeLast(1)
-                    .Select(version => new ReportCommand(
-                        "Follow one scenario event by event", $"{commands.Replay} --scenario 0 --protocol {version.Name}")),
+                .. followed is null ? Array.Empty<ReportCommand>()
+                    : [new("Follow one scenario event by event", $"{commands.Replay} --scenario 0 --protocol {followed.Name}")],
             ],
         };
     }
